@@ -19,24 +19,22 @@ void backup_hash_begin(struct backup_hash *hash)
 {
     ASSERT(hash != NULL);
     hash->bytes = 0;
-    (void)crypto_hash_sha256_init(&hash->state);
+    sha256_stream_begin(&hash->stream);
 }
 
 void backup_hash_add(struct backup_hash *hash, const void *bytes, size_t size)
 {
     ASSERT(hash != NULL && (bytes != NULL || size == 0));
     hash->bytes += size;
-    (void)crypto_hash_sha256_update(&hash->state, bytes, size);
+    sha256_stream_add(&hash->stream, slice_of(bytes, size));
 }
 
-void backup_hash_line(const struct backup_hash *hash, char line[BACKUP_CHECKSUM_LINE_BYTES])
+void backup_hash_line(struct backup_hash *hash, char line[BACKUP_CHECKSUM_LINE_BYTES])
 {
     ASSERT(hash != NULL && line != NULL);
-    uint8_t digest[crypto_hash_sha256_BYTES];
-    char hex[2 * sizeof digest + 1];
-    crypto_hash_sha256_state state = hash->state;
-    (void)crypto_hash_sha256_final(&state, digest);
-    (void)sodium_bin2hex(hex, sizeof hex, digest, sizeof digest);
+    char hex[2 * sizeof hash->digest + 1];
+    sha256_stream_end(&hash->stream, hash->digest);
+    (void)sodium_bin2hex(hex, sizeof hex, hash->digest, sizeof hash->digest);
     int size = snprintf(line, BACKUP_CHECKSUM_LINE_BYTES,
                         SCHEMA_HEAD BACKUP_CHECKSUM_SCHEMA "\",\"bytes\":\"%" PRIu64
                                                            "\",\"sha256\":\"%s\"}\n",
@@ -44,16 +42,24 @@ void backup_hash_line(const struct backup_hash *hash, char line[BACKUP_CHECKSUM_
     ASSERT(size > 0 && (size_t)size < BACKUP_CHECKSUM_LINE_BYTES);
 }
 
+void backup_hash_close(struct backup_hash *hash)
+{
+    ASSERT(hash != NULL);
+    sha256_stream_close(&hash->stream);
+}
+
 /* --- Files --- */
 
-/* Adds `size` bytes of the file to the hash, from the current position on. */
-static enum conclave_code add_bytes(struct backup_hash *hash, FILE *file, uint64_t size)
+/* Hashes the first `size` bytes of the file, and writes the checksum line for them. */
+static enum conclave_code hash_file(struct backup_hash *hash, FILE *file, uint64_t size,
+                                    char line[BACKUP_CHECKSUM_LINE_BYTES])
 {
     uint8_t *piece = memory_allocate(PIECE_BYTES);
     if (piece == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code code = CONCLAVE_OK;
+    enum conclave_code code = fseeko(file, 0, SEEK_SET) == 0 ? CONCLAVE_OK : CONCLAVE_IO;
+    backup_hash_begin(hash);
     while (size > 0 && code == CONCLAVE_OK) {
         size_t wanted = size < PIECE_BYTES ? (size_t)size : PIECE_BYTES;
         size_t got = fread(piece, 1, wanted, file);
@@ -61,6 +67,7 @@ static enum conclave_code add_bytes(struct backup_hash *hash, FILE *file, uint64
         size -= got;
         code = got == wanted ? CONCLAVE_OK : CONCLAVE_IO;
     }
+    backup_hash_line(hash, line);
     memory_free(piece);
     return code;
 }
@@ -70,16 +77,11 @@ enum conclave_code backup_file_seal(FILE *file)
     ASSERT(file != NULL);
     char line[BACKUP_CHECKSUM_LINE_BYTES];
     struct backup_hash hash;
-    backup_hash_begin(&hash);
     off_t size = fflush(file) == 0 ? ftello(file) : -1;
-    if (size < 0 || fseeko(file, 0, SEEK_SET) != 0) {
-        return CONCLAVE_IO;
-    }
-    enum conclave_code code = add_bytes(&hash, file, (uint64_t)size);
+    enum conclave_code code = size < 0 ? CONCLAVE_IO : hash_file(&hash, file, (uint64_t)size, line);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    backup_hash_line(&hash, line);
     bool written = fseeko(file, 0, SEEK_END) == 0 && fputs(line, file) >= 0 && fflush(file) == 0 &&
                    fsync(fileno(file)) == 0;
     return written ? CONCLAVE_OK : CONCLAVE_IO;
@@ -151,19 +153,17 @@ static enum conclave_code check_file(FILE *file, uint8_t *sha256, struct codec_e
         }
         return code;
     }
-    backup_hash_begin(&hash);
-    code = fseeko(file, 0, SEEK_SET) == 0 ? add_bytes(&hash, file, before) : CONCLAVE_IO;
+    code = hash_file(&hash, file, before, expected);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    backup_hash_line(&hash, expected);
     if (strcmp(found, expected) != 0) {
         codec_error_set(error, "the backup is damaged: its bytes do not have the checksum that its "
                                "last line has");
         return CONCLAVE_NOT_PROVEN;
     }
     if (sha256 != NULL) {
-        (void)crypto_hash_sha256_final(&hash.state, sha256);
+        memcpy(sha256, hash.digest, sizeof hash.digest);
     }
     return check_head(file, error);
 }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 
 #include "base/assert.h"
+#include "base/sha256.h"
 #include "codec/envelope.h"
 
 #define BACKUP_HEAD_SCHEMA     "conclave.backup.v1"
@@ -19,15 +20,19 @@
 /* --- Checksum --- */
 
 struct backup_hash {
-    crypto_hash_sha256_state state;
+    struct sha256_stream stream;
     uint64_t bytes;
+    uint8_t digest[BACKUP_SHA256_BYTES]; /* set by backup_hash_line */
 };
 void backup_hash_begin(struct backup_hash *hash);
 void backup_hash_add(struct backup_hash *hash, const void *bytes, size_t size);
 
-/* Writes the last line, with its newline, for the bytes added so far. NUL-terminated. */
+/* Ends the hash, and writes the last line for it, with its newline. NUL-terminated. */
 #define BACKUP_CHECKSUM_LINE_BYTES 160u
-void backup_hash_line(const struct backup_hash *hash, char line[BACKUP_CHECKSUM_LINE_BYTES]);
+void backup_hash_line(struct backup_hash *hash, char line[BACKUP_CHECKSUM_LINE_BYTES]);
+
+/* Frees a hash that may not have been ended. */
+void backup_hash_close(struct backup_hash *hash);
 
 /* --- Files --- */
 

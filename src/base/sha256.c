@@ -79,3 +79,46 @@ void sha256(struct slice message, uint8_t digest[SHA256_BYTES])
 {
     sha256_parts(&message, 1, digest);
 }
+
+/* --- Streams --- */
+
+void sha256_stream_begin(struct sha256_stream *stream)
+{
+    ASSERT(stream != NULL);
+    bool available = pthread_once(&started, start) == 0 && algorithm != NULL;
+    stream->context = available ? EVP_MD_CTX_new() : NULL;
+    if (stream->context == NULL || EVP_DigestInit_ex2(stream->context, algorithm, NULL) != 1) {
+        sha256_stream_close(stream);
+    }
+    crypto_hash_sha256_init(&stream->portable);
+}
+
+void sha256_stream_add(struct sha256_stream *stream, struct slice piece)
+{
+    ASSERT(stream != NULL);
+    if (stream->context == NULL) {
+        crypto_hash_sha256_update(&stream->portable, piece.data, piece.size);
+        return;
+    }
+    int added = EVP_DigestUpdate(stream->context, piece.data, piece.size);
+    ASSERT(added == 1); /* an initialized context needs no more memory */
+}
+
+void sha256_stream_end(struct sha256_stream *stream, uint8_t digest[SHA256_BYTES])
+{
+    ASSERT(stream != NULL && digest != NULL);
+    if (stream->context == NULL) {
+        crypto_hash_sha256_final(&stream->portable, digest);
+        return;
+    }
+    int ended = EVP_DigestFinal_ex(stream->context, digest, NULL);
+    ASSERT(ended == 1);
+    sha256_stream_close(stream);
+}
+
+void sha256_stream_close(struct sha256_stream *stream)
+{
+    ASSERT(stream != NULL);
+    EVP_MD_CTX_free(stream->context);
+    stream->context = NULL;
+}

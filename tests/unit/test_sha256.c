@@ -53,6 +53,15 @@ static void check_length(const uint8_t *message, size_t size)
                                       slice_of(message + cut, size - cut)};
         sha256_parts(parts, 3, digest);
         assert_memory_equal(digest, expected, sizeof digest);
+        struct sha256_stream stream;
+        sha256_stream_begin(&stream);
+        for (size_t i = 0; i < 3; i++) {
+            sha256_stream_add(&stream, parts[i]);
+        }
+        memset(digest, 0, sizeof digest);
+        sha256_stream_end(&stream, digest);
+        sha256_stream_close(&stream);
+        assert_memory_equal(digest, expected, sizeof digest);
     }
 }
 

@@ -272,6 +272,7 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
                                       : verify_print(verify);
     }
     audit_close(verify->audit);
+    backup_hash_close(&verify->hash);
     json_decref(verify->head);
     json_decref(verify->checkpoint);
     json_decref(verify->doubts);
