@@ -13,10 +13,16 @@ if(BENCH_SOURCES)
     endif()
 endif()
 
-# conclave-budget: the load whose instructions bench/budget/run counts with callgrind and holds against bench/budget/budgets.
+# conclave-budget, conclave-budget-web: the loads whose instructions bench/budget/run counts with callgrind and holds against bench/budget/budgets.
 if(BUILD_TESTING)
-    add_executable(conclave-budget "${PROJECT_SOURCE_DIR}/tests/budget/main.c")
+    set(BUDGET_DIR "${PROJECT_SOURCE_DIR}/tests/budget")
+    add_executable(conclave-budget "${BUDGET_DIR}/operations.c" "${BUDGET_DIR}/nodes.c" "${BUDGET_DIR}/count.c")
     target_link_libraries(conclave-budget PRIVATE conclave_test_support)
+    if(TARGET conclave_web)
+        add_executable(conclave-budget-web "${BUDGET_DIR}/pages.c" "${BUDGET_DIR}/gateway.c" "${BUDGET_DIR}/count.c")
+        target_link_libraries(conclave-budget-web PRIVATE conclave_web conclave_test_support)
+        target_link_options(conclave-budget-web PRIVATE "LINKER:--wrap=conclave_query")
+    endif()
     # conclave-receipt-cost: a receipt from a record of millions of leaves. conclaved-without-record: a node whose state has no tree, so
     # that bench/record can tell what the record costs. It can be of no use to anybody else, and is built only when it is asked for.
     add_executable(conclave-receipt-cost "${PROJECT_SOURCE_DIR}/tests/budget/receipt_cost.c")
@@ -40,7 +46,7 @@ if(BUILD_TESTING)
     target_link_libraries(conclaved-without-signatures PRIVATE conclave_daemon)
     add_test(NAME bench/budget COMMAND bash "${PROJECT_SOURCE_DIR}/bench/budget/run")
     set_tests_properties(bench/budget PROPERTIES TIMEOUT 900 LABELS bench RUN_SERIAL ON SKIP_RETURN_CODE 77
-        ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR};CONCLAVE_COMPILER=${CMAKE_C_COMPILER_ID}-${CMAKE_C_COMPILER_VERSION}")
+        ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
 endif()
 
 # conclave-bench-live opens many streams of events at the web gateway. bench/live/run uses it.

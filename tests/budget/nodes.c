@@ -1,30 +1,24 @@
-/* The load for bench/budget/run, which measures how many instructions a ballot costs on the leader
- * and on a follower. It counts the instructions within on_leader and on_follower with callgrind.
- *
- * One process has two nodes of a cluster of three, with their states in LMDB: two replicas, and the
- * leader's api. Ballots arrive as the bytes of requests, TURN at a time. Time, random numbers and
- * the order of events are the same in each run. Not counted is the work of the daemon's other
- * threads (verification of signatures, writes of the log) and of the kernel.
- */
+/* See nodes.h. */
+#include "budget/nodes.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "api/api.h"
+#include "base/state_version.h"
+#include "budget/count.h"
 #include "codec/writer.h"
 #include "kv/kv_lmdb.h"
 #include "log/log_memory.h"
-#include "support/actors.h"
+#include "unit/support/model_json.h"
 
 #define NODES      2u
-#define VOTERS     256u
-#define TURN       64u
-#define WARM_TURNS 4u
 #define BEGIN_MS   UINT64_C(1700000000000)
-#define DAY_MS     (24u * 3600u * 1000u)
+#define VALID_MS   (12u * 3600u * 1000u)
 #define CONNECTION 1u
 #define SETTLE_MAX 10000u
+#define WAIT_MS    1000u
 
 struct parcel {
     struct parcel *next;
@@ -49,24 +43,13 @@ static struct parcel *first_parcel, **last_parcel = &first_parcel;
 static struct api *api; /* the leader's api */
 static struct node *leader, *follower;
 static struct api_verification *verifications;
-static unsigned verification_count;
 static uint64_t now_ms = 1000;
-static uint64_t answers, refusals;
+static uint32_t requests, answers;
 static uint8_t cluster_id[16];
-
-static void must(bool good, const char *what)
-{
-    if (!good) {
-        (void)fprintf(stderr, "conclave-budget: %s\n", what);
-        exit(1);
-    }
-}
 
 /* --- Only the instructions within these two functions are counted --- */
 
 typedef void (*node_work)(struct node *node, const void *argument);
-
-static bool counting; /* true after the polls are open and the caches are warm */
 
 __attribute__((noinline)) static void on_leader(node_work work, const void *argument)
 {
@@ -83,7 +66,7 @@ __attribute__((noinline)) static void on_follower(node_work work, const void *ar
 
 static void on_node(struct node *node, node_work work, const void *argument)
 {
-    if (!counting) {
+    if (!count_is_on()) {
         work(node, argument);
     } else if (node == leader) {
         on_leader(work, argument);
@@ -191,16 +174,26 @@ static void host_failed(void *context, enum conclave_code code, const char *what
     exit(1);
 }
 
+/* Checks an answer. callgrind stops counting within this function. */
+__attribute__((noinline)) static void off_leader(struct slice bytes)
+{
+    /* A response is [1, msgid, error, result]. An error other than nil is a refusal. */
+    struct codec_tree tree;
+    must(codec_parse(&tree, bytes) == CONCLAVE_OK, "an answer that is none");
+    const msgpack_object *error = &tree.root.via.array.ptr[2];
+    if (error->type != MSGPACK_OBJECT_NIL) {
+        msgpack_object_print(stderr, *error);
+        must(false, "a request was refused");
+    }
+    answers++;
+    codec_tree_close(&tree);
+}
+
 static void api_send(void *context, uint64_t connection_id, struct slice bytes)
 {
     (void)context;
     (void)connection_id;
-    /* A response is [1, msgid, error, result]. An error other than nil is a refusal. */
-    struct codec_tree tree;
-    must(codec_parse(&tree, bytes) == CONCLAVE_OK, "an answer that is none");
-    refusals += tree.root.via.array.ptr[2].type != MSGPACK_OBJECT_NIL;
-    answers++;
-    codec_tree_close(&tree);
+    off_leader(bytes);
 }
 
 static void api_hang_up(void *context, uint64_t connection_id)
@@ -215,7 +208,6 @@ static void api_verify(void *context, struct api_verification *verification)
     (void)context;
     verification->next = verifications;
     verifications = verification;
-    verification_count++;
 }
 
 static unsigned api_peers(void *context, struct api_peer *peers)
@@ -286,7 +278,7 @@ static bool verify_all(void)
         return false;
     }
     for (struct api_verification *at = verifications; at != NULL; at = at->next) {
-        at->valid = auth_verify(at->public_key, at->message, at->signature);
+        at->valid = true; /* not counted, and slow under callgrind */
     }
     on_node(leader, do_verified, NULL);
     return true;
@@ -381,92 +373,88 @@ static void open_api(void)
     must(api_connection_opened(api, CONNECTION) == CONCLAVE_OK, "no connection");
 }
 
-/* Wraps a signed command in a `submit` request. */
-static void make_request(struct buffer *request, uint32_t msgid, struct slice command)
-{
-    buffer_clear(request);
-    codec_write_array(request, 4);
-    codec_write_u64(request, 0);
-    codec_write_u64(request, msgid);
-    codec_write_text(request, "submit");
-    codec_write_array(request, 1);
-    codec_write_map(request, 1);
-    codec_write_text(request, "command");
-    codec_write_bytes(request, command);
-    must(request->status == CONCLAVE_OK, "no memory");
-}
+/* --- Requests --- */
 
-static struct actor chair, voters[VOTERS];
-static struct buffer command, request;
-static uint32_t msgid;
-
-static void submit(void)
+/* Sends a request to the leader, without waiting for the answer. `params` is a packed map. */
+static void send_request(const char *method, struct slice params)
 {
-    make_request(&request, msgid++, buffer_slice(&command));
+    struct buffer request;
+    buffer_init(&request, LIMIT_FRAME_BYTES);
+    codec_write_array(&request, 4);
+    codec_write_u64(&request, 0);
+    codec_write_u64(&request, requests++);
+    codec_write_text(&request, method);
+    codec_write_array(&request, 1);
+    codec_write_raw(&request, params);
+    must(request.status == CONCLAVE_OK, "no memory");
     struct slice bytes = buffer_slice(&request);
     on_node(leader, do_request, &bytes);
+    buffer_close(&request);
 }
 
-static void admit_voters(void)
+static void pack(struct buffer *packed, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
+
+static void pack(struct buffer *packed, const char *format, va_list arguments)
 {
-    for (unsigned i = 0; i < VOTERS; i++) {
-        char id[32];
-        (void)snprintf(id, sizeof id, "voter-%04u", i);
-        actor_init(&voters[i], id);
-        actor_admit(&chair, &command, cluster_id, BEGIN_MS + DAY_MS / 2, &voters[i]);
-        submit();
-    }
-    settle();
+    json_t *json = model_json_of(format, arguments);
+    buffer_init(packed, LIMIT_COMMAND_BYTES);
+    model_pack(packed, json);
+    json_decref(json);
 }
 
-static void vote_turns(const char *poll, unsigned loop_time)
+void nodes_submit(struct actor *author, const char *kind, const char *format, ...)
 {
-    for (unsigned i = 0; i < loop_time * TURN; i++) {
-        actor_vote(&voters[i % VOTERS], &command, cluster_id, BEGIN_MS + DAY_MS / 2, poll,
-                   i % 3 == 0 ? "no" : "yes");
-        submit();
-        if (i % TURN == TURN - 1) {
-            settle();
-            pass_ms(3);
-        }
-    }
-}
-
-int main(int argc, char **argv)
-{
-    long loop_time = argc == 3 ? strtol(argv[2], NULL, 10) : 0;
-    if (loop_time < 1 || loop_time > 10000) {
-        (void)fprintf(stderr, "usage: conclave-budget DIRECTORY TURNS\n");
-        return 2;
-    }
+    struct buffer body, command, params;
+    va_list arguments;
+    va_start(arguments, format);
+    pack(&body, format, arguments);
+    va_end(arguments);
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    buffer_init(&request, LIMIT_FRAME_BYTES);
-    actor_init(&chair, "chair");
-    actor_genesis(&chair, &command, 3, BEGIN_MS);
-    for (unsigned id = 1; id <= NODES; id++) {
-        open_node(id, argv[1], buffer_slice(&command));
+    actor_command(author, &command, cluster_id, BEGIN_MS + VALID_MS, kind, buffer_slice(&body));
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 1);
+    codec_write_text(&params, "command");
+    codec_write_bytes(&params, buffer_slice(&command));
+    send_request("submit", buffer_slice(&params));
+    buffer_close(&params);
+    buffer_close(&command);
+    buffer_close(&body);
+}
+
+void nodes_ask(const char *method, const char *format, ...)
+{
+    struct buffer params;
+    va_list arguments;
+    va_start(arguments, format);
+    pack(&params, format, arguments);
+    va_end(arguments);
+    send_request(method, buffer_slice(&params));
+    buffer_close(&params);
+}
+
+void nodes_wait(void)
+{
+    settle();
+    pass_ms(3);
+    for (unsigned waited_ms = 0; answers < requests; waited_ms++) {
+        must(waited_ms < WAIT_MS, "a request was not answered");
+        pass_ms(1);
     }
+}
+
+void nodes_open(const char *directory, struct actor *chair)
+{
+    struct buffer genesis;
+    buffer_init(&genesis, LIMIT_FRAME_BYTES);
+    actor_genesis_of(chair, &genesis, 3, BEGIN_MS, CONCLAVE_STATE_VERSION_MAX);
+    for (unsigned id = 1; id <= NODES; id++) {
+        open_node(id, directory, buffer_slice(&genesis));
+    }
+    buffer_close(&genesis);
     struct replica_identity identity;
     must(replica_identity(nodes[1].log, &identity) == CONCLAVE_OK, "no identity");
     memcpy(cluster_id, identity.cluster_id, sizeof cluster_id);
     find_leader();
     open_api();
-    admit_voters();
-    static const char *const polls[] = {"warm", "measured"};
-    for (unsigned i = 0; i < 2; i++) {
-        actor_open(&chair, &command, cluster_id, BEGIN_MS + DAY_MS / 2, polls[i], "simple-majority",
-                   DAY_MS);
-        submit();
-        settle();
-    }
-    vote_turns("warm", WARM_TURNS);
-    must(refusals == 0, "something was refused");
-    uint64_t before = answers;
-    counting = true;
-    vote_turns("measured", (unsigned)loop_time);
-    counting = false;
-    pass_ms(100);
-    must(refusals == 0 && answers == before + (uint64_t)loop_time * TURN, "not all was answered");
-    (void)printf("ballots %llu\n", (unsigned long long)(answers - before));
-    return 0;
 }

@@ -1,0 +1,20 @@
+/* The web gateway in one thread, whose instructions are counted (count.h).
+ *
+ * It has the real HTTP server on a loopback port, and the real HTTP API. Its jobs run on the event
+ * loop instead of on threads, and a state machine in this process answers its queries. The clocks
+ * stand still. So each run has the same instructions. Not counted are the state machine, the
+ * connections to the nodes, and the kernel. */
+#ifndef TESTS_BUDGET_GATEWAY_H
+#define TESTS_BUDGET_GATEWAY_H
+
+#include "unit/support/model_fixture.h"
+
+void gateway_open(struct model_fixture *cluster);
+
+/* Sends a request for a target below /api/v1/, and reads the answer, which must have status 200. */
+void gateway_get(const char *target);
+
+/* Empties the cache, so that the next requests need the cluster, as after a new log entry. */
+void gateway_forget(void);
+
+#endif
