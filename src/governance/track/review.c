@@ -47,14 +47,14 @@ enum conclave_code review_read(struct slice value, struct review *review)
 static enum conclave_code open_named(struct travel *travel, struct model_context *context,
                                      struct slice id, struct proposal *proposal)
 {
-    *travel = (struct travel){.context = context};
     enum conclave_code code = proposal_load(context->transaction, id, proposal);
-    if (code == CONCLAVE_NOT_FOUND) {
-        return refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id);
+    if (code != CONCLAVE_OK) {
+        *travel = (struct travel){.context = context}; /* for travel_close */
+        return code == CONCLAVE_NOT_FOUND
+                   ? refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id)
+                   : code;
     }
-    if (code == CONCLAVE_OK) {
-        code = travel_open(travel, context, proposal->number);
-    }
+    code = travel_open(travel, context, proposal->number);
     return code == CONCLAVE_NOT_FOUND
                ? refuse(context, REFUSAL_PROPOSAL_WITHOUT_STEPS, .proposal = id)
                : code;
