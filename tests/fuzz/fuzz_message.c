@@ -111,7 +111,8 @@ static void write_again(const struct message *message)
         message_write_checkpoint_final(&written, message->note);
         break;
     case MESSAGE_CHECKPOINT_HELD:
-        message_write_checkpoint_held(&written, message->checkpoint.size);
+    case MESSAGE_CHECKPOINT_WANTED:
+        message_write_checkpoint_size(&written, message->type, message->checkpoint.size);
         break;
     case MESSAGE_LOST_LOG:
     case MESSAGE_MAY_RETURN:
@@ -279,8 +280,10 @@ static void seed_checkpoints(struct buffer *seed)
     fuzz_seed_buffer("another-root", "", seed);
     message_write_checkpoint_final(seed, slice_of_text("conclave/x\n5\nAA==\n\n"));
     fuzz_seed_buffer("final", "", seed);
-    message_write_checkpoint_held(seed, 5);
+    message_write_checkpoint_size(seed, MESSAGE_CHECKPOINT_HELD, 5);
     fuzz_seed_buffer("held", "", seed);
+    message_write_checkpoint_size(seed, MESSAGE_CHECKPOINT_WANTED, 5);
+    fuzz_seed_buffer("wanted", "", seed);
 }
 
 void fuzz_seeds(void)

@@ -14,6 +14,9 @@
 #include "sim/sim_refused.h"
 #include "sim/sim_terms.h"
 
+#define RECEIPT_TOKEN UINT64_MAX
+#define RECEIPT_EVERY 4u /* one of so many reads also waits for a checkpoint */
+
 /* --- Clocks --- */
 
 /* Returns how many thousandths of a millisecond the node's clock counts in one millisecond. */
@@ -238,6 +241,9 @@ static void host_decided(void *context, uint64_t token, enum conclave_code code,
 static void host_readable(void *context, uint64_t token, enum conclave_code code)
 {
     struct sim_node *node = context;
+    if (token == RECEIPT_TOKEN) {
+        return; /* sim_record.c checks the checkpoints themselves */
+    }
     if (token < SIM_DOOR_TOKENS) {
         host_decided(context, token, code, (struct slice){0});
     } else if (!node->doomed) {
@@ -364,6 +370,15 @@ uint64_t sim_submit(struct sim *sim, unsigned id, struct slice command, uint64_t
     return token;
 }
 
+/* Waits for a checkpoint of the node's whole tree, as a client that wants a receipt does. This
+ * hurries the checkpoints. */
+static enum conclave_code await_receipt(struct sim_node *node, uint64_t timeout_ms)
+{
+    struct replica_status status;
+    replica_status(node->replica, &status);
+    return replica_await_final(node->replica, status.record_size, RECEIPT_TOKEN, timeout_ms);
+}
+
 uint64_t sim_read(struct sim *sim, unsigned id, uint64_t timeout_ms)
 {
     struct sim_node *node = &sim->nodes[id];
@@ -371,7 +386,10 @@ uint64_t sim_read(struct sim *sim, unsigned id, uint64_t timeout_ms)
     enum conclave_code rv = CONCLAVE_UNREACHABLE;
     if (reachable(sim, node)) {
         sim_host_enter(node);
-        rv = replica_read(node->replica, token, timeout_ms);
+        rv = token % RECEIPT_EVERY == 0 ? await_receipt(node, timeout_ms) : CONCLAVE_OK;
+        if (rv == CONCLAVE_OK) {
+            rv = replica_read(node->replica, token, timeout_ms);
+        }
         sim_host_leave(node);
         sim_node_settle(node);
     }

@@ -438,6 +438,22 @@ static void test_log_held(void **state)
     assert_int_equal(decode(BYTES("\x94\x01\x1c\x00\x07")), CONCLAVE_BAD_REQUEST);
 }
 
+static void test_checkpoint_wanted(void **state)
+{
+    (void)state;
+    struct buffer buffer;
+    struct message message;
+    buffer_init(&buffer, 1024);
+    message_write_checkpoint_size(&buffer, MESSAGE_CHECKPOINT_WANTED, 300);
+    assert_bytes(&buffer, BYTES("\x93\x01\x1d\xcd\x01\x2c"));
+    assert_robust(buffer_slice(&buffer));
+    assert_int_equal(message_decode(&message, 2, buffer_slice(&buffer)), CONCLAVE_OK);
+    assert_true(message.type == MESSAGE_CHECKPOINT_WANTED && message.checkpoint.size == 300);
+    message_close(&message);
+    buffer_close(&buffer);
+    assert_int_equal(decode(BYTES("\x93\x01\x1d\x00")), CONCLAVE_BAD_REQUEST);
+}
+
 static void test_signers(void **state)
 {
     (void)state;
@@ -594,6 +610,7 @@ int main(void)
         cmocka_unit_test(test_lost_log),
         cmocka_unit_test(test_catchup),
         cmocka_unit_test(test_log_held),
+        cmocka_unit_test(test_checkpoint_wanted),
         cmocka_unit_test(test_signers),
         cmocka_unit_test(test_clock),
         cmocka_unit_test(test_catchup_chunk),

@@ -172,7 +172,8 @@ static void count_notes(void *context, unsigned from, unsigned to, struct slice 
     *asks += message.size > 3 && message.data[1] == 1 && message.data[2] == 13;
 }
 
-/* There is at most one checkpoint a second, and none if there is nothing new. */
+/* If no client waits, there is at most one checkpoint a second. There is none if there is nothing
+ * new. */
 static void at_most_one_checkpoint_a_second(void **state)
 {
     (void)state;
@@ -194,6 +195,58 @@ static void at_most_one_checkpoint_a_second(void **state)
     asks = 0;
     world_run(world, 20000);
     assert_int_equal(asks, 0);
+    close_world(world);
+}
+
+/* Admits a member through a node, and waits there for a checkpoint of `size` leaves. Returns how
+ * long the checkpoint took. */
+static uint64_t admit_and_wait_ms(struct world *world, unsigned id, uint64_t size)
+{
+    admit(world, id);
+    assert_int_equal(world_await(world, world_read(world, id, TIMEOUT_MS))->code, CONCLAVE_OK);
+    const struct world_answer *answer =
+        world_await(world, world_await_final(world, id, size, TIMEOUT_MS));
+    assert_int_equal(answer->code, CONCLAVE_OK);
+    return answer->answered_ms - answer->asked_ms;
+}
+
+/* A client that waits at any node needs neither the next second nor the next heartbeat (50 ms). It
+ * waits for the pause of 10 ms, and for at most ten messages and writes of 1 ms each. */
+static void a_waiting_client_gets_its_checkpoint_soon(void **state)
+{
+    (void)state;
+    struct world *world = open_world(3);
+    world->network = (struct world_network){.delay_min_ms = 1, .delay_max_ms = 1};
+    world->disks = (struct world_disks){.write_min_ms = 1, .write_max_ms = 1};
+    world_start_all(world);
+    assert_int_not_equal(world_await_leader(world, TIMEOUT_MS), 0);
+    await_final(world, 1);
+    for (unsigned i = 0; i < 30; i++) {
+        assert_in_range(admit_and_wait_ms(world, i % 3 + 1, 2 + i), 0, 20);
+    }
+    await_final(world, 31);
+    assert_one_record(world, 31);
+    close_world(world);
+}
+
+/* Waiting clients cause no more requests for signatures if nobody answers them. */
+static void failing_checkpoints_are_not_hurried(void **state)
+{
+    (void)state;
+    struct world *world = open_world(3);
+    unsigned asks = 0;
+    world->nodes[2].signs = world->nodes[3].signs = false;
+    world_start_all(world);
+    unsigned leader = world_await_leader(world, TIMEOUT_MS);
+    world->watch.context = &asks;
+    world->watch.sent = count_notes;
+    uint64_t begun_ms = world->now_ms;
+    for (unsigned i = 0; i < 100; i++) {
+        admit(world, leader);
+        (void)world_await_final(world, leader, 2 + i, 100);
+        world_run(world, 50);
+    }
+    assert_in_range(asks, 2, 2 * ((world->now_ms - begun_ms) / 1000 + 1));
     close_world(world);
 }
 
@@ -577,6 +630,8 @@ int main(void)
         cmocka_unit_test(checkpoints_become_final),
         cmocka_unit_test(one_node_is_its_own_majority),
         cmocka_unit_test(at_most_one_checkpoint_a_second),
+        cmocka_unit_test(a_waiting_client_gets_its_checkpoint_soon),
+        cmocka_unit_test(failing_checkpoints_are_not_hurried),
         cmocka_unit_test(a_lost_leader_breaks_nothing),
         cmocka_unit_test(a_returning_node_gets_the_newest_checkpoint),
         cmocka_unit_test(no_majority_no_final),

@@ -12,7 +12,6 @@
 #include "consensus/checkpoint/checkpoint_spread.h"
 #include "consensus/core.h"
 
-#define INTERVAL_MS 1000u
 /* how long a proposal waits for a majority before a newer one replaces it */
 #define PATIENCE_MS 5000u
 #define STUCK_MS    15000u /* time without a new final checkpoint after which it counts as stuck */
@@ -180,7 +179,7 @@ static void propose(struct replica *replica)
         .made_ms = replica->now_ms,
         .size = replica->tree.size,
     };
-    checkpoints->next_ms = replica->now_ms + INTERVAL_MS;
+    checkpoint_pace_began(replica);
     merkle_root(&replica->tree, &proposal.root);
     if (!may_sign(checkpoints, proposal.size, &proposal.root)) {
         return;
@@ -224,6 +223,7 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
     }
     buffer_close(&checkpoints->final_note);
     checkpoints->final_note = kept;
+    checkpoint_pace_finished(replica, claim->size - checkpoints->final.size);
     checkpoints->final = *claim;
     checkpoints->patient_ms = replica->now_ms;
     checkpoint_keep(replica);
@@ -294,12 +294,12 @@ static void make(struct replica *replica)
     /* Another node may have made a later final checkpoint. Nobody would then cosign this one. */
     if (proposal->active && proposal->size > checkpoints->final.size &&
         replica->now_ms - proposal->made_ms < PATIENCE_MS) {
-        checkpoints->next_ms = replica->now_ms + INTERVAL_MS;
+        checkpoint_pace_began(replica);
         ask_others(replica);
     } else if (has_grown(replica)) {
         propose(replica);
     } else if (checkpoint_spread_lacking(replica) && !MUTANT(50)) {
-        checkpoints->next_ms = replica->now_ms + INTERVAL_MS;
+        checkpoint_pace_began(replica);
     } else {
         return;
     }
@@ -345,6 +345,15 @@ void checkpoint_cosigned(struct replica *replica, uint64_t node_id,
 
 /* --- Cosigning --- */
 
+/* Asks for the commit index if the tree is smaller than that of a checkpoint. This node usually has
+ * the entries, but would apply them only after the next heartbeat. */
+static void reach_soon(struct replica *replica, uint64_t size)
+{
+    if (replica->tree.size < size) {
+        read_want_commit(replica);
+    }
+}
+
 void checkpoint_asked(struct replica *replica, uint64_t node_id,
                       const struct message_checkpoint *ask)
 {
@@ -369,6 +378,7 @@ void checkpoint_asked(struct replica *replica, uint64_t node_id,
         checkpoints->asked = claim;
         checkpoints->asked_by = node_id;
         checkpoints->asked_ms = replica->now_ms;
+        reach_soon(replica, claim.size);
     } else {
         replica->messages_dropped++;
         LOG_REPEATING(LOGGER_WARN, node_id, "a checkpoint's signature does not verify",
@@ -464,7 +474,8 @@ static bool is_final(const struct checkpoints *checkpoints, struct slice bytes,
 
 static void confirm_final(struct replica *replica, uint64_t node_id)
 {
-    message_write_checkpoint_held(&replica->message, replica->checkpoints.final.size);
+    message_write_checkpoint_size(&replica->message, MESSAGE_CHECKPOINT_HELD,
+                                  replica->checkpoints.final.size);
     replica_send(replica, node_id);
 }
 
@@ -504,6 +515,7 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
     checkpoints->offered =
         checkpoints->offered_note.status == CONCLAVE_OK ? claim : (struct checkpoint_claim){0};
     checkpoints->offered_by = node_id;
+    reach_soon(replica, claim.size);
 }
 
 /* Takes over the offered final checkpoint once the tree has reached its size. */

@@ -1,9 +1,9 @@
 /* Checkpoints of the transparency log: signed tree heads. docs/RECORD.md, "Checkpoints".
  *
- * The happy path is: the tree has grown and a second has passed -> the leader signs the root ->
- * host->keep makes the signed root durable, and only then the signature is sent -> each other
- * signer compares the root with its own at that size, saves it, and cosigns -> with the signatures
- * of a majority the checkpoint is final, and the leader sends it to every node.
+ * The happy path is: the tree has grown and a checkpoint is due (checkpoint_pace.h) -> the leader
+ * signs the root -> host->keep makes the signed root durable, and only then the signature is sent
+ * -> each other signer compares the root with its own at that size, saves it, and cosigns -> with
+ * the signatures of a majority the checkpoint is final, and the leader sends it to every node.
  *
  * The signers are the nodes of genesis, or of a later set (signer_set.h). If the leader is not a
  * signer, or has lost its key, its followers that are signers make the checkpoints: the first of
@@ -24,6 +24,7 @@
 
 #include "auth/genesis.h"
 #include "auth/signers.h"
+#include "consensus/checkpoint/checkpoint_pace.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"
 #include "record/checkpoint.h"
@@ -98,7 +99,7 @@ struct checkpoints {
     bool awaits_restore;
     uint64_t led_term; /* last term in which this node made checkpoints */
     struct checkpoint_proposal proposal;
-    uint64_t next_ms; /* no new proposal or repetition before this time */
+    struct checkpoint_pace pace;
     /* when a checkpoint last became final here, or this state last lagged far behind */
     uint64_t patient_ms;
     uint64_t grown_ms; /* since when the tree is larger than the final checkpoint; 0: it is not */

@@ -84,13 +84,13 @@ static uint64_t turn_ms(const struct replica *replica)
 
 uint64_t checkpoint_due_ms(struct replica *replica)
 {
-    const struct checkpoints *checkpoints = &replica->checkpoints;
     if (!checkpoint_signs(replica)) {
         return UINT64_MAX;
     }
+    uint64_t next_ms = checkpoint_pace_next_ms(replica);
     if (leads_and_serves(replica)) {
-        return checkpoints->next_ms;
+        return next_ms;
     }
     uint64_t due_ms = turn_ms(replica);
-    return due_ms > checkpoints->next_ms ? due_ms : checkpoints->next_ms;
+    return due_ms > next_ms ? due_ms : next_ms;
 }

@@ -338,6 +338,9 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
     case MESSAGE_CHECKPOINT_HELD:
         checkpoint_held(replica, node_id, message->checkpoint.size);
         break;
+    case MESSAGE_CHECKPOINT_WANTED:
+        checkpoint_pace_wanted(replica, message->checkpoint.size);
+        break;
     case MESSAGE_NODE_KEY:
         signing_receive_key(replica, node_id, &message->node_key);
         break;

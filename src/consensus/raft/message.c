@@ -423,6 +423,7 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         message->note = next_bytes(elements, 1, CHECKPOINT_NOTE_BYTES_MAX);
         break;
     case MESSAGE_CHECKPOINT_HELD:
+    case MESSAGE_CHECKPOINT_WANTED:
         message->checkpoint.size = next_size(elements);
         break;
     case MESSAGE_NODE_KEY:
@@ -463,7 +464,7 @@ enum conclave_code message_decode(struct message *message, uint64_t sender, stru
     }
     uint64_t version = next_u64(&elements);
     uint64_t type = next_u64(&elements);
-    if (elements.bad || type > MESSAGE_LOG_HELD) {
+    if (elements.bad || type > MESSAGE_CHECKPOINT_WANTED) {
         rv = CONCLAVE_BAD_REQUEST;
         goto err_after_parse;
     }

@@ -34,8 +34,9 @@
  *  26 node key               [1, 26, key: bin 32, proof: bin 64] (signer_set.h)
  *  27 signers                [1, 27, set: bin, signature: bin 64]; an empty signature requests one
  *  28 log held               [1, 28, term, index] (known_progress.h)
+ *  29 checkpoint wanted      [1, 29, size]: a client waits for a receipt (checkpoint_pace.h)
  *
- * Messages 24 to 28 are sent only to nodes that support state machine version 4. Earlier releases
+ * Messages 24 to 29 are sent only to nodes that support state machine version 4. Earlier releases
  * do not know them and count them as malformed.
  *
  * Messages 1 to 6 are those of Raft (Ongaro, "Consensus: Bridging Theory and Practice", figure
@@ -86,7 +87,8 @@ enum message_type {
     MESSAGE_CLOCK_ANSWER = 25,
     MESSAGE_NODE_KEY = 26,
     MESSAGE_SIGNERS = 27,
-    MESSAGE_LOG_HELD = 28
+    MESSAGE_LOG_HELD = 28,
+    MESSAGE_CHECKPOINT_WANTED = 29
 };
 
 struct message_forward {
@@ -188,7 +190,7 @@ struct message {
         struct message_forward_result forward_result;
         struct message_read_round read_round;
         struct message_read_ask read_ask;
-        struct message_checkpoint checkpoint; /* 13 and 14; 16 has only the size */
+        struct message_checkpoint checkpoint; /* 13 and 14; 16 and 29 have only the size */
         struct slice note;                    /* 15 */
         struct message_repair repair;         /* 17 and 18 */
         struct message_lost_log lost_log;     /* 19 and 20 */
@@ -232,7 +234,7 @@ void message_write_read_answer(struct buffer *buffer, const struct message_read_
 void message_write_checkpoint(struct buffer *buffer, enum message_type type,
                               const struct message_checkpoint *checkpoint);
 void message_write_checkpoint_final(struct buffer *buffer, struct slice note);
-void message_write_checkpoint_held(struct buffer *buffer, uint64_t size);
+void message_write_checkpoint_size(struct buffer *buffer, enum message_type type, uint64_t size);
 void message_write_repair(struct buffer *buffer, enum message_type type,
                           const struct message_repair *repair);
 void message_write_lost_log(struct buffer *buffer, enum message_type type,

@@ -226,9 +226,10 @@ void message_write_checkpoint_final(struct buffer *buffer, struct slice note)
     codec_write_bytes(buffer, note);
 }
 
-void message_write_checkpoint_held(struct buffer *buffer, uint64_t size)
+void message_write_checkpoint_size(struct buffer *buffer, enum message_type type, uint64_t size)
 {
-    write_head(buffer, MESSAGE_CHECKPOINT_HELD, 1);
+    ASSERT(type == MESSAGE_CHECKPOINT_HELD || type == MESSAGE_CHECKPOINT_WANTED);
+    write_head(buffer, type, 1);
     codec_write_u64(buffer, size);
 }
 

@@ -101,6 +101,11 @@ enum conclave_code read_enter(struct replica *replica, uint64_t token, uint64_t 
     return enter(replica, &request);
 }
 
+void read_want_commit(struct replica *replica)
+{
+    replica->reads.commit_wanted = true;
+}
+
 /* --- The leader's rounds --- */
 
 static bool is_quick(const struct reads *reads, uint64_t node_id)
@@ -186,6 +191,7 @@ static void start_question(struct replica *replica)
     struct reads *reads = &replica->reads;
     list_move(&reads->asked, &reads->waiting);
     reads->active = true;
+    reads->commit_wanted = false;
     reads->number++;
     reads->again_ms = replica->now_ms + replica->config.heartbeat_ms;
     send_question(replica);
@@ -211,7 +217,7 @@ void read_run(struct replica *replica)
         }
         return;
     }
-    if (reads->waiting.first == NULL) {
+    if (reads->waiting.first == NULL && !(can_ask && reads->commit_wanted)) {
         return;
     }
     if (!reads->iteration_ends) {

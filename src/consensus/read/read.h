@@ -45,6 +45,7 @@ struct reads {
 
     bool iteration_ends; /* the event loop's iteration ends, so a round or request may begin */
     bool active;         /* a round or request is in progress */
+    bool commit_wanted;  /* the next request begins even if no read waits */
     uint64_t number;
     uint64_t again_ms; /* time of the next repetition */
     /* The present round: */
@@ -62,6 +63,9 @@ void read_close(struct reads *reads);
 /* Adds a read of this node's host. Returns NO_MEMORY. */
 enum conclave_code read_enter(struct replica *replica, uint64_t token, uint64_t deadline_ms)
     MUST_USE;
+
+/* Makes a follower ask the leader for its commit index, as a read does. */
+void read_want_commit(struct replica *replica);
 
 /* Starts a round or a request if possible, or repeats the present one. Does not serve reads. */
 void read_run(struct replica *replica);

@@ -1,0 +1,41 @@
+/* Decides how soon one checkpoint follows another.
+ *
+ * Each checkpoint costs every node signatures and synced writes. So a node makes one a second,
+ * unless a client waits for a receipt. The node of that client tells the signers, and the next
+ * checkpoint follows the last one after a short pause. The pause grows with the load, so receipts
+ * take only a small part of the time of a busy cluster.
+ *
+ * The pace does not affect safety. If a message is lost or a checkpoint fails, the next one is made
+ * after a second.
+ */
+#ifndef CONSENSUS_CHECKPOINT_PACE_H
+#define CONSENSUS_CHECKPOINT_PACE_H
+
+#include <stdint.h>
+
+struct replica;
+
+struct checkpoint_pace {
+    uint64_t wanted_size; /* a client of some node has waited for a checkpoint of this size */
+    uint64_t last_ms;     /* when this node last made or repeated a checkpoint */
+    uint64_t next_ms;     /* when it may do so again */
+    uint64_t hurried_ms;  /* the same, while a client waits */
+};
+
+/* Records that this node makes or repeats a checkpoint now. */
+void checkpoint_pace_began(struct replica *replica);
+
+/* Records that a checkpoint has become final, with `new_leaves` more than the previous one. */
+void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves);
+
+/* Records that a client of this node waits for a checkpoint of `size` leaves, and tells the
+ * signers. */
+void checkpoint_pace_hurry(struct replica *replica, uint64_t size);
+
+/* Handles that message of another node. */
+void checkpoint_pace_wanted(struct replica *replica, uint64_t size);
+
+/* Returns the earliest time at which this node may make or repeat a checkpoint. */
+uint64_t checkpoint_pace_next_ms(const struct replica *replica);
+
+#endif
