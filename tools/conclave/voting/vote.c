@@ -38,24 +38,48 @@ static int take_file(struct cli *cli, struct draft *draft)
     return taken ? 0 : cli_usage(cli, "%s: %s", path, draft->problem);
 }
 
-/* Returns the author's entry on the poll's roll as a new reference, or NULL with `status` set. */
-static json_t *find_voter(struct cli *cli, const char *poll, int *status)
+/* Returns the author's entry in a page of the roll as a new reference, or NULL. Sets `after` to the
+ * last member of the page if another page follows, else to "". */
+static json_t *find_in_page(const struct cli *cli, const json_t *page,
+                            char after[LIMIT_ID_BYTES + 1])
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", poll);
-    json_t *roll = session_list(cli, "poll.roll", &params, "member", status);
-    json_t *voter = NULL;
+    const char *member = "";
     size_t i;
     json_t *item;
-    json_array_foreach(json_object_get(roll, "items"), i, item)
+    json_array_foreach(json_object_get(page, "items"), i, item)
     {
-        if (strcmp(convert_text(item, "member"), cli->author) == 0) {
-            voter = json_incref(item);
+        member = convert_text(item, "member");
+        if (strcmp(member, cli->author) == 0) {
+            return json_incref(item);
         }
     }
-    json_decref(roll);
-    if (voter == NULL && *status == 0) {
+    snprintf(after, LIMIT_ID_BYTES + 1, "%s", convert_bool(page, "more") ? member : "");
+    return NULL;
+}
+
+/* Returns the author's entry on the poll's roll as a new reference, or NULL with `status` set. One
+ * query is enough, except with nodes that support only state machine version 3. They ignore
+ * `member`. */
+static json_t *find_voter(struct cli *cli, const char *poll, int *status)
+{
+    char after[LIMIT_ID_BYTES + 1] = "";
+    enum conclave_code code;
+    json_t *voter;
+    do {
+        struct body params;
+        body_init(&params);
+        body_text(&params, "id", poll);
+        body_text(&params, "member", cli->author);
+        if (after[0] != '\0') {
+            body_text(&params, "after", after);
+        }
+        json_t *page = session_try_since(cli, "poll.roll", &params, 0, &code);
+        voter = find_in_page(cli, page, after);
+        json_decref(page);
+    } while (voter == NULL && after[0] != '\0');
+    if (code != CONCLAVE_OK && code != CONCLAVE_UNKNOWN_MEMBER) {
+        *status = cli_failure(cli, NULL);
+    } else if (voter == NULL) {
         *status = cli_error(cli, CONCLAVE_NOT_ON_ROLL, NULL, "%s is not on the roll of the poll %s",
                             cli->author, poll);
     }
