@@ -2,6 +2,8 @@
  *
  * One endpoint is enough: its answer to `hello` has all nodes, and each of them is then asked for
  * its status. If no endpoint answers, the endpoints are shown with the reasons. */
+#include <string.h>
+
 #include "client/connection.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
@@ -17,12 +19,24 @@ static void print_json(const struct output *output, const struct cluster_view *v
     output_json(output, "status", whole);
 }
 
+/* Returns true if the command's endpoints are the cluster's nodes, in the same order. */
+static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view *view)
+{
+    bool same = cli->endpoint_count == view->node_count;
+    for (size_t i = 0; same && i < view->node_count; i++) {
+        same = strcmp(cli->endpoints[i], view->nodes[i].address) == 0;
+    }
+    return same;
+}
+
 static int run_status(struct cli *cli)
 {
     struct cluster_view view = {.leader = SIZE_MAX,
                                 .deadline_ms = client_now_ms() + cli->timeout_ms};
     int status = cluster_view_find(cli, &view);
     if (status == 0 && view.named) {
+        /* Lend the view the command's client if it fits, which saves a TLS handshake. */
+        view.client = endpoints_are_nodes(cli, &view) ? cli->client : NULL;
         status = cluster_view_ask(cli, &view, true);
     }
     if (status == 0) {
@@ -39,6 +53,9 @@ static int run_status(struct cli *cli)
             own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
         }
         status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER) : 0;
+    }
+    if (view.client == cli->client) {
+        view.client = NULL;
     }
     cluster_view_close(&view);
     if (status == 0) {
