@@ -21,6 +21,8 @@ exit status: 0 measured, 1 failed, 2 wrong usage
 
 const READS = [['status'], ['todo'], ['tally', 'lunch'], ['poll', 'list'], ['poll', 'show', 'lunch'], ['member', 'show', 'ada']];
 const VOTE_EVERY_MS = 100; // under load
+// Runs a command, and writes its microseconds to standard error. A shell takes the time, because Node.js needs 4 ms to start any program.
+const TIMED = 'begun=${EPOCHREALTIME/[.,]}; "$@" || exit; echo $((${EPOCHREALTIME/[.,]} - begun)) >&2';
 
 const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1];
 const median = (values) => percentile(values, 0.5);
@@ -42,15 +44,16 @@ class Bench {
   constructor(cluster, options) {
     this.cluster = cluster;
     this.options = options;
-    this.environment = { CONCLAVE_RECEIPTS: path.join(cluster.directory, 'receipts') };
+    this.environment = { CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_CA: path.join(cluster.data, 'certs/ca.pem'),
+      CONCLAVE_RECEIPTS: path.join(cluster.directory, 'receipts') };
   }
 
   // Runs conclave, which must succeed. Returns its output and its time.
   async timed(args, key) {
-    const begunMs = performance.now();
-    const result = await this.cluster.conclave(args, { key, programs: this.options.programs, environment: this.environment });
+    const result = await run('bash', ['-c', TIMED, 'bash', path.join(this.options.programs, 'conclave'), ...args],
+      { environment: { ...this.environment, CONCLAVE_KEY: key } });
     if (result.status !== 0) throw new Error(`conclave ${args.join(' ')}: ${result.error}`);
-    return { out: result.out, ms: performance.now() - begunMs };
+    return { out: result.out, ms: Number(/(\d+)\n$/.exec(result.error)[1]) / 1000 };
   }
 
   async voteMs(key, withReceipt) {
@@ -66,7 +69,7 @@ class Bench {
     const times = [];
     let ended = false;
     const load = run(path.join(binaryDirectory, 'conclave-bench'), ['--endpoint', cluster.endpoints(), '--key', path.join(cluster.data, 'chair.key'),
-      '--ca', path.join(cluster.data, 'certs/ca.pem'), '--connections', '4', '--pipeline', '64', '--seconds', String(this.options.seconds), '--json', file])
+      '--ca', this.environment.CONCLAVE_CA, '--connections', '4', '--pipeline', '64', '--seconds', String(this.options.seconds), '--json', file])
       .finally(() => { ended = true; });
     while (!ended) {
       const [ms] = await Promise.all([this.voteMs(key, withReceipt), pause(VOTE_EVERY_MS)]);
