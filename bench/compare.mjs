@@ -92,12 +92,13 @@ function ratioRows() {
     const ballots = perRound('ballots', 'three', rate);
     const votes = perRound('ballots', 'etcd', rate);
     const absolute = (part, system) => `${text(part, 'three', rate)} and ${text(part, system, rate)} a second`;
-    row('ballots a second, best over the clients, of etcd\'s vote transaction', 'at least 2.5', ratios(ballots, votes),
-        (ratio) => ratio >= 2.5, absolute('ballots', 'etcd'));
+    row('ballots a second, best over the clients, of etcd\'s vote transaction', 'at least 3', ratios(ballots, votes),
+        (ratio) => ratio >= 3, absolute('ballots', 'etcd'));
     row('the same, with a connection for each client, in both', 'at least 2.5', ratios(perRound('apart', 'three', rate), perRound('apart', 'etcd', rate)),
         (ratio) => ratio >= 2.5, absolute('apart', 'etcd'));
     row('ballots a second, of the skeleton with two verify threads', 'at least 0.85', ratios(ballots, perRound('ballots', 'floor', rate)),
         (ratio) => ratio >= 0.85, absolute('ballots', 'floor'));
+    row('the skeleton, of etcd\'s vote transaction', 'at least 3', ratios(perRound('ballots', 'floor', rate), votes), (ratio) => ratio >= 3);
     row('ballots a second with signatures counted out, of etcd\'s vote transaction', 'at least 10', ratios(perRound('ballots', 'unsigned', rate), votes),
         (ratio) => ratio >= 10, `${text('ballots', 'unsigned', rate)} a second`);
     const questions = perRound('questions', 'three', rate);
@@ -110,8 +111,8 @@ function ratioRows() {
     const p99 = (sample) => sample.p99;
     row('64 clients, p99, of etcd\'s', 'at most 0.25', ratios(perRound('ballots', 'three', p99, 64), perRound('ballots', 'etcd', p99, 64)),
         (ratio) => ratio <= 0.25, `${text('ballots', 'three', p99, 64)} and ${text('ballots', 'etcd', p99, 64)} ms`);
-    row('linearizable reads a second, of etcd\'s', 'at least 10', ratios(perRound('reads', 'three', rate), perRound('reads', 'etcd', rate)),
-        (ratio) => ratio >= 10, absolute('reads', 'etcd'));
+    row('linearizable reads a second, of etcd\'s', 'at least 12', ratios(perRound('reads', 'three', rate), perRound('reads', 'etcd', rate)),
+        (ratio) => ratio >= 12, absolute('reads', 'etcd'));
 }
 
 function numbers(name) {
@@ -157,6 +158,20 @@ function sizeRows() {
     const file = join(raw, 'size.serving_ms');
     row('kill -9 of all three to serving, ms', 'under 1000 (10 million)', existsSync(file) ? [Number(readFileSync(file, 'utf8'))] : [],
         (ms) => ms < 1000, existsSync(join(raw, 'size.disk_kb')) ? `${format(Number(readFileSync(join(raw, 'size.disk_kb'), 'utf8')) / 1024)} MB on disk` : '');
+}
+
+// Returns a table of how the files of a node grow with the ballots. Their sizes for 100 million ballots are extrapolated from the second half of
+// the measurements.
+function growthTable() {
+    const file = join(raw, 'size.growth');
+    const steps = existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n').map((line) => line.split(' ').map(Number)) : [];
+    if (steps.length < 4) return [];
+    const [quarter, half, last] = [4, 2, 1].map((part) => steps[Math.floor(steps.length / part) - 1]);
+    const perBallot = (from, to, column) => (to[column] - from[column]) / (to[0] - from[0]);
+    return ['', `| file | bytes a ballot, second quarter | second half | MB with ${last[0]} ballots | depth of the tree | GB with 100 million |`,
+        '| --- | ---: | ---: | ---: | ---: | ---: |',
+        ...[['log', 1], ['state', 3]].map(([name, column]) => `| ${name} | ${format(perBallot(quarter, half, column))} | ${format(perBallot(half, last, column))} | ` +
+            `${format(last[column] / 1e6)} | ${last[column + 1]} | ${format((last[column] + perBallot(half, last, column) * (1e8 - last[0])) / 1e9)} |`)];
 }
 
 // --- Charts -----
@@ -265,7 +280,7 @@ sizeRows();
 closeRows();
 const stolen = samples.map((sample) => sample.stolen).filter((value) => value > 0.2).length;
 const steal = `${samples.length} measurements; in ${stolen} of them the hypervisor took more than 0.2 cores.`;
-const table = ['| what | target | median | each round | figures | |', '| --- | --- | --- | --- | --- | --- |', ...rows, '', steal, '', ...figures(), ''].join('\n');
+const table = ['| what | target | median | each round | figures | |', '| --- | --- | --- | --- | --- | --- |', ...rows, '', steal, '', ...figures(), ...growthTable(), ''].join('\n');
 writeFileSync(join(out, 'table.md'), table);
 draw();
 process.stdout.write(table);
