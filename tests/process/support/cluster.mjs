@@ -79,7 +79,7 @@ async function isFree(port) {
   return server !== null;
 }
 
-async function takePortBase() {
+export async function takePortBase() {
   const first = Math.floor(Math.random() * BASES);
   for (let i = 0; i < BASES; i++) {
     const base = FIRST_BASE + ((first + i) % BASES) * BASE_PORTS;
