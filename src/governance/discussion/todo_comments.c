@@ -179,6 +179,9 @@ enum conclave_code todo_comments(const struct todo *todo)
     if (!member_contributes(todo->member)) {
         return CONCLAVE_OK; /* the member may not comment */
     }
+    if (!todo_has_room(todo, 0, 0)) {
+        return CONCLAVE_OK; /* comments have no deadline, so they come after all items with one */
+    }
     enum conclave_code code = add_mentions(&source);
     if (code == CONCLAVE_OK) {
         code = add_owned(&source);

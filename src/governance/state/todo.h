@@ -49,6 +49,10 @@ struct todo_waiting {
 /* Adds an item. Copies its texts. Of many items only the soonest are kept. */
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item) MUST_USE;
 
+/* Returns false if the list is full of sooner items, so that it would drop an item with these
+ * times. A source can then save the reads for the item. `due_ms` is 0 for no deadline. */
+bool todo_has_room(const struct todo *todo, uint64_t due_ms, uint64_t since_ms);
+
 #define DECLARE_SOURCE(function_) enum conclave_code function_(const struct todo *todo) MUST_USE;
 TODO_SOURCES(DECLARE_SOURCE)
 #undef DECLARE_SOURCE

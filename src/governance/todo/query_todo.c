@@ -80,9 +80,27 @@ static struct slice cut_title(struct slice text)
     return slice_of(text.data, size);
 }
 
+static struct entry entry_of(const struct todo_list *list, uint64_t due_ms, uint64_t since_ms)
+{
+    return (struct entry){.due_ms = due_ms == 0 ? UINT64_MAX : due_ms,
+                          .since_ms = since_ms,
+                          .offset = list->items.size};
+}
+
+bool todo_has_room(const struct todo *todo, uint64_t due_ms, uint64_t since_ms)
+{
+    const struct todo_list *list = todo->list;
+    const struct entry entry = entry_of(list, due_ms, since_ms);
+    /* After entries were dropped, the first `limit` entries are sorted. */
+    return !list->dropped || compare(&entry, &list->entries[list->limit - 1]) < 0;
+}
+
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item)
 {
     struct todo_list *list = todo->list;
+    if (!todo_has_room(todo, item->due_ms, item->since_ms)) {
+        return CONCLAVE_OK;
+    }
     enum conclave_code code = list->count == 2 * list->limit ? keep_soonest(list) : CONCLAVE_OK;
     if (code != CONCLAVE_OK) {
         return code;
@@ -95,13 +113,10 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         .detail = slice_of_text(item->detail == NULL ? "" : item->detail),
         .since = item->since_ms,
         .due = item->due_ms};
-    size_t offset = list->items.size;
+    struct entry entry = entry_of(list, item->due_ms, item->since_ms);
     query_put_item(todo->query, &packed, &list->items);
-    list->entries[list->count++] =
-        (struct entry){.due_ms = item->due_ms == 0 ? UINT64_MAX : item->due_ms,
-                       .since_ms = item->since_ms,
-                       .offset = offset,
-                       .size = list->items.size - offset};
+    entry.size = list->items.size - entry.offset;
+    list->entries[list->count++] = entry;
     return list->items.status;
 }
 

@@ -50,7 +50,8 @@ static enum conclave_code add_review(const struct todo *todo, const struct journ
     struct key key;
     bool reviewed;
     bool was_author = false;
-    if (!reviewer_is(todo->member, journey->by) || journey->author == todo->member->number) {
+    if (!reviewer_is(todo->member, journey->by) || journey->author == todo->member->number ||
+        !todo_has_room(todo, journey->due_ms, journey->since_ms)) {
         return CONCLAVE_OK;
     }
     review_key(&key, journey->number, journey->round, todo->member->number);
