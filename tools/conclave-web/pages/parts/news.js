@@ -6,7 +6,7 @@ import { keep, readKept } from '../lib/kept.js';
 import { counted } from '../lib/steps.js';
 import { Time } from '../lib/time.js';
 
-const COUNTED_MOST = 1000;
+const COUNTED_MOST = 100;
 
 /** @param {{proposal: any, reviews: any[], member: string, compare: (revision: string) => void}} props */
 export function News({ proposal, reviews, member, compare }) {
@@ -27,5 +27,5 @@ export function News({ proposal, reviews, member, compare }) {
   return html`<div class="note" role="group" aria-label="New since your last visit"><p><b>New since <${Time} at=${seen.time} /></b></p><ul>
     ${newText && html`<li>The text was revised. <button type="button" class="link" onClick=${() => compare(seen.revision)}>See what changed</button></li>`}
     ${newReviews.length > 0 && html`<li><a href="#reviews">${counted(newReviews.length, 'review')}</a></li>`}
-    ${newComments.length > 0 && html`<li><a href=${`#comment-${newComments[0].comment}`}>${counted(newComments.length, 'comment')}</a></li>`}</ul></div>`;
+    ${newComments.length > 0 && html`<li><a href=${`#comment-${newComments[0].comment}`}>${comments.value.more && 'At least '}${counted(newComments.length, 'comment')}</a></li>`}</ul></div>`;
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useLoaded, useAnswer } from '../lib/answer.js';
 import { get, list, pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
+import { useIdentity } from '../lib/keys.js';
 import { useReader } from '../lib/reader.js';
 import { navigate } from '../lib/router.js';
 import { saveAnswer } from '../lib/save.js';
@@ -67,7 +68,8 @@ export function Calendar({ search }) {
   const { id, chair } = useReader();
   const own = id !== '' && search.get('show') !== 'all';
   const member = own ? id : undefined;
-  const events = useLoaded(`calendar of ${member}`, () => loadEvents(member), (event) => !event.type.startsWith('ballot.') && !event.type.startsWith('comment.'));
+  const isKnown = useIdentity() !== undefined; // until then, the page would load the calendar of all members
+  const events = useLoaded(isKnown ? `calendar of ${member}` : null, () => loadEvents(member), (event) => !event.type.startsWith('ballot.') && !event.type.startsWith('comment.'));
   const show = (/** @type {any} */ event) => navigate(event.target.checked ? '/calendar' : '/calendar?show=all', { replace: true });
   return html`<${Heading} title="Calendar" actions=${chair && html`<a class="button" href="/chair/meeting">Call a meeting</a>`}>Meetings and deadlines, in the time of your device (${timeZone()}).</${Heading}>
     ${id && html`<label class="choice"><input type="checkbox" checked=${own} onChange=${show} />Only what concerns me</label>`}
