@@ -27,6 +27,7 @@
 #include "base/file_owner.h"
 #include "base/logger.h"
 #include "base/memory.h"
+#include "base/whole_file.h"
 #include "daemon/recover_record.h"
 #include "daemon/settings.h"
 #include "service/settings_file.h"
@@ -365,39 +366,31 @@ static void print_report(const struct recover *recover, const char *lacks)
 
 /* --- The file --- */
 
-static bool sync_directory(const char *path)
-{
-    char copy[SETTINGS_VALUE_BYTES];
-    (void)snprintf(copy, sizeof copy, "%s", path);
-    int fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool synced = fd >= 0 && fsync(fd) == 0;
-    return fd >= 0 && close(fd) == 0 && synced;
-}
-
-/* Writes the backup to a temporary file, and renames it when it is complete. */
+/* Writes the backup, which gets its name when it is complete. */
 static enum conclave_code write_backup(struct recover *recover)
 {
-    char part[SETTINGS_VALUE_BYTES + 16u];
-    (void)snprintf(part, sizeof part, "%s.partial", recover->out);
-    int fd = open(part, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    struct whole_file whole;
+    whole_file_remove_abandoned(recover->out);
+    int fd = whole_file_open(&whole, recover->out, 0600) ? fcntl(whole.fd, F_DUPFD_CLOEXEC, 0) : -1;
     FILE *file = fd < 0 ? NULL : fdopen(fd, "w+b");
     if (file == NULL) {
-        settings_error_set(&recover->error, "%s: cannot be made: %s", part, strerror(errno));
+        settings_error_set(&recover->error, "%s: cannot be made: %s", recover->out,
+                           strerror(errno));
+        whole_file_close(&whole);
         return CONCLAVE_IO;
     }
     enum conclave_code code = recover_record_write(&recover->record, file, &recover->error);
-    if (code == CONCLAVE_OK && !file_owner_follow(fd, "", recover->longest->path)) {
-        (void)fprintf(stderr, "conclaved: %s: cannot be given to the owner of %s: %s\n",
-                      recover->out, recover->longest->path, strerror(errno));
-    }
     bool closed = fclose(file) == 0;
-    if (code == CONCLAVE_OK &&
-        (!closed || link(part, recover->out) != 0 || !sync_directory(recover->out))) {
+    if (code == CONCLAVE_OK && (!closed || !whole_file_commit(&whole, WHOLE_FILE_NEW))) {
         settings_error_set(&recover->error, "%s: cannot be written: %s", recover->out,
                            strerror(errno));
         code = CONCLAVE_IO;
     }
-    (void)unlink(part);
+    if (code == CONCLAVE_OK && !file_owner_follow(whole.fd, "", recover->longest->path)) {
+        (void)fprintf(stderr, "conclaved: %s: cannot be given to the owner of %s: %s\n",
+                      recover->out, recover->longest->path, strerror(errno));
+    }
+    whole_file_close(&whole);
     return code;
 }
 

@@ -2,8 +2,11 @@
  * CUT_OFF_BEFORE; without it, nothing happens. Changes are: opening a file for writing, writing to
  * it, and creating, removing or changing a name. Output to terminals, pipes and sockets does not
  * count. Changes by functions that are missing in this file are not counted.
+ *
+ * If NO_UNNAMED_FILES is set, O_TMPFILE fails as it does on NFS.
  */
 #include <dlfcn.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -31,6 +34,10 @@ static int open_by(const char *name, const char *path, int flags, mode_t mode)
 {
     int (*system_open)(const char *, int, ...);
     SYSTEM(system_open, name);
+    if ((flags & O_TMPFILE) == O_TMPFILE && getenv("NO_UNNAMED_FILES") != NULL) {
+        errno = EOPNOTSUPP;
+        return -1;
+    }
     if ((flags & O_ACCMODE) != O_RDONLY) {
         before_change();
     }
@@ -94,6 +101,14 @@ int link(const char *from, const char *to)
     SYSTEM(system_link, "link");
     before_change();
     return system_link(from, to);
+}
+
+int linkat(int from_directory, const char *from, int to_directory, const char *to, int flags)
+{
+    int (*system_linkat)(int, const char *, int, const char *, int);
+    SYSTEM(system_linkat, "linkat");
+    before_change();
+    return system_linkat(from_directory, from, to_directory, to, flags);
 }
 
 int unlink(const char *path)

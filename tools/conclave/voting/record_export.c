@@ -2,7 +2,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <signal.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -119,23 +118,6 @@ int record_show(struct cli *cli, json_t *decision)
 
 /* --- Files --- */
 
-/* Writes a file. Signals that end the program wait, so that no unfinished file stays behind. */
-static bool write_whole(const char *path, struct slice text)
-{
-    sigset_t ending;
-    sigset_t before;
-    (void)sigemptyset(&ending);
-    (void)sigaddset(&ending, SIGHUP);
-    (void)sigaddset(&ending, SIGINT);
-    (void)sigaddset(&ending, SIGTERM);
-    (void)pthread_sigmask(SIG_BLOCK, &ending, &before);
-    bool written = whole_file_write(path, text, 0644, WHOLE_FILE_REPLACE_UNSYNCED);
-    int cause = errno;
-    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
-    errno = cause;
-    return written;
-}
-
 /* Syncs all files that were written. Returns false on failure, with errno set. */
 static bool sync_directory(const char *path)
 {
@@ -184,7 +166,8 @@ static int keep_record(struct records *records, const char *decision)
         return cli_error(records->cli, CONCLAVE_IO, "move it away, or export to another directory",
                          "%s is not a record of decision %s", path, decision);
     }
-    if (!write_whole(path, buffer_slice(&records->markdown))) {
+    if (!whole_file_write(path, buffer_slice(&records->markdown), 0644,
+                          WHOLE_FILE_REPLACE_UNSYNCED)) {
         return cli_error(records->cli, errno == ENOSPC ? CONCLAVE_DISK_FULL : CONCLAVE_IO, "",
                          "cannot write %s: %s", path, strerror(errno));
     }
