@@ -11,7 +11,8 @@
 #define PIECE_BYTES 65536u
 #define SCHEMA_HEAD "{\"schema\":\""
 #define BACKUP_ANY  SCHEMA_HEAD "conclave.backup."
-#define BACKUP_THIS SCHEMA_HEAD BACKUP_HEAD_SCHEMA "\""
+#define BACKUP_FULL SCHEMA_HEAD BACKUP_HEAD_SCHEMA "\""
+#define HEAD_BYTES  64u
 
 /* --- Hashes --- */
 
@@ -113,27 +114,34 @@ static enum conclave_code find_last_line(FILE *file, uint64_t *before,
     return CONCLAVE_OK;
 }
 
-static enum conclave_code check_head(FILE *file, struct codec_error *error)
+static enum conclave_code check_head(FILE *file, const char *schema, struct codec_error *error)
 {
-    char head[sizeof BACKUP_THIS];
-    size_t size = fseeko(file, 0, SEEK_SET) == 0 ? fread(head, 1, sizeof head - 1, file) : 0;
+    char expected[HEAD_BYTES];
+    char head[HEAD_BYTES];
+    (void)snprintf(expected, sizeof expected, SCHEMA_HEAD "%s\"", schema);
+    size_t size = fseeko(file, 0, SEEK_SET) == 0 ? fread(head, 1, strlen(expected), file) : 0;
     head[size] = '\0';
     if (ferror(file)) {
         return CONCLAVE_IO;
     }
-    if (strcmp(head, BACKUP_THIS) == 0) {
+    if (strcmp(head, expected) == 0) {
         return CONCLAVE_OK;
+    }
+    if (strncmp(head, BACKUP_FULL, sizeof BACKUP_FULL - 1) == 0) {
+        codec_error_set(error, "this is a full backup, not a part of an incremental one");
+        return CONCLAVE_BAD_REQUEST;
     }
     if (strncmp(head, BACKUP_ANY, sizeof BACKUP_ANY - 1) == 0) {
         codec_error_set(error, "a backup of another version than this program reads, which is %s",
-                        BACKUP_HEAD_SCHEMA);
+                        schema);
         return CONCLAVE_BAD_VERSION;
     }
     codec_error_set(error, "this is no backup: its first line is not that of one");
     return CONCLAVE_BAD_REQUEST;
 }
 
-static enum conclave_code check_file(FILE *file, uint8_t *sha256, struct codec_error *error)
+static enum conclave_code check_file(FILE *file, const char *schema, uint8_t *sha256,
+                                     struct codec_error *error)
 {
     static const char checksum_head[] = SCHEMA_HEAD "conclave.sha256.";
     char found[BACKUP_CHECKSUM_LINE_BYTES];
@@ -145,7 +153,7 @@ static enum conclave_code check_file(FILE *file, uint8_t *sha256, struct codec_e
         return code;
     }
     if (strncmp(found, checksum_head, sizeof checksum_head - 1) != 0) {
-        code = check_head(file, error);
+        code = check_head(file, schema, error);
         if (code == CONCLAVE_OK) {
             codec_error_set(error, "the backup was cut off, or its end is damaged: its last line "
                                    "is no checksum");
@@ -165,11 +173,12 @@ static enum conclave_code check_file(FILE *file, uint8_t *sha256, struct codec_e
     if (sha256 != NULL) {
         memcpy(sha256, hash.digest, sizeof hash.digest);
     }
-    return check_head(file, error);
+    return check_head(file, schema, error);
 }
 
-enum conclave_code backup_file_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
-                                     struct codec_error *error)
+enum conclave_code backup_file_check_as(const char *path, const char *schema,
+                                        uint8_t sha256[BACKUP_SHA256_BYTES],
+                                        struct codec_error *error)
 {
     ASSERT(path != NULL && error != NULL);
     FILE *file = fopen(path, "rbe");
@@ -178,11 +187,17 @@ enum conclave_code backup_file_check(const char *path, uint8_t sha256[BACKUP_SHA
         codec_error_set(error, "it cannot be read: %s", strerror(errno));
         return code;
     }
-    enum conclave_code code = check_file(file, sha256, error);
+    enum conclave_code code = check_file(file, schema, sha256, error);
     if (code == CONCLAVE_IO || code == CONCLAVE_NO_MEMORY) {
         codec_error_set(error, "it cannot be read: %s",
                         code == CONCLAVE_IO ? strerror(errno) : conclave_code_text(code));
     }
     (void)fclose(file);
     return code;
+}
+
+enum conclave_code backup_file_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
+                                     struct codec_error *error)
+{
+    return backup_file_check_as(path, BACKUP_HEAD_SCHEMA, sha256, error);
 }

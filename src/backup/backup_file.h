@@ -14,6 +14,7 @@
 #include "codec/envelope.h"
 
 #define BACKUP_HEAD_SCHEMA     "conclave.backup.v1"
+#define BACKUP_PART_SCHEMA     "conclave.backup.part.v1"
 #define BACKUP_CHECKSUM_SCHEMA "conclave.sha256.v1"
 #define BACKUP_SHA256_BYTES    32u
 
@@ -46,5 +47,10 @@ enum conclave_code backup_file_seal(FILE *file) MUST_USE;
  * truncated or damaged. */
 enum conclave_code backup_file_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
                                      struct codec_error *error) MUST_USE;
+
+/* Does the same for a file whose first line has another schema. */
+enum conclave_code backup_file_check_as(const char *path, const char *schema,
+                                        uint8_t sha256[BACKUP_SHA256_BYTES],
+                                        struct codec_error *error) MUST_USE;
 
 #endif

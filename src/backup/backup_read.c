@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backup/backup_source.h"
 #include "base/buffer.h"
 #include "base/memory.h"
 
@@ -136,8 +137,9 @@ static enum conclave_code read_entry(struct reading *reading, const json_t *line
     return reading->on_entry(reading->context, &entry, reading->error);
 }
 
-static enum conclave_code read_lines(struct reading *reading, FILE *file)
+static enum conclave_code read_lines(struct reading *reading, const struct backup_source *source)
 {
+    FILE *file = source->file;
     char *text = NULL;
     size_t capacity = 0;
     ssize_t size;
@@ -157,7 +159,7 @@ static enum conclave_code read_lines(struct reading *reading, FILE *file)
     }
     free(text);
     if (code == CONCLAVE_OK && ferror(file)) {
-        codec_error_set(reading->error, "it cannot be read");
+        codec_error_set(reading->error, "it cannot be read: %s", backup_source_failure(source));
         code = CONCLAVE_IO;
     }
     return code;
@@ -168,7 +170,11 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
 {
     ASSERT(path != NULL && sha256 != NULL && on_entry != NULL && error != NULL);
     uint8_t found[BACKUP_SHA256_BYTES];
-    enum conclave_code code = backup_file_check(path, found, error);
+    char part[PATH_MAX];
+    struct backup_source source;
+    /* A directory may have got further parts since the backup was signed for. */
+    path = backup_parts_find(path, sha256, part) ? part : path;
+    enum conclave_code code = backup_source_check(path, found, error);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -178,19 +184,20 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
         return CONCLAVE_NOT_PROVEN;
     }
     struct reading *reading = memory_allocate_zeroed(1, sizeof *reading);
-    FILE *file = reading == NULL ? NULL : fopen(path, "rbe");
-    if (file == NULL) {
+    code = reading == NULL ? CONCLAVE_NO_MEMORY : backup_source_open(&source, path);
+    if (code != CONCLAVE_OK) {
+        codec_error_set(error, "it cannot be read: %.160s",
+                        reading == NULL ? "out of memory" : source.error.text);
         memory_free(reading);
-        codec_error_set(error, "it cannot be read: %s", strerror(errno));
-        return reading == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_IO;
+        return code;
     }
     reading->on_entry = on_entry;
     reading->context = context;
     reading->error = error;
     buffer_init(&reading->bytes, 2u * LIMIT_BATCH_BYTES);
-    code = read_lines(reading, file);
+    code = read_lines(reading, &source);
     buffer_close(&reading->bytes);
     memory_free(reading);
-    (void)fclose(file);
+    (void)fclose(source.file);
     return code;
 }

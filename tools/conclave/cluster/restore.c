@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backup/backup_file.h"
+#include "backup/backup_source.h"
 #include "base/memory.h"
 #include "cluster/backup.h"
 #include "cluster/init.h"
@@ -226,7 +226,7 @@ static int take_options(struct cli *cli, struct restoring *restoring)
     if (status == 0) {
         status = backup_check(cli, args_word(&cli->args, 0));
     }
-    if (status == 0 && realpath(args_word(&cli->args, 0), restoring->backup) == NULL) {
+    if (status == 0 && !backup_source_pin(args_word(&cli->args, 0), restoring->backup)) {
         return cli_error(cli, CONCLAVE_IO, "", "%s: cannot find the absolute path",
                          args_word(&cli->args, 0));
     }
@@ -261,7 +261,7 @@ static int run(struct cli *cli, struct restoring *restoring)
     restoring->init.chair = cli->author;
     /* Get the file's hash, which the genesis records. The verification reads the same file. */
     enum conclave_code code =
-        backup_file_check(restoring->backup, restoring->former.backup, &error);
+        backup_source_check(restoring->backup, restoring->former.backup, &error);
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, NULL, "%s: %s", restoring->backup, error.text);
     }
@@ -304,7 +304,7 @@ static const struct args_option restore_options[] = {
 
 static const struct command restore_commands[] = {
     {.summary = "Create a new cluster that continues from a backup",
-     .usage = "FILE --node N=PEER,CLIENT... --out DIR [--key FILE] [--name NAME]",
+     .usage = "FILE|DIR --node N=PEER,CLIENT... --out DIR [--key FILE] [--name NAME]",
      .details =
          "Verifies the backup, and writes the same files as `conclave init`: keys and "
          "configurations of the nodes, and DIR/genesis, signed with the key of a chair in the "

@@ -14,7 +14,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "audit/receipt.h"
 #include "base/memory.h"
@@ -165,7 +164,7 @@ static int read_lines(struct verify *verify)
     free(text);
     if (status == 0 && ferror(verify->file)) {
         return cli_error(verify->cli, CONCLAVE_IO, "", "%s cannot be read: %s", verify->path,
-                         strerror(errno));
+                         backup_source_failure(&verify->source));
     }
     if (status == 0 && verify->expected != EXPECT_NOTHING) {
         return verify_bad_line(verify, "the file has no end line: it was cut off");
@@ -228,20 +227,16 @@ static int expect_receipt(struct verify *verify, const char *path, const uint8_t
 
 static int open_file(struct verify *verify)
 {
-    struct stat information;
     if (strcmp(verify->path, "-") == 0) {
         verify->file = stdin;
         return 0;
     }
-    verify->file = fopen(verify->path, "rbe");
-    if (verify->file == NULL) {
-        return cli_error(verify->cli, errno == ENOENT ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, "",
-                         "%s cannot be read: %s", verify->path, strerror(errno));
-    }
-    if (fstat(fileno(verify->file), &information) == 0) {
-        verify->size = (uint64_t)information.st_size;
-    }
-    return 0;
+    enum conclave_code code = backup_source_open(&verify->source, verify->path);
+    verify->file = verify->source.file;
+    verify->size = verify->source.size_bytes;
+    return code == CONCLAVE_OK ? 0
+                               : cli_error(verify->cli, code, "", "%s cannot be read: %s",
+                                           verify->path, verify->source.error.text);
 }
 
 int verify_export(struct cli *cli, const struct verify_wish *wish)

@@ -4,7 +4,7 @@
 #ifndef CONCLAVE_VERIFY_LINES_H
 #define CONCLAVE_VERIFY_LINES_H
 
-#include "backup/backup_file.h"
+#include "backup/backup_source.h"
 #include "proof/verify_export.h"
 
 /* The next kind of line. */
@@ -25,6 +25,7 @@ struct verify {
     const struct verify_wish *wish;
     const char *path;
     FILE *file;
+    struct backup_source source;
     uint64_t line, bytes, size;
     enum verify_expected expected;
     struct audit *audit;

@@ -222,7 +222,9 @@ static int compare_decision(struct verify *verify, const json_t *json)
     json_t *shown = without_later_links(verify, json);
     json_t *derived = readable_decision(verify->audit, convert_text(json, "poll"),
                                         convert_text(json, "question"));
-    if (shown != NULL) {
+    if (verify->source.parts > 0) {
+        backup_parts_drop_links(derived);
+    } else if (shown != NULL) {
         drop_taken_link(verify, shown, derived);
     }
     int status = verify_compare(verify, convert_u64(json, "index"), shown, derived);

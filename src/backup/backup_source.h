@@ -1,0 +1,35 @@
+/* Reads a backup of either kind as the lines of one full backup.
+ *
+ * The parts of an incremental backup (backup_parts.h) become: the first line and the checkpoint of
+ * the last part, the entries of all parts, their decisions, the proof of the last part, and an end
+ * line and a checksum for these lines. */
+#ifndef BACKUP_BACKUP_SOURCE_H
+#define BACKUP_BACKUP_SOURCE_H
+
+#include "backup/backup_parts.h"
+
+struct backup_source {
+    FILE *file;          /* cannot seek, and may have no descriptor; close it with fclose */
+    uint64_t size_bytes; /* on the disk; 0: unknown */
+    unsigned parts;      /* 0: it is one file */
+    struct codec_error error;
+};
+
+/* Opens a backup, or any other file. `source` must stay in place until the file is closed. Errors,
+ * with source->error set: NOT_FOUND, IO, NO_MEMORY, and those of backup_parts_open. */
+enum conclave_code backup_source_open(struct backup_source *source, const char *path) MUST_USE;
+
+/* Returns why reading has failed, for example because a part is damaged. Call it right after the
+ * failure, because it uses errno. */
+const char *backup_source_failure(const struct backup_source *source);
+
+/* Does what backup_file_check does, for a backup of either kind. The checksum of an incremental
+ * backup is that of its last part, which depends on all others. */
+enum conclave_code backup_source_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
+                                       struct codec_error *error) MUST_USE;
+
+/* Writes an absolute path that names the same backup, even if its directory gets further parts.
+ * Returns false on failure. */
+bool backup_source_pin(const char *path, char pinned[PATH_MAX]) MUST_USE;
+
+#endif
