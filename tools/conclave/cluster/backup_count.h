@@ -1,0 +1,37 @@
+/* Counts the commands in a backup, in constant memory. */
+#ifndef CONCLAVE_BACKUP_COUNT_H
+#define CONCLAVE_BACKUP_COUNT_H
+
+#include <conclave/limits.h>
+#include <jansson.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/assert.h"
+
+/* Refused commands can have any kind. Further kinds are counted together. */
+#define BACKUP_KINDS_MAX 256u
+
+struct backup_kind {
+    char name[LIMIT_ID_BYTES + 1];
+    uint64_t accepted, refused;
+};
+
+/* An accepted command that was sent again counts only in `commands` and `copies`. */
+struct backup_counts {
+    json_t *head; /* the first line, or NULL; the caller has the reference */
+    uint64_t entries, commands, copies, refused;
+    uint64_t ballots, revotes, vetoes, imported;
+    uint64_t members, revoked, polls, closed, decisions;
+    uint64_t signed_leaves; /* number of leaves that a checkpoint covers */
+    uint64_t leaves;
+    struct backup_kind kinds[BACKUP_KINDS_MAX]; /* in the order of their names */
+    size_t kind_count;
+};
+
+/* Counts the lines up to the end line, or up to the first damaged one. Returns 0 or an errno. The
+ * error is that of `file` if ferror says so, and the lines before it are counted. Otherwise it is
+ * that of the temporary file (frame/repeats.h). */
+int backup_count(FILE *file, struct backup_counts *counts) MUST_USE;
+
+#endif
