@@ -142,7 +142,7 @@ json_t *entry_json_of(const msgpack_object *object)
 
 /* --- Commands --- */
 
-static void expand_command(json_t *json, struct slice bytes)
+void entry_json_expand_command(json_t *json, struct slice bytes)
 {
     struct envelope envelope;
     struct codec_error error;
@@ -176,7 +176,7 @@ static void expand(json_t *command)
         sodium_base642bin(bytes, size, json_string_value(text), size, NULL, &got, NULL,
                           BASE64_VARIANT) == 0 &&
         got > 0) {
-        expand_command(command, slice_of(bytes, got));
+        entry_json_expand_command(command, slice_of(bytes, got));
     }
     memory_free(bytes);
 }

@@ -21,4 +21,7 @@ json_t *entry_json_of(const msgpack_object *object);
  * {notice: the bytes, type, fields}. */
 void entry_json_expand(json_t *entry);
 
+/* Adds the decoded envelope of `bytes` to one command. */
+void entry_json_expand_command(json_t *json, struct slice bytes);
+
 #endif

@@ -1,7 +1,7 @@
 /* conclave backup: saves the whole log to a file, and inspects and verifies such files. */
 #include "cluster/backup.h"
 
-#include "backup/backup_file.h"
+#include "backup/backup_source.h"
 #include "frame/commands.h"
 #include "proof/record_ask.h"
 #include "proof/verify_export.h"
@@ -9,13 +9,18 @@
 int backup_check(struct cli *cli, const char *path)
 {
     struct codec_error error = {.text = ""};
-    enum conclave_code code = backup_file_check(path, NULL, &error);
-    const char *hint =
-        code == CONCLAVE_NOT_PROVEN    ? "try another copy of the file, or an older backup"
-        : code == CONCLAVE_BAD_REQUEST ? "`conclave backup save` makes backups. Check an export "
-                                         "with `conclave verify --export`"
-        : code == CONCLAVE_BAD_VERSION ? "use the release that made the backup, or a newer one"
-                                       : "";
+    enum conclave_code code = backup_source_check(path, NULL, &error);
+    const char *damaged = backup_is_incremental(path)
+                              ? "take that file from another copy, or name the last good part "
+                                "instead of the directory"
+                              : "try another copy of the file, or an older backup";
+    const char *hint = code == CONCLAVE_NOT_PROVEN ? damaged
+                       : code == CONCLAVE_BAD_REQUEST
+                           ? "`conclave backup save` makes backups. Check an export "
+                             "with `conclave verify --export`"
+                       : code == CONCLAVE_BAD_VERSION
+                           ? "use the release that made the backup, or a newer one"
+                           : "";
     return code == CONCLAVE_OK ? 0 : cli_error(cli, code, hint, "%s: %s", path, error.text);
 }
 
@@ -41,16 +46,24 @@ static const struct args_option verify_options[] = {
 static const struct command backup_commands[] = {
     {.verb = "save",
      .summary = "Save the cluster's whole log and state digest to a file, read from a follower",
-     .usage = "FILE [--force]",
+     .usage = "FILE [--force] | --incremental DIR",
      .details = "The backup has every log entry up to the last one at the start of the command, "
                 "the decisions, the state's digest at that entry, the newest checkpoint signed by "
                 "a majority of the nodes, the proof that this checkpoint covers the log, and a "
                 "checksum. It is read from a follower, so that voting continues undisturbed. If "
                 "only the leader answers, it is read from the leader, and the command reports "
-                "this. The data is written to FILE.partial, synced, and then renamed. With --stale "
-                "the command needs no quorum, and saves what the asked node has.",
-     .examples = "conclave backup save /var/backups/hive-$(date +%F).backup\n"
-                 "conclave backup save hive.backup && conclave backup verify hive.backup\n",
+                "this. The file gets its name only when it is complete, so an interrupted backup "
+                "leaves nothing. With --stale "
+                "the command needs no quorum, and saves what the asked node has.\n\n"
+                "With --incremental, each run adds one file to the directory: a part with the "
+                "entries since the last run. "
+                "The first part has the whole log. `backup verify`, `backup inspect` and `restore` "
+                "take the directory, "
+                "or a part to use the backup as it was then. The command refuses to continue if a "
+                "part is missing, or if the "
+                "cluster has another id or another history than the backup.",
+     .examples = "conclave backup save hive.backup && conclave backup verify hive.backup\n"
+                 "conclave backup save --incremental /var/backups/hive\n",
      .options = backup_save_options,
      .words_min = 1,
      .words_max = 1,
@@ -58,9 +71,11 @@ static const struct command backup_commands[] = {
     {.verb = "inspect",
      .summary =
          "Show the contents of a backup: the last entry, its time, and the number of commands",
-     .usage = "FILE",
-     .details = "Reads the whole file and checks only its checksum. `conclave backup verify` "
-                "checks everything. Exit status: 0, or 1 if the checksum does not match.",
+     .usage = "FILE|DIR",
+     .details = "Reads the whole backup and checks only its checksum. `conclave backup verify` "
+                "checks everything. A large backup needs a temporary file of about a tenth of its "
+                "size, in TMPDIR or /var/tmp. Exit status: 0, or 1 if the checksum does not match "
+                "or a part is missing.",
      .examples = "conclave backup inspect hive.backup\n"
                  "conclave backup inspect hive.backup --json | jq '.commands'\n",
      .words_min = 1,
@@ -68,7 +83,7 @@ static const struct command backup_commands[] = {
      .run = backup_run_inspect},
     {.verb = "verify",
      .summary = "Verify a backup without a server: every byte, signature, decision and root",
-     .usage = "FILE [RECEIPT ...] [--cluster ID]",
+     .usage = "FILE|DIR [RECEIPT ...] [--cluster ID]",
      .details =
          "Checks the checksum, and then everything that `conclave verify --export` checks: the "
          "signature and decision of every command, a recount of every poll, and the Merkle tree "

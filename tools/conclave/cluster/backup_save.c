@@ -3,45 +3,48 @@
  * The happy path is: choose a follower -> ask for its last applied index and the state's digest
  * there (cluster.get) -> write the checkpoint, the entries up to that index and the decisions ->
  * wait for a checkpoint that covers all of them, and write the proof -> write the end line and the
- * checksum -> sync and rename the file. The failure modes are: no node answers, the cluster loses
- * its quorum, or the disk is full. The unfinished file is then removed, and an existing file of
- * this name stays. If no checkpoint comes in time, the backup is still complete, and a warning is
- * printed. */
+ * checksum -> sync the file and give it its name. With --incremental the file is the next part in a
+ * directory, and begins after the last entry of the earlier parts (backup_next.h).
+ *
+ * The failure modes are: no node answers, the cluster loses its quorum, the disk is full, or the
+ * process is killed. No file is left then, and existing files stay. If no checkpoint comes in time,
+ * the backup is still complete, and a warning is printed. */
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <poll.h>
 #include <string.h>
-#include <sys/file.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "backup/backup_file.h"
 #include "base/clock.h"
 #include "base/memory.h"
 #include "client/connection.h"
 #include "cluster/backup.h"
+#include "cluster/backup_next.h"
 #include "cluster/cluster_view.h"
 #include "frame/format.h"
 #include "json/convert.h"
-#include "proof/export_lines.h"
+#include "proof/export_decisions.h"
 #include "proof/record_ask.h"
 
 #define CHECKPOINT_LOOK_MS 50
+#define NICENESS           10 /* leaves a tenth of a processor that a node wants, too */
 
 struct save {
     struct cli *cli;
     const char *path;
-    char part[CLI_PATH_BYTES];
-    char node[24]; /* id of the node that is read; "": unknown */
+    bool incremental;
+    struct backup_next next; /* if it is incremental */
+    char node[24];           /* id of the node that is read; "": unknown */
     bool from_leader;
+    struct out_stream out;
+    struct backup_hash hash;
     struct export export;
+    uint64_t leaves;  /* of the log up to the last entry */
     uint64_t time_ms; /* log time of the last entry */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool covered; /* a checkpoint covers the last entry */
     uint64_t started_ms;
-    uint64_t size_bytes;
 };
 
 /* --- Which node --- */
@@ -110,6 +113,19 @@ static int choose_node(struct save *save)
 
 /* --- Lines --- */
 
+static json_t *make_head(const struct save *save, const json_t *cluster)
+{
+    const char *state = save->node[0] == '\0' ? "" : save->from_leader ? "leader" : "follower";
+    return json_pack("{s:s, s:s, s:o, s:o, s:o, s:s, s:o, s:s, s:s, s:s}", "cluster",
+                     convert_text(cluster, "cluster"), "name", convert_text(cluster, "name"),
+                     "from", json_sprintf("%" PRIu64, save->export.first), "to",
+                     json_sprintf("%" PRIu64, save->export.to), "time",
+                     json_sprintf("%" PRIu64, save->time_ms), "digest",
+                     convert_text(cluster, "digest"), "taken",
+                     json_sprintf("%" PRIu64, clock_wall_ms(&clock_system)), "node", save->node,
+                     "from_state", state, "version", CONCLAVE_VERSION);
+}
+
 /* Writes the first line with the cluster's id, the last index and the digest of the node that is
  * read. The later lines depend on these values. */
 static int write_head(struct save *save)
@@ -119,40 +135,31 @@ static int write_head(struct save *save)
     if (cluster == NULL) {
         return status;
     }
-    const char *id = convert_text(cluster, "cluster");
-    save->export.from = 1;
     save->export.to = convert_u64(cluster, "index");
     save->time_ms = convert_u64(cluster, "time");
-    if (!convert_hex_parse(id, save->cluster_id, sizeof save->cluster_id) || save->export.to == 0) {
-        json_decref(cluster);
-        return cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
+    if (!convert_hex_parse(convert_text(cluster, "cluster"), save->cluster_id,
+                           sizeof save->cluster_id) ||
+        save->export.to == 0) {
+        status = cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
     }
-    const struct output line = {.file = save->export.file, .error = stderr};
-    output_json_line(&line, "backup",
-                     json_pack("{s:s, s:s, s:s, s:o, s:o, s:s, s:o, s:s, s:s, s:s}", "cluster", id,
-                               "name", convert_text(cluster, "name"), "from", "1", "to",
-                               json_sprintf("%" PRIu64, save->export.to), "time",
-                               json_sprintf("%" PRIu64, save->time_ms), "digest",
-                               convert_text(cluster, "digest"), "taken",
-                               json_sprintf("%" PRIu64, clock_wall_ms(&clock_system)), "node",
-                               save->node, "from_state",
-                               save->node[0] == '\0' ? ""
-                               : save->from_leader   ? "leader"
-                                                     : "follower",
-                               "version", CONCLAVE_VERSION));
+    json_t *head = make_head(save, cluster);
+    if (status == 0 && save->incremental) {
+        status = backup_next_check(save->cli, &save->next, cluster);
+        status = status == 0 ? backup_next_link(save->cli, &save->next, head) : status;
+    }
+    if (status == 0) {
+        status = export_line(&save->export, save->incremental ? "backup.part" : "backup",
+                             json_incref(head));
+    }
+    json_decref(head);
     json_decref(cluster);
-    return 0;
+    return status;
 }
 
 static int write_entries(struct save *save)
 {
-    bool more = true;
-    int status = 0;
-    while (status == 0 && more) {
-        status = export_entries(save->cli, &save->export, &more);
-        export_show_progress(save->cli, &save->export);
-    }
-    export_end_progress(save->cli);
+    int status = export_entries(&save->export);
+    save->leaves = save->next.leaves + save->export.leaves;
     if (status == 0 && save->export.from <= save->export.to) {
         status = cli_error(save->cli, CONCLAVE_NOT_FOUND, "run the command again",
                            "the node that answers now has the log only up to entry %" PRIu64
@@ -162,8 +169,8 @@ static int write_entries(struct save *save)
     return status;
 }
 
-static void write_proof(struct save *save, const struct record_checkpoint *checkpoint,
-                        const struct record_proof *proof)
+static int write_proof(struct save *save, const struct record_checkpoint *checkpoint,
+                       const struct record_proof *proof)
 {
     json_t *hashes = json_array();
     for (unsigned i = 0; i < proof->proof.count; i++) {
@@ -171,15 +178,14 @@ static void write_proof(struct save *save, const struct record_checkpoint *check
         (void)json_array_append_new(hashes, json_string(hex == NULL ? "" : hex));
         memory_free(hex);
     }
-    const struct output line = {.file = save->export.file, .error = stderr};
     json_t *object =
-        json_pack("{s:o, s:o, s:s%, s:o}", "from", json_sprintf("%" PRIu64, save->export.leaves),
-                  "to", json_sprintf("%" PRIu64, checkpoint->verdict.checkpoint.size), "note",
+        json_pack("{s:o, s:o, s:s%, s:o}", "from", json_sprintf("%" PRIu64, save->leaves), "to",
+                  json_sprintf("%" PRIu64, checkpoint->verdict.checkpoint.size), "note",
                   (const char *)checkpoint->note.data, checkpoint->note.size, "hashes", hashes);
     if (checkpoint->links != NULL) {
         (void)json_object_set(object, "links", checkpoint->links);
     }
-    output_json_line(&line, "proof", object);
+    return export_line(&save->export, "proof", object);
 }
 
 /* Gets a final checkpoint that covers all leaves, with the proof that it continues the backup's
@@ -200,8 +206,7 @@ static int cover(struct save *save)
     enum conclave_code code;
     for (;;) {
         code = record_newest(save->cli, &signers, &checkpoint, &error);
-        bool covers = code == CONCLAVE_OK &&
-                      checkpoint.verdict.checkpoint.size >= save->export.leaves;
+        bool covers = code == CONCLAVE_OK && checkpoint.verdict.checkpoint.size >= save->leaves;
         if (covers || (code != CONCLAVE_OK && code != CONCLAVE_NOT_FINAL) ||
             clock_monotonic_ms(&clock_system) >= give_up_ms) {
             code = code == CONCLAVE_OK && !covers ? CONCLAVE_NOT_FINAL : code;
@@ -210,13 +215,13 @@ static int cover(struct save *save)
         (void)poll(NULL, 0, CHECKPOINT_LOOK_MS);
     }
     if (code == CONCLAVE_OK) {
-        code = record_prove(save->cli, UINT64_MAX, save->export.leaves,
-                            checkpoint.verdict.checkpoint.size, &proof);
+        code = record_prove(save->cli, UINT64_MAX, save->leaves, checkpoint.verdict.checkpoint.size,
+                            &proof);
         codec_error_set(&error, "the proof: %s", conclave_code_text(code));
     }
     if (code == CONCLAVE_OK) {
         save->covered = true;
-        write_proof(save, &checkpoint, &proof);
+        status = write_proof(save, &checkpoint, &proof);
     } else if (code != CONCLAVE_NOT_FINAL) {
         status = cli_error(save->cli, code, NULL, "cannot get a checkpoint: %s", error.text);
     }
@@ -224,83 +229,112 @@ static int cover(struct save *save)
     return status;
 }
 
+/* Writes the end line and the checksum. */
+static int write_end(struct save *save)
+{
+    char checksum[BACKUP_CHECKSUM_LINE_BYTES];
+    json_t *end = export_counts(&save->export);
+    int status = save->incremental ? backup_next_mark_end(save->cli, save->leaves, end) : 0;
+    if (status == 0) {
+        status = export_line(&save->export, "end", json_incref(end));
+    }
+    json_decref(end);
+    if (status == 0) {
+        status = export_flush(&save->export);
+    }
+    if (status == 0) {
+        save->out.hash = NULL;
+        backup_hash_line(&save->hash, checksum);
+        (void)fputs(checksum, save->out.file); /* out_stream_commit reports an error */
+    }
+    return status;
+}
+
 static int write_all(struct save *save)
 {
     int status = write_head(save);
     if (status == 0) {
-        status = export_until_covered(save->cli, &save->export);
+        status = export_until_covered(&save->export);
     }
     if (status == 0) {
         status = write_entries(save);
     }
     if (status == 0) {
-        status = export_decisions(save->cli, &save->export, 1);
+        status = export_decisions(&save->export);
     }
     if (status == 0) {
         status = cover(save);
     }
-    if (status != 0) {
-        return status;
-    }
-    export_end(&save->export);
-    enum conclave_code code = ferror(save->export.file) ? CONCLAVE_IO
-                                                        : backup_file_seal(save->export.file);
-    return code == CONCLAVE_OK ? 0
-                               : cli_error(save->cli, code, "", "%s cannot be written: %s",
-                                           save->part, strerror(errno));
+    return status == 0 ? write_end(save) : status;
 }
 
 /* --- The file --- */
 
-/* Syncs the directory, which makes the renaming durable. */
-static bool sync_directory(const char *path)
+static int choose_file(struct save *save)
 {
-    char copy[CLI_PATH_BYTES];
-    snprintf(copy, sizeof copy, "%s", path);
-    int fd = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool synced = fd >= 0 && fsync(fd) == 0;
-    return fd >= 0 && close(fd) == 0 && synced;
-}
-
-/* Locks the partial file. Returns false if another process is writing it, or has renamed it after
- * this process opened it, because it is then a finished backup. */
-static bool take_part(const char *path, int fd)
-{
-    struct stat ours;
-    struct stat there;
-    return flock(fd, LOCK_EX | LOCK_NB) == 0 && fstat(fd, &ours) == 0 && stat(path, &there) == 0 &&
-           ours.st_ino == there.st_ino && ours.st_dev == there.st_dev;
-}
-
-static int open_part(struct save *save)
-{
-    int size = snprintf(save->part, sizeof save->part, "%s.partial", save->path);
-    if (size < 0 || (size_t)size >= sizeof save->part) {
-        return cli_usage(save->cli, "the path is too long");
+    struct cli *cli = save->cli;
+    struct stat existing;
+    bool force = args_given(&cli->args, "force");
+    save->path = args_word(&cli->args, 0);
+    if (save->incremental && force) {
+        return cli_usage(cli,
+                         "--force does not go with --incremental, which never replaces a part");
     }
-    if (access(save->path, F_OK) == 0 && !args_given(&save->cli->args, "force")) {
-        return cli_error(save->cli, CONCLAVE_USAGE,
+    if (save->incremental) {
+        const char *directory = save->path;
+        save->path = save->next.path;
+        return backup_next_open(cli, &save->next, directory);
+    }
+    bool exists = stat(save->path, &existing) == 0;
+    if (exists && S_ISDIR(existing.st_mode)) {
+        return cli_error(cli, CONCLAVE_USAGE,
+                         "name a file, or add a part to the directory with --incremental",
+                         "%s is a directory", save->path);
+    }
+    if (exists && !force) {
+        return cli_error(cli, CONCLAVE_USAGE,
                          "choose another name, or replace the file with --force",
                          "%s already exists", save->path);
     }
-    /* Reuse the file of a process that died. The file of a running process is locked. */
-    int fd = open(save->part, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (fd >= 0 && !take_part(save->part, fd)) {
-        (void)close(fd);
-        return cli_error(save->cli, CONCLAVE_BUSY,
-                         "wait until it has finished, or choose another name",
-                         "another process is writing a backup to %s", save->part);
-    }
-    save->export.file = fd < 0 || ftruncate(fd, 0) != 0 ? NULL : fdopen(fd, "w+b");
-    if (save->export.file == NULL) {
-        int error = errno;
-        if (fd >= 0) {
-            (void)close(fd);
-        }
-        return cli_error(save->cli, CONCLAVE_IO, "", "%s cannot be created: %s", save->part,
-                         strerror(error));
-    }
     return 0;
+}
+
+/* Lets nodes on this machine go first. The kernel derives the I/O priority from this one. */
+static void lower_priority(void)
+{
+    errno = 0;
+    int niceness = getpriority(PRIO_PROCESS, 0);
+    if (errno == 0 && niceness < NICENESS) {
+        (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    }
+}
+
+static int write_file(struct save *save)
+{
+    struct cli *cli = save->cli;
+    uint64_t first = save->incremental ? save->next.first : 1;
+    int status = out_stream_open(cli, &save->out, save->path, 0600);
+    export_open(&save->export, cli, &save->out, first, UINT64_MAX, first == 1);
+    save->export.without_links = save->incremental;
+    backup_hash_begin(&save->hash);
+    save->out.hash = &save->hash;
+    if (status == 0) {
+        status = choose_node(save);
+    }
+    if (status == 0) {
+        status = write_all(save);
+    }
+    if (status == 0) {
+        status = out_stream_commit(
+            cli, &save->out, args_given(&cli->args, "force") ? WHOLE_FILE_REPLACE : WHOLE_FILE_NEW);
+    }
+    if (status == 0 && save->incremental) {
+        status = backup_next_finish(cli, &save->next);
+    }
+    export_close(&save->export);
+    out_stream_close(&save->out);
+    backup_hash_close(&save->hash);
+    return status;
 }
 
 static int print_saved(const struct save *save)
@@ -310,10 +344,13 @@ static int print_saved(const struct save *save)
     uint64_t took_ms = clock_monotonic_ms(&clock_system) - save->started_ms;
     if (output->json) {
         output_json(output, "saved",
-                    json_pack("{s:s, s:o, s:o, s:o, s:s, s:b, s:b, s:o, s:o}", "file", save->path,
-                              "index", json_sprintf("%" PRIu64, export->to), "commands",
+                    json_pack("{s:s, s:o*, s:o, s:o, s:o, s:o, s:s, s:b, s:b, s:o, s:o}", "file",
+                              save->path, "part",
+                              save->incremental ? json_sprintf("%u", save->next.number) : NULL,
+                              "from", json_sprintf("%" PRIu64, export->first), "index",
+                              json_sprintf("%" PRIu64, export->to), "commands",
                               json_sprintf("%" PRIu64, export->commands), "size",
-                              json_sprintf("%" PRIu64, save->size_bytes), "node", save->node,
+                              json_sprintf("%" PRIu64, save->out.size_bytes), "node", save->node,
                               "follower", save->node[0] != '\0' && !save->from_leader, "covered",
                               save->covered, "time", json_sprintf("%" PRIu64, save->time_ms),
                               "took_ms", json_sprintf("%" PRIu64, took_ms)));
@@ -330,11 +367,15 @@ static int print_saved(const struct save *save)
     }
     if (!output->quiet) {
         char time[FORMAT_TIME_BYTES];
+        char since[48] = "";
         format_time(save->time_ms, time);
+        if (export->first > 1) {
+            snprintf(since, sizeof since, " after entry %" PRIu64, export->first - 1);
+        }
         output_print(output, OUTPUT_PLAIN,
-                     "saved  %s: the log up to entry %" PRIu64 " (%s), %" PRIu64
+                     "saved  %s: the log%s up to entry %" PRIu64 " (%s), %" PRIu64
                      " commands, %" PRIu64 " bytes, from node %s in %" PRIu64 ".%" PRIu64 " s\n",
-                     save->path, export->to, time, export->commands, save->size_bytes,
+                     save->path, since, export->to, time, export->commands, save->out.size_bytes,
                      save->node[0] == '\0' ? "?" : save->node, took_ms / 1000, took_ms / 100 % 10);
     }
     return 0;
@@ -347,33 +388,24 @@ int backup_run_save(struct cli *cli)
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
     }
     save->cli = cli;
-    save->path = args_word(&cli->args, 0);
+    save->incremental = args_given(&cli->args, "incremental");
+    save->next.lock = -1;
     save->started_ms = clock_monotonic_ms(&clock_system);
-    int status = open_part(save);
+    lower_priority();
+    int status = choose_file(save);
     if (status == 0) {
-        struct stat information;
-        status = choose_node(save);
-        status = status == 0 ? write_all(save) : status;
-        if (fstat(fileno(save->export.file), &information) == 0) {
-            save->size_bytes = (uint64_t)information.st_size;
-        }
-        /* Rename or remove the synced file before releasing its lock. */
-        bool named = status == 0 && rename(save->part, save->path) == 0;
-        if (status == 0 && (!named || !sync_directory(save->path))) {
-            status = cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", save->path,
-                               strerror(errno));
-        }
-        if (!named) {
-            (void)unlink(save->part);
-        }
-        (void)fclose(save->export.file);
+        status = write_file(save);
     }
     if (status == 0) {
         status = print_saved(save);
     }
+    backup_next_close(&save->next);
     memory_free(save);
     return status;
 }
 
 const struct args_option backup_save_options[] = {
-    {.name = "force", .help = "Replace FILE if it exists"}, ARGS_END};
+    {.name = "incremental",
+     .help = "Add what is new to the backup in the directory DIR, or start one there"},
+    {.name = "force", .help = "Replace FILE if it exists"},
+    ARGS_END};

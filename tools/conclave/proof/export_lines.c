@@ -1,76 +1,211 @@
 /* Writes the lines of an export. See export_lines.h. */
 #include "proof/export_lines.h"
 
+#include <errno.h>
 #include <inttypes.h>
+#include <msgpack/fbuffer.h>
 #include <poll.h>
 #include <string.h>
 
+#include "backup/backup_write.h"
 #include "base/clock.h"
+#include "frame/progress.h"
 #include "json/convert.h"
-#include "json/entry_json.h"
-#include "proof/entry.h"
+#include "proof/export_decisions.h"
 #include "record/leaf.h"
 
-#define BAR_COLUMNS   30u
-#define COVER_WAIT_MS 5000u /* nodes make one checkpoint a second */
+#define COVER_WAIT_MS 5000u
 #define COVER_LOOK_MS 50
 
-static struct output line_to(const struct export *export)
+void export_open(struct export *export, struct cli *cli, struct out_stream *out, uint64_t first,
+                 uint64_t to, bool whole)
 {
-    return (struct output){.file = export->file, .error = stderr};
+    ASSERT(export != NULL && cli != NULL && first > 0);
+    *export = (struct export){.cli = cli,
+                              .file = out == NULL ? cli->output.file : out->file,
+                              .out = out,
+                              .first = first,
+                              .from = first,
+                              .to = to,
+                              .all_polls = whole};
+    buffer_init(&export->polls, EXPORT_POLLS_BYTES);
 }
 
-static void write_entry(struct export *export, json_t *entry)
+void export_close(struct export *export)
 {
-    const struct output line = line_to(export);
-    const json_t *commands = json_object_get(entry, "commands");
-    entry_json_expand(entry);
-    output_json_line(&line, "entry", json_incref(entry));
-    export->from = convert_u64(entry, "index") + 1;
+    buffer_close(&export->polls);
+}
+
+/* --- Lines --- */
+
+int export_flush(struct export *export)
+{
+    if (export->out != NULL) {
+        return out_stream_flush(export->cli, export->out);
+    }
+    return fflush(export->file) == 0 && !ferror(export->file)
+               ? 0
+               : cli_error(export->cli, CONCLAVE_IO, "", "the output could not be written: %s",
+                           strerror(errno));
+}
+
+static int conclude_write(struct export *export, enum conclave_code code)
+{
+    return code == CONCLAVE_OK ? 0
+           : code == CONCLAVE_IO
+               ? export_flush(export) /* reports the error */
+               : cli_error(export->cli, code, NULL, "%s", conclave_code_text(code));
+}
+
+int export_line(struct export *export, const char *name, json_t *object)
+{
+    return conclude_write(export, backup_write_object(export->file, name, object));
+}
+
+json_t *export_counts(const struct export *export)
+{
+    return json_pack("{s:o, s:o, s:o}", "entries", json_sprintf("%" PRIu64, export->entries),
+                     "commands", json_sprintf("%" PRIu64, export->commands), "decisions",
+                     json_sprintf("%" PRIu64, export->decisions));
+}
+
+/* --- Pages --- */
+
+static bool parse_page(struct export_page *page, struct slice answer)
+{
+    buffer_append(&page->bytes, answer.data, answer.size); /* the next query reuses `answer` */
+    if (codec_parse(&page->tree, buffer_slice(&page->bytes)) != CONCLAVE_OK) {
+        return false;
+    }
+    const msgpack_object *items = backup_member(&page->tree.root, "items");
+    const msgpack_object *more = backup_member(&page->tree.root, "more");
+    bool valid = items != NULL && more != NULL &&
+                 codec_get_bool(more, &page->more) == CONCLAVE_OK &&
+                 codec_get_array(items, 0, UINT32_MAX, &page->items, &page->count) == CONCLAVE_OK;
+    for (uint32_t i = 0; valid && i < page->count; i++) {
+        valid = page->items[i].type == MSGPACK_OBJECT_MAP;
+    }
+    page->more = page->more && page->count > 0;
+    return valid;
+}
+
+int export_ask_page(struct cli *cli, const char *method, struct body *params, bool optional,
+                    struct export_page *page)
+{
+    ASSERT(cli != NULL && cli->client != NULL && page != NULL);
+    struct buffer packed;
+    struct conclave_bytes answer = {0};
+    *page = (struct export_page){.count = 0};
+    buffer_init(&page->bytes, LIMIT_ANSWER_BYTES);
+    if (cli->stale) {
+        body_bool(params, "stale", true);
+    }
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    enum conclave_code code = body_finish(params, &packed);
+    body_close(params);
+    if (code != CONCLAVE_OK) {
+        buffer_close(&packed);
+        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+    }
+    code = conclave_query(cli->client, method, packed.data, packed.size, &answer);
+    buffer_close(&packed);
+    if (code != CONCLAVE_OK) {
+        return optional && code == CONCLAVE_NOT_FOUND ? 0 : cli_failure(cli, NULL);
+    }
+    return parse_page(page, slice_of(answer.data, answer.size))
+               ? 0
+               : cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer to %s is not valid",
+                           method);
+}
+
+void export_page_close(struct export_page *page)
+{
+    codec_tree_close(&page->tree);
+    buffer_close(&page->bytes);
+}
+
+/* --- Entries --- */
+
+static enum conclave_code write_entry(struct export *export, const msgpack_object *entry)
+{
+    uint32_t commands = backup_items(entry, "commands").size;
+    export->from++;
     export->entries++;
-    export->commands += json_array_size(commands);
-    export->leaves += json_array_size(commands);
-    export->leaves += json_array_size(json_object_get(entry, "closes")) > 0;
-    export->leaves += json_array_size(json_object_get(entry, "notices")) > 0;
+    export->commands += commands;
+    export->leaves += commands;
+    export->leaves += backup_items(entry, "closes").size > 0;
+    export->leaves += backup_items(entry, "notices").size > 0;
+    if (export->msgpack) {
+        msgpack_packer packer;
+        msgpack_packer_init(&packer, export->file, msgpack_fbuffer_write);
+        (void)msgpack_pack_object(&packer, *entry);
+        return ferror(export->file) ? CONCLAVE_IO : CONCLAVE_OK;
+    }
+    export_collect_polls(export, entry);
+    return backup_write_map(export->file, "entry", entry);
 }
 
-int export_entries(struct cli *cli, struct export *export, bool *more)
+static bool has_index(const msgpack_object *entry, uint64_t index)
 {
-    ASSERT(cli != NULL && export != NULL && more != NULL);
-    int status;
-    json_t *page = entry_page(cli, export->from, LIMIT_PAGE_ITEMS, &status);
-    if (page == NULL) {
-        return status;
+    const msgpack_object *found = backup_member(entry, "index");
+    return found != NULL && found->type == MSGPACK_OBJECT_POSITIVE_INTEGER &&
+           found->via.u64 == index;
+}
+
+/* Writes a page of entries. Sets `more` if the log has further ones. */
+static int write_page(struct export *export, bool *more)
+{
+    struct body params;
+    struct export_page page;
+    uint64_t left = export->to - export->from + 1;
+    body_init(&params);
+    body_u64(&params, "from", export->from);
+    body_u64(&params, "limit", left < LIMIT_PAGE_ITEMS ? left : LIMIT_PAGE_ITEMS);
+    int status = export_ask_page(export->cli, "log.read", &params, false, &page);
+    for (uint32_t i = 0; status == 0 && i < page.count && i < left; i++) {
+        status = has_index(&page.items[i], export->from)
+                     ? conclude_write(export, write_entry(export, &page.items[i]))
+                     : cli_error(export->cli, CONCLAVE_INTERNAL, "",
+                                 "the node's answer lacks entry %" PRIu64, export->from);
     }
-    const json_t *items = json_object_get(page, "items");
-    *more = convert_bool(page, "more") && json_array_size(items) > 0;
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        json_t *entry = json_array_get(items, i);
-        if (convert_u64(entry, "index") > export->to) {
-            *more = false;
-            break;
-        }
-        write_entry(export, entry);
+    *more = page.more;
+    export_page_close(&page);
+    return status == 0 ? export_flush(export) : status;
+}
+
+int export_entries(struct export *export)
+{
+    ASSERT(export != NULL);
+    struct output output = export->cli->output;
+    output.quiet = output.quiet || export->out == NULL; /* the lines may go to the same terminal */
+    struct progress progress = {.output = &output,
+                                .clock = &clock_system,
+                                .action = "writing",
+                                .items = "commands",
+                                .total = export->to == UINT64_MAX ? 0
+                                                                  : export->to + 1 - export->first};
+    bool more = true;
+    int status = 0;
+    progress_begin(&progress);
+    while (status == 0 && more && export->from <= export->to) {
+        status = write_page(export, &more);
+        progress_show(&progress, export->entries, export->commands);
     }
-    *more = *more && export->from <= export->to;
-    json_decref(page);
-    return 0;
+    progress_end(&progress);
+    return status;
 }
 
 /* --- Checkpoints --- */
 
-static void write_checkpoint(const struct export *export, const json_t *checkpoint)
+static int write_checkpoint(struct export *export, const json_t *checkpoint)
 {
-    if (!convert_is_null(checkpoint, "note")) {
-        const struct output line = line_to(export);
-        json_t *object = json_pack("{s:s, s:s}", "size", convert_text(checkpoint, "final"), "note",
-                                   convert_text(checkpoint, "note"));
-        json_t *links = json_object_get(checkpoint, "links");
-        if (links != NULL) {
-            (void)json_object_set(object, "links", links);
-        }
-        output_json_line(&line, "checkpoint", object);
+    if (convert_is_null(checkpoint, "note")) {
+        return 0;
     }
+    return export_line(export, "checkpoint",
+                       json_pack("{s:s, s:s, s:O*}", "size", convert_text(checkpoint, "final"),
+                                 "note", convert_text(checkpoint, "note"), "links",
+                                 json_object_get(checkpoint, "links")));
 }
 
 /* Returns the newest checkpoint. Waits for one that covers all current leaves, up to a time
@@ -91,8 +226,7 @@ static json_t *await_checkpoint(struct cli *cli, bool *covered, int *status)
     return checkpoint;
 }
 
-/* Finds the log entry that has a leaf. Returns 0, or the exit status. */
-static int find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
+int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
 {
     struct body params;
     struct leaf leaf;
@@ -104,6 +238,11 @@ static int find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
     json_t *page = session_query(cli, "record.leaves", &params, &status);
     if (page == NULL) {
         return status;
+    }
+    if (leaf_number >= convert_u64(page, "size")) {
+        *index = 0;
+        json_decref(page);
+        return 0;
     }
     const char *hex = convert_item_text(json_object_get(page, "items"), 0);
     buffer_init(&bytes, LEAF_BYTES_MAX);
@@ -120,9 +259,10 @@ static int find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
     return status;
 }
 
-int export_until_covered(struct cli *cli, struct export *export)
+int export_until_covered(struct export *export)
 {
-    ASSERT(cli != NULL && export != NULL);
+    ASSERT(export != NULL);
+    struct cli *cli = export->cli;
     bool asked = export->to != UINT64_MAX;
     bool in_time = false;
     uint64_t index = 0;
@@ -134,10 +274,14 @@ int export_until_covered(struct cli *cli, struct export *export)
     }
     uint64_t size = convert_u64(checkpoint, "final");
     if (size > 0) {
-        status = find_entry(cli, size - 1, &index);
+        status = export_find_entry(cli, size - 1, &index);
+    }
+    if (status == 0 && size > 0 && index == 0) {
+        status = cli_error(cli, CONCLAVE_INTERNAL, "run the command again",
+                           "the node lacks entries that its checkpoint covers");
     }
     if (status == 0 && index <= export->to) {
-        write_checkpoint(export, checkpoint);
+        status = write_checkpoint(export, checkpoint);
     }
     if (in_time && size > 0) {
         export->to = index;
@@ -145,131 +289,4 @@ int export_until_covered(struct cli *cli, struct export *export)
     export->covered = index > 0 && index == export->to;
     json_decref(checkpoint);
     return status;
-}
-
-/* --- Decisions --- */
-
-/* Finds out whether one of the exported entries made the decision "poll/question". */
-static int is_written(struct cli *cli, const struct export *export, const char *id, bool *written)
-{
-    char poll[LIMIT_ID_BYTES + 1];
-    const char *slash = strchr(id, '/');
-    struct body params;
-    int status;
-    *written = false;
-    if (slash == NULL || (size_t)(slash - id) >= sizeof poll) {
-        return cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
-    }
-    snprintf(poll, sizeof poll, "%.*s", (int)(slash - id), id);
-    body_init(&params);
-    body_text(&params, "poll", poll);
-    body_text(&params, "question", slash + 1);
-    json_t *decision = session_query(cli, "decision.get", &params, &status);
-    *written = decision != NULL && convert_u64(decision, "index") < export->from;
-    json_decref(decision);
-    return status;
-}
-
-/* Removes links to decisions that were made after the last exported entry. */
-static int drop_later_links(struct cli *cli, const struct export *export, json_t *decision)
-{
-    json_t *upheld_by = json_object_get(decision, "upheld_by");
-    const char *by = convert_text(decision, "superseded_by");
-    bool written = true;
-    int status = by[0] == '\0' ? 0 : is_written(cli, export, by, &written);
-    if (status == 0 && !written) {
-        (void)json_object_set_new(decision, "superseded_by", json_null());
-        (void)json_object_set_new(decision, "replaced_by", json_null());
-    }
-    for (size_t i = json_array_size(upheld_by); status == 0 && i > 0; i--) {
-        status = is_written(cli, export, convert_item_text(upheld_by, i - 1), &written);
-        if (status == 0 && !written) {
-            (void)json_array_remove(upheld_by, i - 1);
-        }
-    }
-    return status;
-}
-
-static int write_decision(struct cli *cli, struct export *export, json_t *decision)
-{
-    const struct output line = line_to(export);
-    int status = drop_later_links(cli, export, decision);
-    if (status == 0) {
-        output_json_line(&line, "decision", json_incref(decision));
-        export->decisions++;
-    }
-    return status;
-}
-
-int export_decisions(struct cli *cli, struct export *export, uint64_t first)
-{
-    ASSERT(cli != NULL && export != NULL);
-    char after[2 * LIMIT_ID_BYTES + 2] = "";
-    bool more = true;
-    while (more) {
-        struct body params;
-        int status;
-        body_init(&params);
-        body_text(&params, "after", after[0] == '\0' ? NULL : after);
-        body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
-        json_t *page = session_query(cli, "decision.list", &params, &status);
-        if (page == NULL) {
-            return status;
-        }
-        const json_t *items = json_object_get(page, "items");
-        more = convert_bool(page, "more") && json_array_size(items) > 0;
-        for (size_t i = 0; status == 0 && i < json_array_size(items); i++) {
-            json_t *decision = json_array_get(items, i);
-            uint64_t index = convert_u64(decision, "index");
-            snprintf(after, sizeof after, "%s", convert_text(decision, "id"));
-            if (index >= first && index < export->from) {
-                status = write_decision(cli, export, decision);
-            }
-        }
-        json_decref(page);
-        if (status != 0) {
-            return status;
-        }
-    }
-    return 0;
-}
-
-void export_end(const struct export *export)
-{
-    const struct output line = line_to(export);
-    output_json_line(&line, "end",
-                     json_pack("{s:o, s:o, s:o}", "entries",
-                               json_sprintf("%" PRIu64, export->entries), "commands",
-                               json_sprintf("%" PRIu64, export->commands), "decisions",
-                               json_sprintf("%" PRIu64, export->decisions)));
-}
-
-/* --- Progress --- */
-
-static bool shows_progress(const struct cli *cli)
-{
-    return cli->output.error_terminal && !cli->output.quiet;
-}
-
-void export_show_progress(const struct cli *cli, const struct export *export)
-{
-    FILE *error = cli->output.error;
-    if (!shows_progress(cli) || export->file == stdout) {
-        return;
-    }
-    fputs("\r", error);
-    if (export->to != UINT64_MAX) {
-        struct output bar = cli->output;
-        bar.file = error;
-        bar.color = cli->output.error_color;
-        output_bar(&bar, export->from - 1, export->to, BAR_COLUMNS, OUTPUT_ACCENT);
-    }
-    fprintf(error, "%" PRIu64 " entries", export->entries);
-}
-
-void export_end_progress(const struct cli *cli)
-{
-    if (shows_progress(cli)) {
-        fprintf(cli->output.error, "\r\033[K");
-    }
 }

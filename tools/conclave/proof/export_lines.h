@@ -1,22 +1,43 @@
-/* Writes the lines of an export or a backup from the nodes' answers. docs/RECORD.md describes the
- * format. */
+/* Writes the lines of an export or a backup from the nodes' answers, one page at a time.
+ * docs/RECORD.md describes the format. */
 #ifndef CONCLAVE_EXPORT_LINES_H
 #define CONCLAVE_EXPORT_LINES_H
 
+#include "codec/reader.h"
+#include "frame/out_stream.h"
 #include "frame/session.h"
 
 struct export
 {
+    struct cli *cli;
     FILE *file;
+    struct out_stream *out; /* the stream of `file`; NULL: standard output */
     bool msgpack;
-    uint64_t from, to; /* the next entry to write, and the last one */
+    bool without_links; /* decisions lack the fields that later votes change */
+    uint64_t first;     /* the first entry */
+    uint64_t from, to;  /* the next entry to write, and the last one */
     uint64_t entries, commands, decisions;
     uint64_t leaves; /* number of leaves in the written entries */
     bool covered;    /* a final checkpoint covers the last entry (export_until_covered) */
+
+    /* The polls that the written entries may have ended (export_decisions.h). */
+    bool all_polls; /* they are not collected, and all decisions are read */
+    struct buffer polls;
 };
 
-/* These functions return 0, or the exit status of an error that they have reported. Write errors
- * are found with ferror. */
+/* Prepares an export of the entries `first` to `to`. Set `whole` if these are all entries of the
+ * log, or nearly. `out` may be NULL. */
+void export_open(struct export *export, struct cli *cli, struct out_stream *out, uint64_t first,
+                 uint64_t to, bool whole);
+void export_close(struct export *export);
+
+/* These functions return 0, or the exit status of an error that they have reported. */
+
+/* Writes the line conclave.<name>.v1. Takes the reference to `object` (NULL: out of memory). */
+int export_line(struct export *export, const char *name, json_t *object) MUST_USE;
+
+/* Passes the written lines on, and reports a write error. */
+int export_flush(struct export *export) MUST_USE;
 
 /* Writes conclave.checkpoint.v1, with what the nodes have signed, before the entries.
  *
@@ -26,20 +47,30 @@ struct export
  * Otherwise waits for a checkpoint that covers everything decided so far, and ends the export with
  * the last entry that it covers. If none comes in time, the export is not covered: it has all
  * entries, and an older checkpoint or none. */
-int export_until_covered(struct cli *cli, struct export *export) MUST_USE;
+int export_until_covered(struct export *export) MUST_USE;
 
-/* Writes a page of conclave.entry.v1. Sets `more` if there are further entries. */
-int export_entries(struct cli *cli, struct export *export, bool *more) MUST_USE;
+/* Writes the entries up to `to` or the end of the log, and shows the progress. */
+int export_entries(struct export *export) MUST_USE;
 
-/* Writes conclave.decision.v1 for each decision made by the written entries from `first` on. The
- * decisions have their state after the last of these entries, without links to later decisions. */
-int export_decisions(struct cli *cli, struct export *export, uint64_t first) MUST_USE;
+/* Returns the members of conclave.end.v1, or NULL. */
+json_t *export_counts(const struct export *export);
 
-/* Writes conclave.end.v1. */
-void export_end(const struct export *export);
+/* Finds the log entry that has a leaf. Sets `index` to 0 if the log has no such leaf yet. */
+int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MUST_USE;
 
-/* Show the progress on one line of a terminal's standard error, and end that line. */
-void export_show_progress(const struct cli *cli, const struct export *export);
-void export_end_progress(const struct cli *cli);
+/* One answer to a list query. */
+struct export_page {
+    struct buffer bytes;
+    struct codec_tree tree;
+    const msgpack_object *items; /* maps */
+    uint32_t count;
+    bool more;
+};
+
+/* Sends a list query and frees its params. An answer `not_found` is an empty page if `optional` is
+ * set. The caller closes the page, also after an error. */
+int export_ask_page(struct cli *cli, const char *method, struct body *params, bool optional,
+                    struct export_page *page) MUST_USE;
+void export_page_close(struct export_page *page);
 
 #endif

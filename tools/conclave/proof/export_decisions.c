@@ -1,0 +1,184 @@
+/* See export_decisions.h. */
+#include "proof/export_decisions.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "backup/backup_parts.h"
+#include "backup/backup_write.h"
+#include "json/convert.h"
+
+/* --- Polls --- */
+
+/* A poll's id and a slash, so that polls sort as the ids of their decisions do. */
+struct prefix {
+    char text[LIMIT_ID_BYTES + 2];
+};
+
+static void add_poll(struct export *export, const msgpack_object *value)
+{
+    struct prefix prefix = {.text = ""};
+    struct slice id;
+    if (value == NULL || codec_get_string(value, &id) != CONCLAVE_OK || id.size == 0 ||
+        id.size > LIMIT_ID_BYTES || memchr(id.data, 0, id.size) != NULL) {
+        return; /* no poll has such an id */
+    }
+    memcpy(prefix.text, id.data, id.size);
+    prefix.text[id.size] = '/';
+    buffer_append(&export->polls, &prefix, sizeof prefix);
+    export->all_polls = export->all_polls || export->polls.status != CONCLAVE_OK;
+}
+
+static void collect_from_command(struct export *export, const msgpack_object *command)
+{
+    const msgpack_object *signed_bytes = backup_member(command, "command");
+    const msgpack_object *code = backup_member(command, "code");
+    struct slice bytes;
+    struct slice result;
+    if (signed_bytes == NULL || codec_get_bytes(signed_bytes, &bytes) != CONCLAVE_OK ||
+        code == NULL || codec_get_string(code, &result) != CONCLAVE_OK ||
+        !slice_is_text(result, "ok")) {
+        return;
+    }
+    struct slice kind = envelope_kind(bytes);
+    if (!slice_is_text(kind, "poll.close") && !slice_is_text(kind, "poll.cancel")) {
+        return;
+    }
+    struct envelope envelope;
+    struct codec_error error;
+    if (envelope_decode(&envelope, bytes, &error) != CONCLAVE_OK) {
+        export->all_polls = true;
+        return;
+    }
+    add_poll(export, backup_member(envelope.body, "id"));
+    envelope_close(&envelope);
+}
+
+void export_collect_polls(struct export *export, const msgpack_object *entry)
+{
+    ASSERT(export != NULL && entry != NULL);
+    msgpack_object_array closes = backup_items(entry, "closes");
+    msgpack_object_array commands = backup_items(entry, "commands");
+    for (uint32_t i = 0; !export->all_polls && i < closes.size; i++) {
+        add_poll(export, &closes.ptr[i]);
+    }
+    for (uint32_t i = 0; !export->all_polls && i < commands.size; i++) {
+        collect_from_command(export, &commands.ptr[i]);
+    }
+}
+
+/* --- Links --- */
+
+/* Finds out whether one of the exported entries made the decision "poll/question". */
+static int is_written(struct cli *cli, const struct export *export, const char *id, bool *written)
+{
+    char poll[LIMIT_ID_BYTES + 1];
+    const char *slash = strchr(id, '/');
+    struct body params;
+    int status;
+    *written = false;
+    if (slash == NULL || (size_t)(slash - id) >= sizeof poll) {
+        return cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
+    }
+    snprintf(poll, sizeof poll, "%.*s", (int)(slash - id), id);
+    body_init(&params);
+    body_text(&params, "poll", poll);
+    body_text(&params, "question", slash + 1);
+    json_t *decision = session_query(cli, "decision.get", &params, &status);
+    *written = decision != NULL && convert_u64(decision, "index") < export->from;
+    json_decref(decision);
+    return status;
+}
+
+/* Removes links to decisions that were made after the last exported entry. */
+static int drop_later_links(struct cli *cli, const struct export *export, json_t *decision)
+{
+    json_t *upheld_by = json_object_get(decision, "upheld_by");
+    const char *by = convert_text(decision, "superseded_by");
+    bool written = true;
+    int status = by[0] == '\0' ? 0 : is_written(cli, export, by, &written);
+    if (status == 0 && !written) {
+        (void)json_object_set_new(decision, "superseded_by", json_null());
+        (void)json_object_set_new(decision, "replaced_by", json_null());
+    }
+    for (size_t i = json_array_size(upheld_by); status == 0 && i > 0; i--) {
+        status = is_written(cli, export, convert_item_text(upheld_by, i - 1), &written);
+        if (status == 0 && !written) {
+            (void)json_array_remove(upheld_by, i - 1);
+        }
+    }
+    return status;
+}
+
+/* --- Lines --- */
+
+/* Writes a decision if one of the written entries made it. Takes the reference. */
+static int write_decision(struct export *export, json_t *decision)
+{
+    uint64_t index = convert_u64(decision, "index");
+    int status = 0;
+    if (decision == NULL) {
+        return cli_error(export->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    }
+    if (index >= export->first && index < export->from) {
+        if (export->without_links) {
+            backup_parts_drop_links(decision);
+        } else {
+            status = drop_later_links(export->cli, export, decision);
+        }
+        status = status == 0 ? export_line(export, "decision", json_incref(decision)) : status;
+        export->decisions++;
+    }
+    json_decref(decision);
+    return status;
+}
+
+/* Writes the decisions of one poll, or of all polls if `poll` is NULL. */
+static int write_decisions(struct export *export, const char *poll)
+{
+    char after[2 * LIMIT_ID_BYTES + 2] = "";
+    struct export_page page = {.more = true};
+    int status = 0;
+    while (status == 0 && page.more) {
+        struct body params;
+        body_init(&params);
+        body_text(&params, "poll", poll);
+        body_text(&params, "after", after[0] == '\0' ? NULL : after);
+        body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
+        status = export_ask_page(export->cli, "decision.list", &params, poll != NULL, &page);
+        for (uint32_t i = 0; status == 0 && i < page.count; i++) {
+            json_t *decision = convert_to_json(&page.items[i]);
+            snprintf(after, sizeof after, "%s", convert_text(decision, "id"));
+            status = write_decision(export, decision);
+        }
+        export_page_close(&page);
+    }
+    return status;
+}
+
+static int by_prefix(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct prefix));
+}
+
+int export_decisions(struct export *export)
+{
+    ASSERT(export != NULL);
+    if (export->all_polls) {
+        return write_decisions(export, NULL);
+    }
+    struct prefix *polls = (struct prefix *)export->polls.data;
+    size_t count = export->polls.size / sizeof *polls;
+    int status = 0;
+    if (count > 0) {
+        qsort(polls, count, sizeof *polls, by_prefix);
+    }
+    for (size_t i = 0; status == 0 && i < count; i++) {
+        if (i == 0 || by_prefix(&polls[i - 1], &polls[i]) != 0) {
+            struct prefix id = polls[i];
+            id.text[strlen(id.text) - 1] = '\0';
+            status = write_decisions(export, id.text);
+        }
+    }
+    return status;
+}
