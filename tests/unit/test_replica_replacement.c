@@ -93,8 +93,8 @@ static void test_down_to_the_last_majority(void **state)
             voters = (voters & ~(1u << dead)) | 1u << standby;
             write_wanted(wanted, voters, 5);
             nodes_await(&fixture, wanted);
+            world_run(world, 1000); /* a vote is given when the other voters know of it */
         }
-        world_run(world, 1000); /* the last vote is given when the other voters know of it */
         unsigned third = world_leader(world);
         world_crash(world, third);
         assert_int_not_equal(world_await_leader(world, PATIENT_MS), 0);
