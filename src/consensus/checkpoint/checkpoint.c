@@ -345,15 +345,6 @@ void checkpoint_cosigned(struct replica *replica, uint64_t node_id,
 
 /* --- Cosigning --- */
 
-/* Asks for the commit index if the tree is smaller than that of a checkpoint. This node usually has
- * the entries, but would apply them only after the next heartbeat. */
-static void reach_soon(struct replica *replica, uint64_t size)
-{
-    if (replica->tree.size < size) {
-        read_want_commit(replica);
-    }
-}
-
 void checkpoint_asked(struct replica *replica, uint64_t node_id,
                       const struct message_checkpoint *ask)
 {
@@ -378,7 +369,6 @@ void checkpoint_asked(struct replica *replica, uint64_t node_id,
         checkpoints->asked = claim;
         checkpoints->asked_by = node_id;
         checkpoints->asked_ms = replica->now_ms;
-        reach_soon(replica, claim.size);
     } else {
         replica->messages_dropped++;
         LOG_REPEATING(LOGGER_WARN, node_id, "a checkpoint's signature does not verify",
@@ -515,7 +505,6 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
     checkpoints->offered =
         checkpoints->offered_note.status == CONCLAVE_OK ? claim : (struct checkpoint_claim){0};
     checkpoints->offered_by = node_id;
-    reach_soon(replica, claim.size);
 }
 
 /* Takes over the offered final checkpoint once the tree has reached its size. */
@@ -580,6 +569,7 @@ void checkpoint_run(struct replica *replica)
         take_offered(replica);
     }
     note_growth(replica);
+    checkpoint_pace_run(replica);
     if (phase_allows(replica, PHASE_STEPS) && checkpoint_signs(replica)) {
         answer_asked(replica);
     }

@@ -64,10 +64,26 @@ void checkpoint_pace_wanted(struct replica *replica, uint64_t size)
     }
 }
 
+static bool is_awaited(const struct checkpoints *checkpoints)
+{
+    return checkpoints->pace.wanted_size > checkpoints->final.size;
+}
+
+void checkpoint_pace_run(struct replica *replica)
+{
+    struct checkpoints *checkpoints = &replica->checkpoints;
+    uint64_t asked = checkpoints->asked.size;
+    uint64_t size = asked > checkpoints->offered.size ? asked : checkpoints->offered.size;
+    if (is_awaited(checkpoints) && size > replica->tree.size &&
+        size > checkpoints->pace.sought_size) {
+        checkpoints->pace.sought_size = size;
+        read_want_commit(replica);
+    }
+}
+
 uint64_t checkpoint_pace_next_ms(const struct replica *replica)
 {
     const struct checkpoints *checkpoints = &replica->checkpoints;
-    bool awaited = checkpoints->pace.wanted_size > checkpoints->final.size &&
-                   replica->tree.size > checkpoints->final.size;
-    return awaited ? checkpoints->pace.hurried_ms : checkpoints->pace.next_ms;
+    bool hurries = is_awaited(checkpoints) && replica->tree.size > checkpoints->final.size;
+    return hurries ? checkpoints->pace.hurried_ms : checkpoints->pace.next_ms;
 }

@@ -17,6 +17,7 @@ struct replica;
 
 struct checkpoint_pace {
     uint64_t wanted_size; /* a client of some node has waited for a checkpoint of this size */
+    uint64_t sought_size; /* this node has asked for the commit index to reach this size */
     uint64_t last_ms;     /* when this node last made or repeated a checkpoint */
     uint64_t next_ms;     /* when it may do so again */
     uint64_t hurried_ms;  /* the same, while a client waits */
@@ -34,6 +35,11 @@ void checkpoint_pace_hurry(struct replica *replica, uint64_t size);
 
 /* Handles that message of another node. */
 void checkpoint_pace_wanted(struct replica *replica, uint64_t size);
+
+/* While a client waits, asks for the commit index if this node's tree is smaller than that of a
+ * checkpoint that it has received. A follower usually has the entries by then, but would apply them
+ * only after the next heartbeat. */
+void checkpoint_pace_run(struct replica *replica);
 
 /* Returns the earliest time at which this node may make or repeat a checkpoint. */
 uint64_t checkpoint_pace_next_ms(const struct replica *replica);
