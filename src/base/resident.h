@@ -1,0 +1,25 @@
+/* Limits the resident memory that shared file mappings take.
+ *
+ * Linux counts each mapped page that was touched as memory of the process, and takes it back only
+ * if the machine is short of memory. This module unmaps such pages when they exceed a limit. Their
+ * contents stay in the page cache or the file, and pointers stay valid: the next access maps the
+ * page again. Without /proc it does nothing. */
+#ifndef BASE_RESIDENT_H
+#define BASE_RESIDENT_H
+
+#include <stdint.h>
+
+struct resident_limit {
+    int statm;      /* /proc/self/statm, or -1 */
+    uint64_t bytes; /* for all mapped files, including the program and its libraries */
+    unsigned calls;
+};
+
+void resident_limit_open(struct resident_limit *limit, uint64_t bytes);
+void resident_limit_close(struct resident_limit *limit);
+
+/* Call this for about each access to a mapping. It is cheap, because it looks at the memory only
+ * once in some hundred calls. `limit` may be NULL. */
+void resident_limit_keep(struct resident_limit *limit);
+
+#endif

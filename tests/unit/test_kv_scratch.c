@@ -1,0 +1,150 @@
+/* Tests the temporary backend of kv.h: the parts of the contract that need no rollback, and stores
+ * that are larger than their memory. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <endian.h>
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "kv/kv_scratch.h"
+#include "support/contract_kv.h"
+
+#define MEGABYTE    (1024u * 1024u)
+#define VALUE_BYTES 1000u
+#define PAIRS       60000u
+
+static struct resident_limit limit;
+
+static void reopen(struct contract_kv *stored)
+{
+    assert_non_null(stored->kv); /* the data exists only while the store is open */
+}
+
+static struct contract_kv contract = {.reopen = reopen};
+
+static int setup(void **state)
+{
+    char directory[] = "/tmp/conclave-test-scratch-XXXXXX";
+    assert_non_null(mkdtemp(directory));
+    resident_limit_open(&limit, 4 * MEGABYTE);
+    assert_int_equal(kv_scratch_open(directory, &limit, &contract.kv), CONCLAVE_OK);
+    *state = &contract;
+    return rmdir(directory); /* it is empty, because the file has no name */
+}
+
+static int teardown(void **state)
+{
+    kv_close(((struct contract_kv *)*state)->kv);
+    resident_limit_close(&limit);
+    return 0;
+}
+
+/* Writes pairs whose value begins with their key, in scattered order. Returns the first error. */
+static enum conclave_code fill(struct kv_transaction *transaction)
+{
+    uint8_t value[VALUE_BYTES] = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < PAIRS; i++) {
+        uint32_t key = htobe32(i * 7u % PAIRS);
+        memcpy(value, &key, sizeof key);
+        code = kv_put(transaction, slice_of(&key, sizeof key), slice_of(value, sizeof value));
+    }
+    return code;
+}
+
+static long mapped_kilobytes(void)
+{
+    char line[128];
+    long sum = 0;
+    FILE *status = fopen("/proc/self/status", "re");
+    assert_non_null(status);
+    while (fgets(line, sizeof line, status) != NULL) {
+        if (strncmp(line, "RssFile:", 8) == 0 || strncmp(line, "RssShmem:", 9) == 0) {
+            sum += strtol(strchr(line, ':') + 1, NULL, 10);
+        }
+    }
+    assert_int_equal(fclose(status), 0);
+    return sum;
+}
+
+static void a_large_store_is_not_resident(void **state)
+{
+    (void)state;
+    struct kv_transaction *transaction;
+    struct slice first;
+    assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+    assert_int_equal(fill(transaction), CONCLAVE_OK);
+    assert_int_equal(kv_get(transaction, slice_of("\0\0\0\7", 4), &first), CONCLAVE_OK);
+    long before = mapped_kilobytes();
+    for (uint32_t i = 0; i < PAIRS; i++) {
+        uint32_t key = htobe32(i);
+        struct slice value;
+        assert_int_equal(kv_get(transaction, slice_of(&key, sizeof key), &value), CONCLAVE_OK);
+        assert_int_equal(value.size, VALUE_BYTES);
+        assert_memory_equal(value.data, &key, sizeof key);
+    }
+    assert_true(mapped_kilobytes() - before < 20000); /* of 60 MB that were read */
+    assert_memory_equal(first.data, "\0\0\0\7", 4);
+    assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
+}
+
+static void a_failed_write_is_remembered(void **state)
+{
+    (void)state;
+    struct kv_transaction *transaction;
+    struct rlimit usual;
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual), 0);
+    assert_true(signal(SIGXFSZ, SIG_IGN) != SIG_ERR);
+    assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){MEGABYTE, usual.rlim_max}), 0);
+    enum conclave_code code = fill(transaction);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &usual), 0);
+    assert_true(code == CONCLAVE_IO || code == CONCLAVE_DISK_FULL);
+    assert_int_equal(kv_get(transaction, slice_of("\0\0\0\0", 4), NULL), code);
+    assert_int_equal(kv_commit(transaction), code);
+    assert_int_equal(kv_begin(contract.kv, false, &transaction), code);
+    assert_int_equal(kv_scratch_failure(contract.kv), code);
+}
+
+static void an_aborted_write_ends_the_store(void **state)
+{
+    (void)state;
+    struct kv_transaction *transaction;
+    assert_int_equal(kv_begin(contract.kv, true, &transaction), CONCLAVE_OK);
+    kv_abort(transaction);
+    assert_int_equal(kv_begin(contract.kv, false, &transaction), CONCLAVE_INTERNAL);
+    assert_int_equal(kv_scratch_failure(contract.kv), CONCLAVE_OK);
+}
+
+static void the_directory_must_exist(void **state)
+{
+    (void)state;
+    struct kv *kv = NULL;
+    assert_int_equal(kv_scratch_open("/dev/null/missing", NULL, &kv), CONCLAVE_IO);
+    assert_int_equal(errno, ENOTDIR);
+    assert_null(kv);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        CONTRACT_KV_TEST(pairs, setup, teardown),
+        CONTRACT_KV_TEST(sizes, setup, teardown),
+        CONTRACT_KV_TEST(order, setup, teardown),
+        CONTRACT_KV_TEST(walk, setup, teardown),
+        CONTRACT_KV_TEST(aliases, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_large_store_is_not_resident, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_failed_write_is_remembered, setup, teardown),
+        cmocka_unit_test_setup_teardown(an_aborted_write_ends_the_store, setup, teardown),
+        cmocka_unit_test(the_directory_must_exist),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
