@@ -53,7 +53,7 @@ static json_t *json_of_u64(uint64_t number)
     return json_stringn_nocheck(at, (size_t)(end - at));
 }
 
-static bool is_long_binary(struct slice key)
+bool entry_json_is_base64(struct slice key)
 {
     return slice_is_text(key, "command") || slice_is_text(key, "notices") ||
            slice_is_text(key, "bytes") || slice_is_text(key, "body") || slice_is_text(key, "links");
@@ -61,7 +61,7 @@ static bool is_long_binary(struct slice key)
 
 static json_t *json_of_bytes(struct slice bytes, struct slice key)
 {
-    bool is_long = is_long_binary(key);
+    bool is_long = entry_json_is_base64(key);
     size_t size = is_long ? sodium_base64_encoded_len(bytes.size, BASE64_VARIANT)
                           : bytes.size * 2 + 1;
     char *text = memory_allocate(size);

@@ -13,6 +13,9 @@
 
 #include "codec/reader.h"
 
+/* Returns true if binary values of this key are written in base64url. */
+bool entry_json_is_base64(struct slice key);
+
 /* Returns a new reference, or NULL if there is no memory. */
 json_t *entry_json_of(const msgpack_object *object);
 
