@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "audit/core.h"
+#include "audit/notes.h"
 #include "audit/replaced.h"
 #include "auth/auth.h"
 #include "base/memory.h"
@@ -17,24 +18,32 @@
 
 enum conclave_code audit_open(const uint8_t *cluster_id, struct audit **audit)
 {
+    return audit_open_with(&(struct audit_options){.cluster_id = cluster_id}, audit);
+}
+
+enum conclave_code audit_open_with(const struct audit_options *options, struct audit **audit)
+{
+    enum conclave_code code = CONCLAVE_OK;
     struct audit *made = memory_allocate_zeroed(1, sizeof *made);
     if (made == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
+    if (options->store == NULL) {
+        code = audit_replay_open(&made->replay);
+    } else {
+        audit_replay_open_in(&made->replay, options->store);
+    }
     buffer_init(&made->batch, 2 * LIMIT_BATCH_BYTES);
     buffer_init(&made->note, CHECKPOINT_NOTE_BYTES_MAX);
-    audit_polls_open(&made->polls);
-    audit_applied_open(&made->applied);
+    audit_polls_open(&made->polls, made->replay.kv, &made->people);
     audit_rights_open(&made->rights, &made->people, &made->polls, &made->links);
-    if (cluster_id != NULL) {
+    if (options->cluster_id != NULL) {
         made->wants_cluster = true;
-        memcpy(made->wanted_id, cluster_id, sizeof made->wanted_id);
+        memcpy(made->wanted_id, options->cluster_id, sizeof made->wanted_id);
     }
-    made->items = memory_allocate_zeroed(LIMIT_BATCH_COMMANDS, sizeof *made->items);
-    enum conclave_code code = made->items == NULL ? CONCLAVE_NO_MEMORY
-                                                  : audit_policies_open(&made->policies);
     if (code == CONCLAVE_OK) {
-        code = audit_replay_open(&made->replay);
+        made->items = memory_allocate_zeroed(LIMIT_BATCH_COMMANDS, sizeof *made->items);
+        code = made->items == NULL ? CONCLAVE_NO_MEMORY : audit_policies_open(&made->policies);
     }
     if (code != CONCLAVE_OK) {
         audit_close(made);
@@ -56,7 +65,6 @@ void audit_close(struct audit *audit)
     audit_policies_close(&audit->policies);
     audit_tracks_close(&audit->tracks);
     audit_people_close(&audit->people);
-    audit_applied_close(&audit->applied);
     buffer_close(&audit->batch);
     buffer_close(&audit->note);
     memory_free(audit->items);
@@ -68,7 +76,7 @@ const struct audit_fault *audit_fault(const struct audit *audit)
     return &audit->fault;
 }
 
-void audit_summary(const struct audit *audit, struct audit_summary *summary)
+void audit_totals(const struct audit *audit, struct audit_summary *summary)
 {
     *summary = audit->summary;
     memcpy(summary->cluster_id, audit->cluster_id, sizeof summary->cluster_id);
@@ -76,6 +84,11 @@ void audit_summary(const struct audit *audit, struct audit_summary *summary)
     summary->expected = audit->replay.expect.count;
     summary->time_ms = audit->replay.time_ms;
     memcpy(summary->digest, audit->replay.digest, sizeof summary->digest);
+}
+
+void audit_summary(const struct audit *audit, struct audit_summary *summary)
+{
+    audit_totals(audit, summary);
     merkle_root(&audit->replay.tree, &summary->root);
 }
 
@@ -123,7 +136,7 @@ struct command {
     enum conclave_code code; /* as exported and as replayed */
     const struct envelope *envelope;
     struct audit_person *author;
-    struct audit_key *signer; /* the author's key that signed the command */
+    struct audit_key *signer; /* the key that signed a member.rotate-key */
     struct codec_error error;
 };
 
@@ -135,36 +148,17 @@ static enum conclave_code fault_of(const struct command *command, const char *te
     return code;
 }
 
-/* Checks that a key of the person signed the command. Accepts keys that have ended only if `ended`
- * is set. */
-static enum conclave_code check_signature(struct command *command,
-                                          const struct audit_person *person, bool ended)
-{
-    const struct envelope *envelope = command->envelope;
-    command->audit->summary.signatures++;
-    command->signer = audit_people_signer(person, envelope->bytes, envelope->signature.data, ended);
-    if (command->signer != NULL) {
-        return CONCLAVE_OK;
-    }
-    char text[AUDIT_FAULT_BYTES];
-    (void)snprintf(text, sizeof text,
-                   "the signature of this %.*s is not by the key of its author \"%.*s\": the "
-                   "command was altered, or made by somebody else",
-                   SHOWN(envelope->kind), SHOWN(envelope->author));
-    return fault_of(command, text);
-}
-
-/* Checks the signature with the author's keys in force. A command without effect (refused, or a
+/* Checks the signature with the person's keys in force. A command without effect (refused, or a
  * repeated copy) may also be signed with a key that has ended. */
-static enum conclave_code check_author_signature(struct command *command)
+static enum conclave_code check_signature(struct command *command,
+                                          const struct audit_person *person, bool effect)
 {
-    const struct audit_person *author = command->author;
-    bool effect =
-        command->code == CONCLAVE_OK &&
-        !audit_applied_has(&command->audit->applied, author->number, command->envelope->nonce);
-    return effect && author->revoked
-               ? fault_of(command, "a command was accepted whose author's key had been revoked")
-               : check_signature(command, author, !effect);
+    if (effect && person->revoked) {
+        return fault_of(command, "a command was accepted whose author's key had been revoked");
+    }
+    bool rotates = slice_is_text(command->envelope->kind, "member.rotate-key");
+    return audit_check_signature(command->audit, command->position, command->envelope, person,
+                                 !effect, rotates ? &command->signer : NULL);
 }
 
 static enum conclave_code take_genesis(struct command *command)
@@ -189,7 +183,7 @@ static enum conclave_code take_genesis(struct command *command)
     audit->has_cluster = true;
     audit->founded_index = command->index;
     code = audit_policies_upgrade(&audit->policies, audit->links.rules);
-    return code == CONCLAVE_OK ? check_signature(command, person, false) : code;
+    return code == CONCLAVE_OK ? check_signature(command, person, true) : code;
 }
 
 /* Checks that the command restores the cluster whose log precedes it. */
@@ -262,8 +256,8 @@ static enum conclave_code open_poll(struct command *command, struct audit_moment
 {
     struct audit *audit = command->audit;
     const msgpack_object *body = command->envelope->body;
-    enum conclave_code code = audit_polls_begin(&audit->polls, &audit->people, &audit->policies,
-                                                moment, body, &command->error);
+    enum conclave_code code =
+        audit_polls_begin(&audit->polls, &audit->policies, moment, body, &command->error);
     if (code == CONCLAVE_OK) {
         code = audit_take_asked(audit, body);
     }
@@ -361,21 +355,16 @@ static enum conclave_code take_effect(struct command *command)
     return code == CONCLAVE_OK ? audit_tracks_take(&audit->tracks, envelope) : code;
 }
 
-/* Handles an accepted command. Repeated copies have no further effect. */
+/* Handles an accepted command that is no repeated copy. */
 static enum conclave_code take_accepted(struct command *command)
 {
-    bool again;
-    enum conclave_code code = audit_applied_note(&command->audit->applied, command->author->number,
-                                                 command->envelope->nonce, &again);
-    if (code != CONCLAVE_OK || again) {
-        return code;
-    }
     const char *objection = audit_times_object(&command->audit->times, command->envelope);
     if (objection != NULL) {
         return fault_of(command, objection);
     }
-    code = audit_rights_take(&command->audit->rights, command->author, command->audit->times.now_ms,
-                             command->envelope, &command->error);
+    enum conclave_code code = audit_rights_take(&command->audit->rights, command->author,
+                                                command->audit->times.now_ms, command->envelope,
+                                                &command->error);
     if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.submit")) {
         code =
             audit_take_submit(command->audit, command->author, command->envelope, &command->error);
@@ -390,7 +379,7 @@ static enum conclave_code take_accepted(struct command *command)
     if (code == CONCLAVE_OK) {
         code = audit_journey_command(command->audit, command->envelope->kind, command->position);
     }
-    if (code == CONCLAVE_NO_MEMORY || code == CONCLAVE_OK || command->audit->fault.found) {
+    if (audit_is_failure(code) || code == CONCLAVE_OK || command->audit->fault.found) {
         return code;
     }
     return fault_of(command, command->error.text);
@@ -424,8 +413,15 @@ static enum conclave_code take_envelope(struct command *command)
     if (command->author == NULL || !ours) {
         return CONCLAVE_OK; /* refused, so it has no effect */
     }
-    enum conclave_code code = check_author_signature(command);
-    if (code != CONCLAVE_OK) {
+    bool again = false;
+    enum conclave_code code = ok ? audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED,
+                                                      command->author->number, envelope->nonce,
+                                                      &again)
+                                 : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = check_signature(command, command->author, ok && !again);
+    }
+    if (code != CONCLAVE_OK || again) {
         return code;
     }
     return ok ? take_accepted(command) : take_refused(command);
@@ -504,7 +500,7 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
                               "program does not know: verify it with a newer one",
                               STATE_VERSION_MAX);
     }
-    return code == CONCLAVE_OK || code == CONCLAVE_NO_MEMORY
+    return code == CONCLAVE_OK || audit_is_failure(code)
                ? code
                : audit_fault_at(audit, entry->index, "the entry cannot be applied: %s",
                                 conclave_code_text(code));
@@ -559,8 +555,8 @@ static enum conclave_code close_due(struct audit *audit, struct audit_moment mom
     if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
         return CONCLAVE_OK;
     }
-    audit_polls_close_due(&audit->polls, moment, id);
-    return poll->state == AUDIT_POLL_OPEN ? CONCLAVE_OK : audit_settle(audit, poll);
+    enum conclave_code code = audit_polls_close_due(&audit->polls, moment, id);
+    return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
 }
 
 enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)

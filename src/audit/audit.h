@@ -4,14 +4,15 @@
  *   - It replays the log through the state machine, and compares each decision with the export
  *     (replay.h).
  *   - It recounts every poll from its ballots, with code that shares nothing with the nodes' code
- *     (people.h, rule.h, poll.h, count.h), and compares the result with each published decision.
+ *     (people.h, rule.h, poll.h, roll.h, count.h), and compares the result with each published
+ * decision.
  *   - It checks that the author of each accepted command was allowed to send it, and that the
  *     command was possible at that place in the log (rights.h).
  *   - It checks that proposals took the steps of their tracks in order (travel.h).
  *
  * Pass the entries in order (audit_entry), then the published decisions (audit_decision), then call
  * audit_finish. The first error ends the audit, and the fault has its place and reason. This code
- * uses neither files nor the network.
+ * uses neither files nor the network, and starts no threads.
  */
 #ifndef AUDIT_AUDIT_H
 #define AUDIT_AUDIT_H
@@ -84,9 +85,48 @@ struct audit_summary {
     struct merkle_hash root;  /* of the tree */
 };
 
+/* The check of a command's signature. It is valid if one of the keys made it. */
+struct audit_signature {
+    uint64_t index;
+    uint32_t position;
+    uint32_t key_count;
+    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES]; /* the author's at that place */
+    uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct slice envelope;
+    struct slice kind, author; /* parts of `envelope` */
+};
+
+/* Takes over the checks of signatures, for example to run them on other threads. The auditor
+ * chooses the keys, and continues as if the signature were valid. So no result of the audit holds,
+ * not even a fault, until audit_signature_valid has passed all checks so far. If it has not, the
+ * result is that of audit_signature_fault for the first one that failed. */
+struct audit_checker {
+    void *context;
+    /* `signature` is valid during the call. NULL: the auditor checks each signature at once. */
+    void (*defer)(void *context, const struct audit_signature *signature);
+};
+
+void audit_set_checker(struct audit *audit, struct audit_checker checker);
+
+/* Runs a deferred check. Any thread may call this. */
+bool audit_signature_valid(const struct audit_signature *signature) MUST_USE;
+
+/* Makes a failed check the fault of the audit, in place of any later one. Returns NOT_PROVEN. */
+enum conclave_code audit_signature_fault(struct audit *audit,
+                                         const struct audit_signature *signature);
+
+struct audit_options {
+    const uint8_t *cluster_id; /* as for audit_open */
+    /* An empty store for the replayed state and the auditor's notes. The caller closes it after the
+     * audit. NULL: memory. */
+    struct kv *store;
+};
+
 /* Starts an audit. `cluster_id` (16 bytes) is the expected cluster, or NULL to accept the one in
  * genesis. Errors: NO_MEMORY. */
 enum conclave_code audit_open(const uint8_t *cluster_id, struct audit **audit) MUST_USE;
+enum conclave_code audit_open_with(const struct audit_options *options, struct audit **audit)
+    MUST_USE;
 void audit_close(struct audit *audit);
 
 /* Set what the tree of the log must agree with. Call them before the first entry. audit_expect_note
@@ -103,7 +143,7 @@ enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_e
 enum conclave_code audit_expect_link(struct audit *audit, struct slice link) MUST_USE;
 
 /* Check an entry or a decision. After NOT_PROVEN, audit_fault returns the fault. Other errors:
- * NO_MEMORY. After any error, only call audit_close. */
+ * NO_MEMORY, and DISK_FULL and IO of the store. After any error, only call audit_close. */
 enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry) MUST_USE;
 enum conclave_code audit_decision(struct audit *audit, const struct audit_published *published)
     MUST_USE;
@@ -146,5 +186,8 @@ enum conclave_code audit_signed(struct audit *audit, const struct audit_signers 
 
 const struct audit_fault *audit_fault(const struct audit *audit);
 void audit_summary(const struct audit *audit, struct audit_summary *summary);
+
+/* Does the same without computing the root, so that it is cheap enough for each entry. */
+void audit_totals(const struct audit *audit, struct audit_summary *summary);
 
 #endif

@@ -1,7 +1,6 @@
 /* The ballots of the auditor's polls. */
 #include "audit/marks.h"
-#include "audit/poll.h"
-#include "base/memory.h"
+#include "audit/roll.h"
 
 /* Reads an answer. Returns false if the question's method does not allow it. */
 static bool read_choice(const struct audit_rule *rule, const msgpack_object *value,
@@ -37,16 +36,10 @@ static bool counts_as_veto(const struct audit_rule *rule, bool vetoer, const msg
                                : answer->choice == AUDIT_SCORE && answer->score <= rule->veto_score;
 }
 
-/* A ballot while it is read. */
-struct ballot {
-    struct audit_answer answers[LIMIT_QUESTIONS];
-    struct audit_marks *marks; /* one for each question with options */
-};
-
 /* Reads an answer about options. Returns an error message, or NULL. */
 static const char *read_about_options(const struct audit_question *question,
                                       const struct audit_voter *voter, unsigned q,
-                                      const msgpack_object *map, struct ballot *ballot)
+                                      const msgpack_object *map, struct audit_ballot *ballot)
 {
     const struct audit_rule *rule = &question->rule;
     const msgpack_object *choice = value_get(map, "a");
@@ -80,7 +73,7 @@ static const char *read_about_options(const struct audit_question *question,
 
 static enum conclave_code take_answer(const struct audit_poll *poll,
                                       const struct audit_voter *voter, const msgpack_object *map,
-                                      struct ballot *ballot, struct codec_error *error)
+                                      struct audit_ballot *ballot, struct codec_error *error)
 {
     struct slice id = value_bytes(value_get(map, "q"));
     unsigned q = 0;
@@ -119,66 +112,67 @@ static enum conclave_code take_answer(const struct audit_poll *poll,
     return CONCLAVE_OK;
 }
 
-/* Returns true if either ballot answers or reviews a question without revotes. */
-static bool is_final(const struct audit_poll *poll, const struct audit_answer *before,
-                     const struct audit_answer *now)
+static bool is_answered(const struct audit_answer *answer)
 {
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        bool answered = before[q].choice != AUDIT_LEFT_OUT || before[q].review != 0 ||
-                        now[q].choice != AUDIT_LEFT_OUT || now[q].review != 0;
-        if (answered && poll->questions[q].rule.final) {
-            return true;
-        }
-    }
-    return false;
+    return answer->choice != AUDIT_LEFT_OUT || answer->review != 0;
 }
 
-/* Checks that the author is on the roll and the poll is open. */
-static enum conclave_code check_ballot(const struct audit_poll *poll,
-                                       const struct audit_voter *voter, struct audit_moment moment,
-                                       struct codec_error *error)
+/* Refuses a second ballot if either ballot answers or reviews a question without revotes. */
+static enum conclave_code check_revote(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, uint32_t member,
+                                       const struct audit_answer *now, struct codec_error *error)
+{
+    struct audit_answer before[LIMIT_QUESTIONS];
+    unsigned q = 0;
+    while (q < poll->question_count && !poll->questions[q].rule.final) {
+        q++;
+    }
+    if (q == poll->question_count) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = audit_roll_answers(polls, poll, member, before);
+    for (; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        if (poll->questions[q].rule.final && (is_answered(&before[q]) || is_answered(&now[q]))) {
+            codec_error_set(error, "a second ballot was accepted where the first is final");
+            return CONCLAVE_BAD_REQUEST;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Checks that the poll is open, and finds the author on its roll. */
+static enum conclave_code find_voter(const struct audit_polls *polls, const struct audit_poll *poll,
+                                     uint32_t member, struct audit_moment moment,
+                                     struct audit_voter *voter, struct codec_error *error)
 {
     if (poll->state != AUDIT_POLL_OPEN || moment.time_ms > poll->closes_ms) {
         codec_error_set(error, "a ballot was accepted after poll \"%s\" had closed", poll->id);
         return CONCLAVE_BAD_REQUEST;
     }
-    if (voter == NULL) {
+    enum conclave_code code = audit_roll_voter(polls, poll, member, voter);
+    if (code == CONCLAVE_NOT_FOUND) {
         codec_error_set(error, "a ballot was accepted of somebody not on the roll of \"%s\"",
                         poll->id);
         return CONCLAVE_BAD_REQUEST;
     }
-    return CONCLAVE_OK;
+    return code;
 }
 
-static enum conclave_code replace_ballot(const struct audit_poll *poll, struct audit_voter *voter,
+static enum conclave_code replace_ballot(const struct audit_polls *polls, struct audit_poll *poll,
+                                         const struct audit_voter *voter,
                                          const msgpack_object *list, struct codec_error *error)
 {
-    struct audit_marks marks[LIMIT_QUESTIONS] = {0};
-    struct ballot ballot = {.marks = marks};
-    for (uint32_t i = 0; i < value_count(list); i++) {
-        enum conclave_code code = take_answer(poll, voter, value_item(list, i), &ballot, error);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
+    struct audit_ballot ballot; /* only the part that the poll uses is cleared */
+    memset(ballot.answers, 0, poll->question_count * sizeof ballot.answers[0]);
+    memset(ballot.marks, 0, poll->contest_count * sizeof ballot.marks[0]);
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(list); i++) {
+        code = take_answer(poll, voter, value_item(list, i), &ballot, error);
     }
-    size_t size = poll->question_count * sizeof ballot.answers[0];
-    size_t marks_size = poll->contest_count * sizeof marks[0];
-    if (voter->answers == NULL) {
-        voter->answers = memory_allocate(size);
-        voter->marks = marks_size == 0 ? NULL : memory_allocate(marks_size);
-        if (voter->answers == NULL || (voter->marks == NULL && marks_size > 0)) {
-            return CONCLAVE_NO_MEMORY;
-        }
-    } else if (is_final(poll, voter->answers, ballot.answers)) {
-        codec_error_set(error, "a second ballot was accepted where the first is final");
-        return CONCLAVE_BAD_REQUEST;
+    if (code == CONCLAVE_OK) {
+        code = check_revote(polls, poll, voter->member, ballot.answers, error);
     }
-    memcpy(voter->answers, ballot.answers, size);
-    if (marks_size > 0) {
-        memcpy(voter->marks, marks, marks_size);
-    }
-    voter->ballots++;
-    return CONCLAVE_OK;
+    return code == CONCLAVE_OK ? audit_roll_put_ballot(polls, poll, voter->member, &ballot) : code;
 }
 
 /* Returns true if the ballot answers or reviews a question whose policy requires the field `by`
@@ -234,8 +228,8 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
                         SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    struct audit_voter *voter = audit_roll_find(&poll->roll, author->number);
-    enum conclave_code code = check_ballot(poll, voter, moment, error);
+    struct audit_voter voter;
+    enum conclave_code code = find_voter(polls, poll, author->number, moment, &voter, error);
     if (code == CONCLAVE_OK) {
         code = check_provenance(poll, author, body, error);
     }
@@ -243,5 +237,5 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
         return code;
     }
     poll->cast_ms = moment.time_ms;
-    return replace_ballot(poll, voter, value_get(body, "answers"), error);
+    return replace_ballot(polls, poll, &voter, value_get(body, "answers"), error);
 }

@@ -2,7 +2,6 @@
 #ifndef AUDIT_CORE_H
 #define AUDIT_CORE_H
 
-#include "audit/applied.h"
 #include "audit/audit.h"
 #include "audit/rights.h"
 #include "audit/people.h"
@@ -17,6 +16,7 @@ struct audit {
     bool wants_cluster;
     uint8_t wanted_id[AUTH_CLUSTER_ID_BYTES];
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    struct audit_checker checker;
     uint64_t founded_index; /* last entry that founded or restored a cluster */
     uint64_t batch_index;   /* last batch */
     struct audit_people people;
@@ -25,7 +25,6 @@ struct audit {
     struct audit_tracks tracks;
     struct audit_links links;
     struct audit_rights rights;
-    struct audit_applied applied;
     struct audit_times times;
     struct audit_replay replay;
     struct audit_signers founders; /* signer set at the start of the current cluster */
@@ -45,6 +44,14 @@ struct audit {
 /* Records the first error. Returns NOT_PROVEN. */
 enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
+/* Checks that a key of the person signed the command at this position of the present entry, or
+ * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If `signer`
+ * is not NULL, checks at once and returns the key there. */
+enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
+                                         const struct envelope *envelope,
+                                         const struct audit_person *person, bool ended,
+                                         struct audit_key **signer) MUST_USE;
 
 /* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint
  * to verify. */

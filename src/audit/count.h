@@ -47,16 +47,15 @@ enum audit_lost {
 struct audit_voter {
     uint32_t member; /* member number */
     bool elector;    /* false: only an expert */
+    uint8_t lost;    /* enum audit_lost; set like `delegate` */
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */
-    uint64_t ballots;
     /* Of the valid ballot, one for each question; NULL without a ballot. */
     struct audit_answer *answers;
     struct audit_marks *marks; /* of the valid ballot, one for each question with options */
     /* The voter whose ballot also counts for this one, or NULL. Set when the poll closes. */
     const struct audit_voter *delegate;
-    uint8_t lost; /* enum audit_lost */
 };
 
 struct audit_roll {

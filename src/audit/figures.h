@@ -11,8 +11,9 @@
 /* Writes the count as a map. It has the key `result` if the question has options, and the keys
  * `carried` and `delegation` if delegations counted. Errors: NO_MEMORY, TOO_LARGE. */
 enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit_people *people,
-                                       const struct audit_poll *poll, unsigned question,
-                                       const struct audit_result *result) MUST_USE;
+                                       const struct audit_poll *poll, const struct audit_roll *roll,
+                                       unsigned question, const struct audit_result *result)
+    MUST_USE;
 
 /* The first difference between the auditor's count and the replayed state. */
 struct audit_mismatch {

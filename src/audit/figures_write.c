@@ -272,19 +272,20 @@ static int compare_carriers(const void *left, const void *right)
 }
 
 static void write_delegation(struct buffer *buffer, const struct audit_people *people,
-                             const struct audit_poll *poll, struct carrier *carriers)
+                             const struct audit_poll *poll, const struct audit_roll *roll,
+                             struct carrier *carriers)
 {
     static const char *const reasons[] = {"",       "no_ballot", "not_on_roll",
                                           "circle", "too_far",   "revoked"};
     uint64_t carried[2] = {0};
     uint64_t lost[AUDIT_LOST_REASONS] = {0};
     uint32_t count = 0;
-    for (size_t i = 0; i < poll->roll.count; i++) {
-        const struct audit_voter *voter = &poll->roll.voters[i];
+    for (size_t i = 0; i < roll->count; i++) {
+        const struct audit_voter *voter = &roll->voters[i];
         carriers[i].member = voter->member;
         lost[voter->lost]++;
         if (voter->delegate != NULL) {
-            uint64_t *by = carriers[voter->delegate - poll->roll.voters].carried;
+            uint64_t *by = carriers[voter->delegate - roll->voters].carried;
             count += by[0] == 0;
             by[0]++;
             by[1] += voter->weight;
@@ -292,11 +293,11 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
             carried[1] += voter->weight;
         }
     }
-    qsort(carriers, poll->roll.count, sizeof *carriers, compare_carriers);
+    qsort(carriers, roll->count, sizeof *carriers, compare_carriers);
     codec_write_map(buffer, 5);
     write_number(buffer, "steps", poll->delegation_steps);
     codec_write_text(buffer, "quorum");
-    codec_write_bool(buffer, poll->roll.carried_in_quorum);
+    codec_write_bool(buffer, roll->carried_in_quorum);
     write_pair(buffer, "carried", carried);
     codec_write_text(buffer, "lost");
     codec_write_map(buffer, AUDIT_LOST_REASONS - 1);
@@ -318,8 +319,8 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
 /* --- The decision --- */
 
 enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit_people *people,
-                                       const struct audit_poll *poll, unsigned question,
-                                       const struct audit_result *result)
+                                       const struct audit_poll *poll, const struct audit_roll *roll,
+                                       unsigned question, const struct audit_result *result)
 {
     const struct writing writing = {
         .buffer = buffer, .question = &poll->questions[question], .result = result};
@@ -335,12 +336,12 @@ enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit
     }
     codec_write_text(buffer, "carried");
     write_carried(&writing);
-    struct carrier *carriers = memory_allocate_zeroed(poll->roll.count + 1, sizeof *carriers);
+    struct carrier *carriers = memory_allocate_zeroed(roll->count + 1, sizeof *carriers);
     if (carriers == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     codec_write_text(buffer, "delegation");
-    write_delegation(buffer, people, poll, carriers);
+    write_delegation(buffer, people, poll, roll, carriers);
     memory_free(carriers);
     return buffer->status;
 }

@@ -3,7 +3,12 @@
 
 #include <search.h>
 
+#include "audit/figures.h"
+#include "audit/notes.h"
+#include "audit/roll.h"
 #include "base/memory.h"
+
+#define SHEET_BYTES (16u * 1024u * 1024u)
 
 static int compare_ids(const void *left, const void *right)
 {
@@ -19,21 +24,17 @@ static void free_nothing(void *node)
 
 static void poll_free(struct audit_poll *poll)
 {
-    for (size_t i = 0; i < poll->roll.count; i++) {
-        memory_free(poll->roll.voters[i].answers);
-        memory_free(poll->roll.voters[i].marks);
-    }
     for (unsigned q = 0; poll->questions != NULL && q < poll->question_count; q++) {
         memory_free(poll->questions[q].options);
     }
-    memory_free(poll->roll.voters);
     memory_free(poll->questions);
     memory_free(poll);
 }
 
-void audit_polls_open(struct audit_polls *polls)
+void audit_polls_open(struct audit_polls *polls, struct kv *store,
+                      const struct audit_people *people)
 {
-    *polls = (struct audit_polls){0};
+    *polls = (struct audit_polls){.store = store, .people = people, .sheet_bytes = SHEET_BYTES};
     polls->last = &polls->first;
 }
 
@@ -46,7 +47,7 @@ void audit_polls_close(struct audit_polls *polls)
         poll = next;
     }
     audit_delegations_close(&polls->delegations);
-    audit_polls_open(polls);
+    *polls = (struct audit_polls){0};
 }
 
 struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slice id)
@@ -59,63 +60,7 @@ struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slic
     return found == NULL ? NULL : *found;
 }
 
-/* --- The roll --- */
-
-static bool has_class(const struct audit_person *person, const msgpack_object *classes)
-{
-    for (uint32_t i = 0; i < value_count(classes); i++) {
-        if (audit_labels_have(&person->classes, "", value_bytes(value_item(classes, i)))) {
-            return true;
-        }
-    }
-    return value_count(classes) == 0;
-}
-
-static struct audit_voter place_of(const struct audit_poll *poll, const struct audit_person *person,
-                                   const msgpack_object *classes)
-{
-    struct audit_voter voter = {
-        .member = person->number, .weight = person->weight, .elector = has_class(person, classes)};
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        const struct audit_rule *rule = &poll->questions[q].rule;
-        if (rule->veto && voter.elector &&
-            audit_labels_have(&person->classes, "", slice_of_text(rule->veto_class))) {
-            voter.vetoer |= UINT64_C(1) << q;
-        }
-        if (rule->experts &&
-            audit_labels_have(&person->roles, "expert:", slice_of_text(rule->domain))) {
-            voter.expert |= UINT64_C(1) << q;
-        }
-    }
-    return voter;
-}
-
-/* First state machine version in which an imported poll that names a class has voters of any
- * status. */
-#define RULES_ANY_STATUS 4u
-
-static enum conclave_code freeze_roll(struct audit_poll *poll, const struct audit_people *people,
-                                      const msgpack_object *body, uint64_t rules)
-{
-    const msgpack_object *classes = value_get(body, "classes");
-    bool any_status = rules >= RULES_ANY_STATUS && value_get(body, "imported") != NULL &&
-                      value_count(classes) > 0;
-    if (people->count == 0) {
-        return CONCLAVE_OK;
-    }
-    poll->roll.voters = memory_allocate(people->count * sizeof *poll->roll.voters);
-    if (poll->roll.voters == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    for (size_t i = 0; i < people->count; i++) {
-        struct audit_voter voter = place_of(poll, people->all[i], classes);
-        bool active = people->all[i]->active || (any_status && voter.elector);
-        if (active && (voter.elector || voter.expert != 0)) {
-            poll->roll.voters[poll->roll.count++] = voter;
-        }
-    }
-    return CONCLAVE_OK;
-}
+/* --- Opening --- */
 
 /* Returns false if the question's policy does not allow these options and seats. */
 static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t seats)
@@ -203,13 +148,12 @@ static bool read_delegation(struct audit_poll *poll, const msgpack_object *body)
     memcpy(poll->category, category.data, category.size);
     if (delegation != NULL) {
         poll->delegation_steps = value_u64(value_get(delegation, "steps"), 1);
-        poll->roll.carried_in_quorum = value_true(value_get(delegation, "quorum"));
+        poll->carried_in_quorum = value_true(value_get(delegation, "quorum"));
     }
     return poll->delegation_steps <= LIMIT_DELEGATION_STEPS;
 }
 
-static enum conclave_code read_poll(struct audit_poll *poll, const struct audit_people *people,
-                                    const struct audit_policies *policies,
+static enum conclave_code read_poll(struct audit_poll *poll, const struct audit_policies *policies,
                                     struct audit_moment moment, const msgpack_object *body,
                                     struct codec_error *error)
 {
@@ -225,11 +169,10 @@ static enum conclave_code read_poll(struct audit_poll *poll, const struct audit_
         codec_error_set(error, "the poll has no valid category or delegation");
         return CONCLAVE_BAD_REQUEST;
     }
-    enum conclave_code code = read_questions(poll, policies, value_get(body, "questions"), error);
-    return code == CONCLAVE_OK ? freeze_roll(poll, people, body, moment.rules) : code;
+    return read_questions(poll, policies, value_get(body, "questions"), error);
 }
 
-enum conclave_code audit_polls_begin(struct audit_polls *polls, const struct audit_people *people,
+enum conclave_code audit_polls_begin(struct audit_polls *polls,
                                      const struct audit_policies *policies,
                                      struct audit_moment moment, const msgpack_object *body,
                                      struct codec_error *error)
@@ -243,7 +186,11 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls, const struct aud
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    enum conclave_code code = read_poll(poll, people, policies, moment, body, error);
+    poll->number = (uint32_t)polls->count;
+    enum conclave_code code = read_poll(poll, policies, moment, body, error);
+    if (code == CONCLAVE_OK) {
+        code = audit_roll_freeze(polls, poll, body, moment.rules);
+    }
     if (code == CONCLAVE_OK && tsearch(poll, &polls->by_id, compare_ids) == NULL) {
         code = CONCLAVE_NO_MEMORY;
     }
@@ -260,50 +207,61 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls, const struct aud
 
 /* --- Closing --- */
 
-void audit_poll_count(const struct audit_poll *poll, unsigned question, struct audit_result *result)
+/* Counts a question, and stores the count until its published decision is compared. */
+static enum conclave_code decide(const struct audit_polls *polls, const struct audit_poll *poll,
+                                 const struct audit_sheet *sheet, unsigned q)
 {
-    const struct audit_question *asked = &poll->questions[question];
-    bool cancelled = poll->state == AUDIT_POLL_CANCELLED;
-    if (asked->contest.options > 0) {
-        audit_contest_count(&poll->roll, &asked->rule, &asked->contest, question, cancelled,
-                            result);
-        return;
+    struct audit_question *question = &poll->questions[q];
+    struct audit_result result = {.leader_count = 0};
+    struct buffer note;
+    audit_sheet_count(sheet, poll, q, &result);
+    question->outcome = result.figures.outcome;
+    for (uint32_t i = 0; i < result.leader_count; i++) {
+        question->winners |= 1u << result.leaders[i];
     }
-    audit_count(&poll->roll, &asked->rule, question, &result->figures);
-    result->figures.outcome = cancelled ? "cancelled" : result->figures.outcome;
+    buffer_init(&note, KV_VALUE_BYTES);
+    buffer_append(&note, &result.figures, sizeof result.figures);
+    enum conclave_code code =
+        audit_figures_write(&note, polls->people, poll, &sheet->roll, q, &result);
+    if (code == CONCLAVE_OK) {
+        code = audit_note_write(polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, q),
+                                buffer_slice(&note));
+    }
+    buffer_close(&note);
+    return code;
 }
 
-/* Decides all questions. */
-static void decide(const struct audit_poll *poll)
+enum conclave_code audit_polls_counted(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, unsigned question,
+                                       struct audit_figures *figures, struct buffer *written)
 {
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        struct audit_question *question = &poll->questions[q];
-        struct audit_result result = {.leader_count = 0};
-        audit_poll_count(poll, q, &result);
-        question->outcome = result.figures.outcome;
-        for (uint32_t i = 0; i < result.leader_count; i++) {
-            question->winners |= 1u << result.leaders[i];
-        }
+    ASSERT(poll->state != AUDIT_POLL_OPEN && question < poll->question_count);
+    ASSERT(written->size == 0);
+    enum conclave_code code = audit_note_read(
+        polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, question), written);
+    if (code == CONCLAVE_OK) {
+        ASSERT(written->size > sizeof *figures);
+        memcpy(figures, written->data, sizeof *figures);
+        buffer_consume(written, sizeof *figures);
     }
+    return code;
 }
 
-static void end(struct audit_polls *polls, struct audit_poll *poll, struct audit_moment moment,
-                enum audit_poll_state state)
+static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll,
+                              struct audit_moment moment, enum audit_poll_state state)
 {
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
     poll->state = state;
     poll->closed_index = moment.index;
     poll->closed_ms = moment.time_ms;
     polls->open_count--;
-    if (poll->delegation_steps > 0 && state == AUDIT_POLL_CLOSED) {
-        bool is_late = moment.time_ms > poll->closes_ms;
-        const struct audit_closing closing = {.poll = poll->id,
-                                              .category = poll->category,
-                                              .steps = poll->delegation_steps,
-                                              .time_ms = is_late ? poll->closes_ms
-                                                                 : moment.time_ms};
-        audit_delegations_resolve(&polls->delegations, &closing, &poll->roll);
+    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        code = audit_sheet_turn_to(&sheet, polls, poll, q);
+        code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;
     }
-    decide(poll);
+    audit_sheet_close(&sheet);
+    return code;
 }
 
 enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
@@ -317,42 +275,43 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
         codec_error_set(error, "poll \"%.*s\" was closed or cancelled, but is not open", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
     if (!poll->imported && moment.time_ms <= poll->closes_ms && author.size > 0 &&
         !value_copy_id(poll->ended_by, author)) {
         codec_error_set(error, "the author of the end of poll \"%.*s\" has no id", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    return CONCLAVE_OK;
+    return end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
 }
 
-/* Returns true if the outcome is settled. The poll is only due once log time has reached the time
+/* Finds out whether the outcome is settled. The poll is only due once log time has reached the time
  * of the last ballot again, because it may have been set back. */
-static bool is_settled(const struct audit_poll *poll, uint64_t time_ms)
+static enum conclave_code find_settled(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, uint64_t time_ms,
+                                       bool *settled)
 {
-    if (time_ms < poll->cast_ms) {
-        return false;
-    }
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        const struct audit_contest *contest = &poll->questions[q].contest;
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    *settled = time_ms >= poll->cast_ms;
+    for (unsigned q = 0; *settled && q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
-        if (!rule->early || !rule->final || time_ms < poll->opened_ms + rule->min_open_ms) {
-            return false;
-        }
-        bool settled = contest->options == 0 ? audit_count_settled(&poll->roll, rule, q)
-                                             : audit_contest_settled(&poll->roll, rule, contest, q);
-        if (!settled) {
-            return false;
+        *settled = rule->early && rule->final && time_ms >= poll->opened_ms + rule->min_open_ms;
+        if (*settled) {
+            code = audit_sheet_turn_to(&sheet, polls, poll, q);
+            *settled = code == CONCLAVE_OK && audit_sheet_settled(&sheet, poll, q);
         }
     }
-    return true;
+    audit_sheet_close(&sheet);
+    return code;
 }
 
-void audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment, struct slice id)
+enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment,
+                                         struct slice id)
 {
     struct audit_poll *poll = audit_polls_find(polls, id);
-    if (poll != NULL && poll->state == AUDIT_POLL_OPEN &&
-        (moment.time_ms > poll->closes_ms || is_settled(poll, moment.time_ms))) {
-        end(polls, poll, moment, AUDIT_POLL_CLOSED);
+    if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
+        return CONCLAVE_OK;
     }
+    bool due = moment.time_ms > poll->closes_ms;
+    enum conclave_code code = due ? CONCLAVE_OK : find_settled(polls, poll, moment.time_ms, &due);
+    return due ? end(polls, poll, moment, AUDIT_POLL_CLOSED) : code;
 }

@@ -3,13 +3,16 @@
  *
  * If a node accepted something that the rules do not allow (such as a ballot after closing, by a
  * member who is not on the roll, or with a score out of range), the result is BAD_REQUEST, and
- * `error` names the rule. */
+ * `error` names the rule. Functions that return a code can also return NO_MEMORY and the errors of
+ * the store. */
 #ifndef AUDIT_POLL_H
 #define AUDIT_POLL_H
 
 #include "audit/carry.h"
 #include "audit/contest.h"
 #include "audit/people.h"
+#include "base/buffer.h"
+#include "kv/kv.h"
 
 /* The first 80 bytes of a text, for "%.*s". */
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
@@ -39,6 +42,7 @@ enum audit_poll_state {
 
 struct audit_poll {
     char id[LIMIT_ID_BYTES + 1];
+    uint32_t number; /* in the order of opening, from 0 */
     enum audit_poll_state state;
     uint64_t opened_ms, closes_ms;
     uint64_t cast_ms;                 /* log time of the last ballot */
@@ -52,19 +56,26 @@ struct audit_poll {
     unsigned contest_count; /* number of questions with options */
     char category[LIMIT_LABEL_BYTES + 1];
     uint64_t delegation_steps; /* 0: delegations do not count */
-    struct audit_roll roll;
-    uint8_t asked[32];       /* hash of the questions; set by audit_take_asked */
-    struct audit_poll *next; /* in the order of opening */
+    bool carried_in_quorum;    /* votes carried by delegates count for the quorum */
+    uint32_t roll;             /* number of its roll (roll.h) */
+    size_t voter_count;        /* on the roll */
+    uint64_t cast_count;       /* ballots, including those that were replaced */
+    uint8_t asked[32];         /* hash of the questions; set by audit_take_asked */
+    struct audit_poll *next;   /* in the order of opening */
 };
 
 struct audit_polls {
-    void *by_id; /* tree of tsearch */
+    struct kv *store; /* has rolls, ballots and counts (notes.h) */
+    const struct audit_people *people;
+    size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
+    void *by_id;        /* tree of tsearch */
     struct audit_poll *first, **last;
     size_t count, open_count;
     struct audit_delegations delegations;
 };
 
-void audit_polls_open(struct audit_polls *polls);
+void audit_polls_open(struct audit_polls *polls, struct kv *store,
+                      const struct audit_people *people);
 void audit_polls_close(struct audit_polls *polls);
 
 struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slice id);
@@ -76,30 +87,33 @@ struct audit_moment {
     uint64_t rules; /* state machine version */
 };
 
-/* Opens a poll from a poll.open, and freezes its roll. Errors: BAD_REQUEST, NO_MEMORY. */
-enum conclave_code audit_polls_begin(struct audit_polls *polls, const struct audit_people *people,
+/* Opens a poll from a poll.open, and freezes its roll. */
+enum conclave_code audit_polls_begin(struct audit_polls *polls,
                                      const struct audit_policies *policies,
                                      struct audit_moment moment, const msgpack_object *body,
                                      struct codec_error *error) MUST_USE;
 
-/* Applies a ballot.cast. Errors: BAD_REQUEST, NO_MEMORY. */
+/* Applies a ballot.cast. */
 enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audit_person *author,
                                     struct audit_moment moment, const msgpack_object *body,
                                     struct codec_error *error) MUST_USE;
 
 /* Ends a poll by poll.close or poll.cancel. `author` is the chair, or empty if the state machine
- * version does not record early closing. BAD_REQUEST. */
+ * version does not record early closing. */
 enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
                                    const msgpack_object *body, bool cancel, struct slice author,
                                    struct codec_error *error) MUST_USE;
 
-/* Counts a question of a poll that is no longer open. Without options, only result->figures is
- * set. */
-void audit_poll_count(const struct audit_poll *poll, unsigned question,
-                      struct audit_result *result);
+/* Reads the count of a question of a poll that is no longer open: its figures, and the map of
+ * audit_figures_write, which is written to the empty buffer `written`. */
+enum conclave_code audit_polls_counted(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, unsigned question,
+                                       struct audit_figures *figures, struct buffer *written)
+    MUST_USE;
 
 /* Closes a poll that the leader has found due. As on the nodes, this has an effect only if the poll
  * is open, and is past its deadline or settled. */
-void audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment, struct slice id);
+enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment,
+                                         struct slice id) MUST_USE;
 
 #endif

@@ -32,19 +32,17 @@ static enum conclave_code compare(struct audit *audit, const struct audit_publis
 static enum conclave_code compare_state(struct audit *audit,
                                         const struct audit_published *published,
                                         const struct audit_poll *poll, unsigned question,
-                                        const struct audit_result *result)
+                                        struct slice counted)
 {
     struct audit_mismatch mismatch = {.path = ""};
     struct buffer params;
     struct buffer answer;
-    struct buffer counted;
     struct codec_tree tree = {0};
     if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0) {
         return CONCLAVE_OK;
     }
     buffer_init(&params, LIMIT_FRAME_BYTES);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    buffer_init(&counted, LIMIT_ANSWER_BYTES);
     codec_write_map(&params, 2);
     codec_write_text(&params, "poll");
     codec_write_string(&params, published->poll);
@@ -58,13 +56,9 @@ static enum conclave_code compare_state(struct audit *audit,
         code = codec_parse(&tree, buffer_slice(&answer));
     }
     if (code == CONCLAVE_OK) {
-        code = audit_figures_write(&counted, &audit->people, poll, question, result);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_figures_compare(buffer_slice(&counted), &tree.root, &mismatch);
+        code = audit_figures_compare(counted, &tree.root, &mismatch);
     }
     codec_tree_close(&tree);
-    buffer_close(&counted);
     buffer_close(&answer);
     buffer_close(&params);
     return code != CONCLAVE_OK || mismatch.path[0] == '\0'
@@ -73,6 +67,25 @@ static enum conclave_code compare_state(struct audit *audit,
                                 "decision %.*s/%.*s has %s = %s; its ballots say %s",
                                 SHOWN(published->poll), SHOWN(published->question), mismatch.path,
                                 mismatch.said, mismatch.is);
+}
+
+static enum conclave_code compare_count(struct audit *audit,
+                                        const struct audit_published *published,
+                                        const struct audit_poll *poll, unsigned question)
+{
+    struct audit_figures figures;
+    struct buffer written;
+    buffer_init(&written, KV_VALUE_BYTES);
+    enum conclave_code code =
+        audit_polls_counted(&audit->polls, poll, question, &figures, &written);
+    if (code == CONCLAVE_OK) {
+        code = compare(audit, published, &figures);
+    }
+    if (code == CONCLAVE_OK) {
+        code = compare_state(audit, published, poll, question, buffer_slice(&written));
+    }
+    buffer_close(&written);
+    return code;
 }
 
 enum conclave_code audit_decision(struct audit *audit, const struct audit_published *published)
@@ -97,16 +110,13 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
             SHOWN(published->poll), SHOWN(published->question),
             (unsigned long long)published->index, (unsigned long long)poll->closed_index);
     }
-    struct audit_result counted;
-    audit_poll_count(poll, q, &counted);
     if (poll->questions[q].published) {
         return audit_fault_at(audit, published->index, "decision %.*s/%.*s was published twice",
                               SHOWN(published->poll), SHOWN(published->question));
     }
     poll->questions[q].published = true;
     audit->summary.decisions++;
-    enum conclave_code code = compare(audit, published, &counted.figures);
-    return code == CONCLAVE_OK ? compare_state(audit, published, poll, q, &counted) : code;
+    return compare_count(audit, published, poll, q);
 }
 
 enum conclave_code audit_finish(struct audit *audit)

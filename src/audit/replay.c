@@ -1,4 +1,4 @@
-/* Replays the log through src/governance, in memory. */
+/* Replays the log through src/governance. */
 #include "audit/replay.h"
 
 #include "audit/value.h"
@@ -17,17 +17,25 @@ struct replaying {
     enum conclave_code failure;
 };
 
-enum conclave_code audit_replay_open(struct audit_replay *replay)
+void audit_replay_open_in(struct audit_replay *replay, struct kv *store)
 {
-    *replay = (struct audit_replay){0};
+    *replay = (struct audit_replay){.kv = store};
     buffer_init(&replay->leaf, LEAF_BYTES_MAX);
     tree_append_open(&replay->append);
-    return kv_memory_open(&replay->kv);
+}
+
+enum conclave_code audit_replay_open(struct audit_replay *replay)
+{
+    audit_replay_open_in(replay, NULL);
+    enum conclave_code code = kv_memory_open(&replay->own);
+    replay->kv = replay->own;
+    return code;
 }
 
 void audit_replay_close(struct audit_replay *replay)
 {
-    kv_close(replay->kv);
+    kv_close(replay->own);
+    replay->own = NULL;
     replay->kv = NULL;
     audit_expect_close(&replay->expect);
     buffer_close(&replay->leaf);
@@ -237,8 +245,7 @@ enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t inde
     code = apply(replay, transaction, index, batch);
     if (code != CONCLAVE_OK) {
         kv_abort(transaction);
-        return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_BAD_VERSION ? code
-                                                                          : CONCLAVE_BAD_REQUEST;
+        return audit_is_failure(code) || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_BAD_REQUEST;
     }
     return kv_commit(transaction);
 }

@@ -44,7 +44,8 @@ struct audit_travels {
 };
 
 struct audit_replay {
-    struct kv *kv; /* owned */
+    struct kv *kv;  /* has the state */
+    struct kv *own; /* the same if the replay has opened it, or NULL */
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
@@ -67,12 +68,20 @@ struct audit_replay {
     struct merkle_tree tree_before;
 };
 
-/* Errors: NO_MEMORY. */
+/* Returns true if the code is a failure of memory or of the store, which says nothing about the
+ * log. */
+static inline bool audit_is_failure(enum conclave_code code)
+{
+    return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_DISK_FULL || code == CONCLAVE_IO;
+}
+
+/* Start a replay in memory (errors: NO_MEMORY), or in an empty store of the caller. */
 enum conclave_code audit_replay_open(struct audit_replay *replay) MUST_USE;
+void audit_replay_open_in(struct audit_replay *replay, struct kv *store);
 void audit_replay_close(struct audit_replay *replay);
 
 /* Applies a batch. Errors: BAD_REQUEST if it is invalid; BAD_VERSION if it needs a later state
- * machine version; NO_MEMORY. */
+ * machine version; NO_MEMORY, DISK_FULL, IO. */
 enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
                                       struct slice batch) MUST_USE;
 

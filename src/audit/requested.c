@@ -64,7 +64,7 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
     }
     codec_tree_close(&tree);
     buffer_close(&answer);
-    if (code == CONCLAVE_NO_MEMORY || asked) {
+    if (audit_is_failure(code) || asked) {
         return code;
     }
     return audit_fault_at(audit, index,
@@ -133,8 +133,7 @@ static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpa
         code = codec_parse(&tree, buffer_slice(&body));
     }
     if (code == CONCLAVE_OK) {
-        code = audit_polls_begin(&audit->polls, &audit->people, &audit->policies, moment,
-                                 &tree.root, &error);
+        code = audit_polls_begin(&audit->polls, &audit->policies, moment, &tree.root, &error);
     }
     if (code == CONCLAVE_OK) {
         code = audit_take_asked(audit, &tree.root);
@@ -144,7 +143,7 @@ static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpa
     }
     codec_tree_close(&tree);
     buffer_close(&body);
-    return code == CONCLAVE_OK || code == CONCLAVE_NO_MEMORY
+    return code == CONCLAVE_OK || audit_is_failure(code)
                ? code
                : audit_fault_at(audit, index, "a poll that the cluster opened is wrong: %s",
                                 error.text);
@@ -156,7 +155,7 @@ static enum conclave_code take(struct audit *audit, uint64_t index, struct slice
     struct codec_tree tree = {0};
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = audit_ask(audit, "poll.get", id, &answer, &tree);
-    if (code != CONCLAVE_OK && code != CONCLAVE_NO_MEMORY) {
+    if (code != CONCLAVE_OK && !audit_is_failure(code)) {
         code = audit_fault_at(audit, index, "poll \"%.*s\" was opened and is not there", SHOWN(id));
     }
     if (code == CONCLAVE_OK && value_bytes(value_get(&tree.root, "author")).size == 0) {

@@ -5,13 +5,13 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "audit/notes.h"
 #include "base/memory.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
                        const struct audit_polls *polls, const struct audit_links *links)
 {
     *rights = (struct audit_rights){.people = people, .polls = polls, .links = links};
-    audit_applied_open(&rights->refused);
 }
 
 static void free_nothing(void *node)
@@ -38,7 +38,6 @@ void audit_rights_close(struct audit_rights *rights)
     }
     memory_free(rights->comments);
     memory_free(rights->tasks);
-    audit_applied_close(&rights->refused);
     *rights = (struct audit_rights){0};
 }
 
@@ -203,8 +202,8 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
     }
     /* A repeated command gets its first reply again, even if its author has more rights since. So
      * only the first one is checked. */
-    enum conclave_code noted =
-        audit_applied_note(&rights->refused, author->number, envelope->nonce, &again);
+    enum conclave_code noted = audit_note_command(rights->polls->store, AUDIT_SPACE_REFUSED,
+                                                  author->number, envelope->nonce, &again);
     if (noted != CONCLAVE_OK || again) {
         return noted;
     }

@@ -7,7 +7,6 @@
 #ifndef AUDIT_RIGHTS_H
 #define AUDIT_RIGHTS_H
 
-#include "audit/applied.h"
 #include "audit/links.h"
 #include "audit/tracks.h"
 
@@ -124,7 +123,6 @@ struct audit_rights {
     size_t task_count, task_capacity;
     void *meetings; /* tree of tsearch, by id */
     struct audit_meeting *first_meeting;
-    struct audit_applied refused; /* commands that were refused for their author */
 };
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
@@ -132,7 +130,8 @@ void audit_rights_open(struct audit_rights *rights, const struct audit_people *p
 void audit_rights_close(struct audit_rights *rights);
 
 /* Checks an accepted command against everything before it, and then records it. Call it before the
- * other records change. Errors: BAD_REQUEST with the reason in `error`; NO_MEMORY. */
+ * other records change. Errors: BAD_REQUEST with the reason in `error`; NO_MEMORY; those of the
+ * store. */
 enum conclave_code audit_rights_take(struct audit_rights *rights, const struct audit_person *author,
                                      uint64_t time_ms, const struct envelope *envelope,
                                      struct codec_error *error) MUST_USE;

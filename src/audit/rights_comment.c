@@ -1,7 +1,6 @@
 /* Checks commands about comments. */
-#include <stdlib.h>
-
 #include "audit/rights.h"
+#include "audit/roll.h"
 #include "base/memory.h"
 
 static struct audit_comment *find(const struct audit_rights *rights, const msgpack_object *number)
@@ -35,24 +34,19 @@ static void count_concern(const struct audit_comment *comment, int by)
     }
 }
 
-static int compare_voters(const void *left, const void *right)
+/* Checks that the member whom a comment answers has a ballot in the poll. */
+static enum conclave_code check_voted(const struct audit_action *action,
+                                      const struct audit_poll *poll, struct slice id)
 {
-    uint32_t one = ((const struct audit_voter *)left)->member;
-    uint32_t other = ((const struct audit_voter *)right)->member;
-    return one < other ? -1 : one > other;
-}
-
-static bool has_voted(const struct audit_rights *rights, const struct audit_poll *poll,
-                      struct slice id)
-{
-    const struct audit_person *member = audit_people_find(rights->people, id);
-    if (poll == NULL || member == NULL || poll->roll.count == 0) {
-        return false;
-    }
-    const struct audit_voter wanted = {.member = member->number};
-    const struct audit_voter *voter =
-        bsearch(&wanted, poll->roll.voters, poll->roll.count, sizeof wanted, compare_voters);
-    return voter != NULL && voter->answers != NULL;
+    struct audit_answer answers[LIMIT_QUESTIONS];
+    const struct audit_person *member = audit_people_find(action->rights->people, id);
+    enum conclave_code code =
+        poll == NULL || member == NULL
+            ? CONCLAVE_NOT_FOUND
+            : audit_roll_answers(action->rights->polls, poll, member->number, answers);
+    return code == CONCLAVE_NOT_FOUND
+               ? audit_action_wrong(action, "it answers a voter who had no ballot in this poll")
+               : code;
 }
 
 static enum conclave_code add(const struct audit_action *action)
@@ -75,8 +69,10 @@ static enum conclave_code add(const struct audit_action *action)
             return audit_action_wrong(action, "it answers a comment on another subject");
         }
     }
-    if (voter != NULL && !has_voted(rights, subject.poll, value_bytes(voter))) {
-        return audit_action_wrong(action, "it answers a voter who had no ballot in this poll");
+    enum conclave_code code = voter == NULL ? CONCLAVE_OK
+                                            : check_voted(action, subject.poll, value_bytes(voter));
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     bool concerns = value_is(kind, "concern") && subject.identity == subject.proposal;
     const struct audit_comment comment = {

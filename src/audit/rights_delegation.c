@@ -1,13 +1,19 @@
 /* Checks who may delegate to whom. */
 #include "audit/rights.h"
+#include "audit/roll.h"
 
-/* Returns true if the poll is open, and the author may vote in it. */
-static bool may_vote(const struct audit_action *action, struct slice id)
+/* Checks that the poll is open, and that the author may vote in it. */
+static enum conclave_code check_may_vote(const struct audit_action *action, struct slice id)
 {
-    const struct audit_poll *poll = audit_polls_find(action->rights->polls, id);
-    const struct audit_voter *voter =
-        poll == NULL ? NULL : audit_roll_find(&poll->roll, action->author->number);
-    return voter != NULL && voter->elector && poll->state == AUDIT_POLL_OPEN;
+    const struct audit_polls *polls = action->rights->polls;
+    const struct audit_poll *poll = audit_polls_find(polls, id);
+    struct audit_voter voter = {.elector = false};
+    enum conclave_code code = poll == NULL || poll->state != AUDIT_POLL_OPEN
+                                  ? CONCLAVE_NOT_FOUND
+                                  : audit_roll_voter(polls, poll, action->author->number, &voter);
+    return code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && !voter.elector)
+               ? audit_action_wrong(action, "the author could not vote in this poll")
+               : code;
 }
 
 enum conclave_code audit_delegation_take(const struct audit_action *action)
@@ -19,8 +25,10 @@ enum conclave_code audit_delegation_take(const struct audit_action *action)
     if (poll != NULL && value_get(action->body, "category") != NULL) {
         return audit_action_wrong(action, "it was for a poll and for a category");
     }
-    if (poll != NULL && !may_vote(action, value_bytes(poll))) {
-        return audit_action_wrong(action, "the author could not vote in this poll");
+    enum conclave_code code = poll == NULL ? CONCLAVE_OK
+                                           : check_may_vote(action, value_bytes(poll));
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     if (until_ms != 0 && until_ms <= action->time_ms) {
         return audit_action_wrong(action, "it had ended already");

@@ -138,7 +138,7 @@ enum conclave_code audit_take_review(struct audit *audit, const struct audit_per
     struct audit_track_steps track;
     enum conclave_code code =
         find_track(audit, value_bytes(value_get(envelope->body, "id")), &track);
-    if (code == CONCLAVE_NO_MEMORY) {
+    if (audit_is_failure(code)) {
         return code;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < track.count; i++) {

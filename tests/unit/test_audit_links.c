@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "audit/links.h"
+#include "audit/roll.h"
 #include "codec/writer.h"
 
 #define VOTERS 4u
@@ -73,10 +74,8 @@ static void end(const char *id, unsigned yes, unsigned no, enum audit_poll_state
     struct audit_voter voters[VOTERS] = {0};
     struct audit_question question = {
         .id = "q", .rule = {.pass = {1, 2}, .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}}};
-    struct audit_poll poll = {.state = state,
-                              .questions = &question,
-                              .question_count = 1,
-                              .roll = {.voters = voters, .count = VOTERS}};
+    struct audit_poll poll = {.state = state, .questions = &question, .question_count = 1};
+    const struct audit_sheet sheet = {.roll = {.voters = voters, .count = VOTERS}, .end = 1};
     (void)snprintf(poll.id, sizeof poll.id, "%s", id);
     for (unsigned i = 0; i < VOTERS; i++) {
         answers[i].choice = i < yes ? AUDIT_YES : AUDIT_NO;
@@ -86,7 +85,7 @@ static void end(const char *id, unsigned yes, unsigned no, enum audit_poll_state
                                          .answers = i < yes + no ? &answers[i] : NULL};
     }
     struct audit_result result;
-    audit_poll_count(&poll, 0, &result);
+    audit_sheet_count(&sheet, &poll, 0, &result);
     question.outcome = result.figures.outcome;
     assert_int_equal(audit_links_settle(&links, &poll), CONCLAVE_OK);
 }

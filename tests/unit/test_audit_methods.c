@@ -8,6 +8,8 @@
 #include <cmocka.h>
 
 #include "audit/figures.h"
+#include "audit/roll.h"
+#include "kv/kv_memory.h"
 #include "unit/support/model_json.h"
 
 #define CLOSE_MS 1000u
@@ -15,6 +17,7 @@
 /* An election in the auditor's own records. */
 static struct audit_people people;
 static struct audit_policies policies;
+static struct kv *store;
 static struct audit_polls polls;
 static struct codec_error error;
 
@@ -22,7 +25,8 @@ static int set_up(void **state)
 {
     (void)state;
     people = (struct audit_people){0};
-    audit_polls_open(&polls);
+    assert_int_equal(kv_memory_open(&store), CONCLAVE_OK);
+    audit_polls_open(&polls, store, &people);
     return audit_policies_open(&policies) == CONCLAVE_OK ? 0 : -1;
 }
 
@@ -30,6 +34,7 @@ static int tear_down(void **state)
 {
     (void)state;
     audit_polls_close(&polls);
+    kv_close(store);
     audit_policies_close(&policies);
     audit_people_close(&people);
     return 0;
@@ -87,7 +92,7 @@ static enum conclave_code apply(enum verb verb, const char *author, json_t *body
         code = audit_policies_put(&policies, &tree.root);
         break;
     case OPEN:
-        code = audit_polls_begin(&polls, &people, &policies, moment, &tree.root, &error);
+        code = audit_polls_begin(&polls, &policies, moment, &tree.root, &error);
         break;
     case CAST:
         code = audit_polls_cast(&polls, by, moment, &tree.root, &error);
@@ -202,9 +207,13 @@ static json_t *count_question(void)
     const struct audit_poll *poll = audit_polls_find(&polls, slice_of_text("poll"));
     struct audit_result result;
     struct buffer packed;
-    audit_poll_count(poll, 0, &result);
+    struct audit_sheet sheet = {0};
+    assert_int_equal(audit_sheet_turn_to(&sheet, &polls, poll, 0), CONCLAVE_OK);
+    audit_sheet_count(&sheet, poll, 0, &result);
     buffer_init(&packed, LIMIT_ANSWER_BYTES);
-    assert_int_equal(audit_figures_write(&packed, &people, poll, 0, &result), CONCLAVE_OK);
+    assert_int_equal(audit_figures_write(&packed, &people, poll, &sheet.roll, 0, &result),
+                     CONCLAVE_OK);
+    audit_sheet_close(&sheet);
     json_t *written = model_unpack(buffer_slice(&packed));
     json_t *counted = json_incref(json_object_get(written, "result"));
     json_object_set_new(counted, "outcome", json_string(result.figures.outcome));
@@ -312,9 +321,11 @@ static void expect_carried(const json_t *vector)
                                           "circle", "too_far",   "revoked"};
     const struct audit_poll *poll = audit_polls_find(&polls, slice_of_text("poll"));
     const json_t *expect = json_object_get(vector, "expect");
-    assert_int_equal(poll->roll.count, json_array_size(json_object_get(vector, "roll")));
-    for (size_t i = 0; i < poll->roll.count; i++) {
-        const struct audit_voter *voter = &poll->roll.voters[i];
+    struct audit_sheet sheet = {0};
+    assert_int_equal(audit_sheet_turn_to(&sheet, &polls, poll, 0), CONCLAVE_OK);
+    assert_int_equal(sheet.roll.count, json_array_size(json_object_get(vector, "roll")));
+    for (size_t i = 0; i < sheet.roll.count; i++) {
+        const struct audit_voter *voter = &sheet.roll.voters[i];
         const char *member = people.all[voter->member]->id;
         const char *by =
             json_string_value(json_object_get(json_object_get(expect, "carried"), member));
@@ -326,6 +337,7 @@ static void expect_carried(const json_t *vector)
         assert_int_equal(reasons[voter->lost] == NULL, lost == NULL);
         assert_true(lost == NULL || strcmp(lost, reasons[voter->lost]) == 0);
     }
+    audit_sheet_close(&sheet);
 }
 
 static void delegates_are_followed(void **state)

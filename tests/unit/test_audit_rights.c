@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "audit/rights.h"
+#include "kv/kv_memory.h"
 #include "codec/writer.h"
 #include "unit/support/model_json.h"
 
@@ -20,6 +21,7 @@ static uint64_t now_ms = NOW_MS; /* log time of the next command */
 
 static struct audit_people people;
 static struct audit_policies policies;
+static struct kv *store;
 static struct audit_polls polls;
 static struct audit_links links;
 static struct audit_rights rights;
@@ -42,7 +44,7 @@ static enum conclave_code take_effect(const struct audit_person *author,
     }
     if (slice_is_text(envelope->kind, "poll.open")) {
         enum conclave_code code =
-            audit_polls_begin(&polls, &people, &policies, moment, envelope->body, error);
+            audit_polls_begin(&polls, &policies, moment, envelope->body, error);
         return code == CONCLAVE_OK ? audit_links_begin(&links, envelope->body) : code;
     }
     if (slice_is_text(envelope->kind, "poll.close")) {
@@ -131,7 +133,8 @@ static int set_up(void **state)
     nonces = 0;
     people = (struct audit_people){0};
     links = (struct audit_links){.rules = 4};
-    audit_polls_open(&polls);
+    assert_int_equal(kv_memory_open(&store), CONCLAVE_OK);
+    audit_polls_open(&polls, store, &people);
     assert_int_equal(audit_policies_open(&policies), CONCLAVE_OK);
     assert_int_equal(audit_policies_upgrade(&policies, links.rules), CONCLAVE_OK);
     audit_rights_open(&rights, &people, &polls, &links);
@@ -153,6 +156,7 @@ static int tear_down(void **state)
     audit_rights_close(&rights);
     audit_links_close(&links);
     audit_polls_close(&polls);
+    kv_close(store);
     audit_policies_close(&policies);
     audit_people_close(&people);
     return 0;

@@ -1,0 +1,59 @@
+/* The auditor's notes: those of its own records that grow with the number of commands or voters.
+ *
+ * They are in the same key-value store as the replayed state, so that they need not fit into
+ * memory. They have key spaces that the state machine does not use, and are not part of its digest.
+ * The store does not outlive the process, so values are structs as they are in memory.
+ *
+ *   space       parts                   value                               written in
+ *   APPLIED     nonce, member           empty; the command took effect      audit.c
+ *   REFUSED     nonce, member           empty; refused for its author       rights.c
+ *   ROLL_HASH   SHA-256 of the voters   number of the roll                  roll.c
+ *   ROLL        roll, chunk             voters among 256 members            roll.c
+ *   BALLOT      poll, member            answers and marks                   ballot.c
+ *   COUNT       poll, question          figures, and the written count      poll.c
+ *
+ * The functions must be called outside of a transaction. All can return the errors of the store. */
+#ifndef AUDIT_NOTES_H
+#define AUDIT_NOTES_H
+
+#include "base/buffer.h"
+#include "kv/kv.h"
+
+enum audit_space {
+    AUDIT_SPACE_APPLIED = 0xf0,
+    AUDIT_SPACE_REFUSED,
+    AUDIT_SPACE_ROLL_HASH,
+    AUDIT_SPACE_ROLL,
+    AUDIT_SPACE_BALLOT,
+    AUDIT_SPACE_COUNT
+};
+
+struct audit_note_key {
+    size_t size;
+    uint8_t bytes[40];
+};
+
+/* Build a key of two numbers, or of up to 32 bytes and a number. */
+struct audit_note_key audit_note_key(enum audit_space space, uint32_t first, uint32_t second);
+struct audit_note_key audit_note_key_of(enum audit_space space, struct slice first,
+                                        uint32_t second);
+
+/* Appends a note to `value`, unless that is NULL. Returns NOT_FOUND if there is none. */
+enum conclave_code audit_note_read(struct kv *store, struct audit_note_key key,
+                                   struct buffer *value) MUST_USE;
+
+enum conclave_code audit_note_write(struct kv *store, struct audit_note_key key, struct slice value)
+    MUST_USE;
+
+/* Adds a command to the set APPLIED or REFUSED. Sets `again` if it was already there. The sets are
+ * independent of the state machine's table of replies, and never forget a command. */
+enum conclave_code audit_note_command(struct kv *store, enum audit_space set, uint32_t author,
+                                      struct slice nonce, bool *again) MUST_USE;
+
+/* Calls `visit` for each note whose key has the number `first`, in the order of the second number.
+ * `visit` must not use the store. */
+typedef void audit_note_visit(void *context, uint32_t second, struct slice value);
+enum conclave_code audit_notes_each(struct kv *store, enum audit_space space, uint32_t first,
+                                    audit_note_visit *visit, void *context) MUST_USE;
+
+#endif

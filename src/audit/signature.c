@@ -1,0 +1,69 @@
+/* Checks the signatures of commands, at once or by the caller's checker. */
+#include "audit/core.h"
+
+void audit_set_checker(struct audit *audit, struct audit_checker checker)
+{
+    audit->checker = checker;
+}
+
+bool audit_signature_valid(const struct audit_signature *signature)
+{
+    for (uint32_t i = 0; i < signature->key_count; i++) {
+        if (auth_verify(signature->keys[i], signature->envelope, signature->signature)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum conclave_code audit_signature_fault(struct audit *audit,
+                                         const struct audit_signature *signature)
+{
+    audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
+    return audit_fault_at(audit, signature->index,
+                          "the signature of this %.*s is not by the key of its author \"%.*s\": "
+                          "the command was altered, or made by somebody else",
+                          SHOWN(signature->kind), SHOWN(signature->author));
+}
+
+/* Copies the keys that may have signed. Returns false if they are too many, which needs keys that
+ * have ended. */
+static bool copy_keys(struct audit_signature *signature, const struct audit_person *person,
+                      bool ended)
+{
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        if (person->keys[i].ended && !ended) {
+            continue;
+        }
+        if (signature->key_count == LIMIT_KEYS_IN_FORCE) {
+            return false;
+        }
+        memcpy(signature->keys[signature->key_count++], person->keys[i].bytes, AUDIT_KEY_BYTES);
+    }
+    return true;
+}
+
+enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
+                                         const struct envelope *envelope,
+                                         const struct audit_person *person, bool ended,
+                                         struct audit_key **signer)
+{
+    ASSERT(envelope->signature.size == AUTH_SIGNATURE_BYTES);
+    struct audit_signature signature = {.index = audit->summary.last_index,
+                                        .position = position,
+                                        .envelope = envelope->bytes,
+                                        .kind = envelope->kind,
+                                        .author = envelope->author};
+    memcpy(signature.signature, envelope->signature.data, AUTH_SIGNATURE_BYTES);
+    audit->summary.signatures++;
+    if (audit->checker.defer != NULL && signer == NULL && copy_keys(&signature, person, ended)) {
+        audit->checker.defer(audit->checker.context, &signature);
+        return CONCLAVE_OK;
+    }
+    struct audit_key *key =
+        audit_people_signer(person, envelope->bytes, signature.signature, ended);
+    if (signer != NULL) {
+        *signer = key;
+    }
+    return key != NULL ? CONCLAVE_OK : audit_signature_fault(audit, &signature);
+}
