@@ -176,7 +176,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     await team.submit('chair', 'poll.close', { id: 'tea' });
     for (const { status, out, error } of await Promise.all(voted)) {
       assert.equal(status, 0, error);
-      assert.match(out, /^ballot 1 is in\n(ballot\.in bob\n)?ballot\.in ada\npoll\.closed .*tea/);
+      assert.match(out, /^ballot 1 is in\n(ballot\.in (ada|bob)\n)?ballot\.in ada\npoll\.closed .*tea/); // the first voter also sees the second
     }
   });
 
