@@ -101,8 +101,11 @@ static json_t *json_of_map(const msgpack_object_map *map)
             continue; /* the protocol only has string keys */
         }
         char name[256];
-        snprintf(name, sizeof name, "%.*s", (int)(key.size < 255 ? key.size : 255),
-                 (const char *)key.data);
+        size_t size = key.size < sizeof name ? key.size : sizeof name - 1;
+        if (size > 0) {
+            memcpy(name, key.data, size); /* snprintf would double the cost of a long list */
+        }
+        name[size] = '\0';
         if (json_object_set_new(value, name, json_of(&map->ptr[i].val, key)) != 0) {
             json_decref(value);
             return NULL;
