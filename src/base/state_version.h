@@ -25,6 +25,7 @@
  *    - polls share a roll; the roll of imported minutes has members of any status
  *      (governance/poll/roll_share.h)
  *    - the record of a poll names the chair who ended it early (governance/poll/decision.h)
+ *    - an index sorts lists by what is open and newest (governance/state/recent.h)
  *    - refusals are stored as data, without a sentence (codec/refusals.h)
  *    - the events of each entry are stored (governance/state/event_record.h)
  *

@@ -27,14 +27,16 @@
 #define BALLOT_LIST(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
-    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(brief, FLAG, OPTIONAL, 0, 0, "Leave out the rationales, and where each ballot came from")
 
 #define BALLOT_QUERIES(Q) \
     Q(ballot_get, BALLOT_GET, "ballot.get", .path = "polls/{poll}/ballots/{member}", \
       .result = "ballot", .example = "{'poll': 'lunch', 'member': 'bob'}") \
     Q(ballot_list, BALLOT_LIST, "ballot.list", .path = "polls/{poll}/ballots", \
       .result = "{items: [ballot], more}", \
-      .details = "In the order in which the voters were admitted.", \
+      .details = "In the order in which the voters were admitted. With `brief`, the node " \
+                 "does not read the log, so `why`, `imported` and `by` are nil.", \
       .example = "{'poll': 'lunch', 'limit': 1}")
 
 #define BALLOT_IN(F) \

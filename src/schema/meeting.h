@@ -63,7 +63,9 @@
     F(after, ID, OPTIONAL, 0, 0, "Start after this meeting") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
     F(coming, FLAG, OPTIONAL, 0, 0, \
-      "Only meetings that are running or will begin, the soonest first")
+      "Only meetings that are running or will begin, the soonest first") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only meetings that end from this time on; implies `recent`") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "The meetings that end last first; ignored with `coming`")
 
 #define MEETING_QUERIES(Q) \
     Q(meeting_get, MEETING_GET, "meeting.get", .path = "meetings/{id}", \

@@ -46,7 +46,9 @@
     F(state, WORD, OPTIONAL, 0, 0, "open, closed or cancelled") \
     F(member, ID, OPTIONAL, 0, 0, "Only polls that have this member on their roll") \
     F(since, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended at this time or later") \
-    F(newest, FLAG, OPTIONAL, 0, 0, "The polls that opened last first, instead of the order of ids")
+    F(newest, FLAG, OPTIONAL, 0, 0, \
+      "The polls that opened last first, instead of the order of ids") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last")
 
 #define POLL_ROLL(F) \
     F(id, ID, REQUIRED, 0, 0, "The poll") \
@@ -73,7 +75,8 @@
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
     F(poll, ID, OPTIONAL, 0, 0, "Only decisions of this poll") \
     F(in_force, FLAG, OPTIONAL, 0, 0, "Only decisions that hold today") \
-    F(since, TIME, OPTIONAL, 0, 0, "Only decisions from this time on")
+    F(since, TIME, OPTIONAL, 0, 0, "Only decisions from this time on") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "The newest first; ignored with `poll` or `in_force`")
 
 #define TALLY(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \

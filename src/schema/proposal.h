@@ -63,7 +63,9 @@
     F(stage, WORD, OPTIONAL, 0, 0, "submitted, voting, accepted, rejected, revision or withdrawn") \
     F(search, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, \
       "Only proposals with this in their id, title, category or author") \
-    F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out")
+    F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted at this time or later") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first")
 
 #define PROPOSAL_QUERIES(Q) \
     Q(proposal_get, PROPOSAL_GET, "proposal.get", .path = "proposals/{id}", \

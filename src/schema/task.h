@@ -49,6 +49,8 @@
     F(due_before, TIME, OPTIONAL, 0, 0, "Only unfinished tasks with an earlier deadline") \
     F(finished_since, TIME, OPTIONAL, 0, 0, \
       "Only tasks that are done or dropped, with this deadline or a later one") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only tasks that changed from this time on; implies `recent`") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "Unfinished tasks first, and the latest change first") \
     F(after, TEXT, OPTIONAL, 0, 0, "Start after this `place`") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 

@@ -8,7 +8,9 @@
 #include "governance/member/member_table.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/in_force.h"
+#include "governance/poll/poll_recent.h"
 #include "governance/poll/roll_open.h"
+#include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
 #include "governance/track/track_store.h"
 
@@ -212,6 +214,12 @@ static enum conclave_code enter_version(struct model_context *context, struct sl
     }
     if (code == CONCLAVE_OK) {
         code = in_force_begin(context);
+    }
+    if (code == CONCLAVE_OK) {
+        code = poll_recent_begin(context);
+    }
+    if (code == CONCLAVE_OK) {
+        code = proposal_recent_begin(context);
     }
     if (code == CONCLAVE_OK) {
         code = track_begin_presets(context, author);

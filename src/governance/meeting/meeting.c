@@ -1,6 +1,8 @@
 /* See meeting.h. */
 #include "governance/meeting/meeting.h"
 
+#include "governance/state/recent.h"
+
 #define MEETING_VERSION        1u
 #define MEETING_COMING_VERSION 1u
 
@@ -119,6 +121,17 @@ static enum conclave_code put_coming(struct model_context *context, const struct
     return store_put(context->transaction, &key, record);
 }
 
+/* Sorts a meeting by its end, or by the time of its cancellation. The flag `ended` is the same for
+ * all meetings, because a meeting ends without a command. */
+static struct recent_item recent_item_of(const struct meeting *meeting)
+{
+    const struct meeting_times times = meeting_times_of(meeting);
+    bool is_called = meeting->status == MEETING_CALLED;
+    return (struct recent_item){.list = RECENT_MEETINGS,
+                                .time_ms = is_called ? meeting_end(&times) : meeting->changed_ms,
+                                .id = meeting->id};
+}
+
 enum conclave_code meeting_save(struct model_context *context, const struct meeting *was,
                                 const struct meeting *meeting)
 {
@@ -131,6 +144,11 @@ enum conclave_code meeting_save(struct model_context *context, const struct meet
     if (code == CONCLAVE_OK && was != NULL) {
         coming_key(&key, was);
         code = store_remove(context->transaction, &key);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct recent_item before = recent_item_of(was == NULL ? meeting : was);
+        const struct recent_item item = recent_item_of(meeting);
+        code = recent_put(context, was == NULL ? NULL : &before, &item);
     }
     return code == CONCLAVE_OK && meeting->status == MEETING_CALLED ? put_coming(context, meeting)
                                                                     : code;

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "governance/meeting/meeting.h"
 #include "governance/state/query.h"
+#include "governance/state/recent.h"
 #include "schema/meeting.h"
 
 #define MEETING_PAIRS 15u
@@ -209,6 +210,12 @@ enum conclave_code query_meeting_list(const struct query *query)
     }
     if (code != CONCLAVE_OK) {
         return code;
+    }
+    if (!params.coming && (params.recent || params.since != SCHEMA_ABSENT)) {
+        const struct recent_range range = {RECENT_MEETINGS, 0,
+                                           params.since == SCHEMA_ABSENT ? 0 : params.since,
+                                           params.after, params.limit};
+        return recent_answer(query, &range, write_item, &now_ms);
     }
     return params.coming ? list_coming(query, &params, now_ms) : list_all(query, &params, now_ms);
 }

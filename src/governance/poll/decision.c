@@ -5,6 +5,7 @@
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"
+#include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
 #include "governance/poll/roll_change.h"
@@ -213,6 +214,9 @@ enum conclave_code decision_close(struct model_context *context, struct poll *po
     code = roll_change_end(context, poll);
     if (code == CONCLAVE_OK) {
         code = poll_move_state(context->transaction, poll, POLL_STATE_OPEN);
+    }
+    if (code == CONCLAVE_OK) {
+        code = poll_recent_put(context, poll);
     }
     if (code == CONCLAVE_OK) {
         code = decide_all(context, poll, by, decisions);

@@ -6,6 +6,7 @@
 #include "governance/poll/draft_options.h"
 #include "governance/poll/poll_asked.h"
 #include "governance/poll/poll_contest.h"
+#include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_record.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
@@ -284,7 +285,7 @@ static enum conclave_code write_records(struct model_context *context, struct po
     if (code == CONCLAVE_OK) {
         code = poll_put_due(context->transaction, poll);
     }
-    return code;
+    return code == CONCLAVE_OK ? poll_recent_put(context, poll) : code;
 }
 
 enum conclave_code poll_draft_write(struct model_context *context, struct poll *poll,

@@ -377,7 +377,10 @@ enum conclave_code query_ballot_list(const struct query *query)
         key_of_u32_u32(&from, KEY_BALLOT, poll->number, after);
         scan_begin(&scan, &prefix);
         scan_after(&scan, &from);
-        code = query_list(query, params.limit, &scan, write_item, poll);
+        struct query without_log = *query;
+        without_log.log = NULL;
+        code =
+            query_list(params.brief ? &without_log : query, params.limit, &scan, write_item, poll);
     }
     poll_free(poll);
     return code;

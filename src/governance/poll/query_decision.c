@@ -8,6 +8,8 @@
 #include "governance/poll/roll_change.h"
 #include "governance/poll/supersede.h"
 #include "governance/proposal/standing.h"
+#include "governance/state/head.h"
+#include "governance/state/recent.h"
 #include "schema/poll.h"
 
 #define DECISION_PAIRS 15u
@@ -173,11 +175,13 @@ static enum conclave_code load_poll(const struct query *query, uint32_t number, 
                                                 : poll_load(query->transaction, number, poll);
 }
 
-/* The context of write_item and write_in_force. */
+/* The context of write_item, write_recent and write_in_force. */
 struct decision_items {
     uint64_t since_ms;
     struct poll *poll;  /* of the previous item */
     struct buffer seen; /* "poll/question" of the current item */
+    struct scan scan;
+    uint64_t offset_ms; /* how far chairs have set log time back */
 };
 
 /* Writes one decision, or nothing if it is older than `since_ms`. */
@@ -206,7 +210,23 @@ static enum conclave_code write_item(const struct query *query, void *context, s
     return code == CONCLAVE_OK ? write_decision(query, context, &decision, item) : code;
 }
 
-/* Writes the decision that belongs to a key of the index IN_FORCE. */
+/* Writes the decision that belongs to a key of the index RECENT. */
+static enum conclave_code write_recent(const struct query *query, void *context, struct slice id,
+                                       struct slice value, struct buffer *item)
+{
+    (void)value;
+    struct slice poll;
+    struct slice question;
+    struct decision decision;
+    if (!decision_id_split(id, &poll, &question)) {
+        return CONCLAVE_CORRUPT;
+    }
+    enum conclave_code code = decision_load(query->transaction, poll, question, &decision);
+    return code == CONCLAVE_OK ? write_decision(query, context, &decision, item) : code;
+}
+
+/* Writes the decision that belongs to a key of the index IN_FORCE. Ends the scan when all further
+ * decisions are older than `since_ms`. */
 static enum conclave_code write_in_force(const struct query *query, void *context, struct slice key,
                                          struct slice value, struct buffer *item)
 {
@@ -232,6 +252,10 @@ static enum conclave_code write_in_force(const struct query *query, void *contex
     buffer_append(&items->seen, "/", 1);
     buffer_append(&items->seen, question_id.data, question_id.size);
     code = decision_load(query->transaction, poll->id, question_id, &decision);
+    if (code == CONCLAVE_OK && decision.time_ms + items->offset_ms < items->since_ms) {
+        items->scan.next = items->scan.prefix;
+        key_past_prefix(&items->scan.next);
+    }
     return code == CONCLAVE_OK ? write_decision(query, items, &decision, item) : code;
 }
 
@@ -301,14 +325,31 @@ static enum conclave_code begin_list(const struct query *query,
     return query_scan_after(query, scan, after);
 }
 
+/* Answers with a page of the decisions in force, or in the order of ids. */
+static enum conclave_code list_by_scan(const struct query *query,
+                                       const struct decision_list_params *params,
+                                       struct decision_items *items)
+{
+    struct model_head head;
+    enum conclave_code code = head_load(query->transaction, &head);
+    if (code == CONCLAVE_OK) {
+        items->offset_ms = head.offset_ms;
+        code = params->in_force ? begin_in_force(query, params, &items->scan)
+                                : begin_list(query, params, &items->scan);
+    }
+    return code == CONCLAVE_OK ? query_list_matching(query, params->limit, &items->scan,
+                                                     params->in_force ? write_in_force : write_item,
+                                                     items, &items->seen)
+                               : code;
+}
+
 enum conclave_code query_decision_list(const struct query *query)
 {
     struct decision_list_params params;
-    struct scan scan;
+    bool recent = false;
     enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK) {
-        code = params.in_force ? begin_in_force(query, &params, &scan)
-                               : begin_list(query, &params, &scan);
+    if (code == CONCLAVE_OK && params.recent && !params.in_force && params.poll.data == NULL) {
+        code = recent_exists(query, &recent);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -318,9 +359,11 @@ enum conclave_code query_decision_list(const struct query *query)
     if (items.poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
+    const struct recent_range range = {RECENT_DECISIONS, 0, items.since_ms, params.after,
+                                       params.limit};
     buffer_init(&items.seen, 2 * LIMIT_ID_BYTES + 1);
-    code = query_list_matching(query, params.limit, &scan,
-                               params.in_force ? write_in_force : write_item, &items, &items.seen);
+    code = recent ? recent_answer(query, &range, write_recent, &items)
+                  : list_by_scan(query, &params, &items);
     buffer_close(&items.seen);
     poll_free(items.poll);
     return code;

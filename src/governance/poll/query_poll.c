@@ -1,6 +1,7 @@
 /* poll.get, poll.list and poll.roll. */
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
+#include "governance/state/recent.h"
 #include "schema/poll.h"
 
 #include "governance/member/member.h"
@@ -259,7 +260,11 @@ enum conclave_code query_poll_list(const struct query *query)
 {
     struct poll_list_params params;
     struct poll_items items = {.poll = NULL};
+    bool recent = false;
     enum conclave_code code = query_decode(query, &params);
+    if (code == CONCLAVE_OK && params.recent) {
+        code = recent_exists(query, &recent);
+    }
     if (code == CONCLAVE_OK && params.member.size > 0) {
         code = query_member_number(query, params.member, &items.member);
     }
@@ -278,7 +283,11 @@ enum conclave_code query_poll_list(const struct query *query)
         return CONCLAVE_NO_MEMORY;
     }
     buffer_init(&items.seen, LIMIT_ID_BYTES);
-    code = params.newest ? list_newest(query, &params, &items) : list_by_id(query, &params, &items);
+    const struct recent_range range = {RECENT_POLLS, (uint32_t)items.state, items.since_ms,
+                                       params.after, params.limit};
+    code = recent          ? recent_answer(query, &range, write_item, &items)
+           : params.newest ? list_newest(query, &params, &items)
+                           : list_by_id(query, &params, &items);
     buffer_close(&items.seen);
     poll_free(items.poll);
     return code;

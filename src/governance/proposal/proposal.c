@@ -4,6 +4,7 @@
 #include "base/state_version.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/state/events.h"
+#include "governance/state/recent.h"
 #include "governance/track/travel.h"
 
 #define PROPOSAL_VERSION 1u
@@ -124,6 +125,61 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
+/* Returns the proposal's place in the index RECENT, if it has this stage. */
+static struct recent_item recent_item_of(const struct proposal *proposal, enum proposal_stage stage)
+{
+    return (struct recent_item){.list = RECENT_PROPOSALS,
+                                .group = stage,
+                                .ended = proposal_stage_decided(stage) ||
+                                         stage == PROPOSAL_WITHDRAWN,
+                                .time_ms = proposal->time_ms,
+                                .number = proposal->number,
+                                .id = proposal->id};
+}
+
+enum conclave_code proposal_recent_begin(struct model_context *context)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice record;
+    enum conclave_code code;
+    key_begin(&prefix, KEY_PROPOSAL);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(context->transaction, &scan, NULL, &record)) == CONCLAVE_OK) {
+        struct proposal proposal;
+        uint8_t id[LIMIT_ID_BYTES];
+        if (proposal_decode(record, &proposal) != CONCLAVE_OK || proposal.id.size > sizeof id) {
+            return CONCLAVE_CORRUPT;
+        }
+        memcpy(id, proposal.id.data, proposal.id.size);
+        proposal.id.data = id;
+        const struct recent_item item = recent_item_of(&proposal, proposal.stage);
+        code = recent_put(context, NULL, &item);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Moves a proposal in the indexes of stages. `stage_was` is 0 for a new proposal. */
+static enum conclave_code move_stage(struct model_context *context, const struct proposal *proposal,
+                                     enum proposal_stage stage_was)
+{
+    struct key key;
+    key_begin(&key, KEY_PROPOSAL_STAGE);
+    key_u8(&key, (uint8_t)proposal->stage);
+    key_bytes(&key, proposal->id);
+    enum conclave_code code = store_put_empty(context->transaction, &key);
+    if (code == CONCLAVE_OK && stage_was != 0) {
+        key.bytes[1] = (uint8_t)stage_was;
+        code = store_remove(context->transaction, &key);
+    }
+    const struct recent_item was = recent_item_of(proposal, stage_was);
+    const struct recent_item item = recent_item_of(proposal, proposal->stage);
+    return code == CONCLAVE_OK ? recent_put(context, stage_was == 0 ? NULL : &was, &item) : code;
+}
+
 enum conclave_code proposal_save(struct model_context *context, const struct proposal *proposal,
                                  enum proposal_stage stage_was)
 {
@@ -144,14 +200,7 @@ enum conclave_code proposal_save(struct model_context *context, const struct pro
     key_of_id(&key, KEY_PROPOSAL, proposal->id);
     enum conclave_code code = store_put(context->transaction, &key, record);
     if (code == CONCLAVE_OK && stage_was != proposal->stage) {
-        key_begin(&key, KEY_PROPOSAL_STAGE);
-        key_u8(&key, (uint8_t)proposal->stage);
-        key_bytes(&key, proposal->id);
-        code = store_put_empty(context->transaction, &key);
-        if (code == CONCLAVE_OK && stage_was != 0) {
-            key.bytes[1] = (uint8_t)stage_was;
-            code = store_remove(context->transaction, &key);
-        }
+        code = move_stage(context, proposal, stage_was);
     }
     if (code != CONCLAVE_OK) {
         return code;

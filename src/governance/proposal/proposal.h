@@ -58,6 +58,9 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
                                           uint32_t revision, struct proposal_revision *out)
     MUST_USE;
 
+/* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
+enum conclave_code proposal_recent_begin(struct model_context *context) MUST_USE;
+
 /* Returns the stage that follows from an outcome, or 0 if the proposal returns to its stage before
  * the vote. */
 enum proposal_stage proposal_stage_after(enum tally_outcome outcome);

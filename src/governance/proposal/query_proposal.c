@@ -2,6 +2,7 @@
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/query_standing.h"
 #include "governance/state/query.h"
+#include "governance/state/recent.h"
 #include "governance/track/travel.h"
 #include "schema/proposal.h"
 
@@ -150,6 +151,7 @@ struct proposal_items {
     struct buffer seen;  /* id of the current proposal */
     struct slice search; /* only proposals with this text; empty: all */
     bool underway;       /* only proposals that are underway */
+    uint64_t since_ms;   /* only proposals that were submitted at this time or later */
 };
 
 static bool has_text(struct slice text, struct slice wanted)
@@ -197,42 +199,58 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     if (code == CONCLAVE_OK && items->underway) {
         code = find_underway(query, &proposal, &wanted);
     }
-    if (code == CONCLAVE_OK && wanted && is_found(&proposal, items->search)) {
+    if (code == CONCLAVE_OK && wanted && proposal.time_ms >= items->since_ms &&
+        is_found(&proposal, items->search)) {
         codec_write_map(item, PROPOSAL_PAIRS);
         code = write_pairs(query, item, &proposal);
     }
     return code;
 }
 
+/* Answers with a page in the order of ids. `stage` is 0 for all proposals. */
+static enum conclave_code list_by_id(const struct query *query,
+                                     const struct proposal_list_params *params, int stage,
+                                     struct proposal_items *items)
+{
+    struct key prefix;
+    struct scan scan;
+    key_begin(&prefix, stage == 0 ? KEY_PROPOSAL : KEY_PROPOSAL_STAGE);
+    if (stage != 0) {
+        key_u8(&prefix, (uint8_t)stage);
+    }
+    scan_begin(&scan, &prefix);
+    enum conclave_code code = query_scan_after(query, &scan, params->after);
+    return code == CONCLAVE_OK ? query_list_matching(query, params->limit, &scan, write_proposal,
+                                                     items, &items->seen)
+                               : code;
+}
+
 enum conclave_code query_proposal_list(const struct query *query)
 {
     struct proposal_list_params params;
+    bool recent = false;
     enum conclave_code code = query_decode(query, &params);
+    if (code == CONCLAVE_OK && params.recent) {
+        code = recent_exists(query, &recent);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct key prefix;
-    key_begin(&prefix, KEY_PROPOSAL);
-    if (params.stage.data != NULL) {
-        int stage = proposal_stage_from_name(params.stage);
-        if (stage == 0) {
-            return query_refuse(query, CONCLAVE_BAD_REQUEST,
-                                "stage \"%.*s\" is not submitted, voting, accepted, rejected, "
-                                "revision or withdrawn",
-                                TEXT_ARGUMENTS(params.stage));
-        }
-        key_begin(&prefix, KEY_PROPOSAL_STAGE);
-        key_u8(&prefix, (uint8_t)stage);
+    int stage = params.stage.data == NULL ? 0 : proposal_stage_from_name(params.stage);
+    if (params.stage.data != NULL && stage == 0) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST,
+                            "stage \"%.*s\" is not submitted, voting, accepted, rejected, "
+                            "revision or withdrawn",
+                            TEXT_ARGUMENTS(params.stage));
     }
-    struct scan scan;
-    scan_begin(&scan, &prefix);
-    code = query_scan_after(query, &scan, params.after);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct proposal_items items = {.search = params.search, .underway = params.underway};
+    struct proposal_items items = {.search = params.search,
+                                   .underway = params.underway,
+                                   .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since};
+    const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
+                                       params.after, params.limit};
     buffer_init(&items.seen, LIMIT_ID_BYTES);
-    code = query_list_matching(query, params.limit, &scan, write_proposal, &items, &items.seen);
+    code = recent ? recent_answer(query, &range, write_proposal, &items)
+                  : list_by_id(query, &params, stage, &items);
     buffer_close(&items.seen);
     return code;
 }

@@ -90,6 +90,7 @@
  *   IN_FORCE        ~index u64, ~poll u32,      empty; newest decision first     in_force.c
  *                   question u8
  *   REPLACES        revision u32, id            proposals that it replaces       replaces.c
+ *   RECENT          see recent.h                empty; open and newest first     recent.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.
@@ -165,6 +166,7 @@ enum key_space {
     KEY_MEETING = 0x68,
     KEY_MEETING_COMING = 0x69,
     KEY_TIMER = 0x6c,
+    KEY_RECENT = 0x6e,
     KEY_TRACK_ID = 0x60,
     KEY_TRACK = 0x61,
     KEY_TRACK_CATEGORY = 0x62,

@@ -3,6 +3,7 @@
 
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
+#include "governance/state/recent.h"
 #include "governance/task/query_task.h"
 #include "governance/task/task_record.h"
 #include "schema/task.h"
@@ -99,6 +100,39 @@ enum conclave_code query_task_get(const struct query *query)
     return write_task(query, query->answer, &task);
 }
 
+/* Returns whether a task matches the filters about its status and deadline. */
+static bool place_matches(const struct task_place *place, const struct task_list_params *params)
+{
+    if (params->finished_since != SCHEMA_ABSENT &&
+        (!place->finished || place->due_ms == TASK_NEVER ||
+         place->due_ms < params->finished_since)) {
+        return false;
+    }
+    return params->due_before != SCHEMA_ABSENT
+               ? !place->finished && place->due_ms < params->due_before
+               : !place->finished || !params->unfinished;
+}
+
+/* Writes the task that belongs to a key of the index RECENT, or nothing if it does not match. */
+static enum conclave_code write_recent(const struct query *query, void *context, struct slice id,
+                                       struct slice number, struct buffer *item)
+{
+    (void)id;
+    const struct task_list_params *params = context;
+    struct task task;
+    enum conclave_code code = task_load(query->transaction, load_be32(number.data), &task);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct task_place place = task_place_of(&task);
+    if (!place_matches(&place, params) ||
+        (params->on.size > 0 && !slice_equal(params->on, task.on))) {
+        return CONCLAVE_OK;
+    }
+    codec_write_map(item, TASK_PAIRS);
+    return write_task(query, item, &task);
+}
+
 /* Fills a page with tasks up to the first one that does not belong to the list. */
 static enum conclave_code list_tasks(const struct query *query, struct scan *scan,
                                      const struct task_list_params *params, struct page *page)
@@ -108,11 +142,7 @@ static enum conclave_code list_tasks(const struct query *query, struct scan *sca
     enum conclave_code code;
     while ((code = scan_next(query->transaction, scan, &rest, NULL)) == CONCLAVE_OK) {
         const struct task_place place = task_place_read(rest);
-        if ((place.finished && params->unfinished) ||
-            (params->finished_since != SCHEMA_ABSENT && place.due_ms == TASK_NEVER) ||
-            (params->due_before != SCHEMA_ABSENT &&
-             (place.finished || place.due_ms >= params->due_before)) ||
-            page_full(page)) {
+        if (!place_matches(&place, params) || page_full(page)) {
             return CONCLAVE_OK;
         }
         code = task_load(query->transaction, place.number, &task);
@@ -163,6 +193,12 @@ enum conclave_code query_task_list(const struct query *query)
     }
     if (code != CONCLAVE_OK) {
         return code;
+    }
+    if (params.recent || params.since != SCHEMA_ABSENT) {
+        const struct recent_range range = {RECENT_TASKS, owner,
+                                           params.since == SCHEMA_ABSENT ? 0 : params.since,
+                                           params.after, params.limit};
+        return recent_answer(query, &range, write_recent, &params);
     }
     task_order_key(&prefix, params.on, owner);
     scan_begin(&scan, &prefix);

@@ -1,6 +1,7 @@
 /* See task.h and task_record.h. */
 #include "governance/task/task_record.h"
 
+#include "governance/state/recent.h"
 #include "governance/task/task_abandoned.h"
 
 #define TASK_VERSION         1u
@@ -310,6 +311,15 @@ static enum conclave_code save_change(struct model_context *context, const struc
     return store_put(context->transaction, &key, record);
 }
 
+static struct recent_item recent_item_of(const struct task *task)
+{
+    return (struct recent_item){.list = RECENT_TASKS,
+                                .group = task->owner,
+                                .ended = task_is_finished(task->status),
+                                .time_ms = task->changed_ms,
+                                .number = task->number};
+}
+
 enum conclave_code task_save(struct model_context *context, uint32_t author, const struct task *was,
                              const struct task *task)
 {
@@ -327,6 +337,11 @@ enum conclave_code task_save(struct model_context *context, uint32_t author, con
     }
     if (code == CONCLAVE_OK) {
         code = write_places(context->transaction, task, true);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct recent_item before = recent_item_of(was == NULL ? task : was);
+        const struct recent_item item = recent_item_of(task);
+        code = recent_put(context, was == NULL ? NULL : &before, &item);
     }
     if (code == CONCLAVE_OK) {
         code = save_subject(context, was, task);
