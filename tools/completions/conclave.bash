@@ -30,12 +30,12 @@ _conclave() {
     poll/close) options+=" --yes" ;;
     poll/cancel) options+=" --reason" ;;
     poll/waiting) options+=" --after --limit" ;;
-    poll/list) options+=" --state --limit --after" ;;
+    poll/list) options+=" --state --all --since --limit --recent --after" ;;
     poll/roll) options+=" --missing --limit --after" ;;
     vote) options+=" --why --veto --review --file --prompt --model-version --check --no-receipt --yes" ;;
     delegate) options+=" --poll --category --until --nobody --end" ;;
     decision) words="list show export" ;;
-    decision/list) options+=" --poll --in-force --overdue --limit --after" ;;
+    decision/list) options+=" --poll --in-force --overdue --all --since --limit --recent --after" ;;
     decision/show) options+=" --format" ;;
     ballot) words="list show" ;;
     ballot/list) options+=" --limit --after" ;;
@@ -48,7 +48,7 @@ _conclave() {
     proposal/move) options+=" --to --why" ;;
     proposal/reviews) options+=" --after --limit" ;;
     proposal/steps) options+=" --after --limit" ;;
-    proposal/list) options+=" --stage --limit --after" ;;
+    proposal/list) options+=" --stage --all --since --limit --recent --after" ;;
     proposal/show) options+=" --revision" ;;
     track) words="put list show" ;;
     track/list) options+=" --limit --after" ;;
@@ -56,7 +56,7 @@ _conclave() {
     task) words="add update list show" ;;
     task/add) options+=" --owner --due --note" ;;
     task/update) options+=" --status --note --title --owner --due" ;;
-    task/list) options+=" --mine --owner --on --overdue --all --limit" ;;
+    task/list) options+=" --mine --owner --on --overdue --all --since --limit --recent" ;;
     policy) words="put list show" ;;
     policy/list) options+=" --limit --after" ;;
     policy/show) options+=" --version-number" ;;
@@ -76,7 +76,7 @@ _conclave() {
     meeting/update) options+=" --title --at --for --repeat --place --agenda --add" ;;
     meeting/agenda) options+=" --since --set" ;;
     meeting/cancel) options+=" --reason" ;;
-    meeting/list) options+=" --all --limit --after" ;;
+    meeting/list) options+=" --all --since --limit --recent --after" ;;
     report) options+=" --period --since --until --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;

@@ -15,14 +15,14 @@ export function connect(cluster, node) {
 }
 
 // Submits commands, each {kind, body}, as fast as the node accepts them. Returns how often each
-// result code and each RPC error occurred.
+// result code and each RPC error occurred. A command with `signer`, {author, key}, is not the chair's.
 export async function submitAll(cluster, node, commands, { timeoutMs = 60_000 } = {}) {
   const [, secret] = fs.readFileSync(path.join(cluster.data, 'chair.key'), 'utf8').trim().split('\n');
   const key = keyOf(Buffer.from(secret.trim(), 'base64url').subarray(0, 32));
   const connection = connect(cluster, node);
   const hello = await connection.call('hello', {}, timeoutMs);
-  const signed = commands.map(({ kind, body }) =>
-    makeCommand({ cluster: hello.cluster, author: 'chair', key, kind, body, lifetimeMs: 3_600_000 }).command);
+  const signed = commands.map(({ kind, body, signer }) =>
+    makeCommand({ cluster: hello.cluster, author: 'chair', key, ...signer, kind, body, lifetimeMs: 3_600_000 }).command);
   const codes = {};
   await inParallel(signed, connectionQueue, async (command) => {
     const { code } = await connection.call('submit', { command, timeout_ms: timeoutMs }, 2 * timeoutMs).catch((error) => error);

@@ -6,6 +6,7 @@
 #include "base/decimal.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/past.h"
 #include "frame/session.h"
@@ -14,8 +15,7 @@
 #include "discussion/discussion.h"
 #include "discussion/thread.h"
 
-#define PAGE_COMMENTS 100u
-#define ABOUT_BYTES   (2u * LIMIT_COMMENT_BYTES)
+#define ABOUT_BYTES (2u * LIMIT_COMMENT_BYTES)
 
 /* Reads the number of a comment from the first word. Returns 0 or the exit status. */
 static int take_number(struct cli *cli, uint64_t *number)
@@ -154,15 +154,12 @@ static int run_edit(struct cli *cli)
 /* --- Reading --- */
 
 /* Writes the filters of comment.list. Returns 0 or the exit status. */
-static int take_filters(struct cli *cli, const char *on, uint64_t *limit, struct body *params)
+static int take_filters(struct cli *cli, const char *on, struct body *params)
 {
     const char *since = args_text(&cli->args, "since");
     uint64_t since_ms = 0;
     uint64_t last;
     int status = session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last);
-    if (status == 0) {
-        status = session_number(cli, "limit", 1, UINT64_MAX, UINT64_MAX, limit);
-    }
     if (status == 0 && since != NULL &&
         !past_parse(since, own_clock_cluster_ms(cli), true, &since_ms)) {
         status =
@@ -187,80 +184,37 @@ static int take_filters(struct cli *cli, const char *on, uint64_t *limit, struct
     return 0;
 }
 
-/* Asks for all pages. Returns an answer of comment.list with all items. */
-static json_t *ask_thread(struct cli *cli, const struct body *filters, uint64_t after,
-                          uint64_t limit, int *status)
-{
-    json_t *whole = NULL;
-    for (bool more = true; more && limit > 0;) {
-        struct body params;
-        body_init(&params);
-        buffer_append(&params.pairs, filters->pairs.data, filters->pairs.size);
-        params.count = filters->count;
-        body_u64(&params, "limit", limit < PAGE_COMMENTS ? limit : PAGE_COMMENTS);
-        if (after > 0) {
-            body_u64(&params, "after", after);
-        }
-        json_t *page = session_query(cli, "comment.list", &params, status);
-        if (page == NULL) {
-            json_decref(whole);
-            return NULL;
-        }
-        json_t *items = json_object_get(page, "items");
-        size_t count = json_array_size(items);
-        more = convert_bool(page, "more") && count > 0;
-        after = count == 0 ? after : convert_u64(json_array_get(items, count - 1), "comment");
-        limit -= count < limit ? count : limit;
-        if (whole == NULL) {
-            whole = page;
-        } else {
-            (void)json_array_extend(json_object_get(whole, "items"), items);
-            (void)json_object_set(whole, "more", json_object_get(page, "more"));
-            (void)json_object_set(whole, "index", json_object_get(page, "index"));
-            json_decref(page);
-        }
-    }
-    return whole;
-}
-
-/* Prints the numbers of a thread, and those of its comments that the filters want. */
-static int print_thread(struct cli *cli, const char *on, const json_t *counts, const json_t *answer)
+static void print_counts(const struct output *output, const char *on, const json_t *counts)
 {
     char text[DISCUSSION_COUNTS_BYTES];
-    const json_t *items = json_object_get(answer, "items");
     discussion_write_counts(counts, text);
-    output_safe(&cli->output, OUTPUT_BOLD, on);
-    output_print(&cli->output, OUTPUT_PLAIN, ": %s\n", text);
-    return thread_print(&cli->output, items, own_clock_cluster_ms(cli))
-               ? 0
-               : cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                           conclave_code_text(CONCLAVE_NO_MEMORY));
+    output_safe(output, OUTPUT_BOLD, on);
+    output_print(output, OUTPUT_PLAIN, ": %s\n", text);
 }
 
-/* Shows the thread of one subject. */
+/* Shows the numbers of one subject's thread, and those of its comments that the filters want. */
 static int list(struct cli *cli, const char *on, const json_t *counts)
 {
-    struct body filters;
-    uint64_t limit;
-    uint64_t after;
-    json_t *answer = NULL;
-    int status = session_number(cli, "after", 1, UINT64_MAX - 1, 0, &after);
-    if (status != 0) {
-        return status;
+    struct pages pages;
+    struct json_stream stream;
+    pages_open(&pages, cli, "comment.list", "comment", NULL);
+    pages_take_options(&pages);
+    if (pages.status == 0) {
+        pages.status = take_filters(cli, on, &pages.params);
     }
-    body_init(&filters);
-    status = take_filters(cli, on, &limit, &filters);
-    if (status == 0) {
-        answer = ask_thread(cli, &filters, after, limit, &status);
+    json_stream_open(&stream, &cli->output, "comments");
+    for (bool is_first = true; pages_next(&pages); is_first = false) {
+        if (cli->output.json) {
+            listing_print_json(&stream, pages.page, pages.is_last);
+            continue;
+        }
+        if (is_first) {
+            print_counts(&cli->output, on, counts);
+        }
+        pages.status = thread_print_page(cli, pages.items);
     }
-    body_close(&filters);
-    if (answer != NULL && cli->output.json) {
-        output_json(&cli->output, "comments", answer);
-    } else if (answer != NULL) {
-        status = print_thread(cli, on, counts, answer);
-        json_decref(answer);
-    }
-    return status;
+    int status = pages_close(&pages);
+    return cli->output.json ? json_stream_close(&stream, status) : status;
 }
 
 /* Shows the threads of the proposals that a poll asks about. */

@@ -10,6 +10,7 @@
 #include "discussion/thread.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
@@ -214,53 +215,49 @@ static const char *state_of(const json_t *meeting, uint64_t now_ms)
                                                                      : "coming";
 }
 
+static const struct listing_column columns[] = {
+    {"ID", OUTPUT_LEFT},     {"TITLE", OUTPUT_SHRINK},
+    {"STATE", OUTPUT_LEFT},  {"BEGINS", OUTPUT_LEFT},
+    {"LASTS", OUTPUT_LEFT},  {"REPEATS", OUTPUT_LEFT},
+    {"PLACE", OUTPUT_SPARE}, {NULL, 0},
+};
+
+/* `context` is the struct cli. */
+static void add_row(struct output_table *table, const json_t *meeting, void *context)
+{
+    uint64_t now_ms = own_clock_cluster_ms(context);
+    char begins[FORMAT_TIME_BYTES];
+    char lasts[FORMAT_DURATION_BYTES];
+    bool comes = !convert_is_null(meeting, "next");
+    format_time(convert_u64(meeting, comes ? "next" : "at"), begins);
+    track_duration_text(convert_u64(meeting, "for_ms"), lasts);
+    output_table_cell(table, convert_text(meeting, "id"));
+    output_table_cell(table, convert_text(meeting, "title"));
+    output_table_styled(table, comes ? OUTPUT_ACCENT : OUTPUT_DIM, state_of(meeting, now_ms));
+    output_table_cell(table, begins);
+    output_table_cell(table, lasts);
+    output_table_cell(table, convert_text(meeting, "repeat"));
+    output_table_cell(table, convert_text(meeting, "place"));
+}
+
 static int run_list(struct cli *cli)
 {
     struct body params;
-    int status;
-    bool all = args_given(&cli->args, "all");
+    bool all = args_given(&cli->args, "all") || args_given(&cli->args, "since");
     body_init(&params);
     if (!all) {
         body_bool(&params, "coming", true);
     }
-    json_t *answer = session_list(cli, "meeting.list", &params, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "meetings", answer);
-        return 0;
-    }
-    uint64_t now_ms = own_clock_cluster_ms(cli);
-    struct output_table table;
-    size_t i;
-    const json_t *meeting;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "STATE", OUTPUT_LEFT);
-    output_table_column(&table, "BEGINS", OUTPUT_LEFT);
-    output_table_column(&table, "LASTS", OUTPUT_LEFT);
-    output_table_column(&table, "REPEATS", OUTPUT_LEFT);
-    output_table_column(&table, "PLACE", OUTPUT_SPARE);
-    json_array_foreach(json_object_get(answer, "items"), i, meeting)
-    {
-        char begins[FORMAT_TIME_BYTES];
-        char lasts[FORMAT_DURATION_BYTES];
-        bool comes = !convert_is_null(meeting, "next");
-        format_time(convert_u64(meeting, comes ? "next" : "at"), begins);
-        track_duration_text(convert_u64(meeting, "for_ms"), lasts);
-        output_table_cell(&table, convert_text(meeting, "id"));
-        output_table_cell(&table, convert_text(meeting, "title"));
-        output_table_styled(&table, comes ? OUTPUT_ACCENT : OUTPUT_DIM, state_of(meeting, now_ms));
-        output_table_cell(&table, begins);
-        output_table_cell(&table, lasts);
-        output_table_cell(&table, convert_text(meeting, "repeat"));
-        output_table_cell(&table, convert_text(meeting, "place"));
-    }
-    output_table_finish(&table, &cli->output, all ? "no meetings" : "no meeting is coming");
-    json_decref(answer);
-    return 0;
+    const struct listing listing = {.method = "meeting.list",
+                                    .cursor = "id",
+                                    .schema = "meetings",
+                                    .nothing = all ? "no meetings" : "no meeting is coming",
+                                    .columns = columns,
+                                    .add_row = add_row,
+                                    .context = cli,
+                                    .is_short = true,
+                                    .is_recent = all};
+    return listing_run(cli, &listing, &params);
 }
 
 static void print_meeting(struct cli *cli, const json_t *meeting, uint64_t now_ms)
@@ -284,46 +281,50 @@ static void print_meeting(struct cli *cli, const json_t *meeting, uint64_t now_m
     output_field(output, "called", text);
 }
 
-/* Prints the agenda and the notes, which are the comments on the meeting. */
-static int print_contents(struct cli *cli, const json_t *meeting, uint64_t now_ms)
+/* Prints all but the notes. */
+static void print_head(struct cli *cli, const json_t *meeting, bool has_notes)
 {
     const struct output *output = &cli->output;
     const char *id = convert_text(meeting, "id");
     const json_t *topics = json_object_get(meeting, "topics");
-    const json_t *notes = json_object_get(meeting, "notes");
+    print_meeting(cli, meeting, own_clock_cluster_ms(cli));
     output_print(output, OUTPUT_BOLD, "\nAgenda\n");
     meeting_topics_print(output, topics);
     if (json_array_size(topics) == 0) {
         output_print(output, OUTPUT_DIM, "  none; conclave meeting agenda %s proposes one\n", id);
     }
     output_print(output, OUTPUT_BOLD, "\nNotes\n");
-    if (json_array_size(notes) == 0) {
+    if (!has_notes) {
         output_print(output, OUTPUT_DIM, "  none; conclave comment add meeting/%s writes some\n",
                      id);
     }
-    return thread_print(output, notes, now_ms) ? 0
-                                               : cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                                                           conclave_code_text(CONCLAVE_NO_MEMORY));
 }
 
-/* Adds the titles of the agenda as `topics`, and the comments as `notes`. */
-static int add_contents(struct cli *cli, json_t *meeting)
+/* Prints the meeting with its notes, which are the comments on it. Returns the exit status. */
+static int print_with_notes(struct cli *cli, const json_t *meeting)
 {
     char on[sizeof "meeting/" + LIMIT_ID_BYTES];
     struct body params;
-    int status;
-    json_t *topics = meeting_topics(cli, json_object_get(meeting, "agenda"), &status);
-    if (topics == NULL) {
-        return status;
-    }
-    (void)json_object_set_new(meeting, "topics", topics);
+    struct pages pages;
+    struct json_stream stream;
     (void)snprintf(on, sizeof on, "meeting/%s", convert_text(meeting, "id"));
     body_init(&params);
     body_text(&params, "on", on);
-    json_t *notes = session_list(cli, "comment.list", &params, "comment", &status);
-    (void)json_object_set(meeting, "notes", json_object_get(notes, "items"));
-    json_decref(notes);
-    return status;
+    pages_open(&pages, cli, "comment.list", "comment", &params);
+    json_stream_open(&stream, &cli->output, "meeting");
+    for (bool is_first = true; pages_next(&pages); is_first = false) {
+        if (cli->output.json) {
+            json_stream_fields(&stream, is_first ? meeting : NULL);
+            json_stream_items(&stream, "notes", pages.items);
+            continue;
+        }
+        if (is_first) {
+            print_head(cli, meeting, json_array_size(pages.items) > 0);
+        }
+        pages.status = thread_print_page(cli, pages.items);
+    }
+    int status = pages_close(&pages);
+    return cli->output.json ? json_stream_close(&stream, status) : status;
 }
 
 static int run_show(struct cli *cli)
@@ -333,15 +334,10 @@ static int run_show(struct cli *cli)
     if (meeting == NULL) {
         return status;
     }
-    status = add_contents(cli, meeting);
-    if (status == 0 && cli->output.json) {
-        output_json(&cli->output, "meeting", meeting);
-        return 0;
-    }
-    if (status == 0) {
-        uint64_t now_ms = own_clock_cluster_ms(cli);
-        print_meeting(cli, meeting, now_ms);
-        status = print_contents(cli, meeting, now_ms);
+    json_t *topics = meeting_topics(cli, json_object_get(meeting, "agenda"), &status);
+    if (topics != NULL) {
+        (void)json_object_set_new(meeting, "topics", topics);
+        status = print_with_notes(cli, meeting);
     }
     json_decref(meeting);
     return status;
@@ -389,8 +385,9 @@ static const struct args_option update_options[] = {
     ARGS_END};
 
 static const struct args_option list_options[] = {
-    {.name = "all", .help = "Also meetings that are over or cancelled, by id"},
-    SESSION_LIST_OPTIONS,
+    LISTING_OPTIONS("Show all meetings, also past and cancelled ones, the latest first",
+                    "Show the coming meetings, and those that ended since this time"),
+    {.name = "after", .argument = "ID", .help = "Start after this meeting; with --all, sort by id"},
     ARGS_END};
 
 static const struct args_option agenda_options[] = {
@@ -439,8 +436,8 @@ static const struct command meeting_commands[] = {
      .run = meeting_agenda_run},
     {.verb = "list",
      .summary = "List the coming meetings, the soonest first",
-     .usage = "[--all] [--limit N]",
-     .examples = "conclave meeting list\n",
+     .usage = "[--all | --since TIME] [--limit N]",
+     .examples = "conclave meeting list\nconclave meeting list --since 30d\n",
      .options = list_options,
      .run = run_list},
     {.verb = "show",

@@ -7,6 +7,7 @@
 #include "base/duration.h"
 #include "base/memory.h"
 #include "frame/format.h"
+#include "frame/own_clock.h"
 #include "json/convert.h"
 
 #define INDENT       4u
@@ -206,4 +207,12 @@ bool thread_print(const struct output *output, const json_t *comments, uint64_t 
     }
     memory_free(nodes);
     return true;
+}
+
+int thread_print_page(struct cli *cli, const json_t *comments)
+{
+    return thread_print(&cli->output, comments, own_clock_cluster_ms(cli))
+               ? 0
+               : cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
+                           conclave_code_text(CONCLAVE_NO_MEMORY));
 }

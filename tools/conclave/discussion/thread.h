@@ -8,6 +8,10 @@
  * cluster's time. Returns false if memory runs out. */
 bool thread_print(const struct output *output, const json_t *comments, uint64_t now_ms) MUST_USE;
 
+/* Prints a page of comment.list with thread_print. A reply to a comment of an earlier page is not
+ * indented, and names that comment. Returns 0 or the exit status. */
+int thread_print_page(struct cli *cli, const json_t *comments) MUST_USE;
+
 /* Prints one comment, indented by `column` columns. `answers` is true if the comment that it
  * answers does not stand above. */
 void thread_print_comment(const struct output *output, const json_t *comment, size_t column,

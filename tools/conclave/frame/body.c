@@ -19,6 +19,16 @@ void body_close(struct body *body)
     buffer_close(&body->pairs);
 }
 
+void body_copy(struct body *copy, const struct body *body)
+{
+    body_init(copy);
+    if (body != NULL && body->pairs.size > 0) {
+        codec_write_raw(&copy->pairs, buffer_slice(&body->pairs));
+        copy->count = body->count;
+        copy->problem = body->problem;
+    }
+}
+
 void body_key(struct body *body, const char *key)
 {
     ASSERT(body != NULL && key != NULL);

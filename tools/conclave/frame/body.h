@@ -18,6 +18,9 @@ struct body {
 void body_init(struct body *body);
 void body_close(struct body *body);
 
+/* Starts `copy` with the fields of `body` (NULL: none). More fields can be added. */
+void body_copy(struct body *copy, const struct body *body);
+
 void body_text(struct body *body, const char *key, const char *value); /* NULL: omit the field */
 void body_u64(struct body *body, const char *key, uint64_t value);
 void body_bool(struct body *body, const char *key, bool value);

@@ -67,6 +67,12 @@ size_t output_prose_width(const struct output *output)
     return width < PROSE_LEAST ? PROSE_LEAST : width > PROSE_MOST ? PROSE_MOST : width;
 }
 
+bool output_flush(const struct output *output)
+{
+    ASSERT(output != NULL && output->file != NULL);
+    return fflush(output->file) == 0 && ferror(output->file) == 0;
+}
+
 static void style_begin(const struct output *output, enum output_style style)
 {
     if (output->color) {
@@ -187,8 +193,14 @@ void output_bar(const struct output *output, uint64_t have, uint64_t of, size_t 
     fputs(" ", output->file);
 }
 
-static void print_json(const struct output *output, FILE *file, bool terminal, const char *schema,
-                       json_t *object, size_t flags)
+size_t output_json_flags(const struct output *output)
+{
+    /* Escape all non-ASCII characters on a terminal, because some terminals obey C1 characters. */
+    return output->terminal ? JSON_ENSURE_ASCII : 0;
+}
+
+static void print_json(const struct output *output, const char *schema, json_t *object,
+                       size_t flags)
 {
     char name[96];
     snprintf(name, sizeof name, "conclave.%s.v1", schema);
@@ -198,10 +210,8 @@ static void print_json(const struct output *output, FILE *file, bool terminal, c
         json_object_update(whole, object) != 0) {
         fputs("conclave: out of memory\n", output->error);
     } else {
-        /* Escape all non-ASCII characters on a terminal, because some terminals obey C1
-         * characters. */
-        (void)json_dumpf(whole, file, flags | (terminal ? JSON_ENSURE_ASCII : 0));
-        fputs("\n", file);
+        (void)json_dumpf(whole, output->file, flags | output_json_flags(output));
+        fputs("\n", output->file);
     }
     json_decref(whole);
     json_decref(object);
@@ -210,12 +220,12 @@ static void print_json(const struct output *output, FILE *file, bool terminal, c
 void output_json(const struct output *output, const char *schema, json_t *object)
 {
     ASSERT(output != NULL && schema != NULL);
-    print_json(output, output->file, output->terminal, schema, object, JSON_INDENT(2));
+    print_json(output, schema, object, JSON_INDENT(2));
 }
 
 void output_json_line(const struct output *output, const char *schema, json_t *object)
 {
     ASSERT(output != NULL && schema != NULL);
-    print_json(output, output->file, output->terminal, schema, object, JSON_COMPACT);
+    print_json(output, schema, object, JSON_COMPACT);
     fflush(output->file);
 }

@@ -46,6 +46,10 @@ void output_start(struct output *output);
 /* Returns the line width for prose: the terminal's width, within limits. */
 size_t output_prose_width(const struct output *output);
 
+/* Writes the results so far. Returns false if they cannot be written, for example because their
+ * reader has ended. The command can then stop: the frame reports the failure. */
+bool output_flush(const struct output *output) MUST_USE;
+
 /* Prints to the results in a style, like printf. Text from the cluster must already be escaped
  * (output_safe, text.h). */
 void output_print(const struct output *output, enum output_style style, const char *format, ...)
@@ -80,13 +84,17 @@ void output_bar(const struct output *output, uint64_t have, uint64_t of, size_t 
 void output_json(const struct output *output, const char *schema, json_t *object);
 void output_json_line(const struct output *output, const char *schema, json_t *object);
 
+/* Returns the flags of Jansson that all JSON on this output needs. */
+size_t output_json_flags(const struct output *output);
+
 /* --- Tables --- */
 enum output_column {
     OUTPUT_LEFT = 0,
     OUTPUT_RIGHT = 1,
     OUTPUT_SHRINK = 2, /* free text: truncated on a narrow terminal */
     OUTPUT_WRAP = 4,   /* a list of words, or a sentence: continues on the next line */
-    OUTPUT_SPARE = 8   /* left out on a narrow terminal, the last one first */
+    OUTPUT_SPARE = 8,  /* left out on a narrow terminal, the last one first */
+    OUTPUT_RARE = 16   /* left out as long as its cells are empty */
 };
 
 #define OUTPUT_COLUMNS_MAX 12u
@@ -100,8 +108,12 @@ struct output_table {
     size_t column_count;
     const char *headers[OUTPUT_COLUMNS_MAX];
     unsigned flags[OUTPUT_COLUMNS_MAX];
-    struct output_cell *cells;
+    struct output_cell *cells; /* of the rows that are not printed yet */
     size_t cell_count, cell_capacity;
+    size_t widest[OUTPUT_COLUMNS_MAX];         /* width of the widest cell so far */
+    size_t widest_word[OUTPUT_COLUMNS_MAX];    /* the same for the words of a column that wraps */
+    size_t printed_widths[OUTPUT_COLUMNS_MAX]; /* of the printed rows; 0: the column is left out */
+    bool has_printed;
     bool failed; /* out of memory */
 };
 
@@ -115,6 +127,11 @@ void output_table_number(struct output_table *table, uint64_t number);
 
 /* Returns the width of the last column. Wider text is truncated. */
 size_t output_table_last_width(const struct output_table *table, const struct output *output);
+
+/* Prints and frees the rows so far, for a table that may be too long for memory. The first rows
+ * determine the widths, with some room for longer ids and numbers. If later rows need other widths,
+ * the header is repeated on a terminal. */
+void output_table_flush(struct output_table *table, const struct output *output);
 
 /* Prints and frees the table. Prints `nothing` instead if it has no rows. */
 void output_table_finish(struct output_table *table, const struct output *output,

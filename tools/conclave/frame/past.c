@@ -7,6 +7,7 @@
 #include <strings.h>
 #include <time.h>
 
+#include "base/clock.h"
 #include "frame/until.h"
 
 #define HOUR_MS   3600000ull
@@ -78,4 +79,16 @@ bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_m
         *time_ms = (has_offset(text) ? found.ms - DAY_MS : end_of_day_before(found.ms)) + 1;
     }
     return true;
+}
+
+int past_take(struct cli *cli, const char *option, bool starts, uint64_t *time_ms)
+{
+    const char *text = args_text(&cli->args, option);
+    if (text == NULL || past_parse(text, clock_wall_ms(&clock_system), starts, time_ms)) {
+        return 0;
+    }
+    return cli_usage(cli,
+                     "--%s %s: not a day such as yesterday, monday or 2026-08-01, a time such as "
+                     "2026-08-01T12:00:00Z or 'monday 17:00', or a duration such as 2h",
+                     option, text);
 }

@@ -8,7 +8,7 @@
 
 #include "base/decimal.h"
 #include "frame/format.h"
-#include "frame/session.h"
+#include "frame/listing.h"
 #include "frame/text.h"
 #include "json/convert.h"
 #include "schema/schema.h"
@@ -250,47 +250,45 @@ static void write_cell(struct output_table *table, const struct schema_field *co
     }
 }
 
-/* Prints a table. A verb in the plural, such as "steps", names the items. */
-static void print_items(const struct output *output, const char *verb,
-                        const struct schema_field *columns, const json_t *items)
+/* The table of a query, which has a column for each field of its items. */
+struct plain_table {
+    const struct schema_field *fields;
+    char headers[OUTPUT_COLUMNS_MAX][NAME_BYTES];
+    struct listing_column columns[OUTPUT_COLUMNS_MAX + 1];
+};
+
+static void make_columns(struct plain_table *plain)
 {
-    char empty[NAME_BYTES] = "";
-    bool is_noun = verb[strlen(verb) - 1] == 's';
-    char headers[OUTPUT_COLUMNS_MAX][NAME_BYTES] = {""};
-    struct output_table table;
-    size_t count = 0;
-    output_table_init(&table);
-    for (const struct schema_field *column = columns; column->name != NULL; column++) {
-        ASSERT(count < OUTPUT_COLUMNS_MAX);
-        char *header = headers[count++];
-        append(header, NAME_BYTES, "%s", column->name);
-        for (char *at = header; *at != '\0'; at++) {
+    for (size_t i = 0; plain->fields[i].name != NULL; i++) {
+        const struct schema_field *field = &plain->fields[i];
+        ASSERT(i < OUTPUT_COLUMNS_MAX);
+        append(plain->headers[i], NAME_BYTES, "%s", field->name);
+        for (char *at = plain->headers[i]; *at != '\0'; at++) {
             *at = *at == '_' ? ' ' : (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
         }
-        bool is_last = column[1].name == NULL;
-        unsigned spare = column == columns ? 0 : OUTPUT_SPARE;
-        output_table_column(&table, header,
-                            column->type == SCHEMA_NUMBER ? OUTPUT_RIGHT | spare
-                            : column->type == SCHEMA_TIME ? spare
-                            : column->type != SCHEMA_TEXT ? OUTPUT_LEFT
-                            : is_last                     ? OUTPUT_WRAP
-                                                          : OUTPUT_SHRINK);
+        bool is_last = field[1].name == NULL;
+        unsigned spare = i == 0 ? 0 : OUTPUT_SPARE;
+        plain->columns[i].header = plain->headers[i];
+        plain->columns[i].flags = field->type == SCHEMA_NUMBER ? OUTPUT_RIGHT | spare
+                                  : field->type == SCHEMA_TIME ? spare
+                                  : field->type != SCHEMA_TEXT ? OUTPUT_LEFT
+                                  : is_last                    ? OUTPUT_WRAP
+                                                               : OUTPUT_SHRINK;
     }
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        for (const struct schema_field *column = columns; column->name != NULL; column++) {
-            write_cell(&table, column, item);
-        }
+}
+
+/* `context` is the struct plain_table. */
+static void add_row(struct output_table *table, const json_t *item, void *context)
+{
+    const struct plain_table *plain = context;
+    for (const struct schema_field *field = plain->fields; field->name != NULL; field++) {
+        write_cell(table, field, item);
     }
-    append(empty, NAME_BYTES, "%s%s", is_noun ? "no " : "none", is_noun ? verb : "");
-    output_table_finish(&table, output, empty);
 }
 
 static int run_query(struct cli *cli)
 {
-    static const char *const paged[] = {"after", "limit", NULL}; /* session_list adds them */
+    static const char *const paged[] = {"after", "limit", NULL}; /* listing_run adds them */
     char name[2 * NAME_BYTES];
     const struct schema_query *schema = schema_find_query(name_of(cli, name));
     ASSERT(schema != NULL && schema->items != NULL);
@@ -299,18 +297,20 @@ static int run_query(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    const struct schema_field *columns = schema->items();
-    json_t *answer = session_list(cli, name, &params, columns->name, &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, name, answer);
-        return 0;
-    }
-    print_items(&cli->output, cli->command->verb, columns, json_object_get(answer, "items"));
-    json_decref(answer);
-    return 0;
+    const char *verb = cli->command->verb;
+    bool is_noun = verb[strlen(verb) - 1] == 's'; /* a plural, such as "steps", names the items */
+    char nothing[NAME_BYTES] = "";
+    append(nothing, NAME_BYTES, "%s%s", is_noun ? "no " : "none", is_noun ? verb : "");
+    struct plain_table plain = {.fields = schema->items()};
+    make_columns(&plain);
+    const struct listing listing = {.method = name,
+                                    .cursor = plain.fields->name,
+                                    .schema = name,
+                                    .nothing = nothing,
+                                    .columns = plain.columns,
+                                    .add_row = add_row,
+                                    .context = &plain};
+    return listing_run(cli, &listing, &params);
 }
 
 /* --- The table --- */

@@ -229,24 +229,13 @@ json_t *session_try(struct cli *cli, const char *method, struct body *params,
     return answer;
 }
 
-/* Makes a copy of params (NULL: none), to which fields can be added. */
-static void copy_params(struct body *copy, const struct body *params)
-{
-    body_init(copy);
-    if (params != NULL && params->pairs.size > 0) {
-        codec_write_raw(&copy->pairs, buffer_slice(&params->pairs));
-        copy->count = params->count;
-        copy->problem = params->problem;
-    }
-}
-
 /* Asks any node for its own state, which may lack the latest log entries. Returns NULL if the query
  * fails, or if the node has not applied the log up to `index`. Does not take `params`. */
 static json_t *try_own_state(struct cli *cli, const char *method, const struct body *params,
                              uint64_t index, enum conclave_code *code)
 {
     struct body stale;
-    copy_params(&stale, params);
+    body_copy(&stale, params);
     body_bool(&stale, "stale", true);
     json_t *answer = session_try(cli, method, &stale, code);
     /* Answers about one object have the log index in `applied`, and others in `index`. */
@@ -309,7 +298,7 @@ static json_t *query_page(struct cli *cli, const char *method, const struct body
                           const char *after, uint64_t limit, int *status)
 {
     struct body page;
-    copy_params(&page, base);
+    body_copy(&page, base);
     body_text(&page, "after", after);
     body_u64(&page, "limit", limit);
     return session_query(cli, method, &page, status);

@@ -62,13 +62,6 @@ json_t *session_try_since(struct cli *cli, const char *method, struct body *para
 json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
                      int *status) MUST_USE;
 
-/* The options of session_list. */
-#define SESSION_LIST_OPTIONS                                                           \
-    {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"}, \
-    {                                                                                  \
-        .name = "after", .argument = "ID", .help = "Start after this item"             \
-    }
-
 /* Signs and submits a command, and frees its body. Returns 0 if the command was accepted, and sets
  * `*reply` to a new reference: the reply as JSON with the added key `request`. Otherwise returns
  * the exit status and sets `*reply` to NULL. */

@@ -11,6 +11,7 @@
 #define GAP        2u  /* spaces between two columns */
 #define SHRINK_MIN 8u  /* minimum width of a column */
 #define READABLE   20u /* minimum width of free text until lists are wrapped */
+#define ROOM       2u  /* how much ids and numbers can grow after the first rows of a long table */
 
 void output_table_init(struct output_table *table)
 {
@@ -18,12 +19,18 @@ void output_table_init(struct output_table *table)
     *table = (struct output_table){0};
 }
 
-void output_table_drop(struct output_table *table)
+static void drop_cells(struct output_table *table)
 {
-    ASSERT(table != NULL);
     for (size_t i = 0; i < table->cell_count; i++) {
         memory_free(table->cells[i].text);
     }
+    table->cell_count = 0;
+}
+
+void output_table_drop(struct output_table *table)
+{
+    ASSERT(table != NULL);
+    drop_cells(table);
     memory_free(table->cells);
     *table = (struct output_table){0};
 }
@@ -35,6 +42,25 @@ void output_table_column(struct output_table *table, const char *header, unsigne
     table->headers[table->column_count] = header;
     table->flags[table->column_count] = flags;
     table->column_count++;
+}
+
+static size_t larger(size_t a, size_t b)
+{
+    return a > b ? a : b;
+}
+
+/* Updates the widths that a column needs. */
+static void measure_cell(struct output_table *table, size_t column, const char *text)
+{
+    table->widest[column] = larger(table->widest[column], text_width(text));
+    for (const char *word = text; (table->flags[column] & OUTPUT_WRAP) != 0 && *word != '\0';) {
+        size_t size = strcspn(word, " ");
+        if (size > table->widest_word[column]) { /* no word has more columns than bytes */
+            table->widest_word[column] =
+                larger(table->widest_word[column], text_width_of(word, size));
+        }
+        word += size + (word[size] == ' ');
+    }
 }
 
 void output_table_styled(struct output_table *table, enum output_style style, const char *text)
@@ -58,6 +84,7 @@ void output_table_styled(struct output_table *table, enum output_style style, co
         table->failed = true;
         return;
     }
+    measure_cell(table, table->cell_count % table->column_count, safe);
     table->cells[table->cell_count++] = (struct output_cell){.text = safe, .style = style};
 }
 
@@ -73,16 +100,14 @@ void output_table_number(struct output_table *table, uint64_t number)
     output_table_styled(table, OUTPUT_PLAIN, text);
 }
 
+/* --- Widths. A column of width 0 is left out. --- */
+
 static void measure(const struct output_table *table, size_t widths[OUTPUT_COLUMNS_MAX])
 {
     for (size_t i = 0; i < table->column_count; i++) {
-        widths[i] = text_width(table->headers[i]);
-    }
-    for (size_t i = 0; i < table->cell_count; i++) {
-        size_t width = text_width(table->cells[i].text);
-        if (width > widths[i % table->column_count]) {
-            widths[i % table->column_count] = width;
-        }
+        bool is_unused = (table->flags[i] & OUTPUT_RARE) != 0 && table->widest[i] == 0;
+        size_t header_width = larger(text_width(table->headers[i]), 1);
+        widths[i] = is_unused ? 0 : larger(header_width, table->widest[i]);
     }
 }
 
@@ -90,19 +115,21 @@ static void measure(const struct output_table *table, size_t widths[OUTPUT_COLUM
  * column that wraps. */
 static size_t least_width(const struct output_table *table, size_t column, size_t text_min)
 {
-    if ((table->flags[column] & OUTPUT_WRAP) == 0) {
-        return text_min;
+    return (table->flags[column] & OUTPUT_WRAP) == 0
+               ? text_min
+               : larger(text_width(table->headers[column]), table->widest_word[column]);
+}
+
+/* Returns the width of the table if its texts and lists have at most `text_max` columns each. */
+static size_t total_width(const struct output_table *table, const size_t *widths, size_t text_max)
+{
+    size_t total = 0;
+    for (size_t i = 0; i < table->column_count; i++) {
+        bool flexible = (table->flags[i] & (OUTPUT_SHRINK | OUTPUT_WRAP)) != 0;
+        total += total > 0 && widths[i] > 0 ? GAP : 0;
+        total += flexible && widths[i] > text_max ? text_max : widths[i];
     }
-    size_t least = text_width(table->headers[column]);
-    for (size_t i = column; i < table->cell_count; i += table->column_count) {
-        for (const char *word = table->cells[i].text; *word != '\0';) {
-            size_t size = strcspn(word, " ");
-            size_t width = text_width_of(word, size);
-            least = width > least ? width : least;
-            word += size + (word[size] == ' ');
-        }
-    }
-    return least;
+    return total;
 }
 
 /* Narrows the columns with this flag, the widest first, until the table fits or no column can be
@@ -138,55 +165,25 @@ static size_t shrink_flagged(const struct output_table *table, size_t widths[OUT
  * wrap, and then free text down to SHRINK_MIN. */
 static void shrink(const struct output_table *table, size_t widths[OUTPUT_COLUMNS_MAX], size_t room)
 {
-    size_t total = 0;
-    for (size_t i = 0; i < table->column_count; i++) {
-        total += widths[i] + (i > 0 ? GAP : 0);
-    }
+    size_t total = total_width(table, widths, SIZE_MAX);
     total = shrink_flagged(table, widths, total, room, OUTPUT_SHRINK, READABLE);
     total = shrink_flagged(table, widths, total, room, OUTPUT_WRAP, READABLE);
     (void)shrink_flagged(table, widths, total, room, OUTPUT_SHRINK, SHRINK_MIN);
 }
 
-/* Returns the width of the table if its texts and lists have READABLE columns each. */
-static size_t readable_width(const struct output_table *table)
+/* Computes the widths of the columns. Leaves out spare columns, the last one first, until the
+ * others are readable. */
+static void lay_out(const struct output_table *table, const struct output *output,
+                    size_t widths[OUTPUT_COLUMNS_MAX])
 {
-    size_t widths[OUTPUT_COLUMNS_MAX];
-    size_t total = 0;
+    size_t room = output->width == 0 ? SIZE_MAX : output->width;
     measure(table, widths);
-    for (size_t i = 0; i < table->column_count; i++) {
-        bool flexible = (table->flags[i] & (OUTPUT_SHRINK | OUTPUT_WRAP)) != 0;
-        total += flexible && widths[i] > READABLE ? READABLE : widths[i];
-        total += i > 0 ? GAP : 0;
-    }
-    return total;
-}
-
-static void remove_column(struct output_table *table, size_t column)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < table->cell_count; i++) {
-        if (i % table->column_count == column) {
-            memory_free(table->cells[i].text);
-        } else {
-            table->cells[kept++] = table->cells[i];
-        }
-    }
-    table->cell_count = kept;
-    table->column_count--;
-    for (size_t i = column; i < table->column_count; i++) {
-        table->headers[i] = table->headers[i + 1];
-        table->flags[i] = table->flags[i + 1];
-    }
-}
-
-/* Removes spare columns, the last one first, until the others are readable. */
-static void remove_spare(struct output_table *table, size_t room)
-{
     for (size_t i = table->column_count; i-- > 0;) {
-        if ((table->flags[i] & OUTPUT_SPARE) != 0 && readable_width(table) > room) {
-            remove_column(table, i);
+        if ((table->flags[i] & OUTPUT_SPARE) != 0 && total_width(table, widths, READABLE) > room) {
+            widths[i] = 0;
         }
     }
+    shrink(table, widths, room);
 }
 
 size_t output_table_last_width(const struct output_table *table, const struct output *output)
@@ -197,6 +194,8 @@ size_t output_table_last_width(const struct output_table *table, const struct ou
     shrink(table, widths, output->width == 0 ? SIZE_MAX : output->width);
     return widths[table->column_count - 1];
 }
+
+/* --- Printing --- */
 
 /* Prints a cell after the `blanks` that the cells before it have left. Returns the number of blanks
  * after this cell. They are printed only if more text follows, so that lines do not end with
@@ -232,12 +231,11 @@ static size_t print_cell(const struct output_table *table, const struct output *
 static char *break_line(char *text, size_t width)
 {
     size_t size = strcspn(text, " ");
-    if (text_width(text) <= width) {
-        return text + strlen(text);
-    }
+    size_t used = text_width_of(text, size);
     while (text[size] == ' ') {
         size_t next = size + 1 + strcspn(text + size + 1, " ");
-        if (text_width_of(text, next) > width) {
+        used += text_width_of(text + size, next - size);
+        if (used > width) {
             text[size] = '\0';
             return text + size + 1;
         }
@@ -259,6 +257,9 @@ static void print_row(const struct output_table *table, const struct output *out
         size_t blanks = 0;
         more = false;
         for (size_t i = 0; i < table->column_count; i++) {
+            if (widths[i] == 0) {
+                continue;
+            }
             char *rest = (table->flags[i] & OUTPUT_WRAP) != 0 ? break_line(texts[i], widths[i])
                                                               : nothing;
             blanks = print_cell(table, output, widths, i, blanks, texts[i], cells[i].style);
@@ -269,29 +270,69 @@ static void print_row(const struct output_table *table, const struct output *out
     }
 }
 
+static void print_header(const struct output_table *table, const struct output *output,
+                         const size_t *widths)
+{
+    size_t blanks = 0;
+    for (size_t i = 0; i < table->column_count; i++) {
+        if (widths[i] > 0) {
+            blanks = print_cell(table, output, widths, i, blanks, table->headers[i], OUTPUT_BOLD);
+        }
+    }
+    output_print(output, OUTPUT_PLAIN, "\n");
+}
+
+/* Returns whether a column stands elsewhere with these widths than in the printed rows. */
+static bool has_moved(const struct output_table *table, const size_t *widths)
+{
+    size_t last = table->column_count - 1;
+    bool only_grows = table->printed_widths[last] > 0 && (table->flags[last] & OUTPUT_RIGHT) == 0;
+    return memcmp(widths, table->printed_widths, (only_grows ? last : last + 1) * sizeof *widths) !=
+           0;
+}
+
+/* Prints and frees the rows so far. There must be at least one. */
+static void print_rows(struct output_table *table, const struct output *output)
+{
+    ASSERT(table->cell_count > 0 && table->cell_count % table->column_count == 0);
+    size_t widths[OUTPUT_COLUMNS_MAX] = {0};
+    lay_out(table, output, widths);
+    if (!table->has_printed) {
+        print_header(table, output, widths);
+    } else if (output->terminal && has_moved(table, widths)) {
+        output_print(output, OUTPUT_PLAIN, "\n");
+        print_header(table, output, widths);
+    }
+    for (size_t i = 0; i < table->cell_count; i += table->column_count) {
+        print_row(table, output, widths, table->cells + i);
+    }
+    memcpy(table->printed_widths, widths, sizeof widths);
+    table->has_printed = true;
+    drop_cells(table);
+}
+
+void output_table_flush(struct output_table *table, const struct output *output)
+{
+    ASSERT(table->column_count > 0 && output != NULL);
+    if (table->failed || table->cell_count == 0) {
+        return;
+    }
+    for (size_t i = 0; !table->has_printed && i < table->column_count; i++) {
+        table->widest[i] += i == 0 || (table->flags[i] & OUTPUT_RIGHT) != 0 ? ROOM : 0;
+    }
+    print_rows(table, output);
+}
+
 void output_table_finish(struct output_table *table, const struct output *output,
                          const char *nothing)
 {
     ASSERT(table->column_count > 0 && output != NULL && nothing != NULL);
-    ASSERT(table->failed || table->cell_count % table->column_count == 0);
-    size_t widths[OUTPUT_COLUMNS_MAX];
-    size_t blanks = 0;
     if (table->failed) {
         fputs("conclave: out of memory\n", output->error);
-    } else if (table->cell_count == 0) {
+    } else if (table->cell_count > 0) {
+        print_rows(table, output);
+    } else if (!table->has_printed) {
         output_print(output, OUTPUT_DIM, "%s\n", nothing);
-    } else {
-        size_t room = output->width == 0 ? SIZE_MAX : output->width;
-        remove_spare(table, room);
-        measure(table, widths);
-        shrink(table, widths, room);
-        for (size_t i = 0; i < table->column_count; i++) {
-            blanks = print_cell(table, output, widths, i, blanks, table->headers[i], OUTPUT_BOLD);
-        }
-        output_print(output, OUTPUT_PLAIN, "\n");
-        for (size_t i = 0; i < table->cell_count; i += table->column_count) {
-            print_row(table, output, widths, table->cells + i);
-        }
     }
     output_table_drop(table);
 }

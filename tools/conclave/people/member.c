@@ -6,6 +6,7 @@
 #include "codec/writer.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "json/convert.h"
@@ -300,43 +301,36 @@ static enum output_style style_of_status(const char *status)
     return strcmp(status, "active") == 0 ? OUTPUT_GOOD : waits ? OUTPUT_NOTICE : OUTPUT_DIM;
 }
 
+static const struct listing_column columns[] = {
+    {"ID", OUTPUT_LEFT},     {"NAME", OUTPUT_SHRINK},
+    {"KIND", OUTPUT_LEFT},   {"WEIGHT", OUTPUT_RIGHT},
+    {"STATUS", OUTPUT_LEFT}, {"CLASSES", OUTPUT_WRAP},
+    {"ROLES", OUTPUT_WRAP},  {NULL, 0},
+};
+
+static void add_row(struct output_table *table, const json_t *member, void *context)
+{
+    (void)context;
+    char text[LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1];
+    output_table_cell(table, convert_text(member, "id"));
+    output_table_cell(table, convert_text(member, "name"));
+    output_table_cell(table, convert_text(member, "kind"));
+    output_table_cell(table, convert_text(member, "weight"));
+    output_table_styled(table, style_of_status(convert_text(member, "status")),
+                        convert_text(member, "status"));
+    output_table_cell(table, join(json_object_get(member, "classes"), text, sizeof text));
+    output_table_cell(table, join(json_object_get(member, "roles"), text, sizeof text));
+}
+
 static int run_list(struct cli *cli)
 {
-    int status;
-    json_t *answer = session_list(cli, "member.list", NULL, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "members", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "NAME", OUTPUT_SHRINK);
-    output_table_column(&table, "KIND", OUTPUT_LEFT);
-    output_table_column(&table, "WEIGHT", OUTPUT_RIGHT);
-    output_table_column(&table, "STATUS", OUTPUT_LEFT);
-    output_table_column(&table, "CLASSES", OUTPUT_WRAP);
-    output_table_column(&table, "ROLES", OUTPUT_WRAP);
-    size_t i;
-    const json_t *member;
-    char text[LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1];
-    json_array_foreach(json_object_get(answer, "items"), i, member)
-    {
-        output_table_cell(&table, convert_text(member, "id"));
-        output_table_cell(&table, convert_text(member, "name"));
-        output_table_cell(&table, convert_text(member, "kind"));
-        output_table_cell(&table, convert_text(member, "weight"));
-        output_table_styled(&table, style_of_status(convert_text(member, "status")),
-                            convert_text(member, "status"));
-        output_table_cell(&table, join(json_object_get(member, "classes"), text, sizeof text));
-        output_table_cell(&table, join(json_object_get(member, "roles"), text, sizeof text));
-    }
-    output_table_finish(&table, &cli->output, "no members");
-    json_decref(answer);
-    return 0;
+    static const struct listing listing = {.method = "member.list",
+                                           .cursor = "id",
+                                           .schema = "members",
+                                           .nothing = "no members",
+                                           .columns = columns,
+                                           .add_row = add_row};
+    return listing_run(cli, &listing, NULL);
 }
 
 /* Prints the member's keys except `first`, which has its own line. Includes keys that have
@@ -469,7 +463,7 @@ static const struct args_option update_options[] = {
     MEMBER_OPTIONS,
     ARGS_END};
 
-static const struct args_option list_options[] = {SESSION_LIST_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
 
 static const struct command member_commands[] = {
     {.verb = "admit",

@@ -4,13 +4,14 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "json/entry_json.h"
 #include "proof/entry.h"
 #include "proof/log_range.h"
 
-#define SHOWN_BY_DEFAULT 20u
+#define SHOWN_COMMANDS 5u /* of each entry, in the short list */
 /* Internal commands: a standby replaces a voter, and deadlines have passed. */
 #define SEAT_TAKEN 2u
 #define TIMERS     5u
@@ -93,25 +94,35 @@ static void print_entry(const struct output *output, const json_t *entry)
     }
 }
 
-/* The values of --author and --kind; NULL: any. */
-struct filter {
-    const char *author;
-    const char *kind;
+/* One run of the command. */
+struct log_view {
+    struct cli *cli;
+    struct log_range range;
+    const char *author, *kind; /* the values of --author and --kind; NULL: any */
+    uint64_t limit;
+    bool is_short;  /* no option says which entries or how many are wanted */
+    uint64_t shown; /* entries so far */
+    bool more;      /* the range has entries that were not read */
+    struct json_stream stream;
 };
+
+static bool is_filtered(const struct log_view *view)
+{
+    return view->author != NULL || view->kind != NULL;
+}
 
 /* Removes everything but the matching commands from an entry. Returns false if no command
  * matches. */
-static bool filter_entry(const struct filter *filter, json_t *entry)
+static bool filter_entry(const struct log_view *view, json_t *entry)
 {
     json_t *commands = json_object_get(entry, "commands");
-    if (filter->author == NULL && filter->kind == NULL) {
+    if (!is_filtered(view)) {
         return true;
     }
     for (size_t i = json_array_size(commands); i-- > 0;) {
         const json_t *command = json_array_get(commands, i);
-        if ((filter->author != NULL &&
-             strcmp(convert_text(command, "author"), filter->author) != 0) ||
-            (filter->kind != NULL && strcmp(convert_text(command, "kind"), filter->kind) != 0)) {
+        if ((view->author != NULL && strcmp(convert_text(command, "author"), view->author) != 0) ||
+            (view->kind != NULL && strcmp(convert_text(command, "kind"), view->kind) != 0)) {
             (void)json_array_remove(commands, i);
         }
     }
@@ -120,108 +131,169 @@ static bool filter_entry(const struct filter *filter, json_t *entry)
     return json_array_size(commands) > 0;
 }
 
-/* Sets `from` to the first entry to show: the later one of --from and --since or, with `from_end`,
- * the start of the last `limit` entries. Returns 0, or the exit status. */
-static int find_start(struct cli *cli, const struct log_range *range, bool from_end, uint64_t limit,
-                      uint64_t *from)
+/* Removes the commands after the first SHOWN_COMMANDS. Returns their number. */
+static size_t cut_commands(json_t *entry)
 {
-    int status = session_number(cli, "from", 1, UINT64_MAX, 1, from);
-    if (status != 0 || !from_end) {
-        *from = *from > range->first ? *from : range->first;
-        return status;
+    json_t *commands = json_object_get(entry, "commands");
+    size_t count = json_array_size(commands);
+    for (size_t i = count; i > SHOWN_COMMANDS; i--) {
+        (void)json_array_remove(commands, i - 1);
     }
-    uint64_t end = range->end;
+    return count - json_array_size(commands);
+}
+
+/* Prints the entry if it matches. Then empties it, because a decoded entry needs much memory. */
+static void show_entry(struct log_view *view, json_t *entry)
+{
+    if (!log_range_has(&view->range, entry)) {
+        return;
+    }
+    size_t left_out = view->is_short && !is_filtered(view) ? cut_commands(entry) : 0;
+    entry_json_expand(entry);
+    if (filter_entry(view, entry)) {
+        view->shown++;
+        if (view->cli->output.json) {
+            json_stream_array(&view->stream, "items");
+            json_stream_item(&view->stream, entry);
+        } else {
+            print_entry(&view->cli->output, entry);
+        }
+    }
+    if (left_out > 0) {
+        output_print(&view->cli->output, OUTPUT_DIM,
+                     "    and %zu more: conclave log --from %" PRIu64 " --limit 1\n", left_out,
+                     convert_u64(entry, "index"));
+    }
+    (void)json_object_clear(entry);
+}
+
+static uint64_t smaller(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* Prints the matching entries from index `from` on. Returns 0, or the exit status. */
+static int show_forward(struct log_view *view, uint64_t from)
+{
+    struct log_range *range = &view->range;
+    view->more = from < range->end;
+    while (view->more && view->shown < view->limit && output_flush(&view->cli->output)) {
+        int status;
+        uint64_t wanted = is_filtered(view) ? LIMIT_PAGE_ITEMS : view->limit - view->shown;
+        json_t *page = entry_page(view->cli, from, smaller(wanted, range->end - from), &status);
+        if (page == NULL) {
+            return status;
+        }
+        const json_t *entries = json_object_get(page, "items");
+        size_t count = json_array_size(entries);
+        for (size_t i = 0; i < count && view->shown < view->limit; i++) {
+            from = convert_u64(json_array_get(entries, i), "index") + 1;
+            show_entry(view, json_array_get(entries, i));
+        }
+        range->last = convert_u64(page, "last");
+        view->more = count > 0 && from <= range->last && from < range->end;
+        json_decref(page);
+    }
+    return 0;
+}
+
+/* Prints the matching entries before index `end`, the newest first. Nodes only read forward, and a
+ * page may have fewer entries than were asked for. Such a page does not reach `end`, so it is
+ * dropped, and a shorter one is read. Returns 0, or the exit status. */
+static int show_backward(struct log_view *view, uint64_t end)
+{
+    uint64_t wanted = 1;
+    while (end > 1 && view->shown < view->limit && output_flush(&view->cli->output)) {
+        int status;
+        wanted = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), end - 1);
+        wanted = is_filtered(view) ? wanted : smaller(wanted, view->limit - view->shown);
+        json_t *page = entry_page(view->cli, end - wanted, wanted, &status);
+        if (page == NULL) {
+            return status;
+        }
+        const json_t *entries = json_object_get(page, "items");
+        size_t count = json_array_size(entries);
+        for (size_t i = count; count == wanted && i-- > 0 && view->shown < view->limit; end--) {
+            show_entry(view, json_array_get(entries, i));
+        }
+        json_decref(page);
+        if (count == 0) {
+            return cli_error(view->cli, CONCLAVE_NOT_FOUND, "try again without --stale",
+                             "the node does not have entry %" PRIu64 " yet", end - wanted);
+        }
+        wanted = count == wanted ? wanted + wanted / 2 + 1 : (count + 1) / 2;
+    }
+    view->more = end > 1;
+    return 0;
+}
+
+/* Prints the last entries of the range. --json has them in the order of the log. Returns 0, or the
+ * exit status. */
+static int show_last(struct log_view *view)
+{
+    int status = 0;
+    uint64_t end = view->range.end;
     if (end == UINT64_MAX) {
-        json_t *page = entry_page(cli, 1, 1, &status);
+        json_t *page = entry_page(view->cli, UINT64_MAX >> 1, 1, &status); /* has only `last` */
         end = convert_u64(page, "last") + 1;
         json_decref(page);
-    }
-    *from = end > limit ? end - limit : 1;
-    return status;
-}
-
-/* Prints up to `limit` matching entries from index `from` on. With --json, collects them in `all`
- * first. Returns 0, or the exit status. */
-static int show_entries(struct cli *cli, const struct log_range *range, uint64_t from,
-                        uint64_t limit, json_t *all)
-{
-    const struct filter filter = {args_text(&cli->args, "author"), args_text(&cli->args, "kind")};
-    uint64_t last = range->last;
-    uint64_t shown = 0;
-    bool more = from < range->end;
-    int status = 0;
-    while (status == 0 && more && shown < limit) {
-        bool filtered = filter.author != NULL || filter.kind != NULL;
-        uint64_t wanted = filtered ? LIMIT_PAGE_ITEMS : limit - shown;
-        json_t *page =
-            entry_page(cli, from, wanted < range->end - from ? wanted : range->end - from, &status);
-        if (page == NULL) {
-            break;
-        }
-        size_t i;
-        json_t *entry;
-        json_array_foreach(json_object_get(page, "items"), i, entry)
-        {
-            if (shown == limit) {
-                break;
-            }
-            from = convert_u64(entry, "index") + 1;
-            if (!log_range_has(range, entry)) {
-                continue;
-            }
-            entry_json_expand(entry);
-            if (!filter_entry(&filter, entry)) {
-                continue;
-            }
-            if (cli->output.json) {
-                (void)json_array_append(all, entry);
-            } else {
-                print_entry(&cli->output, entry);
-            }
-            shown++;
-        }
-        last = convert_u64(page, "last");
-        more = i > 0 && from <= last && from < range->end;
-        json_decref(page);
-    }
-    if (status == 0 && cli->output.json) {
-        output_json(&cli->output, "log",
-                    json_pack("{s:O, s:b, s:o}", "items", all, "more", more, "last",
-                              json_sprintf("%" PRIu64, last)));
-    } else if (status == 0 && shown == 0) {
-        output_print(&cli->output, OUTPUT_DIM, "no entries\n");
-    }
-    return status;
-}
-
-static int run_log(struct cli *cli)
-{
-    uint64_t from;
-    uint64_t limit;
-    struct log_range range;
-    bool from_end = !args_given(&cli->args, "from") && !args_given(&cli->args, "since") &&
-                    !args_given(&cli->args, "author") && !args_given(&cli->args, "kind");
-    int status = session_number(cli, "limit", 1, UINT64_MAX,
-                                from_end ? SHOWN_BY_DEFAULT : UINT64_MAX, &limit);
-    if (status == 0) {
-        status = log_range_find(cli, &range);
-    }
-    if (status == 0) {
-        status = find_start(cli, &range, from_end, limit, &from);
     }
     if (status != 0) {
         return status;
     }
-    json_t *all = json_array();
-    status = show_entries(cli, &range, from, limit, all);
-    json_decref(all);
+    return view->cli->output.json ? show_forward(view, end > view->limit ? end - view->limit : 1)
+                                  : show_backward(view, end);
+}
+
+static int finish_json(struct log_view *view, int status)
+{
+    if (status == 0) {
+        json_t *last = json_sprintf("%" PRIu64, view->range.last);
+        json_stream_array(&view->stream, "items");
+        json_stream_field(&view->stream, "more", json_boolean(view->more));
+        json_stream_field(&view->stream, "last", last);
+        json_decref(last);
+    }
+    return json_stream_close(&view->stream, status);
+}
+
+static int run_log(struct cli *cli)
+{
+    const struct args *args = &cli->args;
+    struct log_view view = {
+        .cli = cli, .author = args_text(args, "author"), .kind = args_text(args, "kind")};
+    bool from_end = !args_given(args, "from") && !args_given(args, "since") &&
+                    !(cli->output.json && is_filtered(&view));
+    view.is_short = from_end && !cli->output.json && !args_given(args, "limit");
+    uint64_t from;
+    int status = session_number(cli, "limit", 1, UINT64_MAX,
+                                from_end ? LISTING_SHORT_ITEMS : UINT64_MAX, &view.limit);
+    if (status == 0) {
+        status = session_number(cli, "from", 1, UINT64_MAX, 1, &from);
+    }
+    if (status == 0) {
+        status = log_range_find(cli, &view.range);
+    }
+    if (status != 0) {
+        return status;
+    }
+    json_stream_open(&view.stream, &cli->output, "log");
+    status = from_end ? show_last(&view)
+                      : show_forward(&view, from > view.range.first ? from : view.range.first);
+    if (cli->output.json) {
+        return finish_json(&view, status);
+    }
+    if (status == 0 && view.shown == 0) {
+        output_print(&cli->output, OUTPUT_DIM, "no entries\n");
+    } else if (status == 0 && view.is_short && view.more) {
+        listing_say_more(&cli->output,
+                         "there are earlier entries: add --limit N, --since TIME or --from INDEX");
+    }
     return status;
 }
 
 static const struct args_option log_options[] = {
-    {.name = "from",
-     .argument = "INDEX",
-     .help = "The first entry to show (default: the last 20 entries)"},
+    {.name = "from", .argument = "INDEX", .help = "Show the entries from this one on"},
     {.name = "since",
      .argument = "TIME",
      .help = "Show only entries since this time: yesterday, monday, 2026-08-01, 'monday 17:00', "
@@ -233,14 +305,20 @@ static const struct args_option log_options[] = {
     {.name = "kind",
      .argument = "KIND",
      .help = "Show only commands of this kind, such as poll.open"},
-    {.name = "limit", .argument = "N", .help = "Show at most N entries"},
+    {.name = "limit",
+     .argument = "N",
+     .help = "Show at most N entries (default: 20; all with --from or --since)"},
     ARGS_END};
 
 static const struct command log_commands[] = {
-    {.summary = "Show log entries: the decided commands in their order, with their results",
+    {.summary = "Show log entries: the decided commands with their results",
      .usage = "[--from INDEX] [--since TIME] [--until TIME] [--author ID] [--kind KIND] [--limit "
               "N]",
-     .details = "Days and times of day are in your time zone (TZ). Entries are shown with their "
+     .details = "Shows the last 20 entries, the newest first, and of each the first 5 commands. "
+                "With --from or --since it shows all "
+                "entries from there on, the oldest first. --json always has the oldest first, and "
+                "with --author or --kind it starts at the first entry.\n\n"
+                "Days and times of day are in your time zone (TZ). Entries are shown with their "
                 "time in UTC. The command finds the first entry without reading the earlier ones. "
                 "With --author or --kind it reads every entry in the range.",
      .examples = "conclave log\nconclave log --since yesterday\n"

@@ -6,7 +6,6 @@
  * log time U or earlier has a timestamp of at most U plus the current offset. */
 #include "proof/log_range.h"
 
-#include "base/clock.h"
 #include "frame/past.h"
 #include "json/convert.h"
 #include "proof/entry.h"
@@ -23,18 +22,6 @@ bool log_range_has(const struct log_range *range, const json_t *entry)
     ASSERT(range != NULL);
     uint64_t time_ms = log_range_time_ms(entry);
     return time_ms == 0 || (time_ms >= range->since_ms && time_ms <= range->until_ms);
-}
-
-static int take_time(struct cli *cli, const char *option, bool starts, uint64_t *time_ms)
-{
-    const char *text = args_text(&cli->args, option);
-    if (text == NULL || past_parse(text, clock_wall_ms(&clock_system), starts, time_ms)) {
-        return 0;
-    }
-    return cli_usage(cli,
-                     "--%s %s: not a day such as yesterday, monday or 2026-08-01, a time such as "
-                     "2026-08-01T12:00:00Z or 'monday 17:00', or a duration such as 2h",
-                     option, text);
 }
 
 /* Finds the first entry from `*index` on with a timestamp. Sets `*index` to that entry and
@@ -97,9 +84,9 @@ int log_range_find(struct cli *cli, struct log_range *range)
 {
     ASSERT(cli != NULL && range != NULL);
     *range = (struct log_range){.until_ms = UINT64_MAX, .first = 1, .end = UINT64_MAX};
-    int status = take_time(cli, "since", true, &range->since_ms);
+    int status = past_take(cli, "since", true, &range->since_ms);
     if (status == 0) {
-        status = take_time(cli, "until", false, &range->until_ms);
+        status = past_take(cli, "until", false, &range->until_ms);
     }
     if (status != 0 || (range->since_ms == 0 && range->until_ms == UINT64_MAX)) {
         return status;

@@ -4,6 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/map_file.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
@@ -136,7 +137,7 @@ static const struct args_option show_options[] = {
      .help = "The version to show (default: the newest)"},
     ARGS_END};
 
-static const struct args_option list_options[] = {SESSION_LIST_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
 
 static const struct command policy_commands[] = {
     {.verb = "put",

@@ -6,6 +6,7 @@
 #include "frame/commands.h"
 #include "frame/editor.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "discussion/discussion.h"
@@ -161,50 +162,58 @@ static int run_revise(struct cli *cli)
     return submit(cli, "proposal.revise", false);
 }
 
+static const struct listing_column columns[] = {
+    {"ID", OUTPUT_LEFT},
+    {"TITLE", OUTPUT_SHRINK},
+    {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE},
+    {"AUTHOR", OUTPUT_LEFT},
+    {"REV", OUTPUT_RIGHT | OUTPUT_SPARE},
+    {"STAGE", OUTPUT_WRAP},
+    {"POLL", OUTPUT_SPARE},
+    {"STEP", OUTPUT_WRAP | OUTPUT_RARE},
+    {NULL, 0},
+};
+
+/* `context` is the struct cli. */
+static void add_row(struct output_table *table, const json_t *item, void *context)
+{
+    char stage[STANDING_TEXT_BYTES];
+    enum output_style style = standing_text(item, stage);
+    output_table_cell(table, convert_text(item, "id"));
+    output_table_cell(table, convert_text(item, "title"));
+    output_table_cell(table, convert_text(item, "category"));
+    output_table_cell(table, convert_text(item, "author"));
+    output_table_cell(table, convert_text(item, "revision"));
+    output_table_styled(table, style, stage);
+    output_table_cell(table, convert_text(item, "poll"));
+    track_print_cell(context, table, item);
+}
+
+static struct recent_rank rank_of(const json_t *proposal)
+{
+    const char *stage = convert_text(proposal, "stage");
+    bool ended = strcmp(stage, "accepted") == 0 || strcmp(stage, "rejected") == 0 ||
+                 strcmp(stage, "withdrawn") == 0;
+    return (struct recent_rank){ended, convert_u64(proposal, "time"),
+                                convert_u64(proposal, "number")};
+}
+
 static int run_list(struct cli *cli)
 {
+    const struct listing listing = {.method = "proposal.list",
+                                    .cursor = "id",
+                                    .schema = "proposals",
+                                    .nothing = "no proposals",
+                                    .columns = columns,
+                                    .add_row = add_row,
+                                    .context = cli,
+                                    .is_short = true,
+                                    .is_recent = true,
+                                    .rank = rank_of};
     struct body params;
     body_init(&params);
     body_text(&params, "stage", args_text(&cli->args, "stage"));
-    int status;
-    json_t *answer = session_list(cli, "proposal.list", &params, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "proposals", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE);
-    output_table_column(&table, "AUTHOR", OUTPUT_LEFT);
-    output_table_column(&table, "REV", OUTPUT_RIGHT | OUTPUT_SPARE);
-    output_table_column(&table, "STAGE", OUTPUT_WRAP);
-    output_table_column(&table, "POLL", OUTPUT_SPARE);
-    bool with_steps = track_print_column(&table, answer);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        char stage[STANDING_TEXT_BYTES];
-        enum output_style style = standing_text(item, stage);
-        output_table_cell(&table, convert_text(item, "id"));
-        output_table_cell(&table, convert_text(item, "title"));
-        output_table_cell(&table, convert_text(item, "category"));
-        output_table_cell(&table, convert_text(item, "author"));
-        output_table_cell(&table, convert_text(item, "revision"));
-        output_table_styled(&table, style, stage);
-        output_table_cell(&table, convert_text(item, "poll"));
-        if (with_steps) {
-            track_print_cell(cli, &table, item);
-        }
-    }
-    output_table_finish(&table, &cli->output, "no proposals");
-    json_decref(answer);
-    return 0;
+    return listing_run(cli, &listing, &params);
 }
 
 static void print_history(const struct output *output, const json_t *history)
@@ -308,7 +317,8 @@ static const struct args_option list_options[] = {
     {.name = "stage",
      .argument = "STAGE",
      .help = "submitted, voting, accepted, rejected, revision or withdrawn"},
-    SESSION_LIST_OPTIONS,
+    LISTING_OPTIONS("Show all proposals", "Show only proposals submitted since this time"),
+    LISTING_AFTER_OPTION,
     ARGS_END};
 
 static const struct args_option show_options[] = {
@@ -349,8 +359,10 @@ static const struct command proposal_commands[] = {
     PROPOSAL_DIFF_COMMAND,
     PROPOSAL_REVIEW_COMMAND,
     {.verb = "list",
-     .summary = "List the proposals",
-     .examples = "conclave proposal list\nconclave proposal list --stage accepted --json\n",
+     .summary = "List the proposals: the undecided ones first, and the newest first",
+     .details = LISTING_DETAILS,
+     .examples = "conclave proposal list\nconclave proposal list --since 7d\n"
+                 "conclave proposal list --stage accepted --json\n",
      .options = list_options,
      .run = run_list},
     {.verb = "show",

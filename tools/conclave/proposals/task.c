@@ -164,23 +164,27 @@ static int run_list(struct cli *cli)
     body_init(&params);
     body_text(&params, "on", on == NULL ? NULL : reference);
     body_text(&params, "owner", owner);
-    if (!args_given(&cli->args, "all")) {
+    bool all = args_given(&cli->args, "all");
+    bool since = args_given(&cli->args, "since");
+    bool overdue = args_given(&cli->args, "overdue");
+    if (!all && !since) {
         body_bool(&params, "unfinished", true);
     }
-    if (args_given(&cli->args, "overdue")) {
+    if (overdue) {
         body_u64(&params, "due_before", clock_wall_ms(&clock_system));
     }
-    json_t *answer = session_list(cli, "task.list", &params, "place", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "tasks", answer);
-        return 0;
-    }
-    task_print_table(&cli->output, json_object_get(answer, "items"), on == NULL, "no tasks");
-    json_decref(answer);
-    return 0;
+    bool with_subject = on == NULL;
+    bool by_change = since || (all && on == NULL && !overdue);
+    const struct listing listing = {.method = "task.list",
+                                    .cursor = "place",
+                                    .schema = "tasks",
+                                    .nothing = "no tasks",
+                                    .columns = task_columns,
+                                    .add_row = task_print_row,
+                                    .context = &with_subject,
+                                    .is_short = true,
+                                    .is_recent = by_change};
+    return listing_run(cli, &listing, &params);
 }
 
 /* Adds all changes to the task, as `history`. Returns 0 or the exit status. */
@@ -320,8 +324,8 @@ static const struct args_option list_options[] = {
      .argument = "SUBJECT",
      .help = "Only tasks of this decision, proposal or meeting"},
     {.name = "overdue", .help = "Only tasks whose deadline has passed"},
-    {.name = "all", .help = "Also tasks that are done or dropped"},
-    {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"},
+    LISTING_OPTIONS("Show all tasks, also those that are done or dropped",
+                    "Show the tasks that changed since this time, also finished ones"),
     ARGS_END};
 
 #define SUBJECT_HELP                                                                   \
@@ -354,8 +358,10 @@ static const struct command task_commands[] = {
      .run = run_update},
     {.verb = "list",
      .summary = "List the tasks that are not finished, the earliest deadline first",
-     .usage = "[--mine | --owner ID] [--on SUBJECT] [--overdue] [--all] [--limit N]",
-     .details = SUBJECT_HELP,
+     .usage = "[--mine | --owner ID] [--on SUBJECT] [--overdue] [--all | --since TIME] [--limit N]",
+     .details = SUBJECT_HELP
+     " With --all or --since, finished tasks follow, and both kinds are sorted "
+     "by their latest change.",
      .examples = "conclave task list --mine\nconclave task list --on P-001 --all\n",
      .options = list_options,
      .run = run_list},

@@ -9,6 +9,7 @@
 #include "json/convert.h"
 
 #define SHOWN_TASKS   100u
+#define LISTED_TASKS  5000u /* task_list_all keeps at most so many in memory */
 #define SUBJECT_BYTES (sizeof "decision//" + 2u * LIMIT_ID_BYTES)
 #define PLACE_BYTES   64u
 
@@ -27,42 +28,44 @@ static void extend(json_t *answer, json_t *items, bool more)
 
 /* Asks for a page of tasks. A failure is not reported, because nodes of earlier releases do not
  * know the query. */
-static json_t *ask(struct cli *cli, const char *on, const char *after, uint64_t limit)
+static json_t *ask(struct cli *cli, const char *on, const char *after, uint64_t limit,
+                   enum conclave_code *code)
 {
     struct body params;
-    enum conclave_code code;
     body_init(&params);
     body_text(&params, "on", on);
     body_text(&params, "after", after);
     body_u64(&params, "limit", limit);
-    return session_try(cli, "task.list", &params, &code);
+    return session_try(cli, "task.list", &params, code);
 }
 
-/* Adds the tasks of `kind`/`id` to the answer. */
-static void add_tasks(struct cli *cli, json_t *answer, const char *kind, const char *id)
+/* Adds the tasks of `kind`/`id` to the answer. Returns false if they cannot be read. */
+static bool add_tasks(struct cli *cli, json_t *answer, const char *kind, const char *id)
 {
     char on[SUBJECT_BYTES];
+    enum conclave_code code;
     if (id[0] == '\0') {
-        return;
+        return true;
     }
     (void)snprintf(on, sizeof on, "%s/%s", kind, id);
-    json_t *page = ask(cli, on, NULL, SHOWN_TASKS);
+    json_t *page = ask(cli, on, NULL, SHOWN_TASKS, &code);
     if (page != NULL) {
         extend(answer, json_object_get(page, "items"), convert_bool(page, "more"));
     }
     json_decref(page);
+    return code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_METHOD;
 }
 
 void task_add_to_proposal(struct cli *cli, json_t *proposal)
 {
-    add_tasks(cli, proposal, "proposal", convert_text(proposal, "id"));
+    (void)add_tasks(cli, proposal, "proposal", convert_text(proposal, "id"));
 }
 
-void task_add_to_decision(struct cli *cli, json_t *decision)
+bool task_add_to_decision(struct cli *cli, json_t *decision)
 {
-    add_tasks(cli, decision, "decision", convert_text(decision, "id"));
-    add_tasks(cli, decision, "proposal",
-              convert_text(json_object_get(decision, "tally"), "proposal"));
+    return add_tasks(cli, decision, "decision", convert_text(decision, "id")) &&
+           add_tasks(cli, decision, "proposal",
+                     convert_text(json_object_get(decision, "tally"), "proposal"));
 }
 
 /* --- The tasks of many decisions --- */
@@ -95,11 +98,13 @@ json_t *task_list_all(struct cli *cli)
     char after[PLACE_BYTES] = "";
     json_t *tasks = json_object();
     bool more = true;
-    while (tasks != NULL && more) {
-        json_t *page = ask(cli, NULL, after[0] == '\0' ? NULL : after, LIMIT_PAGE_ITEMS);
+    for (size_t total = 0; tasks != NULL && more;) {
+        enum conclave_code code;
+        json_t *page = ask(cli, NULL, after[0] == '\0' ? NULL : after, LIMIT_PAGE_ITEMS, &code);
         const json_t *items = json_object_get(page, "items");
         size_t count = json_array_size(items);
-        if (page == NULL || !sort_in(tasks, items)) {
+        total += count;
+        if (page == NULL || total > LISTED_TASKS || !sort_in(tasks, items)) {
             json_decref(tasks);
             tasks = NULL;
         }
@@ -142,7 +147,13 @@ void task_print_of(const struct output *output, const json_t *answer)
         return;
     }
     output_print(output, OUTPUT_PLAIN, "\n");
-    task_print_table(output, tasks, false, "");
+    struct output_table table;
+    bool with_subject = false;
+    listing_table_init(&table, task_columns);
+    for (size_t i = 0; i < json_array_size(tasks); i++) {
+        task_print_row(&table, json_array_get(tasks, i), &with_subject);
+    }
+    output_table_finish(&table, output, "");
     if (convert_bool(answer, "tasks_more")) {
         output_print(output, OUTPUT_DIM, "there are more: conclave task list --all --on ");
         output_safe(output, OUTPUT_DIM, convert_text(json_array_get(tasks, 0), "on"));
@@ -163,86 +174,71 @@ static enum output_style style_of_status(const char *status)
                                           : OUTPUT_PLAIN;
 }
 
-void task_print_table(const struct output *output, const json_t *tasks, bool subjects,
-                      const char *nothing)
+const struct listing_column task_columns[] = {
+    {"TASK", OUTPUT_RIGHT},
+    {"TITLE", OUTPUT_SHRINK},
+    {"OWNER", OUTPUT_LEFT},
+    {"STATUS", OUTPUT_LEFT},
+    {"DUE", OUTPUT_LEFT},
+    {"ON", OUTPUT_RARE},
+    {NULL, 0},
+};
+
+void task_print_row(struct output_table *table, const json_t *task, void *with_subject)
 {
-    struct output_table table;
-    size_t i;
-    const json_t *task;
-    uint64_t now_ms = clock_wall_ms(&clock_system);
-    output_table_init(&table);
-    output_table_column(&table, "TASK", OUTPUT_RIGHT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "OWNER", OUTPUT_LEFT);
-    output_table_column(&table, "STATUS", OUTPUT_LEFT);
-    output_table_column(&table, "DUE", OUTPUT_LEFT);
-    if (subjects) {
-        output_table_column(&table, "ON", OUTPUT_LEFT);
-    }
-    json_array_foreach(tasks, i, task)
-    {
-        char due[FORMAT_TIME_BYTES];
-        const char *status = convert_text(task, "status");
-        uint64_t due_ms = convert_u64(task, "due");
-        bool overdue = !is_finished(status) && due_ms != 0 && due_ms < now_ms;
-        format_time(due_ms, due);
-        output_table_cell(&table, convert_text(task, "task"));
-        output_table_cell(&table, convert_text(task, "title"));
-        output_table_cell(&table, convert_text(task, "owner"));
-        output_table_styled(&table, overdue ? OUTPUT_BAD : style_of_status(status),
-                            overdue ? "overdue" : status);
-        output_table_cell(&table, due);
-        if (subjects) {
-            output_table_cell(&table, convert_text(task, "on"));
-        }
-    }
-    output_table_finish(&table, output, nothing);
+    char due[FORMAT_TIME_BYTES];
+    const char *status = convert_text(task, "status");
+    uint64_t due_ms = convert_u64(task, "due");
+    bool overdue = !is_finished(status) && due_ms != 0 && due_ms < clock_wall_ms(&clock_system);
+    format_time(due_ms, due);
+    output_table_cell(table, convert_text(task, "task"));
+    output_table_cell(table, convert_text(task, "title"));
+    output_table_cell(table, convert_text(task, "owner"));
+    output_table_styled(table, overdue ? OUTPUT_BAD : style_of_status(status),
+                        overdue ? "overdue" : status);
+    output_table_cell(table, due);
+    output_table_cell(table, *(const bool *)with_subject ? convert_text(task, "on") : "");
 }
 
 /* --- Decisions with overdue tasks --- */
 
+static const struct listing_column overdue_columns[] = {
+    {"DECISION", OUTPUT_LEFT},  {"TITLE", OUTPUT_SHRINK},   {"FINISHED", OUTPUT_RIGHT},
+    {"DUE SINCE", OUTPUT_LEFT}, {"TASKS ON", OUTPUT_SPARE}, {NULL, 0},
+};
+
+static void add_overdue(struct output_table *table, const json_t *item, void *context)
+{
+    (void)context;
+    char due[FORMAT_TIME_BYTES];
+    char finished[48];
+    uint64_t tasks = convert_u64(item, "tasks");
+    (void)snprintf(finished, sizeof finished, "%" PRIu64 " of %" PRIu64,
+                   tasks - convert_u64(item, "unfinished"), tasks);
+    format_time(convert_u64(item, "due"), due);
+    output_table_cell(table, convert_text(item, "id"));
+    output_table_cell(table, convert_text(item, "title"));
+    output_table_cell(table, finished);
+    output_table_styled(table, OUTPUT_BAD, due);
+    output_table_cell(table, convert_text(item, "on"));
+}
+
 int task_list_overdue_decisions(struct cli *cli)
 {
-    struct body params;
-    int status;
-    if (args_given(&cli->args, "poll") || args_given(&cli->args, "after") ||
-        args_given(&cli->args, "in-force")) {
-        return cli_usage(cli, "--overdue lists decisions of all polls: it takes only --limit");
+    static const char *const others[] = {"poll", "after", "in-force", "since", "recent"};
+    static const struct listing listing = {.method = "decision.overdue",
+                                           .cursor = "place",
+                                           .schema = "decisions",
+                                           .nothing = "no decision has an overdue task",
+                                           .columns = overdue_columns,
+                                           .add_row = add_overdue};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        if (args_given(&cli->args, others[i])) {
+            return cli_usage(cli, "--overdue lists decisions of all polls: it takes only --limit");
+        }
     }
+    struct body params;
     body_init(&params);
     body_u64(&params, "due_before", clock_wall_ms(&clock_system));
-    json_t *answer = session_list(cli, "decision.overdue", &params, "place", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "decisions", answer);
-        return 0;
-    }
-    struct output_table table;
-    size_t i;
-    const json_t *item;
-    output_table_init(&table);
-    output_table_column(&table, "DECISION", OUTPUT_LEFT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "FINISHED", OUTPUT_RIGHT);
-    output_table_column(&table, "DUE SINCE", OUTPUT_LEFT);
-    output_table_column(&table, "TASKS ON", OUTPUT_SPARE);
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        char due[FORMAT_TIME_BYTES];
-        char finished[48];
-        uint64_t tasks = convert_u64(item, "tasks");
-        (void)snprintf(finished, sizeof finished, "%" PRIu64 " of %" PRIu64,
-                       tasks - convert_u64(item, "unfinished"), tasks);
-        format_time(convert_u64(item, "due"), due);
-        output_table_cell(&table, convert_text(item, "id"));
-        output_table_cell(&table, convert_text(item, "title"));
-        output_table_cell(&table, finished);
-        output_table_styled(&table, OUTPUT_BAD, due);
-        output_table_cell(&table, convert_text(item, "on"));
-    }
-    output_table_finish(&table, &cli->output, "no decision has an overdue task");
-    json_decref(answer);
-    return 0;
+    return listing_run(cli, &listing, &params);
 }

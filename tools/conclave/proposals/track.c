@@ -4,6 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/map_file.h"
 #include "frame/session.h"
 #include "frame/until.h"
@@ -182,7 +183,7 @@ static const struct args_option show_options[] = {
      .help = "The version to show (default: the newest)"},
     ARGS_END};
 
-static const struct args_option list_options[] = {SESSION_LIST_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
 
 static const struct command track_commands[] = {
     {.verb = "put",

@@ -26,23 +26,12 @@ void track_print_field(struct cli *cli, const json_t *proposal)
     }
 }
 
-bool track_print_column(struct output_table *table, const json_t *answer)
-{
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        if (json_is_object(json_object_get(item, "step"))) {
-            output_table_column(table, "STEP", OUTPUT_WRAP);
-            return true;
-        }
-    }
-    return false;
-}
-
 void track_print_cell(struct cli *cli, struct output_table *table, const json_t *proposal)
 {
-    char text[TRACK_TEXT_BYTES];
-    track_step_sentence(json_object_get(proposal, "step"), own_clock_cluster_ms(cli), text);
+    const json_t *step = json_object_get(proposal, "step");
+    char text[TRACK_TEXT_BYTES] = "";
+    if (json_is_object(step)) {
+        track_step_sentence(step, own_clock_cluster_ms(cli), text);
+    }
     output_table_cell(table, text);
 }

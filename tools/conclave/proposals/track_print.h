@@ -8,9 +8,7 @@
  * steps. */
 void track_print_field(struct cli *cli, const json_t *proposal);
 
-/* Adds a column for the steps if a proposal in the list `answer` has one. Returns whether it did.
- * track_print_cell then adds a cell to each row. */
-bool track_print_column(struct output_table *table, const json_t *answer);
+/* Adds a cell with a sentence about the proposal's step, or an empty one. */
 void track_print_cell(struct cli *cli, struct output_table *table, const json_t *proposal);
 
 #endif

@@ -3,41 +3,38 @@
 
 #include <stdio.h>
 
-#include "frame/session.h"
+#include "frame/listing.h"
 #include "json/convert.h"
+
+/* `context` is the struct version_list. */
+static void add_row(struct output_table *table, const json_t *item, void *context)
+{
+    const struct version_list *list = context;
+    const json_t *content = json_object_get(item, list->item);
+    char text[VERSION_LIST_TEXT_BYTES];
+    list->describe(content, text);
+    output_table_cell(table, convert_text(item, "id"));
+    output_table_cell(table, convert_text(item, "version"));
+    output_table_cell(table, text[0] == '\0' ? "none" : text);
+    output_table_cell(table, convert_text(content, "for"));
+}
 
 int version_list_run(struct cli *cli, const struct version_list *list)
 {
-    int status;
-    json_t *answer = session_list(cli, list->method, NULL, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, list->items, answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "VERSION", OUTPUT_RIGHT);
-    output_table_column(&table, list->column, OUTPUT_WRAP);
-    output_table_column(&table, "FOR", OUTPUT_SHRINK);
-    size_t i;
-    const json_t *item;
-    char text[VERSION_LIST_TEXT_BYTES];
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        const json_t *content = json_object_get(item, list->item);
-        list->describe(content, text);
-        output_table_cell(&table, convert_text(item, "id"));
-        output_table_cell(&table, convert_text(item, "version"));
-        output_table_cell(&table, text[0] == '\0' ? "none" : text);
-        output_table_cell(&table, convert_text(content, "for"));
-    }
+    const struct listing_column columns[] = {{"ID", OUTPUT_LEFT},
+                                             {"VERSION", OUTPUT_RIGHT},
+                                             {list->column, OUTPUT_WRAP},
+                                             {"FOR", OUTPUT_SHRINK},
+                                             {NULL, 0}};
+    struct version_list context = *list;
     char none[64];
     (void)snprintf(none, sizeof none, "no %s", list->items);
-    output_table_finish(&table, &cli->output, none);
-    json_decref(answer);
-    return 0;
+    const struct listing listing = {.method = list->method,
+                                    .cursor = "id",
+                                    .schema = list->items,
+                                    .nothing = none,
+                                    .columns = columns,
+                                    .add_row = add_row,
+                                    .context = &context};
+    return listing_run(cli, &listing, NULL);
 }

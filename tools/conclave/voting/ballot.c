@@ -4,6 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "voting/answer_line.h"
@@ -11,55 +12,51 @@
 #include "voting/option_words.h"
 #include "voting/reasons.h"
 
+static const struct listing_column columns[] = {
+    {"MEMBER", OUTPUT_LEFT}, {"BALLOT", OUTPUT_RIGHT}, {"WEIGHT", OUTPUT_RIGHT},
+    {"LOG", OUTPUT_RIGHT},   {"ANSWERS", OUTPUT_WRAP}, {NULL, 0},
+};
+
+static void add_row(struct output_table *table, const json_t *item, void *context)
+{
+    (void)context;
+    struct buffer line;
+    size_t j;
+    const json_t *one;
+    buffer_init(&line, LIMIT_FRAME_BYTES);
+    json_array_foreach(json_object_get(item, "answers"), j, one)
+    {
+        const char *question = convert_text(one, "q");
+        buffer_append(&line, " ", j > 0);
+        buffer_append(&line, question, strlen(question));
+        buffer_append(&line, "=", 1);
+        answer_line(one, &line);
+    }
+    buffer_append(&line, "", 1);
+    output_table_cell(table, convert_text(item, "member"));
+    output_table_cell(table, convert_text(item, "ballot"));
+    output_table_cell(table, convert_text(item, "weight"));
+    output_table_cell(table, convert_text(item, "index"));
+    output_table_cell(table, line.status == CONCLAVE_OK ? (const char *)line.data
+                                                        : conclave_code_text(line.status));
+    buffer_close(&line);
+}
+
 static int run_list(struct cli *cli)
 {
+    static const struct listing listing = {.method = "ballot.list",
+                                           .cursor = "member",
+                                           .schema = "ballots",
+                                           .nothing = "no ballots",
+                                           .columns = columns,
+                                           .add_row = add_row};
     struct body params;
     body_init(&params);
     body_text(&params, "poll", args_word(&cli->args, 0));
-    int status;
-    json_t *answer = session_list(cli, "ballot.list", &params, "member", &status);
-    if (answer == NULL) {
-        return status;
+    if (!cli->output.json) {
+        body_bool(&params, "brief", true); /* nodes of earlier releases ignore it */
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "ballots", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "MEMBER", OUTPUT_LEFT);
-    output_table_column(&table, "BALLOT", OUTPUT_RIGHT);
-    output_table_column(&table, "WEIGHT", OUTPUT_RIGHT);
-    output_table_column(&table, "LOG", OUTPUT_RIGHT);
-    output_table_column(&table, "ANSWERS", OUTPUT_WRAP);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        struct buffer line;
-        size_t j;
-        const json_t *one;
-        buffer_init(&line, LIMIT_FRAME_BYTES);
-        json_array_foreach(json_object_get(item, "answers"), j, one)
-        {
-            const char *question = convert_text(one, "q");
-            buffer_append(&line, " ", j > 0);
-            buffer_append(&line, question, strlen(question));
-            buffer_append(&line, "=", 1);
-            answer_line(one, &line);
-        }
-        buffer_append(&line, "", 1);
-        output_table_cell(&table, convert_text(item, "member"));
-        output_table_cell(&table, convert_text(item, "ballot"));
-        output_table_cell(&table, convert_text(item, "weight"));
-        output_table_cell(&table, convert_text(item, "index"));
-        output_table_cell(&table, line.status == CONCLAVE_OK ? (const char *)line.data
-                                                             : conclave_code_text(line.status));
-        buffer_close(&line);
-    }
-    output_table_finish(&table, &cli->output, "no ballots");
-    json_decref(answer);
-    return 0;
+    return listing_run(cli, &listing, &params);
 }
 
 /* If an answer is about options, reads the poll, which has their titles. Returns a new reference,
@@ -178,12 +175,13 @@ static int run_show(struct cli *cli)
     return 0;
 }
 
-static const struct args_option list_options[] = {SESSION_LIST_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
 
 static const struct command ballot_commands[] = {
     {.verb = "list",
      .summary = "List the ballots of a poll: the valid ballot of each voter",
      .usage = "POLL",
+     .details = "The table has no rationales. --json and `conclave ballot show` have them.",
      .examples = "conclave ballot list minutes-0004\nconclave ballot list minutes-0004 --json\n",
      .options = list_options,
      .words_min = 1,

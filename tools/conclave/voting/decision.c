@@ -4,6 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "discussion/discussion.h"
@@ -13,53 +14,58 @@
 #include "voting/count.h"
 #include "voting/record.h"
 
+static const struct listing_column columns[] = {
+    {"DECISION", OUTPUT_LEFT}, {"OUTCOME", OUTPUT_WRAP}, {"ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE},
+    {"TITLE", OUTPUT_SHRINK},  {"TIME", OUTPUT_LEFT},    {NULL, 0},
+};
+
+static void add_row(struct output_table *table, const json_t *item, void *context)
+{
+    (void)context;
+    char time[FORMAT_TIME_BYTES];
+    char outcome[STANDING_TEXT_BYTES];
+    enum output_style style = standing_of_decision(item, outcome);
+    format_time(convert_u64(item, "time"), time);
+    output_table_cell(table, convert_text(item, "id"));
+    output_table_styled(table, style, outcome);
+    output_table_cell(table, convert_text(item, "text"));
+    output_table_cell(table, convert_text(json_object_get(item, "tally"), "title"));
+    output_table_cell(table, time);
+}
+
+static struct recent_rank rank_of(const json_t *decision)
+{
+    return (struct recent_rank){true, convert_u64(decision, "time"),
+                                convert_u64(decision, "index")};
+}
+
 static int run_list(struct cli *cli)
 {
     struct body params;
+    bool in_force = args_given(&cli->args, "in-force");
+    const char *poll = args_text(&cli->args, "poll");
     if (args_given(&cli->args, "overdue")) {
         return task_list_overdue_decisions(cli);
     }
-    if (args_given(&cli->args, "in-force") && args_given(&cli->args, "poll")) {
+    if (in_force && poll != NULL) {
         return cli_usage(cli, "--in-force lists decisions of all polls: leave out --poll");
     }
     body_init(&params);
-    body_text(&params, "poll", args_text(&cli->args, "poll"));
-    if (args_given(&cli->args, "in-force")) {
+    body_text(&params, "poll", poll);
+    if (in_force) {
         body_bool(&params, "in_force", true);
     }
-    int status;
-    json_t *answer = session_list(cli, "decision.list", &params, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "decisions", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "DECISION", OUTPUT_LEFT);
-    output_table_column(&table, "OUTCOME", OUTPUT_WRAP);
-    output_table_column(&table, "ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "TIME", OUTPUT_LEFT);
-    size_t i;
-    const json_t *item;
-    char time[FORMAT_TIME_BYTES];
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        char outcome[STANDING_TEXT_BYTES];
-        enum output_style style = standing_of_decision(item, outcome);
-        format_time(convert_u64(item, "time"), time);
-        output_table_cell(&table, convert_text(item, "id"));
-        output_table_styled(&table, style, outcome);
-        output_table_cell(&table, convert_text(item, "text"));
-        output_table_cell(&table, convert_text(json_object_get(item, "tally"), "title"));
-        output_table_cell(&table, time);
-    }
-    output_table_finish(&table, &cli->output, "no decisions");
-    json_decref(answer);
-    return 0;
+    /* A poll has few decisions, so all are shown. Those in force are always the newest first. */
+    const struct listing listing = {.method = "decision.list",
+                                    .cursor = "id",
+                                    .schema = "decisions",
+                                    .nothing = "no decisions",
+                                    .columns = columns,
+                                    .add_row = add_row,
+                                    .is_short = poll == NULL || args_given(&cli->args, "since"),
+                                    .is_recent = !in_force,
+                                    .rank = rank_of};
+    return listing_run(cli, &listing, &params);
 }
 
 static void print_roll_changes(const struct output *output, const json_t *changes)
@@ -137,7 +143,7 @@ static int run_show(struct cli *cli)
     if (format != NULL) {
         return record_show(cli, answer);
     }
-    task_add_to_decision(cli, answer);
+    (void)task_add_to_decision(cli, answer);
     if (cli->output.json) {
         output_json(&cli->output, "decision", answer);
         return 0;
@@ -175,7 +181,8 @@ static const struct args_option list_options[] = {
     {.name = "in-force",
      .help = "Show what holds today: decisions that passed and were not superseded, newest first"},
     {.name = "overdue", .help = "Show the decisions with a task whose deadline has passed"},
-    SESSION_LIST_OPTIONS,
+    LISTING_OPTIONS("Show all decisions", "Show only decisions since this time"),
+    LISTING_AFTER_OPTION,
     ARGS_END};
 
 static const struct args_option show_options[] = {
@@ -184,8 +191,10 @@ static const struct args_option show_options[] = {
 
 static const struct command decision_commands[] = {
     {.verb = "list",
-     .summary = "List the decisions",
+     .summary = "List the decisions, the newest first",
+     .details = LISTING_DETAILS,
      .examples = "conclave decision list --in-force\n"
+                 "conclave decision list --since monday\n"
                  "conclave decision list --poll minutes-0004 --json\n",
      .options = list_options,
      .run = run_list},

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
@@ -29,64 +30,69 @@ static void write_scope(const char *poll, const char *category, char text[SCOPE_
 
 /* --- Showing --- */
 
-/* Returns the items of the user's delegations ("member"), or of those to the user ("to"), or NULL
- * with `status` set. */
-static json_t *list(struct cli *cli, const char *side, int *status)
+static const struct listing_column columns[] = {
+    {"WHO", OUTPUT_LEFT},
+    {"DELEGATE", OUTPUT_LEFT},
+    {"IN", OUTPUT_LEFT},
+    {"UNTIL", OUTPUT_LEFT},
+    {NULL, 0},
+};
+
+/* `yours` is true for the user's own delegations. */
+static void add_row(struct output_table *table, const json_t *item, bool yours)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, side, cli->author);
-    json_t *answer = session_list(cli, "delegation.list", &params, "place", status);
-    json_t *items = json_incref(json_object_get(answer, "items"));
-    json_decref(answer);
-    return items;
+    char scope[SCOPE_BYTES];
+    char until[FORMAT_TIME_BYTES] = "";
+    const char *to = convert_text(item, "to");
+    write_scope(convert_text(item, "poll"), convert_text(item, "category"), scope);
+    if (convert_u64(item, "until") > 0) {
+        format_time(convert_u64(item, "until"), until);
+    }
+    output_table_cell(table, yours ? "you" : convert_text(item, "member"));
+    output_table_cell(table, !yours ? "you" : to[0] == '\0' ? "nobody" : to);
+    output_table_cell(table, scope);
+    output_table_cell(table, until);
 }
 
-/* Adds the delegations to the table. `yours` is true for the user's own. */
-static void add_rows(struct output_table *table, const json_t *items, bool yours)
+/* Lists the user's own delegations, or those to the user. Returns 0 or the exit status. */
+static int list(struct cli *cli, bool yours, struct json_stream *stream, struct output_table *table)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        char scope[SCOPE_BYTES];
-        char until[FORMAT_TIME_BYTES] = "";
-        const char *to = convert_text(item, "to");
-        write_scope(convert_text(item, "poll"), convert_text(item, "category"), scope);
-        if (convert_u64(item, "until") > 0) {
-            format_time(convert_u64(item, "until"), until);
+    struct pages pages;
+    pages_open(&pages, cli, "delegation.list", "place", NULL);
+    body_text(&pages.params, yours ? "member" : "to", cli->author);
+    while (pages_next(&pages)) {
+        if (cli->output.json) {
+            json_t *member = stream->begun ? NULL : json_string(cli->author);
+            json_stream_field(stream, "member", member);
+            json_decref(member);
+            json_stream_items(stream, yours ? "delegations" : "to_you", pages.items);
+            continue;
         }
-        output_table_cell(table, yours ? "you" : convert_text(item, "member"));
-        output_table_cell(table, !yours ? "you" : to[0] == '\0' ? "nobody" : to);
-        output_table_cell(table, scope);
-        output_table_cell(table, until);
+        for (size_t i = 0; i < json_array_size(pages.items); i++) {
+            add_row(table, json_array_get(pages.items, i), yours);
+        }
+        if (!pages.is_last) {
+            output_table_flush(table, &cli->output);
+        }
     }
+    return pages_close(&pages);
 }
 
 static int show(struct cli *cli)
 {
+    struct json_stream stream;
+    struct output_table table;
+    json_stream_open(&stream, &cli->output, "delegations");
+    listing_table_init(&table, columns);
     int status = session_load_key(cli);
-    json_t *mine = status == 0 ? list(cli, "member", &status) : NULL;
-    json_t *to_me = status == 0 ? list(cli, "to", &status) : NULL;
-    if (status == 0 && cli->output.json) {
-        output_json(&cli->output, "delegations",
-                    json_pack("{s:s, s:O, s:O}", "member", cli->author, "delegations", mine,
-                              "to_you", to_me));
-    } else if (status == 0) {
-        struct output_table table;
-        output_table_init(&table);
-        output_table_column(&table, "WHO", OUTPUT_LEFT);
-        output_table_column(&table, "DELEGATE", OUTPUT_LEFT);
-        output_table_column(&table, "IN", OUTPUT_LEFT);
-        output_table_column(&table, "UNTIL", OUTPUT_LEFT);
-        add_rows(&table, mine, true);
-        add_rows(&table, to_me, false);
-        output_table_finish(&table, &cli->output,
-                            "you have no delegate, and nobody delegates to you");
+    status = status == 0 ? list(cli, true, &stream, &table) : status;
+    status = status == 0 ? list(cli, false, &stream, &table) : status;
+    if (cli->output.json || status != 0) {
+        output_table_drop(&table);
+        return json_stream_close(&stream, status);
     }
-    json_decref(mine);
-    json_decref(to_me);
-    return status;
+    output_table_finish(&table, &cli->output, "you have no delegate, and nobody delegates to you");
+    return 0;
 }
 
 /* --- Changing --- */

@@ -4,6 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "json/convert.h"
@@ -73,46 +74,54 @@ static int run_close(struct cli *cli)
     return session_done(cli, reply, "closed %s", args_word(&cli->args, 0));
 }
 
+static const struct listing_column list_columns[] = {
+    {"ID", OUTPUT_LEFT},
+    {"TITLE", OUTPUT_SHRINK},
+    {"STATE", OUTPUT_LEFT},
+    {"BALLOTS", OUTPUT_RIGHT},
+    {"ROLL", OUTPUT_RIGHT},
+    {"CLOSES", OUTPUT_LEFT},
+    {NULL, 0},
+};
+
+static void add_poll(struct output_table *table, const json_t *item, void *context)
+{
+    (void)context;
+    char closes[FORMAT_TIME_BYTES];
+    const char *state = convert_text(item, "state");
+    bool closed = !convert_is_null(item, "closed_at");
+    format_time(convert_u64(item, closed ? "closed_at" : "closes_at"), closes);
+    output_table_cell(table, convert_text(item, "id"));
+    output_table_cell(table, convert_text(item, "title"));
+    output_table_styled(table, style_of_state(state), state);
+    output_table_cell(table, convert_text(item, "ballots"));
+    output_table_cell(table, convert_text(json_object_get(item, "roll"), "heads"));
+    output_table_cell(table, closes);
+}
+
+/* An open poll matches every --since. */
+static struct recent_rank rank_of(const json_t *poll)
+{
+    bool ended = !convert_is_null(poll, "closed_at");
+    return (struct recent_rank){ended, ended ? convert_u64(poll, "closed_at") : UINT64_MAX,
+                                convert_u64(poll, "number")};
+}
+
 static int run_list(struct cli *cli)
 {
+    static const struct listing listing = {.method = "poll.list",
+                                           .cursor = "id",
+                                           .schema = "polls",
+                                           .nothing = "no polls",
+                                           .columns = list_columns,
+                                           .add_row = add_poll,
+                                           .is_short = true,
+                                           .is_recent = true,
+                                           .rank = rank_of};
     struct body params;
     body_init(&params);
     body_text(&params, "state", args_text(&cli->args, "state"));
-    int status;
-    json_t *answer = session_list(cli, "poll.list", &params, "id", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "polls", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "STATE", OUTPUT_LEFT);
-    output_table_column(&table, "BALLOTS", OUTPUT_RIGHT);
-    output_table_column(&table, "ROLL", OUTPUT_RIGHT);
-    output_table_column(&table, "CLOSES", OUTPUT_LEFT);
-    size_t i;
-    const json_t *item;
-    char closes[FORMAT_TIME_BYTES];
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        const char *state = convert_text(item, "state");
-        bool closed = !convert_is_null(item, "closed_at");
-        format_time(convert_u64(item, closed ? "closed_at" : "closes_at"), closes);
-        output_table_cell(&table, convert_text(item, "id"));
-        output_table_cell(&table, convert_text(item, "title"));
-        output_table_styled(&table, style_of_state(state), state);
-        output_table_cell(&table, convert_text(item, "ballots"));
-        output_table_cell(&table, convert_text(json_object_get(item, "roll"), "heads"));
-        output_table_cell(&table, closes);
-    }
-    output_table_finish(&table, &cli->output, "no polls");
-    json_decref(answer);
-    return 0;
+    return listing_run(cli, &listing, &params);
 }
 
 static void print_poll(struct cli *cli, const json_t *poll)
@@ -185,86 +194,69 @@ static int run_show(struct cli *cli)
     return 0;
 }
 
-/* Removes the members who have voted or may only review. */
-static void keep_missing(json_t *items)
+static const struct listing_column roll_columns[] = {
+    {"MEMBER", OUTPUT_LEFT},
+    {"WEIGHT", OUTPUT_RIGHT},
+    {"VOTES", OUTPUT_LEFT},
+    {"HAS VOTED", OUTPUT_LEFT},
+    {"CLASSES", OUTPUT_WRAP},
+    {"EXPERT IN", OUTPUT_WRAP},
+    {NULL, 0},
+};
+
+static void add_voter(struct output_table *table, const json_t *item, void *context)
 {
-    json_t *missing = json_array();
-    size_t i;
-    json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        if (convert_bool(item, "elector") && !convert_bool(item, "voted")) {
-            (void)json_array_append(missing, item);
+    (void)context;
+    bool voted = convert_bool(item, "voted");
+    const char *carried_by = convert_text(item, "carried_by");
+    char delegate[sizeof "by " + LIMIT_ID_BYTES];
+    char lists[2][LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1] = {"", ""};
+    const char *const keys[2] = {"classes", "domains"};
+    for (int which = 0; which < 2; which++) {
+        const json_t *list = json_object_get(item, keys[which]);
+        for (size_t j = 0; j < json_array_size(list) && j < LIMIT_CLASSES; j++) {
+            size_t used = strlen(lists[which]);
+            snprintf(lists[which] + used, sizeof lists[which] - used, "%s%s", j == 0 ? "" : ", ",
+                     convert_item_text(list, j));
         }
     }
-    (void)json_array_clear(items);
-    (void)json_array_extend(items, missing);
-    json_decref(missing);
+    output_table_cell(table, convert_text(item, "member"));
+    output_table_cell(table, convert_text(item, "weight"));
+    output_table_cell(table, convert_bool(item, "elector") ? "yes" : "reviews only");
+    (void)snprintf(delegate, sizeof delegate, "by %s", carried_by);
+    output_table_styled(table, voted ? OUTPUT_GOOD : OUTPUT_DIM,
+                        voted                   ? "yes"
+                        : carried_by[0] != '\0' ? delegate
+                                                : "no");
+    output_table_cell(table, lists[0]);
+    output_table_cell(table, lists[1]);
+}
+
+static bool is_missing(const json_t *voter)
+{
+    return convert_bool(voter, "elector") && !convert_bool(voter, "voted");
 }
 
 static int run_roll(struct cli *cli)
 {
+    bool missing = args_given(&cli->args, "missing");
+    const struct listing listing = {.method = "poll.roll",
+                                    .cursor = "member",
+                                    .schema = "roll",
+                                    .nothing = missing ? "everybody has voted"
+                                                       : "nobody is on the roll",
+                                    .columns = roll_columns,
+                                    .add_row = add_voter,
+                                    .is_shown = missing ? is_missing : NULL};
     struct body params;
     body_init(&params);
     body_text(&params, "id", args_word(&cli->args, 0));
-    int status;
-    json_t *answer = session_list(cli, "poll.roll", &params, "member", &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (args_given(&cli->args, "missing")) {
-        keep_missing(json_object_get(answer, "items"));
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "roll", answer);
-        return 0;
-    }
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "MEMBER", OUTPUT_LEFT);
-    output_table_column(&table, "WEIGHT", OUTPUT_RIGHT);
-    output_table_column(&table, "VOTES", OUTPUT_LEFT);
-    output_table_column(&table, "HAS VOTED", OUTPUT_LEFT);
-    output_table_column(&table, "CLASSES", OUTPUT_WRAP);
-    output_table_column(&table, "EXPERT IN", OUTPUT_WRAP);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        bool voted = convert_bool(item, "voted");
-        const char *carried_by = convert_text(item, "carried_by");
-        char delegate[sizeof "by " + LIMIT_ID_BYTES];
-        char lists[2][LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1] = {"", ""};
-        const char *const keys[2] = {"classes", "domains"};
-        for (int which = 0; which < 2; which++) {
-            const json_t *list = json_object_get(item, keys[which]);
-            for (size_t j = 0; j < json_array_size(list) && j < LIMIT_CLASSES; j++) {
-                size_t used = strlen(lists[which]);
-                snprintf(lists[which] + used, sizeof lists[which] - used, "%s%s",
-                         j == 0 ? "" : ", ", convert_item_text(list, j));
-            }
-        }
-        output_table_cell(&table, convert_text(item, "member"));
-        output_table_cell(&table, convert_text(item, "weight"));
-        output_table_cell(&table, convert_bool(item, "elector") ? "yes" : "reviews only");
-        (void)snprintf(delegate, sizeof delegate, "by %s", carried_by);
-        output_table_styled(&table, voted ? OUTPUT_GOOD : OUTPUT_DIM,
-                            voted                   ? "yes"
-                            : carried_by[0] != '\0' ? delegate
-                                                    : "no");
-        output_table_cell(&table, lists[0]);
-        output_table_cell(&table, lists[1]);
-    }
-    output_table_finish(&table, &cli->output,
-                        args_given(&cli->args, "missing") ? "everybody has voted"
-                                                          : "nobody is on the roll");
-    json_decref(answer);
-    return 0;
+    return listing_run(cli, &listing, &params);
 }
 
 static const struct args_option roll_options[] = {
     {.name = "missing", .help = "Show only members who may vote and have not voted"},
-    SESSION_LIST_OPTIONS,
+    PAGES_OPTIONS,
     ARGS_END};
 
 static const struct args_option open_options[] = {
@@ -331,7 +323,8 @@ static const struct args_option close_options[] = {
 
 static const struct args_option list_options[] = {
     {.name = "state", .argument = "STATE", .help = "open, closed or cancelled"},
-    SESSION_LIST_OPTIONS,
+    LISTING_OPTIONS("Show all polls", "Show only polls that are open, or ended since this time"),
+    LISTING_AFTER_OPTION,
     ARGS_END};
 
 #define ONE_ID .usage = "ID", .words_min = 1, .words_max = 1
@@ -370,8 +363,10 @@ static const struct command poll_commands[] = {
      ONE_ID,
      .run = run_close},
     {.verb = "list",
-     .summary = "List the polls",
-     .examples = "conclave poll list\nconclave poll list --state open --json\n",
+     .summary = "List the polls: the open ones, then those that ended last",
+     .details = LISTING_DETAILS,
+     .examples = "conclave poll list\nconclave poll list --since 7d\n"
+                 "conclave poll list --state open --json\n",
      .options = list_options,
      .run = run_list},
     {.verb = "show",

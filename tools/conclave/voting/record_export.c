@@ -88,10 +88,11 @@ static int make_record(struct records *records, json_t *decision)
     if (status != 0) {
         return status;
     }
-    if (records->tasks == NULL) {
-        task_add_to_decision(records->cli, decision);
-    } else {
+    if (records->tasks != NULL) {
         task_add_listed(records->tasks, decision);
+    } else if (!task_add_to_decision(records->cli, decision)) {
+        json_decref(proposal);
+        return cli_failure(records->cli, NULL);
     }
     const struct record record = {
         .decision = decision, .proposal = proposal, .ballots = records->ballots};

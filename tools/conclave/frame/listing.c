@@ -1,0 +1,182 @@
+/* See listing.h. */
+#include "frame/listing.h"
+
+#include <stdarg.h>
+
+#include "frame/past.h"
+#include "json/convert.h"
+
+#define MORE_BYTES 256u
+
+/* What the options ask for. */
+struct wishes {
+    uint64_t since_ms; /* 0: no limit */
+    bool is_cut;       /* the default limit of short lists applies */
+    bool is_recent;
+};
+
+/* Where the pages are printed. */
+struct printer {
+    struct cli *cli;
+    const struct listing *listing;
+    struct json_stream stream;
+    struct output_table table;
+    bool more; /* whether the list continues after the latest page */
+};
+
+/* --- Printing --- */
+
+void listing_table_init(struct output_table *table, const struct listing_column *columns)
+{
+    output_table_init(table);
+    for (const struct listing_column *column = columns; column->header != NULL; column++) {
+        output_table_column(table, column->header, column->flags);
+    }
+}
+
+void listing_say_more(const struct output *output, const char *format, ...)
+{
+    char text[MORE_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    if (output->terminal || !output->error_terminal) {
+        output_styled_words(output, OUTPUT_DIM, 0, text);
+    } else if (output_flush(output)) {
+        (void)fprintf(output->error, "conclave: %s\n", text);
+    }
+}
+
+void listing_print_json(struct json_stream *stream, json_t *page, bool is_last)
+{
+    if (is_last && !stream->begun) {
+        json_stream_field(stream, "index", json_object_get(page, "index"));
+        (void)json_object_del(page, "index");
+    }
+    json_stream_items(stream, "items", json_object_get(page, "items"));
+    if (is_last) {
+        (void)json_object_del(page, "items");
+        json_stream_fields(stream, page);
+    }
+}
+
+static void print_page(struct printer *printer, json_t *page, bool is_last)
+{
+    const struct listing *listing = printer->listing;
+    json_t *items = json_object_get(page, "items");
+    for (size_t i = json_array_size(items); listing->is_shown != NULL && i-- > 0;) {
+        if (!listing->is_shown(json_array_get(items, i))) {
+            (void)json_array_remove(items, i);
+        }
+    }
+    printer->more = convert_bool(page, "more");
+    if (printer->cli->output.json) {
+        listing_print_json(&printer->stream, page, is_last);
+        return;
+    }
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        listing->add_row(&printer->table, json_array_get(items, i), listing->context);
+    }
+    if (!is_last) {
+        output_table_flush(&printer->table, &printer->cli->output);
+    }
+}
+
+static int finish(struct printer *printer, const struct wishes *wishes, int status)
+{
+    struct cli *cli = printer->cli;
+    if (status == 0 && printer->table.failed) {
+        status =
+            cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
+    }
+    if (cli->output.json || status != 0) {
+        output_table_drop(&printer->table);
+        return json_stream_close(&printer->stream, status);
+    }
+    output_table_finish(&printer->table, &cli->output, printer->listing->nothing);
+    if (wishes->is_cut && printer->more) {
+        listing_say_more(&cli->output,
+                         "there are more than these %u: add --all, --limit N or --since TIME",
+                         LISTING_SHORT_ITEMS);
+    }
+    return 0;
+}
+
+/* --- Reading --- */
+
+/* Prints the list in the order `recent`, although the cluster does not have that order. */
+static void print_sorted(struct printer *printer, struct pages *pages, uint64_t since_ms,
+                         uint64_t wanted)
+{
+    struct recent_sorter sorter = {
+        .pages = pages, .rank = printer->listing->rank, .since_ms = since_ms, .wanted = wanted};
+    json_t *page;
+    while ((page = recent_next_page(&sorter)) != NULL) {
+        print_page(printer, page, sorter.is_last);
+        json_decref(page);
+    }
+}
+
+static void print_pages(struct printer *printer, struct pages *pages, const struct wishes *wishes)
+{
+    uint64_t wanted = pages->wanted;
+    /* Sorting all items of an old cluster would delay the first row for a long time. */
+    bool needs_order = wanted != PAGES_ALL || wishes->since_ms > 0 ||
+                       args_given(&pages->cli->args, "recent");
+    while (pages_next(pages)) {
+        if (convert_bool(pages->page, "recent")) {
+            (void)json_object_del(pages->page, "recent");
+            (void)json_object_del(pages->page, "next"); /* --after does not take it */
+        } else if (wishes->is_recent && needs_order && printer->listing->rank != NULL) {
+            print_sorted(printer, pages, wishes->since_ms, wanted);
+            return;
+        }
+        print_page(printer, pages->page, pages->is_last);
+    }
+}
+
+/* Reads the options of a short list, and adds them to the params. Returns 0 or the exit status. */
+static int take_wishes(struct cli *cli, const struct listing *listing, struct pages *pages,
+                       struct wishes *wishes)
+{
+    const struct args *args = &cli->args;
+    bool has_since = args_given(args, "since");
+    bool asks_recent = has_since || args_given(args, "recent");
+    bool is_for_people = !cli->output.json && !args_given(args, "after");
+    if (asks_recent && args_given(args, "after")) {
+        return cli_usage(cli, "--after continues a list by id: leave out --%s",
+                         has_since ? "since" : "recent");
+    }
+    int status = past_take(cli, "since", true, &wishes->since_ms);
+    wishes->is_recent = listing->is_recent && (is_for_people || asks_recent);
+    wishes->is_cut = is_for_people && !has_since && !args_given(args, "all") &&
+                     !args_given(args, "limit");
+    if (wishes->is_cut) {
+        pages->wanted = LISTING_SHORT_ITEMS;
+    }
+    if (wishes->is_recent) {
+        body_bool(&pages->params, "recent", true);
+    }
+    if (has_since) {
+        body_u64(&pages->params, "since", wishes->since_ms);
+    }
+    return status;
+}
+
+int listing_run(struct cli *cli, const struct listing *listing, struct body *params)
+{
+    ASSERT(cli != NULL && listing != NULL && listing->add_row != NULL);
+    struct pages pages;
+    struct wishes wishes = {.since_ms = 0};
+    struct printer printer = {.cli = cli, .listing = listing};
+    pages_open(&pages, cli, listing->method, listing->cursor, params);
+    pages_take_options(&pages);
+    if (pages.status == 0 && listing->is_short) {
+        pages.status = take_wishes(cli, listing, &pages, &wishes);
+    }
+    json_stream_open(&printer.stream, &cli->output, listing->schema);
+    listing_table_init(&printer.table, listing->columns);
+    print_pages(&printer, &pages, &wishes);
+    return finish(&printer, &wishes, pages_close(&pages));
+}

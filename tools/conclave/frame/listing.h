@@ -1,0 +1,75 @@
+/* Runs a command that lists items: reads them a page at a time (pages.h), and prints each page at
+ * once, as rows of a table or as items of one JSON object. Memory does not grow with the list.
+ *
+ * Tables of things that pile up over the years are short by default, and begin with the open and
+ * the newest items. --json prints all items in the order of the query, unless it is combined with
+ * --recent or --since. */
+#ifndef CONCLAVE_LISTING_H
+#define CONCLAVE_LISTING_H
+
+#include "frame/json_stream.h"
+#include "frame/pages.h"
+#include "frame/recent.h"
+
+#define LISTING_SHORT_ITEMS 20u
+
+struct listing_column {
+    const char *header; /* NULL: the end of the columns */
+    unsigned flags;     /* of enum output_column */
+};
+
+struct listing {
+    const char *method;  /* the query: "poll.list" */
+    const char *cursor;  /* as in struct pages */
+    const char *schema;  /* name of the JSON object: "polls" */
+    const char *nothing; /* printed instead of a table without rows */
+    const struct listing_column *columns;
+    void (*add_row)(struct output_table *table, const json_t *item, void *context);
+    void *context;                        /* for add_row, which adds a cell for each column */
+    bool (*is_shown)(const json_t *item); /* NULL: all are. --limit also counts the others */
+    /* Whether the command has LISTING_OPTIONS. Its table then has LISTING_SHORT_ITEMS by default.
+     */
+    bool is_short;
+    /* Whether the query's order `recent` is used. `rank` sorts the items if the cluster does not
+     * have that order. It is NULL if all clusters that know the query have it. */
+    bool is_recent;
+    recent_rank_of *rank;
+};
+
+/* The options of a list with `is_short`. The arguments are the help of --all and --since. */
+#define LISTING_OPTIONS(all_, since_)                                                             \
+    {.name = "all", .help = (all_)},                                                              \
+        {.name = "since",                                                                         \
+         .argument = "TIME",                                                                      \
+         .help = since_ ": 7d, yesterday, monday, 2026-08-01"},                                   \
+        {.name = "limit",                                                                         \
+         .argument = "N",                                                                         \
+         .help = "Show at most N items (default: 20; all with --json, --since or --after)"},      \
+    {                                                                                             \
+        .name = "recent", .help = "With --json: sort as the table, the open and the newest first" \
+    }
+
+#define LISTING_DETAILS \
+    "The table has the first 20. With --json, all are listed in the order of their ids."
+
+#define LISTING_AFTER_OPTION                                                               \
+    {                                                                                      \
+        .name = "after", .argument = "ID", .help = "Sort by id, and start after this item" \
+    }
+
+/* Takes the params of the query (NULL: none). Returns the exit status. */
+int listing_run(struct cli *cli, const struct listing *listing, struct body *params) MUST_USE;
+
+/* Starts a table with these columns. */
+void listing_table_init(struct output_table *table, const struct listing_column *columns);
+
+/* Prints the last line of a short list, which says how to see more. If a person sends the list to
+ * another program, such as grep, the line goes to standard error, so that it is not lost. */
+void listing_say_more(const struct output *output, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Prints a page as a part of the object {index, items, more}. `index` is that of the last page, so
+ * it follows the items if there are several pages. Removes fields from the last page. */
+void listing_print_json(struct json_stream *stream, json_t *page, bool is_last);
+
+#endif

@@ -1,0 +1,118 @@
+/* See recent.h. */
+#include "frame/recent.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "json/convert.h"
+
+#define SORTED_ITEMS 500u /* in one page of the result */
+
+struct candidate {
+    struct recent_rank rank;
+    const char *id;
+    json_t *item;
+};
+
+/* The best items so far. There is room for twice as many as are wanted, so that sorting is rare. */
+struct selection {
+    struct candidate candidates[2u * SORTED_ITEMS];
+    size_t count;
+    size_t wanted;
+    bool more; /* an item was dropped */
+};
+
+static int compare(const void *left, const void *right)
+{
+    const struct candidate *a = left;
+    const struct candidate *b = right;
+    if (a->rank.ended != b->rank.ended) {
+        return a->rank.ended ? 1 : -1;
+    }
+    if (a->rank.time_ms != b->rank.time_ms) {
+        return a->rank.time_ms > b->rank.time_ms ? -1 : 1;
+    }
+    if (a->rank.number != b->rank.number) {
+        return a->rank.number > b->rank.number ? -1 : 1;
+    }
+    return strcmp(a->id, b->id);
+}
+
+static void keep_best(struct selection *selection, size_t most)
+{
+    qsort(selection->candidates, selection->count, sizeof selection->candidates[0], compare);
+    while (selection->count > most) {
+        json_decref(selection->candidates[--selection->count].item);
+        selection->more = true;
+    }
+}
+
+static void consider(const struct recent_sorter *sorter, struct selection *selection, json_t *item)
+{
+    const struct candidate after = {sorter->after, sorter->after_id, NULL};
+    const struct candidate candidate = {sorter->rank(item), convert_text(item, "id"), item};
+    if (candidate.rank.time_ms < sorter->since_ms ||
+        (after.id[0] != '\0' && compare(&candidate, &after) <= 0)) {
+        return;
+    }
+    if (selection->count == 2 * selection->wanted) {
+        keep_best(selection, selection->wanted);
+    }
+    (void)json_incref(item);
+    selection->candidates[selection->count++] = candidate;
+}
+
+/* Reads the whole list. Returns the log index of its last page as a new reference, or NULL if the
+ * list was not read to its end. */
+static json_t *select_best(const struct recent_sorter *sorter, struct selection *selection)
+{
+    struct pages *pages = sorter->pages;
+    json_t *index = NULL;
+    pages_rewind(pages);
+    while (pages_next(pages)) {
+        for (size_t i = 0; i < json_array_size(pages->items); i++) {
+            consider(sorter, selection, json_array_get(pages->items, i));
+        }
+        index = pages->is_last ? json_incref(json_object_get(pages->page, "index")) : NULL;
+    }
+    keep_best(selection, selection->wanted);
+    return index;
+}
+
+/* Returns the selected items as a page, or NULL if memory runs out. Continues after them. */
+static json_t *take_page(struct recent_sorter *sorter, const struct selection *selection,
+                         json_t *index)
+{
+    json_t *items = json_array();
+    for (size_t i = 0; i < selection->count; i++) {
+        const struct candidate *candidate = &selection->candidates[i];
+        if (json_array_append(items, candidate->item) != 0) {
+            json_decref(items);
+            return NULL;
+        }
+        sorter->after = candidate->rank;
+        (void)snprintf(sorter->after_id, sizeof sorter->after_id, "%s", candidate->id);
+    }
+    sorter->wanted -= sorter->wanted == PAGES_ALL ? 0 : selection->count;
+    sorter->is_last = !selection->more || sorter->wanted == 0;
+    return json_pack("{s:O, s:o, s:b}", "index", index, "items", items, "more", selection->more);
+}
+
+json_t *recent_next_page(struct recent_sorter *sorter)
+{
+    ASSERT(sorter != NULL && sorter->rank != NULL);
+    if (sorter->is_last) {
+        return NULL;
+    }
+    struct selection selection = {.wanted = sorter->wanted < SORTED_ITEMS ? sorter->wanted
+                                                                          : SORTED_ITEMS};
+    json_t *index = select_best(sorter, &selection);
+    json_t *page = index == NULL ? NULL : take_page(sorter, &selection, index);
+    if (index != NULL && page == NULL) {
+        sorter->pages->status = cli_error(sorter->pages->cli, CONCLAVE_NO_MEMORY, NULL, "%s",
+                                          conclave_code_text(CONCLAVE_NO_MEMORY));
+    }
+    json_decref(index);
+    keep_best(&selection, 0);
+    return page;
+}
