@@ -10,6 +10,8 @@
 
 /* The most unsynced data. An fsync of a node on the same disk may have to wait for this much. */
 #define SYNC_BYTES (1024u * 1024u)
+/* A replaced file is freed in steps of this size. */
+#define FREE_BYTES (4 * 1024 * 1024)
 
 /* --- Signals, for file systems on which the unfinished file has a name --- */
 
@@ -78,6 +80,21 @@ static ssize_t on_write(void *context, const char *bytes, size_t size)
     return (ssize_t)size;
 }
 
+/* Frees a replaced file in steps, and closes it. Freeing hundreds of megabytes at once stalls the
+ * file system. The kernel grants the lease only if no other process has the file open. */
+static void free_replaced(int fd)
+{
+    struct stat file;
+    bool unused = fstat(fd, &file) == 0 && file.st_nlink == 0 &&
+                  fcntl(fd, F_SETLEASE, F_WRLCK) == 0 && fcntl(fd, F_SETLEASE, F_UNLCK) == 0;
+    for (off_t size = unused ? file.st_size - FREE_BYTES : 0; size > 0; size -= FREE_BYTES) {
+        if (ftruncate(fd, size) != 0 || fsync(fd) != 0) {
+            break; /* close frees the rest */
+        }
+    }
+    (void)close(fd);
+}
+
 /* --- Public functions --- */
 
 int out_stream_open(struct cli *cli, struct out_stream *out, const char *path, mode_t mode)
@@ -121,13 +138,19 @@ int out_stream_flush(struct cli *cli, struct out_stream *out)
 int out_stream_commit(struct cli *cli, struct out_stream *out, enum whole_file_place place)
 {
     int status = out_stream_flush(cli, out);
-    if (status != 0 || whole_file_commit(&out->whole, place)) {
+    if (status != 0) {
         return status;
     }
-    return errno == EEXIST
-               ? cli_error(cli, CONCLAVE_BUSY, "",
-                           "another process is writing %s, and has finished first", out->whole.path)
-               : report(cli, out, errno);
+    int replaced = open(out->whole.path, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    int error = whole_file_commit(&out->whole, place) ? 0 : errno;
+    if (replaced >= 0) {
+        free_replaced(replaced);
+    }
+    if (error == EEXIST) {
+        return cli_error(cli, CONCLAVE_BUSY, "",
+                         "another process is writing %s, and has finished first", out->whole.path);
+    }
+    return error == 0 ? 0 : report(cli, out, error);
 }
 
 void out_stream_close(struct out_stream *out)
