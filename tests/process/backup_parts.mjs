@@ -80,6 +80,16 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
     await conclave(0, ['backup', 'verify', `nightly/${name(1)}`]);
   });
 
+  await t.test('inspect counts a command that was sent again once', async () => {
+    const entry = only(full, 'entry').find(({ commands }) => commands.some(({ kind }) => kind === 'ballot.cast'));
+    const ballot = entry.commands.find(({ kind }) => kind === 'ballot.cast');
+    const revote = { ...ballot, request: 'chair:00', body: { ...ballot.body, answers: [{ veto: true }] } };
+    fs.writeFileSync(at('again.backup'), sealed(full.flatMap((line) => (line === entry ? [line, { ...entry, commands: [ballot, revote, revote] }] : [line]))));
+    const [before, after] = [await json('backup', 'inspect', 'full.backup'), await json('backup', 'inspect', 'again.backup')];
+    assert.deepEqual(['decided', 'copies', 'ballots', 'revotes', 'vetoes'].map((key) => after[key] - before[key]), [3, 2, 1, 1, 1]);
+    assert.deepEqual([after.ballots, after.polls], ['3', { open: '0', closed: '2' }]);
+  });
+
   const nodeOption = ['--node', `1=127.0.0.1:${cluster.portBase + 4},127.0.0.1:${cluster.portBase + 104}`];
   const flip = (number, where) => {
     const bytes = fs.readFileSync(at('copy', name(number)));

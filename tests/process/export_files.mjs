@@ -114,6 +114,21 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
     }
   }
 
+  await t.test('a replaced file stays whole for those who still have it', async () => {
+    const old = Buffer.alloc(9 * 1024 * 1024, 'old'); // large enough to be freed in steps
+    fs.writeFileSync(file, old);
+    const reader = fs.openSync(file, 'r');
+    await exported(['--out', file]);
+    assert.ok(fs.readFileSync(reader).equals(old));
+    fs.closeSync(reader);
+    fs.writeFileSync(file, old);
+    fs.linkSync(file, `${file}.link`);
+    await exported(['--out', file]);
+    assert.ok(fs.readFileSync(`${file}.link`).equals(old));
+    await exported(['--out', `${file}.link`]);
+    assert.equal((await cluster.conclave(['verify', '--export', `${file}.link`])).status, 0);
+  });
+
   await t.test('only a regular file is replaced', async () => {
     const result = await cluster.conclave(['export', '--out', directory]);
     assert.equal(result.status, 2);
