@@ -95,7 +95,8 @@
 
 #define MEMBER_LIST(F) \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
-    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission")
 
 #define MEMBER_QUERIES(Q) \
     Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", \
@@ -105,7 +106,8 @@
       .details = "A key is in force while `until` is nil. `key` is the oldest one in force.", \
       .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
-      .result = "{items: [member], more: bool}", .details = "Ordered by id.", \
+      .result = "{items: [member], more: bool}", \
+      .details = "Ordered by id. With `applicants`, only applicants, in the order of admission.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \

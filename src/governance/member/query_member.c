@@ -1,4 +1,5 @@
 /* member.get and member.list. */
+#include "governance/member/applicant.h"
 #include "governance/member/member_key.h"
 #include "governance/member/query_member.h"
 #include "schema/member.h"
@@ -92,23 +93,56 @@ enum conclave_code query_member_get(const struct query *query)
     return write_keys(query, &member);
 }
 
-static enum conclave_code write_member(const struct query *query, void *context, struct slice id,
-                                       struct slice value, struct buffer *item)
+static enum conclave_code write_numbered(const struct query *query, uint32_t number,
+                                         struct buffer *item)
 {
-    (void)context;
-    (void)id;
     struct member member;
-    uint32_t number;
-    bool key_ended;
-    enum conclave_code code = member_find_decode(value, &number, &key_ended);
-    if (code == CONCLAVE_OK) {
-        code = member_load(query->transaction, number, &member);
-    }
+    enum conclave_code code = member_load(query->transaction, number, &member);
     if (code == CONCLAVE_OK) {
         codec_write_map(item, MEMBER_PAIRS);
         write_pairs(item, &member);
     }
     return code;
+}
+
+static enum conclave_code write_member(const struct query *query, void *context, struct slice id,
+                                       struct slice value, struct buffer *item)
+{
+    (void)context;
+    (void)id;
+    uint32_t number;
+    bool key_ended;
+    enum conclave_code code = member_find_decode(value, &number, &key_ended);
+    return code == CONCLAVE_OK ? write_numbered(query, number, item) : code;
+}
+
+static enum conclave_code write_applicant(const struct query *query, void *context,
+                                          struct slice number, struct slice value,
+                                          struct buffer *item)
+{
+    (void)context;
+    (void)value;
+    return number.size == sizeof(uint32_t) ? write_numbered(query, load_be32(number.data), item)
+                                           : CONCLAVE_CORRUPT;
+}
+
+/* Answers with a page of the list of applicants. */
+static enum conclave_code list_applicants(const struct query *query,
+                                          const struct member_list_params *params)
+{
+    struct scan scan;
+    applicant_scan(&scan);
+    if (params->after.size > 0) {
+        uint32_t after;
+        enum conclave_code code = query_member_number(query, params->after, &after);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        struct key key = scan.prefix;
+        key_u32(&key, after);
+        scan_after(&scan, &key);
+    }
+    return query_list(query, params->limit, &scan, write_applicant, NULL);
 }
 
 enum conclave_code query_member_list(const struct query *query)
@@ -117,6 +151,9 @@ enum conclave_code query_member_list(const struct query *query)
     enum conclave_code code = query_decode(query, &params);
     if (code != CONCLAVE_OK) {
         return code;
+    }
+    if (params.applicants) {
+        return list_applicants(query, &params);
     }
     struct key prefix;
     struct scan scan;
