@@ -7,6 +7,7 @@
 #define EVENT_LIST(F) \
     F(from, INDEX, OPTIONAL, 1, UINT64_MAX, "The log entry whose events come first") \
     F(since, TIME, OPTIONAL, 0, 0, "Start with the events of this log time instead") \
+    F(until, TIME, OPTIONAL, 0, 0, "End before the events of this log time") \
     F(position, NUMBER, OPTIONAL, 0, 0, "The first event in that entry") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
@@ -17,8 +18,9 @@
                  "either `from` or `since`. The next page begins at `next`. A page may be empty " \
                  "although `more` is true. `not_found` if the events of `from` are not stored; " \
                  "the message names the first index whose events are. `since` begins with the " \
-                 "first stored events if it is earlier, and includes some earlier events if log " \
-                 "time was set back. `stored_since` is 0 if all events of the cluster are " \
+                 "first stored events if it is earlier. If log time was set back, `since` and " \
+                 "`until` include some events outside of their period. `stored_since` is 0 if " \
+                 "all events of the cluster are " \
                  "stored, or else the log time of the first ones.", \
       .example = "{'from': 1}")
 

@@ -46,6 +46,7 @@
     F(state, WORD, OPTIONAL, 0, 0, "open, closed or cancelled") \
     F(member, ID, OPTIONAL, 0, 0, "Only polls that have this member on their roll") \
     F(since, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended at this time or later") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended before this time") \
     F(newest, FLAG, OPTIONAL, 0, 0, \
       "The polls that opened last first, instead of the order of ids") \
     F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last")
@@ -76,6 +77,7 @@
     F(poll, ID, OPTIONAL, 0, 0, "Only decisions of this poll") \
     F(in_force, FLAG, OPTIONAL, 0, 0, "Only decisions that hold today") \
     F(since, TIME, OPTIONAL, 0, 0, "Only decisions from this time on") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only decisions before this time") \
     F(recent, FLAG, OPTIONAL, 0, 0, "The newest first; ignored with `poll` or `in_force`")
 
 #define TALLY(F) \

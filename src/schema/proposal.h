@@ -55,7 +55,8 @@
 
 #define PROPOSAL_GET(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
-    F(revision, NUMBER, OPTIONAL, 0, 0, "An earlier revision (default: the newest)")
+    F(revision, NUMBER, OPTIONAL, 0, 0, "An earlier revision (default: the newest)") \
+    F(brief, FLAG, OPTIONAL, 0, 0, "Leave out the text: `body` is nil")
 
 #define PROPOSAL_LIST(F) \
     F(after, ID, OPTIONAL, 0, 0, "Start after this proposal") \
@@ -65,6 +66,7 @@
       "Only proposals with this in their id, title, category or author") \
     F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out") \
     F(since, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted at this time or later") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted before this time") \
     F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first")
 
 #define PROPOSAL_QUERIES(Q) \

@@ -227,6 +227,19 @@ static void an_upgrade_begins_to_store_events(void **state)
     json_decref(page);
 }
 
+/* Appends the members that the events of a page name. */
+static void add_members_of(const json_t *page, char text[256])
+{
+    const json_t *items = json_object_get(page, "items");
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const char *member = json_string_value(json_object_get(json_array_get(items, i), "member"));
+        if (member != NULL) {
+            size_t size = strlen(text);
+            (void)snprintf(text + size, 256 - size, "%s ", member);
+        }
+    }
+}
+
 /* Lists the events since this log time. Expects those about members to name these members, and
  * events to be stored since `stored_ms`. */
 static void expect_since(unsigned long long since_ms, const char *members,
@@ -234,17 +247,32 @@ static void expect_since(unsigned long long since_ms, const char *members,
 {
     char text[256] = "";
     json_t *page = model_ask(&fixture, "event.list", "{'since': %llu, 'limit': 1000}", since_ms);
-    const json_t *items = json_object_get(page, "items");
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const char *member = json_string_value(json_object_get(json_array_get(items, i), "member"));
-        if (member != NULL) {
-            size_t size = strlen(text);
-            (void)snprintf(text + size, sizeof text - size, "%s ", member);
-        }
-    }
+    add_members_of(page, text);
     assert_string_equal(text, members);
     model_expect_at(page, "stored_since", "%llu", stored_ms);
     json_decref(page);
+}
+
+/* Lists the events before this log time, two on each page. Expects those about members to name
+ * these members. */
+static void expect_until(unsigned long long until_ms, const char *members)
+{
+    char text[256] = "";
+    json_t *page =
+        model_ask(&fixture, "event.list", "{'from': 1, 'until': %llu, 'limit': 2}", until_ms);
+    while (page != NULL) {
+        add_members_of(page, text);
+        json_t *following =
+            !json_is_true(model_at(page, "more"))
+                ? NULL
+                : model_ask(&fixture, "event.list",
+                            "{'from': %d, 'position': %d, 'until': %llu, 'limit': 2}",
+                            (int)json_integer_value(model_at(page, "next.0")),
+                            (int)json_integer_value(model_at(page, "next.1")), until_ms);
+        json_decref(page);
+        page = following;
+    }
+    assert_string_equal(text, members);
 }
 
 static void admit_after(const char *id, uint64_t ms)
@@ -266,6 +294,10 @@ static void events_are_found_by_time(void **state)
         expect_since(MODEL_START_MS + 1000 * (i + 1), rests[i], 0);
         expect_since(MODEL_START_MS + 1000 * (i + 1) + 1, rests[i + 1], 0);
     }
+    expect_until(0, "");
+    expect_until(MODEL_START_MS + 3000, "chair a b ");
+    expect_until(MODEL_START_MS + 3001, "chair a b c ");
+    expect_until(INT64_MAX, "chair a b c d e ");
     model_ask_refused(&fixture, CONCLAVE_BAD_REQUEST, "event.list", "{'from': 1, 'since': 1}");
 }
 
@@ -310,6 +342,9 @@ static void events_are_found_although_time_was_set_back(void **state)
     expect_since(MODEL_START_MS + 80 * minute, "b c d e f g h i j k l z ", 0);
     expect_since(MODEL_START_MS + 91 * minute, "b c d e f g h i j k l z ", 0);
     expect_since(MODEL_START_MS + 151 * minute, "", 0);
+    admit_in_epoch("y", 10 * minute); /* minute 100 */
+    expect_until(MODEL_START_MS + 35 * minute,
+                 "chair a b c d e f g h i j k l z "); /* c to f are wanted */
 }
 
 static void an_upgraded_cluster_says_since_when_events_are_stored(void **state)

@@ -100,8 +100,64 @@ static void proposals_underway(void **state)
              "{'poll': 'a-vote', 'answers': [{'q': 'a', 'a': 'yes'}]}");
     model_ok(&fixture, "chair", "poll.close", "{'id': 'a-vote'}");
     expect_all_pages("proposal.list", "'underway': true, 'stage': 'accepted',", "id", "id", "a");
+    static const char *const others[][2] = {
+        {"c", "direct"}, {"a-1", "quick"}, {"B", "charter"}, {"b", "direct"}};
+    for (size_t i = 0; i < 4; i++) {
+        model_ok(&fixture, "chair", "proposal.submit",
+                 "{'id': '%s', 'title': 'T', 'body': '', 'track': '%s'}", others[i][0],
+                 others[i][1]);
+    }
+    model_ok(&fixture, "chair", "proposal.withdraw", "{'id': 'b'}");
+    expect_all_pages("proposal.list", "'underway': true,", "id", "id", "B a a-1 c");
+    expect_all_pages("proposal.list", "'underway': true, 'search': 'a-',", "id", "id", "a-1");
     model_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'done', 'why': 'Done'}");
-    expect_all_pages("proposal.list", "'underway': true,", "id", "id", "");
+    expect_all_pages("proposal.list", "'underway': true,", "id", "id", "B a-1 c");
+}
+
+/* A page ends after LIMIT_PAGE_ITEMS proposals that it omits. Those that have ended do not count.
+ */
+static void underway_skips_the_past(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i <= LIMIT_PAGE_ITEMS; i++) {
+        model_add(&fixture, "chair", "proposal.submit", "{'id': 'a%04u', 'title': 'T', 'body': ''}",
+                  i);
+    }
+    model_apply_batch(&fixture, NULL);
+    json_t *page = model_ask(&fixture, "proposal.list", "{'underway': true, 'search': 'a1000'}");
+    model_expect_at(page, "items", "[]");
+    model_expect_at(page, "more", "true");
+    model_expect_at(page, "next", "'a0999'");
+    json_decref(page);
+    for (unsigned i = 0; i < LIMIT_PAGE_ITEMS; i++) {
+        model_add(&fixture, "chair", "proposal.withdraw", "{'id': 'a%04u'}", i);
+    }
+    model_apply_batch(&fixture, NULL);
+    expect_pages("proposal.list", "'underway': true,", "id", "id", 1, "a1000");
+}
+
+static void a_brief_proposal_has_no_text(void **state)
+{
+    (void)state;
+    model_ok(&fixture, "chair", "proposal.submit", "{'id': 'a', 'title': 'A', 'body': 'Text'}");
+    json_t *proposal = model_ask(&fixture, "proposal.get", "{'id': 'a', 'brief': true}");
+    model_expect_at(proposal, "title", "'A'");
+    model_expect_at(proposal, "body", "null");
+    json_decref(proposal);
+}
+
+static void applicants_in_the_order_of_admission(void **state)
+{
+    (void)state;
+    static const char *const ids[] = {"m", "b", "a", "c"};
+    for (size_t i = 0; i < 4; i++) {
+        model_ok(&fixture, "chair", "member.admit",
+                 "{'id': '%s', 'key': '%s', 'status': 'applicant'}", ids[i], model_key(ids[i]));
+    }
+    model_ok(&fixture, "chair", "member.update", "{'id': 'b', 'status': 'active'}");
+    expect_all_pages("member.list", "'applicants': true,", "id", "id", "m a c");
+    model_ask_refused(&fixture, CONCLAVE_UNKNOWN_MEMBER, "member.list",
+                      "{'applicants': true, 'after': 'zz'}");
 }
 
 static void lists_filter_by_state_and_stage(void **state)
@@ -452,6 +508,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(members_by_id),
         MODEL_TEST(proposals_underway, &fixture, STATE_VERSION_4),
+        TEST(underway_skips_the_past),
+        TEST(a_brief_proposal_has_no_text),
+        MODEL_TEST(applicants_in_the_order_of_admission, &fixture, STATE_VERSION_4),
         TEST(lists_filter_by_state_and_stage),
         TEST(polls_and_decisions_since_a_time),
         TEST(pages_end_after_many_other_items),

@@ -117,6 +117,11 @@ static void expect_history(unsigned long long cancelled_ms)
     expect("R Q", "proposal.list", "'stage': 'withdrawn',");
     expect("P R", "proposal.list", "'since': %llu,", cancelled_ms);
     expect("S", "proposal.list", "'search': 's',");
+    expect("d/x d/y", "decision.list", "'until': %llu,", cancelled_ms);
+    expect("a/x a/y", "decision.list", "'since': %llu, 'until': %llu,", cancelled_ms,
+           cancelled_ms + 1);
+    expect("S Q", "proposal.list", "'until': %llu,", cancelled_ms);
+    expect("", "proposal.list", "'until': 0,");
 }
 
 static void open_items_come_first_and_then_the_newest(void **state)
@@ -128,6 +133,8 @@ static void open_items_come_first_and_then_the_newest(void **state)
     expect("b e", "poll.list", "'state': 'open',");
     expect("b e c a", "poll.list", "'since': %llu,", cancelled_ms);
     expect("b e", "poll.list", "'since': %llu,", later());
+    expect("b e a d", "poll.list", "'until': %llu,", cancelled_ms + 1);
+    expect("b e", "poll.list", "'until': 0,");
     model_ask_refused(&fixture, CONCLAVE_BAD_REQUEST, "poll.list",
                       "{'recent': true, 'after': 'b'}");
     model_ask_refused(&fixture, CONCLAVE_BAD_REQUEST, "poll.list",

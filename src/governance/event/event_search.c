@@ -64,6 +64,21 @@ enum conclave_code event_search(const struct query *query, uint64_t first, uint6
     return code;
 }
 
+/* The search finds an entry whose log time is at least `until_ms` plus the offset. The log time of
+ * a later entry can be earlier than that by the offset at most. */
+enum conclave_code event_search_end(const struct query *query, uint64_t first, uint64_t until_ms,
+                                    uint64_t *index)
+{
+    struct model_head head;
+    enum conclave_code code = head_load(query->transaction, &head);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    uint64_t margin_ms = 2 * head.offset_ms;
+    return event_search(
+        query, first, until_ms > UINT64_MAX - margin_ms ? UINT64_MAX : until_ms + margin_ms, index);
+}
+
 enum conclave_code event_search_stored(const struct query *query, uint64_t first, uint64_t *time_ms)
 {
     *time_ms = 0;

@@ -10,6 +10,11 @@
 enum conclave_code event_search(const struct query *query, uint64_t first, uint64_t since_ms,
                                 uint64_t *index) MUST_USE;
 
+/* Finds where to stop reading the events before `until_ms`. No event from the entry `index` on has
+ * an earlier log time. */
+enum conclave_code event_search_end(const struct query *query, uint64_t first, uint64_t until_ms,
+                                    uint64_t *index) MUST_USE;
+
 /* Sets `time_ms` to the log time of the first stored events, or to 0 if all events of the cluster
  * are stored. */
 enum conclave_code event_search_stored(const struct query *query, uint64_t first, uint64_t *time_ms)

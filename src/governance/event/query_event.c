@@ -85,7 +85,8 @@ static enum conclave_code add_record(const struct query *query, struct slice rec
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code fill_page(const struct query *query, struct page *page,
+/* Adds the events from `next` on that come before the entry `end`. */
+static enum conclave_code fill_page(const struct query *query, uint64_t end, struct page *page,
                                     struct place *next)
 {
     struct key prefix;
@@ -115,6 +116,9 @@ static enum conclave_code fill_page(const struct query *query, struct page *page
         uint64_t index = load_be64(rest.data);
         if (index != next->index) { /* entries without commands have no record */
             *next = (struct place){.index = index};
+        }
+        if (index >= end) {
+            return CONCLAVE_OK;
         }
         uint32_t position = begins_entry ? 0 : load_be32(rest.data + sizeof(uint64_t));
         code = add_record(query, record, position, page, next);
@@ -148,12 +152,16 @@ enum conclave_code query_event_list(const struct query *query)
     struct place next = {0};
     uint64_t first;
     uint64_t stored_ms;
+    uint64_t end = query->applied_index + 1;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {
         code = load_first(query, &first);
     }
     if (code == CONCLAVE_OK) {
         code = find_place(query, &params, first, &next);
+    }
+    if (code == CONCLAVE_OK && params.until != SCHEMA_ABSENT) {
+        code = event_search_end(query, first, params.until, &end);
     }
     if (code == CONCLAVE_OK) {
         code = event_search_stored(query, first, &stored_ms);
@@ -163,8 +171,8 @@ enum conclave_code query_event_list(const struct query *query)
     }
     struct page page;
     page_open(&page, params.limit);
-    code = fill_page(query, &page, &next);
-    page.more = next.index <= query->applied_index;
+    code = fill_page(query, end, &page, &next);
+    page.more = next.index < end;
     if (code == CONCLAVE_OK) {
         code = page_write(&page, query, 2);
     }

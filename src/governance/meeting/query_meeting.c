@@ -212,9 +212,12 @@ enum conclave_code query_meeting_list(const struct query *query)
         return code;
     }
     if (!params.coming && (params.recent || params.since != SCHEMA_ABSENT)) {
-        const struct recent_range range = {RECENT_MEETINGS, 0,
+        const struct recent_range range = {RECENT_MEETINGS,
+                                           0,
                                            params.since == SCHEMA_ABSENT ? 0 : params.since,
-                                           params.after, params.limit};
+                                           UINT64_MAX,
+                                           params.after,
+                                           params.limit};
         return recent_answer(query, &range, write_item, &now_ms);
     }
     return params.coming ? list_coming(query, &params, now_ms) : list_all(query, &params, now_ms);

@@ -177,18 +177,18 @@ static enum conclave_code load_poll(const struct query *query, uint32_t number, 
 
 /* The context of write_item, write_recent and write_in_force. */
 struct decision_items {
-    uint64_t since_ms;
+    uint64_t since_ms, until_ms;
     struct poll *poll;  /* of the previous item */
     struct buffer seen; /* "poll/question" of the current item */
     struct scan scan;
     uint64_t offset_ms; /* how far chairs have set log time back */
 };
 
-/* Writes one decision, or nothing if it is older than `since_ms`. */
+/* Writes one decision, or nothing if its time is not from `since_ms` to `until_ms`. */
 static enum conclave_code write_decision(const struct query *query, struct decision_items *items,
                                          const struct decision *decision, struct buffer *item)
 {
-    if (decision->time_ms < items->since_ms) {
+    if (decision->time_ms < items->since_ms || decision->time_ms >= items->until_ms) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = load_poll(query, decision->poll, items->poll);
@@ -355,12 +355,13 @@ enum conclave_code query_decision_list(const struct query *query)
         return code;
     }
     struct decision_items items = {.since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
+                                   .until_ms = params.until,
                                    .poll = poll_new()};
     if (items.poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    const struct recent_range range = {RECENT_DECISIONS, 0, items.since_ms, params.after,
-                                       params.limit};
+    const struct recent_range range = {
+        RECENT_DECISIONS, 0, items.since_ms, items.until_ms, params.after, params.limit};
     buffer_init(&items.seen, 2 * LIMIT_ID_BYTES + 1);
     code = recent ? recent_answer(query, &range, write_recent, &items)
                   : list_by_scan(query, &params, &items);

@@ -122,6 +122,7 @@ struct poll_items {
     struct poll *poll;
     struct buffer seen; /* id of the current poll */
     uint64_t since_ms;  /* only polls that are open or ended at this time or later */
+    uint64_t until_ms;  /* and before this time */
     int state;          /* only polls in this state; 0: all */
     uint32_t member;    /* only polls with this member on their roll; 0: all */
     uint32_t roll;      /* the roll in which the member was looked up; 0: none */
@@ -148,7 +149,8 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
 {
     enum conclave_code code = poll_load(query->transaction, number, items->poll);
     const struct poll *poll = items->poll;
-    bool wanted = poll->state == POLL_STATE_OPEN || poll->closed_at_ms >= items->since_ms;
+    bool wanted = poll->state == POLL_STATE_OPEN ||
+                  (poll->closed_at_ms >= items->since_ms && poll->closed_at_ms < items->until_ms);
     wanted = wanted && (items->state == 0 || (int)poll->state == items->state);
     if (code == CONCLAVE_OK && wanted && items->member != 0) {
         code = find_on_roll(query->transaction, items);
@@ -278,13 +280,14 @@ enum conclave_code query_poll_list(const struct query *query)
                             TEXT_ARGUMENTS(params.state));
     }
     items.since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since;
+    items.until_ms = params.until;
     items.poll = poll_new();
     if (items.poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     buffer_init(&items.seen, LIMIT_ID_BYTES);
-    const struct recent_range range = {RECENT_POLLS, (uint32_t)items.state, items.since_ms,
-                                       params.after, params.limit};
+    const struct recent_range range = {RECENT_POLLS,   (uint32_t)items.state, items.since_ms,
+                                       items.until_ms, params.after,          params.limit};
     code = recent          ? recent_answer(query, &range, write_item, &items)
            : params.newest ? list_newest(query, &params, &items)
                            : list_by_id(query, &params, &items);

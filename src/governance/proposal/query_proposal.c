@@ -1,6 +1,7 @@
 /* proposal.get and proposal.list. Bodies are read from the log. */
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/query_standing.h"
+#include "governance/proposal/underway.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/track/travel.h"
@@ -40,12 +41,12 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     return code == CONCLAVE_OK ? travel_write(query->transaction, proposal, buffer) : code;
 }
 
-/* Writes the body of a revision, from the command that contains it. */
+/* Writes the body of a revision, from the command that contains it. With `brief`, writes nil. */
 static enum conclave_code write_body(const struct query *query,
-                                     const struct proposal_revision *revision)
+                                     const struct proposal_revision *revision, bool brief)
 {
     codec_write_text(query->answer, "body");
-    if (query->log == NULL) {
+    if (brief || query->log == NULL) {
         codec_write_nil(query->answer);
         return CONCLAVE_OK;
     }
@@ -138,7 +139,7 @@ enum conclave_code query_proposal_get(const struct query *query)
     query_begin_shape(query, PROPOSAL_PAIRS + 2);
     code = write_pairs(query, query->answer, &proposal);
     if (code == CONCLAVE_OK) {
-        code = write_body(query, &revision);
+        code = write_body(query, &revision, params.brief);
     }
     proposal.revision = newest;
     return code == CONCLAVE_OK ? write_history(query, &proposal) : code;
@@ -152,6 +153,7 @@ struct proposal_items {
     struct slice search; /* only proposals with this text; empty: all */
     bool underway;       /* only proposals that are underway */
     uint64_t since_ms;   /* only proposals that were submitted at this time or later */
+    uint64_t until_ms;   /* and before this time */
 };
 
 static bool has_text(struct slice text, struct slice wanted)
@@ -175,17 +177,6 @@ static bool is_found(const struct proposal *proposal, struct slice search)
            has_text(proposal->category, search) || has_text(proposal->author, search);
 }
 
-static enum conclave_code find_underway(const struct query *query, const struct proposal *proposal,
-                                        bool *underway)
-{
-    *underway = proposal->stage == PROPOSAL_SUBMITTED || proposal->stage == PROPOSAL_REVISION ||
-                proposal->stage == PROPOSAL_VOTING;
-    if (*underway || proposal->stage != PROPOSAL_ACCEPTED) {
-        return CONCLAVE_OK;
-    }
-    return travel_is_active(query->transaction, proposal->number, underway);
-}
-
 static enum conclave_code write_proposal(const struct query *query, void *context, struct slice id,
                                          struct slice value, struct buffer *item)
 {
@@ -197,10 +188,10 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     buffer_append(&items->seen, id.data, id.size);
     enum conclave_code code = proposal_load(query->transaction, id, &proposal);
     if (code == CONCLAVE_OK && items->underway) {
-        code = find_underway(query, &proposal, &wanted);
+        code = underway_is(query->transaction, &proposal, &wanted);
     }
     if (code == CONCLAVE_OK && wanted && proposal.time_ms >= items->since_ms &&
-        is_found(&proposal, items->search)) {
+        proposal.time_ms < items->until_ms && is_found(&proposal, items->search)) {
         codec_write_map(item, PROPOSAL_PAIRS);
         code = write_pairs(query, item, &proposal);
     }
@@ -245,12 +236,18 @@ enum conclave_code query_proposal_list(const struct query *query)
     }
     struct proposal_items items = {.search = params.search,
                                    .underway = params.underway,
-                                   .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since};
+                                   .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
+                                   .until_ms = params.until};
     const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
-                                       params.after, params.limit};
+                                       items.until_ms,   params.after,    params.limit};
     buffer_init(&items.seen, LIMIT_ID_BYTES);
-    code = recent ? recent_answer(query, &range, write_proposal, &items)
-                  : list_by_id(query, &params, stage, &items);
+    if (recent) {
+        code = recent_answer(query, &range, write_proposal, &items);
+    } else if (params.underway && stage == 0) {
+        code = underway_answer(query, params.after, params.limit, write_proposal, &items);
+    } else {
+        code = list_by_id(query, &params, stage, &items);
+    }
     buffer_close(&items.seen);
     return code;
 }

@@ -64,6 +64,7 @@
  *   TRACK_CATEGORY  category in lower case      id of the track that lists it    track_store.c
  *   JOURNEY         proposal u32                where it is on its track         journey.c
  *   JOURNEY_LIST    list u8, see journey.c      empty                            journey.c
+ *   JOURNEY_OPEN    id of a proposal            empty; its track has not ended   journey.c
  *   STEP            proposal u32, number u32    a step that has ended            journey.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
@@ -172,6 +173,7 @@ enum key_space {
     KEY_TRACK_CATEGORY = 0x62,
     KEY_JOURNEY = 0x63,
     KEY_JOURNEY_LIST = 0x64,
+    KEY_JOURNEY_OPEN = 0x6a,
     KEY_STEP = 0x65,
     KEY_REVIEW = 0x66,
     KEY_FORMER_AUTHOR = 0x67

@@ -98,39 +98,46 @@ static enum conclave_code scan_after_cursor(const struct query *query, struct sc
     return CONCLAVE_OK;
 }
 
-/* Finds the next item from `since_ms` on, and sets `rest` to its place and id. Skips the earlier
+/* Finds the next item in the range's period, and sets `rest` to its place and id. Skips the other
  * items without reading them. Returns NOT_FOUND at the end. */
-static enum conclave_code next_since(struct kv_transaction *transaction, struct scan *scan,
-                                     uint64_t since_ms, struct slice *rest)
+static enum conclave_code next_in_range(struct kv_transaction *transaction, struct scan *scan,
+                                        const struct recent_range *range, struct slice *rest)
 {
     enum conclave_code code;
     while ((code = scan_next(transaction, scan, rest, NULL)) == CONCLAVE_OK) {
         if (rest->size < PLACE_BYTES || rest->size > PLACE_BYTES + ID_BYTES_MAX) {
             return CONCLAVE_CORRUPT;
         }
-        if (~load_be64(rest->data + 1) >= since_ms) {
+        bool ended = rest->data[0] != 0;
+        uint64_t time_ms = ~load_be64(rest->data + 1);
+        bool is_early = time_ms < range->since_ms;
+        bool is_late = time_ms >= range->until_ms && time_ms != RECENT_ALWAYS;
+        if (!is_early && !is_late) {
             return CONCLAVE_OK;
         }
-        bool ended = rest->data[0] != 0;
-        if (ended) {
+        bool part_is_over = is_early || range->until_ms == 0;
+        if (part_is_over && ended) {
             return CONCLAVE_NOT_FOUND;
         }
-        struct key first_ended = scan->prefix;
-        key_u8(&first_ended, true);
-        scan_after(scan, &first_ended);
+        struct key next = scan->prefix;
+        key_u8(&next, part_is_over || ended);
+        if (!part_is_over) {
+            key_u64(&next, ~(range->until_ms - 1));
+        }
+        scan_after(scan, &next);
     }
     return code;
 }
 
 /* Fills the page, and sets `last` to the last item that was taken or omitted. */
-static enum conclave_code fill_page(const struct query *query, struct scan *scan, uint64_t since_ms,
-                                    query_write_item *write, void *context, struct page *page,
-                                    struct cursor *last)
+static enum conclave_code fill_page(const struct query *query, struct scan *scan,
+                                    const struct recent_range *range, query_write_item *write,
+                                    void *context, struct page *page, struct cursor *last)
 {
     uint32_t omitted = 0;
     struct slice rest;
     enum conclave_code code;
-    while ((code = next_since(query->transaction, scan, since_ms, &rest)) == CONCLAVE_OK) {
+    while ((code = next_in_range(query->transaction, scan, range, &rest)) == CONCLAVE_OK) {
         uint8_t number[4];
         store_be32(number, ~load_be32(rest.data + PLACE_BYTES - sizeof number));
         buffer_clear(&page->item);
@@ -165,7 +172,7 @@ enum conclave_code recent_answer(const struct query *query, const struct recent_
     struct page page;
     struct cursor last = {.size = 0};
     page_open(&page, range->limit);
-    code = fill_page(query, &scan, range->since_ms, write, context, &page, &last);
+    code = fill_page(query, &scan, range, write, context, &page, &last);
     if (code == CONCLAVE_OK) {
         page.next = slice_of(last.text, page.more ? last.size : 0);
         code = page_write(&page, query, 1);

@@ -44,6 +44,7 @@ struct recent_range {
     enum recent_list list;
     uint32_t group;
     uint64_t since_ms;  /* only items with this time or a later one */
+    uint64_t until_ms;  /* only items before this time, and those with RECENT_ALWAYS */
     struct slice after; /* `next` of the previous page, or empty */
     uint64_t limit;
 };

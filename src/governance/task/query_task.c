@@ -195,9 +195,9 @@ enum conclave_code query_task_list(const struct query *query)
         return code;
     }
     if (params.recent || params.since != SCHEMA_ABSENT) {
-        const struct recent_range range = {RECENT_TASKS, owner,
-                                           params.since == SCHEMA_ABSENT ? 0 : params.since,
-                                           params.after, params.limit};
+        const struct recent_range range = {
+            RECENT_TASKS, owner,        params.since == SCHEMA_ABSENT ? 0 : params.since,
+            UINT64_MAX,   params.after, params.limit};
         return recent_answer(query, &range, write_recent, &params);
     }
     task_order_key(&prefix, params.on, owner);

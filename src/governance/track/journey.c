@@ -101,6 +101,7 @@ static uint8_t lists_of(const struct journey *journey)
 {
     bool open = journey->state == JOURNEY_ACTIVE || journey->state == JOURNEY_RETURNED;
     unsigned lists = journey->state == JOURNEY_RETURNED ? 1u << LIST_AUTHOR : 0u;
+    lists |= open ? 1u << LIST_OPEN : 0u;
     lists |= open && journey->admits != 0 ? 1u << LIST_APPLICATIONS : 0u;
     if (journey->state == JOURNEY_ACTIVE) {
         lists |= journey->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
@@ -124,17 +125,26 @@ static void list_key(struct key *key, enum journey_list list, uint32_t author)
     }
 }
 
+static void entry_key(struct key *key, enum journey_list list, const struct journey *journey)
+{
+    if (list == LIST_OPEN) {
+        key_of_id(key, KEY_JOURNEY_OPEN, journey->id);
+        return;
+    }
+    list_key(key, list, journey->author);
+    key_u32(key, journey->number);
+}
+
 /* Puts the journey into the lists with these bits, and removes it from the others. */
 static enum conclave_code update_lists(struct model_context *context, struct journey *journey,
                                        uint8_t lists)
 {
     enum conclave_code code = CONCLAVE_OK;
-    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_APPLICATIONS; list++) {
+    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_OPEN; list++) {
         bool was = (journey->lists & (1u << list)) != 0;
         bool is = (lists & (1u << list)) != 0;
         struct key key;
-        list_key(&key, (enum journey_list)list, journey->author);
-        key_u32(&key, journey->number);
+        entry_key(&key, (enum journey_list)list, journey);
         if (is && !was) {
             code = store_put_empty(context->transaction, &key);
         } else if (was && !is) {
@@ -195,6 +205,7 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
 void journey_scan(struct scan *scan, enum journey_list list, uint32_t author)
 {
     struct key prefix;
+    ASSERT(list != LIST_OPEN);
     list_key(&prefix, list, author);
     prefix.size = is_by_author(list) && author == 0 ? prefix.size - 4 : prefix.size;
     scan_begin(scan, &prefix);

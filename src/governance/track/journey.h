@@ -114,12 +114,13 @@ enum journey_list {
     LIST_REVIEWS = 1, /* active journeys in a review */
     LIST_STUCK,       /* active journeys that wait for a chair */
     LIST_AUTHOR, /* for each author: journeys that wait for a revision, or are in a work step */
-    LIST_APPLICATIONS /* for each author: open applications */
+    LIST_APPLICATIONS, /* for each author: open applications */
+    LIST_OPEN          /* active and returned journeys, by id; read by proposal/underway.c */
 };
 
-/* Start a scan of one of the lists, and read its next journey. journey_next returns NOT_FOUND at
- * the end. For LIST_AUTHOR and LIST_APPLICATIONS, `author` is a member number, or 0 for all
- * authors. For other lists it is 0. */
+/* Start a scan of one of the lists except LIST_OPEN, and read its next journey. journey_next
+ * returns NOT_FOUND at the end. For LIST_AUTHOR and LIST_APPLICATIONS, `author` is a member number,
+ * or 0 for all authors. For other lists it is 0. */
 void journey_scan(struct scan *scan, enum journey_list list, uint32_t author);
 enum conclave_code journey_next(struct kv_transaction *transaction, struct scan *scan,
                                 struct journey *journey) MUST_USE;

@@ -69,15 +69,6 @@ enum conclave_code travel_write(struct kv_transaction *transaction, const struct
     return code;
 }
 
-enum conclave_code travel_is_active(struct kv_transaction *transaction, uint32_t proposal,
-                                    bool *active)
-{
-    struct journey journey;
-    enum conclave_code code = journey_load(transaction, proposal, NULL, &journey);
-    *active = code == CONCLAVE_OK && journey.state == JOURNEY_ACTIVE;
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-}
-
 /* --- Lists --- */
 
 /* Data that the items of one list share. */

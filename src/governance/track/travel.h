@@ -59,10 +59,6 @@ enum conclave_code travel_task_finished(struct model_context *context, struct sl
 enum conclave_code travel_commented(struct model_context *context, struct slice proposal,
                                     uint32_t author) MUST_USE;
 
-/* Sets `active` to whether the proposal is in a step of its track. */
-enum conclave_code travel_is_active(struct kv_transaction *transaction, uint32_t proposal,
-                                    bool *active) MUST_USE;
-
 /* Writes the pairs `track` and `step` of a proposal in an answer. */
 #define TRAVEL_PAIRS 2u
 enum conclave_code travel_write(struct kv_transaction *transaction, const struct proposal *proposal,
