@@ -16,7 +16,7 @@ const WEEK_MS = 7 * DAY_MS;
 export const PATIENCE_MS = 60_000;
 const IN_FLIGHT = 256; // LIMIT_CONNECTION_QUEUE
 
-// The size 1x. The past has PROPOSALS, each with its review, comments, poll and task. The last of them are spread over WEEKS.
+// The size 1x. The past has PROPOSALS, each with its review, comments, poll and task. They are spread over WEEKS.
 const MEMBERS = 100;
 const PROPOSALS = 100;
 const WEEKS = 25;
@@ -64,7 +64,7 @@ export class Hive {
     Object.assign(hive, { programs, directory, chairKey: path.join(directory, 'chair.key'), site: `http://127.0.0.1:${base + 250}` });
     hive.environment = { LD_PRELOAD: path.join(binaryDirectory, 'chaos-clock.so'), CHAOS_CLOCK_FILE: path.join(directory, 'clock') };
     hive.commandEnvironment = { ...hive.environment, CONCLAVE_ENDPOINTS: endpoint, CONCLAVE_KEY: hive.chairKey, CONCLAVE_RECEIPTS: 'off' };
-    hive.setClock(-(WEEKS + size + 2) * WEEK_MS);
+    hive.setClock(-(WEEKS + size + 3) * WEEK_MS);
     const founded = await run(path.join(programs, 'conclave'),
       ['init', '--name', 'hive', '--chair', 'chair', '--node', `1=127.0.0.1:${base + 1},${endpoint}`, '--out', directory], { environment: hive.commandEnvironment });
     if (founded.status !== 0) throw new Error(`conclave init: ${founded.error}`);
@@ -165,7 +165,7 @@ export class Hive {
     await this.submit('chair', 'meeting.call', { id: `meeting-${numbers[0]}`, title: 'A meeting', at: this.now() + HOUR_MS, for_ms: HOUR_MS });
   }
 
-  // Makes a past of this size, which ends 12 hours ago. Its last WEEKS are the same in each size. A larger past began earlier.
+  // Makes a past of this size, which ends 12 hours ago. Its first day and its last two quarters are the same in each size.
   async makePast(size) {
     await this.#admit(MEMBERS, 0);
     await this.submit('chair', 'policy.put', { id: 'usual', policy: { method: 'yesno', pass: [1, 2, '>'] } });
@@ -173,11 +173,12 @@ export class Hive {
       { name: 'review', kind: 'review', by: 'general', approvals: 1, within: WEEK_MS },
       { name: 'vote', kind: 'vote', policy: 'usual', open_for: WEEK_MS },
       { name: 'work', kind: 'work', within: WEEK_MS }] } });
-    const rounds = [...times(size - 1, () => PROPOSALS), ...times(WEEKS, () => PROPOSALS / WEEKS)];
+    const rounds = [PROPOSALS / WEEKS, ...times(size - 1, () => PROPOSALS), ...times(WEEKS - 1, () => PROPOSALS / WEEKS)];
     let next = 1;
     for (const [round, count] of rounds.entries()) {
       const weeksAgo = rounds.length - 1 - round;
-      this.setClock(-(weeksAgo < WEEKS ? weeksAgo : weeksAgo + 2) * WEEK_MS - 12 * HOUR_MS);
+      this.setClock(-(weeksAgo < WEEKS - 1 ? weeksAgo : weeksAgo + 3) * WEEK_MS - 12 * HOUR_MS);
+      this.firstDay ??= new Date(this.now()).toISOString().slice(0, 10);
       await this.#decide(times(count, (n) => n, next));
       next += count;
     }

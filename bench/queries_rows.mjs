@@ -123,6 +123,7 @@ export const READS = [
   ['todo', '`conclave todo` †', command('todo')],
   ['reports', '`conclave report --period day` †', command('report', '--period', 'day')],
   ['reports', '`conclave report --period quarter` †', command('report', '--period', 'quarter')],
+  ['reports', '`conclave report` of the first day †', (hive) => command('report', '--period', hive.firstDay)(hive)],
   ['meetings', '`conclave meeting agenda` †', command('meeting', 'agenda')],
   ['meetings', '`conclave calendar` †', command('calendar')],
   ['pages', 'home †', page('/')],

@@ -65,17 +65,53 @@ static bool group_decisions(struct facts *facts)
     return true;
 }
 
+/* Returns the params for a list of all that happened in the two periods, and of the open polls.
+ * With `recent`, the node finds these items by an index. Without the index, it ignores `recent`. */
+static json_t *recent_params(const struct facts *facts)
+{
+    return json_pack("{s:I, s:I, s:b}", "since", (json_int_t)facts->periods[PERIOD_BEFORE].since_ms,
+                     "until", (json_int_t)facts->period->until_ms, "recent", 1);
+}
+
+bool facts_load_proposal(const struct facts *facts, const char *id)
+{
+    if (id[0] == '\0' || facts_proposal(facts, id) != NULL) {
+        return true;
+    }
+    json_t *proposal = facts->source->ask(facts->source->context, "proposal.get",
+                                          json_pack("{s:s, s:b}", "id", id, "brief", 1));
+    return proposal != NULL && json_object_set_new(facts->proposals, id, proposal) == 0;
+}
+
+/* Loads the proposals that were submitted in the two periods, those that are underway, and those
+ * that were decided in the periods. Call this after the decisions are loaded. */
+static bool load_proposals(struct facts *facts)
+{
+    const struct report_source *source = facts->source;
+    if (!facts->has_version_4) { /* its nodes may know no filters */
+        return source_list(source, "proposal.list", json_object(), "id", source_add_by_id,
+                           facts->proposals);
+    }
+    bool good = source_list(source, "proposal.list", recent_params(facts), "id", source_add_by_id,
+                            facts->proposals) &&
+                source_list(source, "proposal.list", json_pack("{s:b}", "underway", 1), "id",
+                            source_add_by_id, facts->proposals);
+    for (size_t i = 0; good && i < json_array_size(facts->decisions); i++) {
+        const json_t *tally = json_object_get(json_array_get(facts->decisions, i), "tally");
+        good = facts_load_proposal(facts, convert_text(tally, "proposal"));
+    }
+    return good;
+}
+
 static bool load_lists(struct facts *facts)
 {
     const struct report_source *source = facts->source;
-    json_int_t since = (json_int_t)facts->periods[PERIOD_BEFORE].since_ms;
-    return source_list(source, "poll.list", json_pack("{s:I}", "since", since), "id",
-                       source_add_by_id, facts->polls) &&
-           source_list(source, "decision.list", json_pack("{s:I}", "since", since), "id",
-                       source_append, facts->decisions) &&
+    return source_list(source, "poll.list", recent_params(facts), "id", source_add_by_id,
+                       facts->polls) &&
+           source_list(source, "decision.list", recent_params(facts), "id", source_append,
+                       facts->decisions) &&
            order_in_place(&facts->decisions, "time", "id") && group_decisions(facts) &&
-           source_list(source, "proposal.list", json_object(), "id", source_add_by_id,
-                       facts->proposals) &&
+           load_proposals(facts) &&
            (!facts->has_version_4 ||
             source_list(source, "task.list", json_pack("{s:b}", "unfinished", 1), "place",
                         source_append, facts->tasks));
@@ -94,11 +130,47 @@ static struct counts *counts_at(struct facts *facts, uint64_t time_ms)
     return NULL;
 }
 
+/* Adds a poll that ended after the period to `polls`. Does nothing if the poll is there already, or
+ * `id` is empty. */
+static bool load_poll(struct facts *facts, const char *id)
+{
+    if (id[0] == '\0' || facts_poll(facts, id) != NULL) {
+        return true;
+    }
+    json_t *poll =
+        facts->source->ask(facts->source->context, "poll.get", json_pack("{s:s}", "id", id));
+    bool ended_before = strcmp(convert_text(poll, "state"), "open") !=
+                            0 && /* log time was set back */
+                        convert_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
+    bool good = poll != NULL && (ended_before || json_object_set(facts->polls, id, poll) == 0);
+    json_decref(poll);
+    return good;
+}
+
+/* Loads the polls about the proposals of both periods, because imported ones are not counted. */
+static bool load_polls_of_proposals(struct facts *facts)
+{
+    const char *id;
+    json_t *proposal;
+    json_object_foreach(facts->proposals, id, proposal)
+    {
+        if (counts_at(facts, convert_u64(proposal, "time")) != NULL &&
+            !load_poll(facts, convert_text(proposal, "poll"))) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static bool take_event(void *context, json_t *event)
 {
     struct facts *facts = context;
     struct counts *counts = counts_at(facts, convert_u64(event, "time"));
-    return counts == NULL || convert_u64(event, "index") > facts->index ||
+    if (counts == NULL || convert_u64(event, "index") > facts->index) {
+        return true;
+    }
+    bool is_ballot = strcmp(convert_text(event, "type"), "ballot.in") == 0;
+    return (!is_ballot || load_poll(facts, convert_text(event, "poll"))) &&
            counts_add_event(counts, facts, event);
 }
 
@@ -106,8 +178,8 @@ static bool count_events(struct facts *facts)
 {
     uint64_t stored_ms = UINT64_MAX;
     if (facts->has_version_4 &&
-        !source_events(facts->source, facts->periods[PERIOD_BEFORE].since_ms, &stored_ms,
-                       take_event, facts)) {
+        !source_events(facts->source, facts->periods[PERIOD_BEFORE].since_ms,
+                       facts->period->until_ms, &stored_ms, take_event, facts)) {
         return false;
     }
     for (size_t i = 0; i < PERIODS; i++) {
@@ -163,7 +235,7 @@ bool facts_open(struct facts *facts, const struct report_source *source,
     good = counts_open(&facts->periods[PERIOD_BEFORE], before_ms, period->since_ms) && good;
     good = good && facts->decisions != NULL && facts->decided != NULL && facts->polls != NULL &&
            facts->proposals != NULL && facts->tasks != NULL && load_cluster(facts) &&
-           load_lists(facts) && count_events(facts);
+           load_lists(facts) && load_polls_of_proposals(facts) && count_events(facts);
     if (good) {
         count_objects(facts);
     }

@@ -55,10 +55,10 @@ struct facts {
     uint64_t index;  /* log index of the last entry */
     uint64_t now_ms; /* log time of the last entry */
     bool has_version_4;
-    json_t *decisions; /* since the previous period began, oldest first */
+    json_t *decisions; /* at least those of the two periods, oldest first */
     json_t *decided;   /* id of a poll -> its decisions */
-    json_t *polls;     /* id -> poll; open, or ended since the previous period began */
-    json_t *proposals; /* id -> proposal, for all proposals */
+    json_t *polls;     /* id -> poll; open, or with ballots, proposals or an end in the periods */
+    json_t *proposals; /* id -> proposal; underway, or submitted or decided in the periods */
     json_t *tasks;     /* unfinished tasks, by deadline */
     struct counts periods[PERIODS];
 };
@@ -72,6 +72,10 @@ void facts_close(struct facts *facts);
 /* Return a poll or a proposal, or NULL. */
 const json_t *facts_poll(const struct facts *facts, const char *id);
 const json_t *facts_proposal(const struct facts *facts, const char *id);
+
+/* Adds an earlier proposal to `proposals`, unless it is there already or `id` is empty. Returns
+ * false after an error. */
+bool facts_load_proposal(const struct facts *facts, const char *id) MUST_USE;
 
 /* Returns whether the poll holds imported minutes. */
 bool facts_is_imported(const json_t *poll);

@@ -102,7 +102,9 @@ static bool add_superseded(const struct facts *facts, const char *id, const json
                            json_pack("{s:s, s:s}", "poll", poll, "question", id + size + 1));
     bool good = decision != NULL;
     if (good && strcmp(convert_text(decision, "superseded_by"), convert_text(by, "id")) == 0) {
-        good = json_array_append_new(
+        const json_t *tally = json_object_get(decision, "tally");
+        good = facts_load_proposal(facts, convert_text(tally, "proposal")) &&
+               json_array_append_new(
                    superseded, json_pack("{s:s, s:s, s:s, s:I}", "id", id, "title",
                                          lists_title(facts, decision), "by", convert_text(by, "id"),
                                          "time", (json_int_t)convert_u64(by, "time"))) == 0;
@@ -119,9 +121,10 @@ static bool add_all_superseded(const struct facts *facts, const json_t *by, json
     const json_t *replaces = json_object_get(tally, "replaces");
     bool good = add_superseded(facts, convert_text(tally, "supersedes"), by, superseded);
     for (size_t i = 0; good && i < json_array_size(replaces); i++) {
-        const json_t *proposal = facts_proposal(facts, convert_item_text(replaces, i));
-        const json_t *standing = json_object_get(proposal, "standing");
-        good = add_superseded(facts, convert_text(standing, "decision"), by, superseded);
+        const char *id = convert_item_text(replaces, i);
+        good = facts_load_proposal(facts, id);
+        const json_t *standing = json_object_get(facts_proposal(facts, id), "standing");
+        good = good && add_superseded(facts, convert_text(standing, "decision"), by, superseded);
     }
     return good;
 }

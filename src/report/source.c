@@ -43,13 +43,13 @@ bool source_list(const struct report_source *source, const char *method, json_t 
     return good;
 }
 
-bool source_events(const struct report_source *source, uint64_t since_ms, uint64_t *stored_ms,
-                   source_item *item, void *context)
+bool source_events(const struct report_source *source, uint64_t since_ms, uint64_t until_ms,
+                   uint64_t *stored_ms, source_item *item, void *context)
 {
     bool more = true;
     bool good = true;
-    json_t *params =
-        json_pack("{s:I, s:i}", "since", (json_int_t)since_ms, "limit", (int)LIMIT_PAGE_ITEMS);
+    json_t *params = json_pack("{s:I, s:I, s:i}", "since", (json_int_t)since_ms, "until",
+                               (json_int_t)until_ms, "limit", (int)LIMIT_PAGE_ITEMS);
     while (good && more) {
         json_t *page = params == NULL ? NULL : ask_page(source, "event.list", params);
         const json_t *next = json_object_get(page, "next");
@@ -57,9 +57,9 @@ bool source_events(const struct report_source *source, uint64_t since_ms, uint64
         more = convert_bool(page, "more");
         *stored_ms = convert_u64(page, "stored_since");
         json_decref(params);
-        params = json_pack("{s:I, s:I, s:i}", "from", (json_int_t)convert_item_u64(next, 0),
-                           "position", (json_int_t)convert_item_u64(next, 1), "limit",
-                           (int)LIMIT_PAGE_ITEMS);
+        params = json_pack("{s:I, s:I, s:I, s:i}", "from", (json_int_t)convert_item_u64(next, 0),
+                           "position", (json_int_t)convert_item_u64(next, 1), "until",
+                           (json_int_t)until_ms, "limit", (int)LIMIT_PAGE_ITEMS);
         json_decref(page);
     }
     json_decref(params);

@@ -13,10 +13,10 @@ typedef bool source_item(void *context, json_t *item);
 bool source_list(const struct report_source *source, const char *method, json_t *params,
                  const char *cursor, source_item *item, void *context) MUST_USE;
 
-/* Passes all events since the log time `since_ms` to `item`. Sets `stored_ms` to the log time since
- * which events are stored, or to 0 if all are. */
-bool source_events(const struct report_source *source, uint64_t since_ms, uint64_t *stored_ms,
-                   source_item *item, void *context) MUST_USE;
+/* Passes all events from the log time `since_ms` to `until_ms` to `item`, and possibly others. Sets
+ * `stored_ms` to the log time since which events are stored, or to 0 if all are. */
+bool source_events(const struct report_source *source, uint64_t since_ms, uint64_t until_ms,
+                   uint64_t *stored_ms, source_item *item, void *context) MUST_USE;
 
 /* Appends an item to the array `context`. */
 bool source_append(void *context, json_t *item) MUST_USE;

@@ -162,8 +162,9 @@ static const json_t *find_closest(const struct facts *facts, const json_t *decid
     json_array_foreach(facts->decisions, i, decision)
     {
         uint64_t margin = margin_of(decision);
-        const json_t *item = margin < smallest ? find_decided(decided, convert_text(decision, "id"))
-                                               : NULL;
+        bool is_closer = margin < smallest &&
+                         counts_has(&facts->periods[PERIOD_NOW], convert_u64(decision, "time"));
+        const json_t *item = is_closer ? find_decided(decided, convert_text(decision, "id")) : NULL;
         if (item != NULL && !convert_bool(item, "imported")) {
             closest = decision;
             smallest = margin;

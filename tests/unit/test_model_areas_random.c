@@ -21,6 +21,7 @@
 #include "support/scratch.h"
 #include "unit/support/long_names.h"
 #include "unit/support/model_audit.h"
+#include "unit/support/model_filters.h"
 #include "unit/support/model_journeys.h"
 #include "unit/support/model_lists.h"
 #include "unit/support/random_rule.h"
@@ -589,11 +590,12 @@ static void apply_one(void)
 static void ask_all(void)
 {
     for (unsigned i = 0; i < MEMBERS; i++) {
-        json_decref(model_ask(&fixture, "todo", "{'member': '%s', 'limit': 1000}", members[i]));
+        model_check_short_todo(&fixture, members[i]);
     }
     model_check_journeys(&fixture);
     json_decref(model_ask(&fixture, "decision.list", "{'in_force': true}"));
     model_check_lists(&fixture);
+    model_check_filters(&fixture);
 }
 
 static void begin(unsigned version, const char *directory)
@@ -631,6 +633,7 @@ static uint64_t first_seed = 1, last_seed = 4;
 static void random_commands(void **state)
 {
     (void)state;
+    unsigned earlier_proposals = 0;
     for (uint64_t seed = first_seed; seed <= last_seed; seed++) {
         random_seed(seed);
         print_message("seed %u\n", (unsigned)seed);
@@ -661,6 +664,9 @@ static void random_commands(void **state)
             if (i % 4 == 0 && upgraded) {
                 ask_all();
             }
+            if (i % 16 == 0 && upgraded) {
+                earlier_proposals += model_check_report(&fixture, i % 3 * 150, 1 + i % 7 * 100);
+            }
         }
         model_check_threads(&fixture, comments);
         model_check_events(&fixture, random_in(0, 2000000000));
@@ -669,6 +675,8 @@ static void random_commands(void **state)
         model_close(&fixture);
         scratch_remove(directory);
     }
+    print_message("reports asked for %u earlier proposals\n", earlier_proposals);
+    assert_true(earlier_proposals > 0);
     for (size_t i = 0; kinds[i].kind[0] != '\0'; i++) {
         print_message("%s: %u accepted\n", kinds[i].kind, kinds[i].accepted);
         assert_true(kinds[i].accepted > 0);

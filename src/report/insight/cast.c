@@ -122,9 +122,10 @@ static bool read_replaced(struct cast *cast, const struct report_source *source,
                             .last = last,
                             .found = json_array(),
                             .wanted = cast->replaced};
-    bool good = search.found != NULL && (source_events(source, convert_u64(poll->poll, "opened_at"),
-                                                       &stored_ms, take_event, &search) ||
-                                         search.is_over);
+    bool good = search.found != NULL &&
+                (source_events(source, convert_u64(poll->poll, "opened_at"), INT64_MAX, &stored_ms,
+                               take_event, &search) ||
+                 search.is_over);
     if (good && json_array_size(search.found) < search.wanted) {
         cast->missing = search.seen == CAST_EVENTS_MAX ? "many" : "not_stored";
     } else if (good) {

@@ -1,0 +1,153 @@
+/* See model_filters.h. */
+#include "unit/support/model_filters.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "json/convert.h"
+#include "report/source.h"
+
+struct asking {
+    struct model_fixture *fixture;
+    bool ignores_filters; /* answers as a node without the indexes would */
+    unsigned page_items;  /* replaces the limit of lists; 0: does not */
+    unsigned brief_count; /* queries for a proposal without its text */
+};
+
+static json_t *ask(void *context, const char *method, json_t *params)
+{
+    struct asking *asking = context;
+    struct buffer packed, answer;
+    params = params == NULL ? json_object() : params;
+    if (asking->ignores_filters) {
+        (void)json_object_del(params, "recent");
+        (void)json_object_del(params, "underway");
+        (void)json_object_del(params, "until");
+        if (strcmp(method, "proposal.list") == 0) {
+            (void)json_object_del(params, "since");
+        }
+    }
+    if (asking->page_items > 0) {
+        assert_int_equal(json_object_set_new(params, "limit", json_integer(asking->page_items)), 0);
+    }
+    asking->brief_count += strcmp(method, "proposal.get") == 0 && convert_bool(params, "brief");
+    buffer_init(&packed, LIMIT_QUERY_BYTES);
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    model_pack(&packed, params);
+    assert_int_equal(
+        model_ask_packed(asking->fixture, slice_of_text(method), buffer_slice(&packed), &answer),
+        CONCLAVE_OK);
+    json_t *json = convert_packed_to_json(buffer_slice(&answer));
+    buffer_close(&packed);
+    buffer_close(&answer);
+    json_decref(params);
+    return json;
+}
+
+/* --- Lists --- */
+
+/* Returns all items of a list. Takes the reference to `params`. */
+static json_t *read_list(struct model_fixture *fixture, const char *method, json_t *params,
+                         unsigned page_items)
+{
+    struct asking asking = {.fixture = fixture, .page_items = page_items};
+    const struct report_source source = {.context = &asking, .ask = ask};
+    json_t *items = json_array();
+    assert_true(source_list(&source, method, params, "id", source_append, items));
+    return items;
+}
+
+static bool is_underway(const json_t *proposal)
+{
+    const char *stage = convert_text(proposal, "stage");
+    const char *state = convert_text(json_object_get(proposal, "step"), "state");
+    return strcmp(stage, "submitted") == 0 || strcmp(stage, "voting") == 0 ||
+           strcmp(stage, "revision") == 0 || strcmp(state, "active") == 0 ||
+           strcmp(state, "returned") == 0;
+}
+
+static bool is_applicant(const json_t *member)
+{
+    return strcmp(convert_text(member, "status"), "applicant") == 0;
+}
+
+/* Expects the list with the flag `filter` to have each wanted item once. Reads small pages. */
+static void check_filter(struct model_fixture *fixture, const char *method, const char *filter,
+                         bool (*is_wanted)(const json_t *item))
+{
+    json_t *all = read_list(fixture, method, json_object(), 0);
+    json_t *filtered = read_list(fixture, method, json_pack("{s:b}", filter, 1), 3);
+    json_t *by_id = json_object();
+    size_t i;
+    size_t wanted = 0;
+    json_t *item;
+    json_array_foreach(filtered, i, item)
+    {
+        assert_true(source_add_by_id(by_id, item));
+    }
+    json_array_foreach(all, i, item)
+    {
+        wanted += is_wanted(item);
+        assert_int_equal(json_equal(json_object_get(by_id, convert_text(item, "id")), item),
+                         is_wanted(item));
+    }
+    assert_int_equal(json_array_size(filtered), wanted);
+    json_decref(by_id);
+    json_decref(filtered);
+    json_decref(all);
+}
+
+void model_check_filters(struct model_fixture *fixture)
+{
+    check_filter(fixture, "proposal.list", "underway", is_underway);
+    check_filter(fixture, "member.list", "applicants", is_applicant);
+}
+
+void model_check_short_todo(struct model_fixture *fixture, const char *member)
+{
+    json_t *whole = model_ask(fixture, "todo", "{'member': '%s', 'limit': 1000}", member);
+    size_t count = json_array_size(model_at(whole, "items"));
+    for (size_t limit = 1; limit <= 3; limit++) {
+        json_t *part = model_ask(fixture, "todo", "{'member': '%s', 'limit': %zu}", member, limit);
+        const json_t *items = model_at(part, "items");
+        assert_int_equal(json_array_size(items), count < limit ? count : limit);
+        assert_int_equal(json_is_true(model_at(part, "more")), count > limit);
+        for (size_t i = 0; i < json_array_size(items); i++) {
+            assert_true(
+                json_equal(json_array_get(items, i), json_array_get(model_at(whole, "items"), i)));
+        }
+        json_decref(part);
+    }
+    json_decref(whole);
+}
+
+/* --- Reports --- */
+
+static json_t *make_report(struct asking *asking, const struct report_period *period)
+{
+    const struct report_source source = {.context = asking, .ask = ask};
+    json_t *report = report_make(&source, period);
+    assert_non_null(report);
+    return report;
+}
+
+unsigned model_check_report(struct model_fixture *fixture, uint64_t ago_ms, uint64_t length_ms)
+{
+    uint64_t now_ms = model_now(fixture);
+    uint64_t until_ms = (now_ms > ago_ms ? now_ms - ago_ms : 0) + 1;
+    const struct report_period period = {"", until_ms > length_ms ? until_ms - length_ms : 0,
+                                         until_ms};
+    struct asking usual = {.fixture = fixture};
+    struct asking whole = {.fixture = fixture, .ignores_filters = true};
+    json_t *report = make_report(&usual, &period);
+    json_t *expected = make_report(&whole, &period);
+    assert_true(json_equal(report, expected));
+    assert_int_equal(whole.brief_count, 0);
+    json_decref(report);
+    json_decref(expected);
+    return usual.brief_count;
+}
