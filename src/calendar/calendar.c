@@ -45,6 +45,12 @@ static json_t *cancelled_polls(const struct event_view *view)
     return json_pack("{s:s}", "state", "cancelled");
 }
 
+static json_t *underway(const struct event_view *view)
+{
+    (void)view;
+    return json_pack("{s:b}", "underway", 1);
+}
+
 static json_t *unfinished_tasks(const struct event_view *view)
 {
     (void)view;
@@ -63,7 +69,7 @@ static const struct list lists[] = {
     {"meeting.list", "id", NULL, all, {event_of_meeting}},
     {"poll.list", "id", "member", open_polls, {event_of_poll}},
     {"poll.list", "id", "member", cancelled_polls, {event_of_poll}},
-    {"proposal.list", "id", NULL, all, {event_of_step, event_of_report}},
+    {"proposal.list", "id", NULL, underway, {event_of_step, event_of_report}},
     {"task.list", "place", "owner", unfinished_tasks, {event_of_task}},
     {"task.list", "place", "owner", finished_tasks, {event_of_task}},
 };

@@ -262,7 +262,7 @@ static void tasks(void **state)
                         "meeting.list {\"limit\":1000}\n"
                         "poll.list {\"limit\":1000,\"state\":\"open\"}\n"
                         "poll.list {\"limit\":1000,\"state\":\"cancelled\"}\n"
-                        "proposal.list {\"limit\":1000}\n"
+                        "proposal.list {\"limit\":1000,\"underway\":true}\n"
                         "task.list {\"limit\":1000,\"unfinished\":true}\n"
                         "task.list {\"after\":\"p2\",\"limit\":1000,\"unfinished\":true}\n"
                         "task.list {\"finished_since\":1782950400000,\"limit\":1000}\n");
@@ -323,7 +323,7 @@ static void steps_of_proposals(void **state)
         "meeting.list {\"limit\":1000}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"open\"}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"cancelled\"}\n"
-        "proposal.list {\"limit\":1000}\n"
+        "proposal.list {\"limit\":1000,\"underway\":true}\n"
         "task.list {\"limit\":1000,\"owner\":\"ada\",\"unfinished\":true}\n"
         "task.list {\"finished_since\":1782950400000,\"limit\":1000,\"owner\":\"ada\"}\n");
 }

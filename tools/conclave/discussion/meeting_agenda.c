@@ -145,6 +145,7 @@ static int add_sections(struct agenda *agenda)
     }
     if (status == 0) {
         body_init(&params);
+        body_bool(&params, "underway", true);
         status = add_section(agenda, "steps", "proposal.list", "id", &params);
     }
     if (status == 0) {
@@ -156,6 +157,7 @@ static int add_sections(struct agenda *agenda)
     if (status == 0) {
         body_init(&params);
         body_u64(&params, "since", agenda->since_ms);
+        body_bool(&params, "recent", true); /* the node reads only these decisions */
         status = add_section(agenda, "decisions", "decision.list", "id", &params);
     }
     return status;
