@@ -9,6 +9,8 @@ const PAGE = 1000;
 /** If more members change at once, loading all members is cheaper. */
 const CHANGES_MOST = 50;
 
+const NONE = { members: /** @type {Map<string, Member>} */ (new Map()), complete: false, problem: null };
+
 /** @type {Map<string, Member>} */
 let members = new Map();
 /** @type {Set<() => void>} */
@@ -57,10 +59,11 @@ function update(events) {
   }
 }
 
-/** Returns the members that are loaded so far, by id, and whether these are all members. */
-export function useMembers() {
+/** Returns the members that are loaded so far, by id, and whether these are all members. Loads nothing until `wanted` is true. */
+export function useMembers(wanted = true) {
   const [, render] = useState(0);
   useEffect(() => {
+    if (!wanted) return undefined;
     const listener = () => render((count) => count + 1);
     if (listeners.size === 0) {
       stop = listen(update);
@@ -72,6 +75,6 @@ export function useMembers() {
       listeners.delete(listener);
       if (listeners.size === 0) stop();
     };
-  }, []);
-  return { members, complete, problem };
+  }, [wanted]);
+  return wanted ? { members, complete, problem } : NONE;
 }

@@ -17,6 +17,18 @@ export async function readList(path, params, cursor, most) {
   }
 }
 
+/** Reads the first pages of a list whose cursor is the id. The cluster limits its work for each page. So with a filter, a page can have few items or
+ * none although more follow. @param {string} path @param {Record<string, any>} params @param {number} pages */
+export async function readPages(path, params, pages) {
+  const items = [];
+  for (let after, count = 1; ; count++) {
+    const page = await get(path, { ...params, after });
+    items.push(...page.items);
+    after = page.next ?? page.items.at(-1)?.id;
+    if (!page.more || count === pages) return { items, more: page.more };
+  }
+}
+
 /** Returns the loaded part of a list, and `showMore`, which loads the next part.
  * @param {string} path @param {Record<string, any>} params @param {string} cursor @param {(event: import('./live.js').Event) => boolean} concerns */
 export function usePages(path, params, cursor, concerns) {

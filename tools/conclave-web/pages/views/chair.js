@@ -1,9 +1,8 @@
 // The start page of chairs: their to-do items, and links to all functions that only chairs have.
-import { useAnswer } from '../lib/answer.js';
-import { pathOf } from '../lib/api.js';
+import { useAnswer, useLoaded } from '../lib/answer.js';
+import { list, pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { useIdentity } from '../lib/keys.js';
-import { useMembers } from '../lib/members.js';
 import { Time } from '../lib/time.js';
 import { ChairsOnly } from '../parts/chairs_only.js';
 import { Badge, Empty, Loaded, Section } from '../parts/parts.js';
@@ -40,8 +39,9 @@ function OpenPolls() {
 }
 
 function Applicants() {
-  const { members } = useMembers();
-  const applicants = [...members.values()].filter((member) => member.status === 'applicant');
+  const listed = useLoaded('applicants', () => list('members', { applicants: true, limit: 1000 }, 'id'), (event) => event.type.startsWith('member.'));
+  /** @type {any[]} */
+  const applicants = (listed.value ?? []).filter((/** @type {any} */ { status }) => status === 'applicant'); // earlier releases ignore the filter
   return html`<${Section} title="Members"><p>People who are new here send you a link. Open it to admit them.</p>
     ${applicants.length > 0 && html`<h3>Applicants</h3><ul class="list">${applicants.map((member) => html`<li><a href=${`/${pathOf('members', member.id)}`}>${member.name || member.id}</a></li>`)}</ul>`}
     <p>To suspend somebody, or to change roles and classes, open the person in the <a href="/members">list of members</a>.</p></${Section}>`;

@@ -131,7 +131,7 @@ function Form({ policies, proposals, proposal }) {
 export function OpenPoll({ search }) {
   const policies = useAnswer('policies', { limit: 1000 }, (event) => event.type === 'policy.changed');
   // The cluster opens the votes of proposals on other tracks itself.
-  const proposals = useLoaded('proposals for polls', async () => (await list('proposals', { limit: 1000 }, 'id'))
+  const proposals = useLoaded('proposals for polls', async () => (await list('proposals', { underway: true, limit: 1000 }, 'id'))
     .filter(({ stage, step }) => step === null && (stage === 'submitted' || stage === 'revision')), (event) => event.type.startsWith('proposal.'));
   return html`<h1 tabindex="-1">Open a poll</h1><${ChairsOnly}><${Loaded} from=${policies}>${(/** @type {any} */ known) => html`<${Loaded} from=${proposals}>${(/** @type {any[]} */ open) => html`
     <${Form} policies=${known.items} proposals=${open} proposal=${search.get('proposal') ?? ''} />`}</${Loaded}>`}</${Loaded}></${ChairsOnly}>`;

@@ -1,10 +1,11 @@
 // A member: their votes with reasons, proposals, tasks and keys.
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.js';
-import { get, list, pathOf, Problem } from '../lib/api.js';
+import { get, pathOf, Problem } from '../lib/api.js';
 import { answerWords } from '../lib/entries.js';
 import { html } from '../lib/html.js';
 import { keyText } from '../lib/keys.js';
+import { readPages } from '../lib/pages.js';
 import { aboutMember, labelWords, STATUSES } from '../lib/people.js';
 import { useReader } from '../lib/reader.js';
 import { fromHex } from '../lib/sign.js';
@@ -18,6 +19,7 @@ import { ManageMember } from './member_manage.js';
 import { Since } from './keys_own.js';
 
 const PAGE = 10;
+const PROPOSALS_PAGE = 50;
 const TONES = /** @type {Record<string, 'good' | 'bad' | ''>} */ ({ yes: 'good', no: 'bad' });
 
 /** Adds the member's ballot to a poll, and the questions if it has several. @param {any} poll @param {string} member */
@@ -31,10 +33,17 @@ async function withBallot(poll, member) {
   return { poll, ballot, questions };
 }
 
-/** Returns the latest polls with the member on their roll. @param {string} member @param {number} most */
-async function recordOf(member, most) {
-  const polls = (await list('polls', { member, limit: 1000 }, 'id')).sort((a, b) => b.opened_at - a.opened_at || b.number - a.number);
-  return { total: polls.length, items: await Promise.all(polls.slice(0, most).map((poll) => withBallot(poll, member))) };
+/** Returns the latest polls with the member on their roll. @param {string} member @param {number} pages */
+async function recordOf(member, pages) {
+  const { items, more } = await readPages('polls', { member, newest: true, limit: PAGE }, pages);
+  return { items: await Promise.all(items.map((poll) => withBallot(poll, member))), more };
+}
+
+/** Returns the member's latest proposals, the undecided ones first. The cluster's search also finds other fields than the author.
+ * @param {string} member @param {number} pages */
+async function proposalsOf(member, pages) {
+  const { items, more } = await readPages('proposals', { search: member, recent: true, limit: PROPOSALS_PAGE }, pages);
+  return { items: items.filter(({ author }) => author === member), more };
 }
 
 /** Shows an answer. `question` is missing if it is the only one of its poll, and has no options. @param {{answer: any, question?: any}} props */
@@ -51,20 +60,23 @@ const Vote = ({ item: { poll, ballot, questions } }) => html`<li class="stack ti
 
 /** @param {{member: string}} props */
 function Votes({ member }) {
-  const [most, setMost] = useState(PAGE);
-  const record = useLoaded(`votes ${most} ${member}`, () => recordOf(member, most), (event) => (event.type === 'ballot.in' && event.member === member) || event.type.startsWith('poll.'));
-  return html`<${Section} title="Votes"><${Loaded} from=${record}>${(/** @type {any} */ { total, items }) => (total === 0 ? html`<${Empty}>There was no vote since this member was admitted.</${Empty}>`
-    : html`<ul class="list">${items.map((/** @type {any} */ item) => html`<${Vote} key=${item.poll.id} item=${item} />`)}</ul>
-      ${total > items.length && html`<div><button onClick=${() => setMost(most + PAGE)}>Show earlier votes (${total - items.length})</button></div>`}`)}</${Loaded}></${Section}>`;
+  const [pages, setPages] = useState(1);
+  const record = useLoaded(`votes ${pages} ${member}`, () => recordOf(member, pages), (event) => (event.type === 'ballot.in' && event.member === member) || event.type.startsWith('poll.'));
+  return html`<${Section} title="Votes"><${Loaded} from=${record}>${(/** @type {any} */ { items, more }) => html`
+    ${items.length === 0 ? html`<${Empty}>${more ? 'This member was on the roll of none of the latest polls.' : 'There was no vote since this member was admitted.'}</${Empty}>`
+      : html`<ul class="list">${items.map((/** @type {any} */ item) => html`<${Vote} key=${item.poll.id} item=${item} />`)}</ul>`}
+    ${more && html`<div><button onClick=${() => setPages(pages + 1)}>Look for earlier votes</button></div>`}`}</${Loaded}></${Section}>`;
 }
 
 /** @param {{member: string}} props */
 function Proposals({ member }) {
-  const found = useLoaded(`proposals of ${member}`, async () => (await list('proposals', { limit: 1000 }, 'id')).filter(({ author }) => author === member).reverse(),
-    (event) => event.type.startsWith('proposal.'));
-  return html`<${Section} title="Proposals"><${Loaded} from=${found}>${(/** @type {any[]} */ items) => (items.length === 0 ? html`<${Empty}>None yet.</${Empty}>`
-    : html`<ul class="list">${items.map((proposal) => html`<li class="row spread"><a href=${`/${pathOf('proposals', proposal.id)}`}>${proposal.title}</a><${Badge} tone=${STAGES[proposal.stage].tone}>${STAGES[proposal.stage].name}</${Badge}></li>`)}</ul>`)}
-  </${Loaded}></${Section}>`;
+  const [pages, setPages] = useState(1);
+  const found = useLoaded(`proposals ${pages} ${member}`, () => proposalsOf(member, pages), (event) => event.type.startsWith('proposal.'));
+  return html`<${Section} title="Proposals"><${Loaded} from=${found}>${(/** @type {any} */ { items, more }) => html`
+    ${items.length === 0 ? html`<${Empty}>${more ? 'None of the latest proposals.' : 'None yet.'}</${Empty}>`
+      : html`<ul class="list">${items.map((/** @type {any} */ proposal) => html`<li class="row spread"><a href=${`/${pathOf('proposals', proposal.id)}`}>${proposal.title}</a>
+        <${Badge} tone=${STAGES[proposal.stage].tone}>${STAGES[proposal.stage].name}</${Badge}></li>`)}</ul>`}
+    ${more && html`<div><button onClick=${() => setPages(pages + 1)}>Look for earlier proposals</button></div>`}`}</${Loaded}></${Section}>`;
 }
 
 /** @param {{member: string}} props */

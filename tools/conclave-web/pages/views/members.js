@@ -1,5 +1,6 @@
 // The list of members, with a search that is fast for thousands of members.
 import { useMemo, useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.js';
 import { pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { useMembers } from '../lib/members.js';
@@ -49,11 +50,25 @@ const Row = ({ member }) => html`<li class="row spread"><span><${MemberLink} mem
     <span class="small quiet">${member.kind}</span>
     ${member.status !== 'active' && html`<${Badge} tone=${STATUSES[member.status]?.tone}>${member.status}</${Badge}>`}</span></li>`;
 
+/** Returns the first PAGE members and the number of all members. If `needsAll` is true, loads the others too. @param {boolean} needsAll */
+function useListed(needsAll) {
+  const concerns = (/** @type {import('../lib/live.js').Event} */ event) => event.type.startsWith('member.');
+  const first = useAnswer('members', { limit: PAGE }, concerns);
+  const isLarge = first.value?.more === true;
+  const cluster = useAnswer(isLarge ? 'cluster' : null, {}, concerns);
+  const { members, complete, problem } = useMembers(needsAll && isLarge);
+  /** @type {any[]} */
+  const all = useMemo(() => (members.size > 0 ? [...members.values()] : first.value?.items ?? []), [members, first.value]);
+  const total = complete || !isLarge ? all.length : Number(cluster.value?.counts.members ?? all.length);
+  return { all, total, complete: complete || first.value?.more === false, problem: first.problem ?? problem };
+}
+
 /** @param {{search: URLSearchParams}} props */
 export function Members({ search }) {
-  const { members, complete, problem } = useMembers();
   const [most, setMost] = useState(PAGE);
-  const all = useMemo(() => [...members.values()], [members]);
+  const [isUsed, setUsed] = useState(false); // the reader has begun to search, to filter, or to read on
+  const needsAll = isUsed || search.size > 0;
+  const { all, total, complete, problem } = useListed(needsAll);
   const values = useMemo(() => ({
     status: countValues(all, (member) => [member.status]), kind: countValues(all, (member) => [member.kind]), label: countValues(all, labels),
   }), [all]);
@@ -63,20 +78,22 @@ export function Members({ search }) {
     if (value) next.set(name, value);
     else next.delete(name);
     setMost(PAGE);
+    setUsed(true);
     navigate(`/members${next.size > 0 ? `?${next}` : ''}`, { replace: true });
   };
+  const count = needsAll ? found.length : total;
   return html`<h1 tabindex="-1">Members</h1>
     ${problem && html`<${Failure} problem=${problem} />`}
     <section class="card" aria-label="All members">
       <div class="filters"><div class="field"><label for="search">Search</label>
-          <input id="search" type="search" value=${search.get('q') ?? ''} placeholder="name or id" onInput=${(/** @type {any} */ event) => change('q', event.target.value)} /></div></div>
-      <details open=${FILTERS.some((name) => search.has(name))}><summary>Filter by status, kind, role or class</summary><div class="filters">
+          <input id="search" type="search" value=${search.get('q') ?? ''} placeholder="name or id" onFocus=${() => setUsed(true)} onInput=${(/** @type {any} */ event) => change('q', event.target.value)} /></div></div>
+      <details open=${FILTERS.some((name) => search.has(name))} onToggle=${() => setUsed(true)}><summary>Filter by status, kind, role or class</summary><div class="filters">
         <${Filter} name="status" title="Status" values=${values.status} search=${search} change=${change} />
         <${Filter} name="kind" title="Kind" values=${values.kind} search=${search} change=${change} />
         <${Filter} name="label" title="Role or class" values=${values.label} search=${search} change=${change} /></div></details>
-      <p class="quiet small" role="status">${complete || all.length > 0 ? `${found.length} of ${all.length} members${complete ? '' : ', more are loading …'}` : 'Loading …'}</p>
+      <p class="quiet small" role="status">${complete || all.length > 0 ? `${count} of ${total} members${complete || !needsAll ? '' : ', more are loading …'}` : 'Loading …'}</p>
       ${complete && found.length === 0 && html`<${Empty}>Nobody fits this search.</${Empty}>`}
       <ul class="list">${found.slice(0, most).map((member) => html`<${Row} key=${member.id} member=${member} />`)}</ul>
-      ${found.length > most && html`<p><button onClick=${() => setMost(most + PAGE)}>Show ${Math.min(PAGE, found.length - most)} more</button></p>`}
+      ${count > most && html`<p><button onClick=${() => { setUsed(true); setMost(most + PAGE); }}>Show ${Math.min(PAGE, count - most)} more</button></p>`}
     </section>`;
 }

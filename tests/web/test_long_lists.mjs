@@ -1,0 +1,65 @@
+// Tests that pages of a large cluster load only what they show, and the rest when the reader asks for it.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import test from 'node:test';
+import { submitAll } from '../process/support/chair.mjs';
+import { Cluster } from '../process/support/cluster.mjs';
+import { fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
+
+const times = (count, make) => Array.from({ length: count }, (_, i) => make(String(i).padStart(3, '0')));
+
+test('long lists', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const site = cluster.webUrl();
+  const submit = async (kind, bodies) => assert.deepEqual(await submitAll(cluster, await cluster.leader(), bodies.map((body) => ({ kind, body }))), { ok: bodies.length });
+  const poll = (id, title) => ({ id, title, open_for_ms: 86_400_000, questions: [{ id: 'q', title: 'Shall we?', policy: 'simple-majority' }] });
+  await submit('member.admit', times(249, (n) => ({ id: `m${n}`, key: Buffer.alloc(32, `m${n}`), status: n === '248' ? 'applicant' : 'active' })));
+  await submit('poll.open', [poll('first', 'The first poll')]);
+  await submit('poll.open', times(10, (n) => poll(`later-${n}`, 'A later poll')));
+  await submit('proposal.submit', [{ id: 'first', title: 'The first proposal', body: '' }]);
+  await submit('proposal.submit', times(50, (n) => ({ id: `later-${n}`, title: 'A later proposal', body: '' })));
+
+  const page = await open(await launch(t), site);
+  await signIn(page, site, path.join(cluster.data, 'chair.key'));
+  let requests = [];
+  page.on('request', (request) => requests.push(request.url().replace(`${site}/api/v1/`, '')));
+  const visit = (address) => {
+    requests = [];
+    return page.goto(site + address);
+  };
+  const listsOfMembers = () => [...new Set(requests.filter((request) => request.startsWith('members?')))];
+  const text = () => page.evaluate(() => document.body.innerText);
+
+  await t.test('all members are loaded only for a search', async () => {
+    await visit('/members');
+    await sees(page, '250 of 250 members');
+    assert.deepEqual(listsOfMembers(), ['members?limit=100']);
+    await press(page, 'Show 100 more');
+    await sees(page, 'm198');
+    await sees(page, 'Show 50 more');
+    await visit('/members');
+    await fillIn(page, 'Search', 'm24');
+    await sees(page, '9 of 250 members');
+    await visit('/members?status=applicant');
+    await sees(page, '1 of 250 members');
+  });
+
+  await t.test('chairs see applicants without loading all members', async () => {
+    await visit('/chair');
+    await sees(page, 'm248');
+    assert.deepEqual(listsOfMembers(), ['members?applicants=true&limit=1000']);
+  });
+
+  await t.test("a member's page has the latest votes and proposals", async () => {
+    await visit('/members/chair');
+    await sees(page, 'A later poll');
+    await sees(page, 'A later proposal');
+    assert.doesNotMatch(await text(), /The first/);
+    await press(page, 'Look for earlier votes');
+    await sees(page, 'The first poll');
+    await press(page, 'Look for earlier proposals');
+    await sees(page, 'The first proposal');
+    assert.doesNotMatch(await text(), /Look for earlier/);
+  });
+  assert.deepEqual(page.faults, []);
+});
