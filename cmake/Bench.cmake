@@ -33,6 +33,9 @@ if(BUILD_TESTING)
     # conclave-method-cost: ballots and closings by method.
     add_executable(conclave-method-cost "${PROJECT_SOURCE_DIR}/tests/budget/method_cost.c")
     target_link_libraries(conclave-method-cost PRIVATE conclave_test_support)
+    # conclave-verify-cost: the speed of libsodium, and large exports, for bench/verify.
+    add_executable(conclave-verify-cost "${PROJECT_SOURCE_DIR}/tests/budget/verify_cost.c")
+    target_link_libraries(conclave-verify-cost PRIVATE conclave_test_support)
     add_executable(conclaved-without-record EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/src/daemon/main.c"
         "${PROJECT_SOURCE_DIR}/src/consensus/apply.c") # linked before the library that has it too
     target_compile_definitions(conclaved-without-record PRIVATE CONCLAVE_WITHOUT_RECORD)

@@ -5,14 +5,15 @@
  * lines -> end line. A backup also has a proof line (optional) before the end line, and a checksum
  * line after it. The failure modes are: an invalid line (reported with file and line), a missing
  * end line (the file was cut off), and a fault that the auditor finds (reported with the log
- * index). */
+ * index).
+ *
+ * This thread reads and replays the log. Signatures are checked on all processors, a little later
+ * (verify_signatures.h). */
 #include "proof/verify_export.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "audit/receipt.h"
@@ -23,28 +24,12 @@
 #include "json/convert.h"
 #include "proof/verify_lines.h"
 
-#define PROGRESS_LINES 512u
-
 /* --- Errors --- */
 
 #define HINT "compare the file with another node's export, and with receipts of voters"
 
-int verify_bad_line(struct verify *verify, const char *what)
+static int print_fault(struct verify *verify)
 {
-    return cli_error(verify->cli, CONCLAVE_NOT_PROVEN,
-                     "export the log again: this file can be neither proven nor refuted",
-                     "%s:%" PRIu64 ": %s", verify->path, verify->line, what);
-}
-
-int verify_conclude(struct verify *verify, enum conclave_code code)
-{
-    if (code == CONCLAVE_OK) {
-        return 0;
-    }
-    if (code != CONCLAVE_NOT_PROVEN) {
-        return cli_error(verify->cli, code, NULL, "%s:%" PRIu64 ": %s", verify->path, verify->line,
-                         conclave_code_text(code));
-    }
     const struct audit_fault *fault = audit_fault(verify->audit);
     char where[64] = "";
     if (fault->index > 0 && fault->has_position) {
@@ -56,17 +41,59 @@ int verify_conclude(struct verify *verify, enum conclave_code code)
     return cli_error(verify->cli, CONCLAVE_NOT_PROVEN, HINT, "%s%s", where, fault->text);
 }
 
+int verify_settle(struct verify *verify)
+{
+    const struct audit_signature *wrong = verify_signatures_finish(verify->signatures);
+    progress_end(&verify->progress);
+    if (wrong != NULL) {
+        (void)audit_signature_fault(verify->audit, wrong);
+        return print_fault(verify);
+    }
+    return verify_scratch_failure(&verify->scratch) == CONCLAVE_OK
+               ? 0
+               : verify_scratch_error(&verify->scratch, verify->cli);
+}
+
+int verify_out_of_memory(struct verify *verify)
+{
+    int status = verify_settle(verify);
+    return status != 0 ? status : cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+}
+
+int verify_bad_line(struct verify *verify, const char *what)
+{
+    int status = verify_settle(verify);
+    return status != 0
+               ? status
+               : cli_error(verify->cli, CONCLAVE_NOT_PROVEN,
+                           "export the log again: this file can be neither proven nor refuted",
+                           "%s:%" PRIu64 ": %s", verify->path, verify->line, what);
+}
+
+int verify_conclude(struct verify *verify, enum conclave_code code)
+{
+    int status = code == CONCLAVE_OK ? 0 : verify_settle(verify);
+    if (code == CONCLAVE_OK || status != 0) {
+        return status;
+    }
+    return code == CONCLAVE_NOT_PROVEN
+               ? print_fault(verify)
+               : cli_error(verify->cli, code, NULL, "%s:%" PRIu64 ": %s", verify->path,
+                           verify->line, conclave_code_text(code));
+}
+
 int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, json_t *derived)
 {
     struct readable_difference difference = {.where = ""};
     if (derived == NULL || shown == NULL) {
         json_decref(derived);
-        return cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return verify_out_of_memory(verify);
     }
     bool differs = readable_differs(shown, derived, &difference);
     json_decref(derived);
-    if (!differs) {
-        return 0;
+    int status = differs ? verify_settle(verify) : 0;
+    if (!differs || status != 0) {
+        return status;
     }
     char where[64];
     if (index > 0) {
@@ -94,23 +121,6 @@ void verify_doubt(struct verify *verify, const char *format, ...)
 }
 
 /* --- Lines --- */
-
-static void show_progress(const struct verify *verify)
-{
-    const struct output *output = &verify->cli->output;
-    if (!output->error_terminal || output->quiet || verify->line % PROGRESS_LINES != 0) {
-        return;
-    }
-    struct output bar = *output;
-    bar.file = output->error;
-    bar.color = output->error_color;
-    fputs("\r", output->error);
-    if (verify->size > 0) {
-        output_bar(&bar, verify->bytes, verify->size, 30, OUTPUT_ACCENT);
-        fprintf(output->error, "%3" PRIu64 " %%  ", verify->bytes * 100 / verify->size);
-    }
-    fprintf(output->error, "line %" PRIu64, verify->line);
-}
 
 /* Parses a line. Only commands, also refused ones, and the decisions that follow from them may have
  * NUL characters in their texts. These lines are compared as a whole. */
@@ -141,35 +151,60 @@ static int read_line(struct verify *verify, const char *text, size_t size)
         return verify_checksum(verify, text, size);
     }
     backup_hash_add(&verify->hash, text, size);
+    if ((verify->expected == EXPECT_CHECKPOINT || verify->expected == EXPECT_ENTRY) &&
+        entry_line_recognise(&verify->usual, slice_of(text, size))) {
+        verify->expected = EXPECT_ENTRY;
+        return verify_usual_entry(verify, slice_of(text, size));
+    }
     json_t *json = parse_line(text, size, &error);
     int status = json == NULL ? verify_bad_line(verify, error.text) : verify_line(verify, json);
     json_decref(json);
     return status;
 }
 
+/* Handles the end of the input. `code` is the reason for it. */
+static int end_lines(struct verify *verify, enum conclave_code code)
+{
+    const char *cause = code == CONCLAVE_IO ? backup_source_failure(&verify->input.source) : "";
+    int status = verify_settle(verify);
+    if (status != 0) {
+        return status;
+    }
+    switch (code) {
+    case CONCLAVE_IO:
+        return cli_error(verify->cli, CONCLAVE_IO, "", "%s cannot be read: %s", verify->path,
+                         cause);
+    case CONCLAVE_NO_MEMORY:
+        return verify_out_of_memory(verify);
+    case CONCLAVE_TOO_LARGE:
+        verify->line++;
+        return verify_bad_line(verify, "this line is longer than any line of an export");
+    default:
+        return verify->expected == EXPECT_NOTHING
+                   ? 0
+                   : verify_bad_line(verify, "the file has no end line: it was cut off");
+    }
+}
+
 static int read_lines(struct verify *verify)
 {
-    char *text = NULL;
-    size_t capacity = 0;
-    ssize_t size;
-    int status = 0;
-    errno = 0;
-    while (status == 0 && (size = getline(&text, &capacity, verify->file)) >= 0) {
-        status = read_line(verify, text, (size_t)size);
-        show_progress(verify);
+    struct slice line;
+    enum conclave_code code = CONCLAVE_OK;
+    verify->progress = (struct progress){.output = &verify->cli->output,
+                                         .clock = &clock_system,
+                                         .action = "verifying",
+                                         .items = "commands",
+                                         .total = verify->input.source.size_bytes};
+    progress_begin(&verify->progress);
+    while (!verify_signatures_failed(verify->signatures) &&
+           (code = verify_input_next(&verify->input, &line)) == CONCLAVE_OK) {
+        int status = read_line(verify, (const char *)line.data, line.size);
+        if (status != 0) {
+            return status;
+        }
+        progress_show(&verify->progress, verify->bytes, verify->command_count);
     }
-    if (verify->cli->output.error_terminal && !verify->cli->output.quiet) {
-        fputs("\r\033[K", verify->cli->output.error);
-    }
-    free(text);
-    if (status == 0 && ferror(verify->file)) {
-        return cli_error(verify->cli, CONCLAVE_IO, "", "%s cannot be read: %s", verify->path,
-                         backup_source_failure(&verify->source));
-    }
-    if (status == 0 && verify->expected != EXPECT_NOTHING) {
-        return verify_bad_line(verify, "the file has no end line: it was cut off");
-    }
-    return status;
+    return end_lines(verify, code);
 }
 
 /* --- Receipts --- */
@@ -225,18 +260,47 @@ static int expect_receipt(struct verify *verify, const char *path, const uint8_t
 
 /* --- The file --- */
 
-static int open_file(struct verify *verify)
+/* Verifies the open file. */
+static int run_audit(struct verify *verify)
 {
-    if (strcmp(verify->path, "-") == 0) {
-        verify->file = stdin;
-        return 0;
+    struct cli *cli = verify->cli;
+    const struct verify_wish *wish = verify->wish;
+    const struct audit_options options = {.cluster_id = wish->cluster_id,
+                                          .store = verify->scratch.store};
+    int status = verify_conclude(verify, audit_open_with(&options, &verify->audit));
+    for (size_t i = wish->first_receipt; status == 0 && i < cli->args.word_count; i++) {
+        status = expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id);
     }
-    enum conclave_code code = backup_source_open(&verify->source, verify->path);
-    verify->file = verify->source.file;
-    verify->size = verify->source.size_bytes;
-    return code == CONCLAVE_OK ? 0
-                               : cli_error(verify->cli, code, "", "%s cannot be read: %s",
-                                           verify->path, verify->source.error.text);
+    if (status != 0) {
+        return status;
+    }
+    audit_set_checker(verify->audit, verify_signatures_checker(verify->signatures));
+    status = read_lines(verify);
+    audit_set_checker(verify->audit, (struct audit_checker){.defer = NULL});
+    if (status != 0) {
+        return status;
+    }
+    return wish->proven != NULL ? wish->proven(cli, verify->audit, wish->context)
+                                : verify_print(verify);
+}
+
+static int open_and_run(struct verify *verify)
+{
+    enum conclave_code code = verify_input_open(&verify->input, verify->path);
+    if (code != CONCLAVE_OK) {
+        return cli_error(verify->cli, code, "", "%s cannot be read: %s", verify->path,
+                         verify->input.source.error.text);
+    }
+    verify->signatures = verify_signatures_open(verify_processors());
+    if (verify->signatures == NULL) {
+        return cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    }
+    verify_scratch_open(&verify->scratch, verify->cli);
+    int status = run_audit(verify);
+    audit_close(verify->audit);
+    verify_scratch_close(&verify->scratch);
+    verify_signatures_close(verify->signatures);
+    return status;
 }
 
 int verify_export(struct cli *cli, const struct verify_wish *wish)
@@ -252,29 +316,15 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     verify->doubts = json_array();
     backup_hash_begin(&verify->hash);
     buffer_init(&verify->commands, 2 * LIMIT_BATCH_BYTES);
-    int status = open_file(verify);
-    if (status == 0) {
-        status = verify_conclude(verify, audit_open(wish->cluster_id, &verify->audit));
-    }
-    for (size_t i = wish->first_receipt; status == 0 && i < cli->args.word_count; i++) {
-        status = expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id);
-    }
-    if (status == 0) {
-        status = read_lines(verify);
-    }
-    if (status == 0) {
-        status = wish->proven != NULL ? wish->proven(cli, verify->audit, wish->context)
-                                      : verify_print(verify);
-    }
-    audit_close(verify->audit);
+    entry_line_open(&verify->usual);
+    int status = open_and_run(verify);
+    verify_input_close(&verify->input);
+    entry_line_close(&verify->usual);
     backup_hash_close(&verify->hash);
     json_decref(verify->head);
     json_decref(verify->checkpoint);
     json_decref(verify->doubts);
     buffer_close(&verify->commands);
-    if (verify->file != NULL && verify->file != stdin) {
-        (void)fclose(verify->file);
-    }
     memory_free(verify);
     return status;
 }

@@ -14,7 +14,7 @@ static int take_head(struct verify *verify, const json_t *json)
     verify->expected = EXPECT_CHECKPOINT;
     verify->head = json_deep_copy(json);
     if (verify->head == NULL) {
-        return cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return verify_out_of_memory(verify);
     }
     if (convert_u64(json, "from") != 1) {
         return verify_bad_line(verify, "the export does not begin with the first log entry");
@@ -125,7 +125,7 @@ static int take_checkpoint(struct verify *verify, const json_t *json)
     verify->expected = EXPECT_ENTRY;
     verify->checkpoint = json_deep_copy(json);
     if (verify->checkpoint == NULL) {
-        return cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return verify_out_of_memory(verify);
     }
     int status = each_link(verify, json, expect_link, NULL);
     return status != 0 ? status

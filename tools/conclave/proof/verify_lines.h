@@ -4,8 +4,12 @@
 #ifndef CONCLAVE_VERIFY_LINES_H
 #define CONCLAVE_VERIFY_LINES_H
 
-#include "backup/backup_source.h"
+#include "frame/progress.h"
+#include "json/entry_line.h"
 #include "proof/verify_export.h"
+#include "proof/verify_input.h"
+#include "proof/verify_scratch.h"
+#include "proof/verify_signatures.h"
 
 /* The next kind of line. */
 enum verify_expected {
@@ -24,9 +28,11 @@ struct verify {
     struct cli *cli;
     const struct verify_wish *wish;
     const char *path;
-    FILE *file;
-    struct backup_source source;
-    uint64_t line, bytes, size;
+    struct verify_input input;
+    uint64_t line, bytes, command_count; /* read so far */
+    struct progress progress;
+    struct verify_scratch scratch;
+    struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
     bool backup;
@@ -38,7 +44,8 @@ struct verify {
     json_t *doubts;
     uint64_t doubt_count;
 
-    struct buffer commands; /* the concatenated bytes of an entry's commands */
+    struct entry_line usual; /* the last line that needed no parsing */
+    struct buffer commands;  /* the concatenated bytes of an entry's commands */
     struct slice closes[LIMIT_OPEN_POLLS];
     struct audit_command items[LIMIT_BATCH_COMMANDS];
     struct slice internal_commands[LIMIT_BATCH_NOTICES];
@@ -47,6 +54,12 @@ struct verify {
 
 /* Each of these returns 0, or prints the error and returns the exit status. */
 
+/* Waits for the checks of signatures so far, and prints a wrong one, or a failure of the temporary
+ * file. Either comes before whatever was found after it. So the functions that print errors call
+ * this first. */
+int verify_settle(struct verify *verify) MUST_USE;
+
+int verify_out_of_memory(struct verify *verify) MUST_USE;
 int verify_bad_line(struct verify *verify, const char *what) MUST_USE;
 
 /* Prints the fault that the auditor found, if `code` is not OK. */
@@ -60,6 +73,10 @@ int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, j
 int verify_line(struct verify *verify, const json_t *json) MUST_USE;
 int verify_checksum(struct verify *verify, const char *text, size_t size) MUST_USE;
 int verify_entry(struct verify *verify, const json_t *json) MUST_USE;
+
+/* Verifies the entry in verify->usual, which was recognised in `text`. */
+int verify_usual_entry(struct verify *verify, struct slice text) MUST_USE;
+
 int verify_decision(struct verify *verify, const json_t *json) MUST_USE;
 
 /* Names of the unsigned members of a backup's first line, ended by NULL. */

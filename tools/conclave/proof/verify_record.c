@@ -61,6 +61,17 @@ static int read_internal_commands(struct verify *verify, const json_t *internal_
     return status;
 }
 
+/* Checks that terms begin at 1 and do not go back. */
+static int check_term(struct verify *verify, uint64_t term)
+{
+    if (term < 1 || term < verify->last_term) {
+        return verify_bad_line(
+            verify, "the entry's \"term\" is missing, or lower than that of the entry before");
+    }
+    verify->last_term = term;
+    return 0;
+}
+
 /* Checks the unsigned fields: terms and types must at least be possible. */
 static int check_unsigned(struct verify *verify, const json_t *json, const char *type)
 {
@@ -69,13 +80,7 @@ static int check_unsigned(struct verify *verify, const json_t *json, const char 
         strcmp(type, "configuration") != 0) {
         return verify_bad_line(verify, "unknown type of entry");
     }
-    if (!decimal_parse_u64(convert_text(json, "term"), &term) || term < 1 ||
-        term < verify->last_term) {
-        return verify_bad_line(
-            verify, "the entry's \"term\" is missing, or lower than that of the entry before");
-    }
-    verify->last_term = term;
-    return 0;
+    return check_term(verify, decimal_parse_u64(convert_text(json, "term"), &term) ? term : 0);
 }
 
 /* Records a timestamp that is earlier than one before it. Log time is the latest timestamp, so no
@@ -91,11 +96,17 @@ static void check_stamp(struct verify *verify, const struct audit_entry *entry)
     }
 }
 
+static int take_entry(struct verify *verify, const struct audit_entry *entry)
+{
+    check_stamp(verify, entry);
+    verify->command_count += entry->command_count;
+    return verify_conclude(verify, audit_entry(verify->audit, entry));
+}
+
 static int compare_entry(struct verify *verify, const json_t *json, const struct audit_entry *entry)
 {
     struct audit_summary summary;
-    audit_summary(verify->audit, &summary);
-    check_stamp(verify, entry);
+    audit_totals(verify->audit, &summary);
     /* After log time was set back, nodes show the log time of earlier entries too, if it differs
      * from the timestamp. */
     bool dated = summary.set_back || !convert_is_null(json, "log_time");
@@ -140,8 +151,44 @@ int verify_entry(struct verify *verify, const json_t *json)
         .with_internal_commands = internal_commands != NULL,
         .internal_commands = verify->internal_commands,
         .internal_count = (uint32_t)json_array_size(internal_commands)};
-    status = verify_conclude(verify, audit_entry(verify->audit, &entry));
+    status = take_entry(verify, &entry);
     return status == 0 ? compare_entry(verify, json, &entry) : status;
+}
+
+/* Returns true if the line has the "log_time" that compare_entry expects. It is the only field that
+ * does not follow from the line's own bytes. */
+static bool has_right_log_time(const struct verify *verify, const struct entry_line *line)
+{
+    struct audit_summary summary;
+    audit_totals(verify->audit, &summary);
+    bool differs = summary.entry_ms != line->time_ms;
+    return line->has_log_time ? differs && line->log_time_ms == summary.entry_ms
+                              : !differs || !summary.set_back;
+}
+
+int verify_usual_entry(struct verify *verify, struct slice text)
+{
+    const struct entry_line *line = &verify->usual;
+    for (uint32_t i = 0; i < line->command_count; i++) {
+        verify->items[i] = (struct audit_command){line->commands[i], line->codes[i]};
+    }
+    const struct audit_entry entry = {.index = line->index,
+                                      .batch = true,
+                                      .time_ms = line->time_ms,
+                                      .commands = verify->items,
+                                      .command_count = line->command_count,
+                                      .with_internal_commands = line->with_internal_commands};
+    int status = check_term(verify, line->term);
+    if (status == 0) {
+        status = take_entry(verify, &entry);
+    }
+    if (status != 0 || has_right_log_time(verify, line)) {
+        return status;
+    }
+    json_t *json = json_loadb((const char *)text.data, text.size, JSON_ALLOW_NUL, NULL);
+    status = json == NULL ? verify_out_of_memory(verify) : compare_entry(verify, json, &entry);
+    json_decref(json);
+    return status;
 }
 
 /* --- Decisions --- */
@@ -222,7 +269,7 @@ static int compare_decision(struct verify *verify, const json_t *json)
     json_t *shown = without_later_links(verify, json);
     json_t *derived = readable_decision(verify->audit, convert_text(json, "poll"),
                                         convert_text(json, "question"));
-    if (verify->source.parts > 0) {
+    if (verify->input.source.parts > 0) {
         backup_parts_drop_links(derived);
     } else if (shown != NULL) {
         drop_taken_link(verify, shown, derived);

@@ -1,0 +1,182 @@
+/* Tests that `conclave verify --export` reports the first fault of an export, although it checks
+ * signatures later and on other threads, and although it does not parse the usual lines. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "support/export_maker.h"
+#include "tools/conclave/proof/verify_export.h"
+#include "tools/conclave/proof/verify_signatures.h"
+
+#define VOTERS        8u
+#define FIRST_BALLOTS 4u  /* index of the first entry with ballots */
+#define ENTRIES       40u /* with ballots */
+#define BALLOTS       8u  /* in each of them */
+
+static struct export_maker maker;
+static struct actor voters[VOTERS];
+static char *export;
+static size_t export_size;
+static char said[1024];
+
+static int set_up(void **state)
+{
+    (void)state;
+    export_maker_open(&maker, open_memstream(&export, &export_size));
+    for (unsigned i = 0; i < VOTERS; i++) {
+        const char id[] = {'v', (char)('0' + i), '\0'};
+        actor_init(&voters[i], id);
+        actor_admit(&maker.chair, export_maker_command(&maker), maker.cluster_id,
+                    maker.not_after_ms, &voters[i]);
+    }
+    actor_open(&maker.chair, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+               "lunch", "simple-majority", 60000);
+    export_maker_entry(&maker);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    free(export);
+    return 0;
+}
+
+/* Casts the ballots, and ends the export. From the ballot with the number `forged` on, every 50th
+ * is signed with another member's key. */
+static void finish_export(unsigned forged)
+{
+    for (unsigned i = 0; i < ENTRIES * BALLOTS; i++) {
+        struct actor voter = voters[i % VOTERS];
+        voter.nonces = i;
+        if (i >= forged && (i - forged) % 50 == 0) {
+            voter.key = voters[(i + 1) % VOTERS].key;
+        }
+        actor_vote(&voter, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                   "lunch", "yes");
+        if (maker.command_count == BALLOTS) {
+            export_maker_entry(&maker);
+        }
+    }
+    export_maker_about(&maker, "poll.close", "lunch");
+    export_maker_close(&maker);
+    assert_int_equal(fclose(maker.file), 0);
+}
+
+/* Verifies the export, with the first `from` in the line of an entry replaced by `to`. Returns the
+ * exit status. The error is in `said`. */
+static int verify_changed(unsigned index, const char *from, const char *to)
+{
+    char path[] = "/tmp/conclave-test-verify-XXXXXX";
+    char start[32];
+    (void)snprintf(start, sizeof start, "\"index\":\"%u\"", index);
+    const char *at = strstr(strstr(export, start), from);
+    assert_non_null(at);
+    FILE *file = fdopen(mkstemp(path), "w");
+    assert_true(fprintf(file, "%.*s%s%s", (int)(at - export), export, to, at + strlen(from)) > 0);
+    assert_int_equal(fclose(file), 0);
+    said[0] = '\0';
+    struct cli cli = {.output = {.error = fmemopen(said, sizeof said, "w"), .quiet = true}};
+    int status = verify_export(&cli, &(struct verify_wish){.path = path});
+    assert_int_equal(fclose(cli.output.error), 0);
+    assert_int_equal(unlink(path), 0);
+    return status;
+}
+
+static void expect_fault(unsigned index, const char *from, const char *to, const char *text)
+{
+    assert_int_equal(verify_changed(index, from, to), 1);
+    if (strstr(said, text) == NULL) {
+        fail_msg("\"%s\" is not in: %s", text, said);
+    }
+}
+
+static void the_form_of_a_line_does_not_matter(void **state)
+{
+    (void)state;
+    finish_export(UINT32_MAX);
+    assert_int_equal(verify_changed(9, "", ""), VERIFY_IN_PART);
+    assert_int_equal(verify_changed(9, ",", " , "), VERIFY_IN_PART);
+    assert_int_equal(verify_changed(9, "\"yes\"", "\"\\u0079es\""), VERIFY_IN_PART);
+    assert_string_equal(said, "");
+    expect_fault(9, "\"yes\"", "\"no\"", "log 9: \"commands[0].body.answers[0].a\" shows \"no\"");
+    expect_fault(9, "\"closes\"", "\"log_time\":\"5\",\"closes\"",
+                 "log 9: \"log_time\" shows \"5\"");
+    expect_fault(9, "\"term\":\"1\"", "\"term\":\"0\"", ":10: the entry's \"term\" is missing");
+}
+
+static void a_wrong_signature_comes_before_later_faults(void **state)
+{
+    (void)state;
+    static const char forged[] = "log 6, command 3: the signature of this ballot.cast is not by "
+                                 "the key of its author \"v3\"";
+    finish_export(2 * BALLOTS + 3);
+    expect_fault(6, "", "", forged);
+    expect_fault(6, "\"yes\"", "\"no\"", forged); /* fields are compared after the entry's audit */
+    expect_fault(7, "\"ok\"", "\"poll_closed\"", forged);
+    expect_fault(7, "\"yes\"", "\"no\"", forged);
+    expect_fault(7, "{", "", forged);
+    expect_fault(7, "\"term\":\"1\"", "\"term\":\"0\"", forged);
+    expect_fault(5, "\"yes\"", "\"no\"", "log 5: \"commands[0].body");
+    expect_fault(6, "\"ok\"", "\"poll_closed\"", "log 6, command 0: the export says");
+}
+
+static void the_last_signature_is_checked(void **state)
+{
+    (void)state;
+    finish_export(ENTRIES * BALLOTS - 1);
+    expect_fault(FIRST_BALLOTS, "", "", "log 43, command 7: the signature");
+}
+
+/* Defers `count` checks, of which those from `wrong` on fail. Returns the index of the reported
+ * one, or `count`. */
+static uint64_t first_failure(unsigned threads, uint64_t count, uint64_t wrong,
+                              struct slice message)
+{
+    struct actor actor;
+    struct audit_signature check = {.key_count = 1, .envelope = message};
+    struct verify_signatures *signatures = verify_signatures_open(threads);
+    assert_non_null(signatures);
+    struct audit_checker checker = verify_signatures_checker(signatures);
+    actor_init(&actor, "ada");
+    memcpy(check.keys[0], actor.key.public_key, AUTH_PUBLIC_KEY_BYTES);
+    auth_sign(&actor.key, message, check.signature);
+    for (check.index = 0; check.index < count; check.index++) {
+        check.signature[0] ^= check.index == wrong;
+        checker.defer(checker.context, &check);
+    }
+    const struct audit_signature *failed = verify_signatures_finish(signatures);
+    uint64_t index = failed == NULL ? count : failed->index;
+    verify_signatures_close(signatures);
+    return index;
+}
+
+/* Later jobs fail at their first check, so they end before the job with the first failure. */
+static void threads_find_the_first_failure(void **state)
+{
+    (void)state;
+    static const uint8_t largest[LIMIT_COMMAND_BYTES];
+    static const uint64_t wrong[] = {0, 63, 64, 575, 1199, 1200};
+    for (unsigned threads = 1; threads <= 4; threads *= 2) {
+        for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
+            assert_int_equal(first_failure(threads, 1200, wrong[i], slice_of_text("x")), wrong[i]);
+        }
+        assert_int_equal(first_failure(threads, 40, 37, slice_of(largest, sizeof largest)), 37);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(the_form_of_a_line_does_not_matter, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_wrong_signature_comes_before_later_faults, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(the_last_signature_is_checked, set_up, tear_down),
+        cmocka_unit_test(threads_find_the_first_failure),
+    };
+    return auth_init() == CONCLAVE_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+}

@@ -1,0 +1,29 @@
+/* Reads the lines of an export from a file, an incremental backup or a pipe, in bounded memory. */
+#ifndef CONCLAVE_VERIFY_INPUT_H
+#define CONCLAVE_VERIFY_INPUT_H
+
+#include "backup/backup_source.h"
+#include "base/buffer.h"
+
+/* Several times the longest line that an export can have. */
+#define VERIFY_LINE_BYTES_MAX (32u * 1024u * 1024u)
+
+struct verify_input {
+    struct backup_source source;
+    struct buffer bytes;
+    size_t start, searched; /* of the next line in `bytes`; it has no newline before `searched` */
+    bool ended;
+    int cause; /* errno of a failed read */
+};
+
+/* Opens a file or directory, or standard input for "-". Errors are those of backup_source_open. The
+ * caller closes the input, also after an error. */
+enum conclave_code verify_input_open(struct verify_input *input, const char *path) MUST_USE;
+void verify_input_close(struct verify_input *input);
+
+/* Reads the next line with its newline, which the last line may lack. `line` is valid until the
+ * next call. Errors: NOT_FOUND at the end; TOO_LARGE; NO_MEMORY; IO, with errno set for
+ * backup_source_failure. */
+enum conclave_code verify_input_next(struct verify_input *input, struct slice *line) MUST_USE;
+
+#endif
