@@ -33,6 +33,8 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     } else {
         audit_replay_open_in(&made->replay, options->store);
     }
+    made->people.heap = options->heap;
+    made->links.heap = options->heap;
     buffer_init(&made->batch, 2 * LIMIT_BATCH_BYTES);
     buffer_init(&made->note, CHECKPOINT_NOTE_BYTES_MAX);
     audit_polls_open(&made->polls, made->replay.kv, &made->people);
@@ -170,7 +172,7 @@ static enum conclave_code take_genesis(struct command *command)
     struct audit_person *person;
     enum conclave_code code = audit_people_admit(&audit->people, chair, &person);
     if (code == CONCLAVE_OK) {
-        code = audit_people_make_chair(person);
+        code = audit_people_make_chair(&audit->people, person);
     }
     if (code == CONCLAVE_BAD_REQUEST) {
         return fault_of(command, "the genesis names no chair with a key");
@@ -324,10 +326,10 @@ static enum conclave_code take_effect(struct command *command)
         return audit_people_update(&audit->people, envelope->body);
     }
     if (slice_is_text(envelope->kind, "member.rotate-key")) {
-        return audit_people_rotate(command->author, command->signer, envelope->body);
+        return audit_people_rotate(&audit->people, command->author, command->signer, envelope->body);
     }
     if (slice_is_text(envelope->kind, "member.add-key")) {
-        return audit_people_add_key(command->author, envelope->body);
+        return audit_people_add_key(&audit->people, command->author, envelope->body);
     }
     if (slice_is_text(envelope->kind, "member.remove-key")) {
         return audit_people_remove_key(&audit->people, command->author, envelope->body);

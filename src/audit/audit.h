@@ -120,6 +120,7 @@ struct audit_options {
     /* An empty store for the replayed state and the auditor's notes. The caller closes it after the
      * audit. NULL: memory. */
     struct kv *store;
+    struct paged *heap; /* for its records of members, polls and the like; NULL: memory */
 };
 
 /* Starts an audit. `cluster_id` (16 bytes) is the expected cluster, or NULL to accept the one in

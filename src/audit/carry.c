@@ -1,43 +1,34 @@
 /* See carry.h. */
 #include "audit/carry.h"
 
-#include <search.h>
+#include <stdio.h>
 
-#include "base/memory.h"
 
 /* --- Delegations --- */
 
-static int compare_scopes(const void *left, const void *right)
-{
-    const struct audit_delegation *one = left;
-    const struct audit_delegation *other = right;
-    if (one->member != other->member) {
-        return one->member < other->member ? -1 : 1;
-    }
-    return one->scope != other->scope ? one->scope - other->scope : strcmp(one->id, other->id);
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
-}
-
 void audit_delegations_close(struct audit_delegations *delegations)
 {
-    tdestroy(delegations->by_scope, free_nothing);
+    audit_index_close(&delegations->by_scope, delegations->heap);
     while (delegations->first != NULL) {
         struct audit_delegation *next = delegations->first->next;
-        memory_free(delegations->first);
+        paged_free(delegations->heap, delegations->first);
         delegations->first = next;
     }
     *delegations = (struct audit_delegations){0};
 }
 
+/* Returns the bytes of member, scope and id. */
+static struct slice key_of(const struct audit_delegation *delegation)
+{
+    _Static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t), "no padding");
+    return slice_of(delegation, offsetof(struct audit_delegation, id) + strlen(delegation->id));
+}
+
 static struct audit_delegation *find(const struct audit_delegations *delegations,
                                      const struct audit_delegation *wanted)
 {
-    void *const *found = tfind(wanted, &delegations->by_scope, compare_scopes);
-    return found == NULL ? NULL : *found;
+    paged_keep_limit(delegations->heap);
+    return audit_index_find(&delegations->by_scope, key_of(wanted));
 }
 
 /* Converts the name of a category to lower case, because categories are case-insensitive. */
@@ -72,14 +63,15 @@ static bool read_scope(struct audit_delegation *delegation, uint32_t member,
 static struct audit_delegation *insert(struct audit_delegations *delegations,
                                        const struct audit_delegation *delegation)
 {
-    struct audit_delegation *added = memory_allocate(sizeof *added);
+    struct audit_delegation *added = paged_allocate(delegations->heap, 1, sizeof *added);
     if (added == NULL) {
         return NULL;
     }
     *added = *delegation;
     added->next = delegations->first;
     delegations->first = added;
-    return tsearch(added, &delegations->by_scope, compare_scopes) == NULL ? NULL : added;
+    enum conclave_code code = audit_index_put(&delegations->by_scope, delegations->heap, added, key_of(added));
+    return code == CONCLAVE_OK ? added : NULL;
 }
 
 /* Returns the head of the member's list, or NULL if memory runs out. */
@@ -148,6 +140,7 @@ enum conclave_code audit_delegations_end(struct audit_delegations *delegations, 
 void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t member)
 {
     for (struct audit_delegation *one = delegations->first; one != NULL; one = one->next) {
+        paged_keep_limit(delegations->heap);
         one->ended = one->ended || one->member == member;
     }
 }

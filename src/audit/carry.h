@@ -26,7 +26,8 @@ struct audit_delegation {
 };
 
 struct audit_delegations {
-    void *by_scope; /* tree of tsearch: by member, scope and id */
+    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct audit_index by_scope; /* by member, scope and id */
     struct audit_delegation *first;
 };
 

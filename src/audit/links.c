@@ -1,58 +1,25 @@
 /* See links.h. */
 #include "audit/links.h"
 
-#include <search.h>
 #include <stdio.h>
 
 #include "audit/replaced.h"
-#include "base/memory.h"
 
 #define RULES_UNSAID    2u /* default for a genesis without a version */
 #define RULES_UPHOLDING 4u /* first version in which only a passed question supersedes */
 
-static int compare_ids(const void *left, const void *right)
-{
-    const struct audit_matter *one = left;
-    const struct audit_matter *other = right;
-    return strcmp(one->id, other->id);
-}
-
-static int compare_proposals(const void *left, const void *right)
-{
-    const struct audit_matter *one = left;
-    const struct audit_matter *other = right;
-    return strcmp(one->proposal, other->proposal);
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
-}
-
 void audit_links_close(struct audit_links *links)
 {
     audit_replaced_close(links);
-    tdestroy(links->by_id, free_nothing);
-    tdestroy(links->by_proposal, free_nothing);
+    audit_index_close(&links->by_id, links->heap);
+    audit_index_close(&links->by_proposal, links->heap);
     for (struct audit_matter *matter = links->first; matter != NULL;) {
         struct audit_matter *next = matter->next;
-        memory_free(matter->upheld_by);
-        memory_free(matter);
+        paged_free(links->heap, matter->upheld_by);
+        paged_free(links->heap, matter);
         matter = next;
     }
     *links = (struct audit_links){0};
-}
-
-static struct audit_matter *find(const struct audit_links *links, struct slice id)
-{
-    struct audit_matter wanted;
-    if (id.size == 0 || id.size >= sizeof wanted.id) {
-        return NULL;
-    }
-    memcpy(wanted.id, id.data, id.size);
-    wanted.id[id.size] = '\0';
-    void *const *found = tfind(&wanted, &links->by_id, compare_ids);
-    return found == NULL ? NULL : *found;
 }
 
 /* Writes "poll/question" to `id`. Returns false if one of the two is too long for an id. */
@@ -71,21 +38,14 @@ struct audit_matter *audit_links_find(const struct audit_links *links, struct sl
 {
     char id[AUDIT_LINK_ID_BYTES];
     ASSERT(links != NULL);
-    return join(id, poll, question) ? find(links, slice_of_text(id)) : NULL;
+    return join(id, poll, question) ? audit_index_find(&links->by_id, slice_of_text(id)) : NULL;
 }
 
 const struct audit_matter *audit_links_latest(const struct audit_links *links,
                                               struct slice proposal)
 {
-    struct audit_matter wanted;
     ASSERT(links != NULL);
-    if (proposal.size == 0 || proposal.size >= sizeof wanted.proposal) {
-        return NULL;
-    }
-    memcpy(wanted.proposal, proposal.data, proposal.size);
-    wanted.proposal[proposal.size] = '\0';
-    void *const *found = tfind(&wanted, &links->by_proposal, compare_proposals);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&links->by_proposal, proposal);
 }
 
 /* Removes links to questions about another proposal. State machine versions 2 and 3 allowed them.
@@ -94,6 +54,7 @@ static void drop_other_matters(struct audit_links *links)
 {
     for (struct audit_matter *matter = links->first; matter != NULL; matter = matter->next) {
         const struct audit_matter *by = matter->superseded_by;
+        paged_keep_limit(links->heap);
         if (by != NULL && strcmp(by->proposal, matter->proposal) != 0) {
             matter->superseded_by = NULL;
         }
@@ -123,15 +84,12 @@ static enum conclave_code follow_proposal(struct audit_links *links, struct audi
     if (matter->proposal[0] == '\0') {
         return CONCLAVE_OK;
     }
-    struct audit_matter **latest = tsearch(matter, &links->by_proposal, compare_proposals);
-    if (latest == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    matter->was_in_force = *latest != matter && (*latest)->in_force;
+    struct slice proposal = slice_of_text(matter->proposal);
+    const struct audit_matter *latest = audit_links_latest(links, proposal);
+    matter->was_in_force = latest != NULL && latest->in_force;
     matter->in_force = matter->was_in_force;
-    matter->as_option = matter->was_in_force && (*latest)->as_option;
-    *latest = matter;
-    return CONCLAVE_OK;
+    matter->as_option = matter->was_in_force && latest->as_option;
+    return audit_index_put(&links->by_proposal, links->heap, matter, proposal);
 }
 
 /* Adds records of the options that have a proposal. */
@@ -145,7 +103,7 @@ static enum conclave_code begin_options(struct audit_links *links, struct audit_
         if (proposal.size == 0) {
             continue;
         }
-        struct audit_matter *matter = memory_allocate_zeroed(1, sizeof *matter);
+        struct audit_matter *matter = paged_allocate(links->heap, 1, sizeof *matter);
         if (matter == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -166,7 +124,7 @@ static enum conclave_code begin_question(struct audit_links *links, const msgpac
 {
     struct slice proposal = value_bytes(value_get(question, "proposal"));
     const msgpack_object *supersedes = value_get(question, "supersedes");
-    struct audit_matter *matter = memory_allocate_zeroed(1, sizeof *matter);
+    struct audit_matter *matter = paged_allocate(links->heap, 1, sizeof *matter);
     if (matter == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -180,15 +138,16 @@ static enum conclave_code begin_question(struct audit_links *links, const msgpac
     memcpy(matter->proposal, proposal.data, proposal.size);
     matter->imported = value_get(poll, "imported") != NULL;
     if (value_bytes(supersedes).size > 0) {
-        matter->supersedes = find(links, value_bytes(supersedes));
+        matter->supersedes = audit_index_find(&links->by_id, value_bytes(supersedes));
         if (matter->supersedes == NULL) {
             return CONCLAVE_BAD_REQUEST;
         }
     }
-    if (tsearch(matter, &links->by_id, compare_ids) == NULL) {
-        return CONCLAVE_NO_MEMORY;
+    enum conclave_code code =
+        audit_index_put(&links->by_id, links->heap, matter, slice_of_text(matter->id));
+    if (code == CONCLAVE_OK) {
+        code = follow_proposal(links, matter);
     }
-    enum conclave_code code = follow_proposal(links, matter);
     return code == CONCLAVE_OK ? begin_options(links, matter, value_get(question, "options"))
                                : code;
 }
@@ -239,14 +198,14 @@ static bool is_in_force(const struct audit_links *links, const struct audit_matt
     return is_one_of(outcome, decide) || (matter->was_in_force && stays);
 }
 
-enum conclave_code audit_links_uphold(struct audit_matter *matter, const struct audit_matter *by)
+enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter, const struct audit_matter *by)
 {
     uint32_t count = matter->upheld_count;
     if (count == AUDIT_UPHELD_MAX || (count > 0 && matter->upheld_by[count - 1] == by)) {
         return CONCLAVE_OK;
     }
     if (matter->upheld_by == NULL) {
-        matter->upheld_by = memory_allocate(AUDIT_UPHELD_MAX * sizeof *matter->upheld_by);
+        matter->upheld_by = paged_allocate(links->heap, 1, AUDIT_UPHELD_MAX * sizeof *matter->upheld_by);
     }
     if (matter->upheld_by == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -277,7 +236,7 @@ static enum conclave_code settle(const struct audit_links *links, const struct a
         old->superseded_by = matter;
         return CONCLAVE_OK;
     }
-    return audit_links_uphold(old, matter);
+    return audit_links_uphold(links, old, matter);
 }
 
 /* Updates the record of a question, or of one of its options. */
@@ -319,7 +278,7 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
         const struct audit_question *question = &poll->questions[q];
         char id[AUDIT_LINK_ID_BYTES];
         bool joined = join(id, slice_of_text(poll->id), slice_of_text(question->id));
-        struct audit_matter *matter = joined ? find(links, slice_of_text(id)) : NULL;
+        struct audit_matter *matter = joined ? audit_index_find(&links->by_id, slice_of_text(id)) : NULL;
         ASSERT(matter != NULL); /* it was added when the poll opened */
         if (poll->state == AUDIT_POLL_CLOSED) {
             code = settle_question(links, matter, question);

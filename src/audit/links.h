@@ -50,10 +50,11 @@ struct audit_matter {
 };
 
 struct audit_links {
-    void *by_id;       /* tree of tsearch */
-    void *by_proposal; /* tree of tsearch: the latest question on each proposal */
+    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct audit_index by_id;
+    struct audit_index by_proposal; /* the latest question on each proposal */
     struct audit_matter *first;
-    void *proposals; /* tree of tsearch (replaced.h) */
+    struct audit_index proposals; /* replaced.h */
     struct audit_proposal *first_proposal;
     uint64_t rules; /* current state machine version */
 };
@@ -83,7 +84,7 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
     MUST_USE;
 
 /* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */
-enum conclave_code audit_links_uphold(struct audit_matter *matter, const struct audit_matter *by)
+enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter, const struct audit_matter *by)
     MUST_USE;
 
 /* Returns the question "poll/question", or NULL. */

@@ -1,52 +1,38 @@
-/* The register of members: a balanced tree (tsearch) by id, and an array by number. */
+/* The register of members: an index by id, and an array by number. */
 #include "audit/people.h"
 
-#include <search.h>
 
 #include "auth/auth.h"
-#include "base/memory.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
 
 static const char CHAIR[] = "chair";
 
-static int compare_ids(const void *left, const void *right)
+static void person_free(struct paged *heap, struct audit_person *person)
 {
-    const struct audit_person *one = left;
-    const struct audit_person *other = right;
-    return strcmp(one->id, other->id);
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
+    paged_free(heap, person->keys);
+    paged_free(heap, person->classes.items);
+    paged_free(heap, person->roles.items);
+    paged_free(heap, person->model);
+    paged_free(heap, person);
 }
 
 void audit_people_close(struct audit_people *people)
 {
-    tdestroy(people->by_id, free_nothing);
+    audit_index_close(&people->by_id, people->heap);
     for (size_t i = 0; i < people->count; i++) {
-        memory_free(people->all[i]->keys);
-        memory_free(people->all[i]->classes.items);
-        memory_free(people->all[i]->roles.items);
-        memory_free(people->all[i]->model);
-        memory_free(people->all[i]);
+        person_free(people->heap, people->all[i]);
     }
-    memory_free(people->all);
+    paged_free(people->heap, people->all);
     *people = (struct audit_people){0};
 }
 
 struct audit_person *audit_people_find(const struct audit_people *people, struct slice id)
 {
-    struct audit_person wanted;
-    if (!value_copy_id(wanted.id, id)) {
-        return NULL;
-    }
-    void *const *found = tfind(&wanted, &people->by_id, compare_ids);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&people->by_id, id);
 }
 
-static enum conclave_code set_labels(struct audit_labels *labels, const msgpack_object *array)
+static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels, const msgpack_object *array)
 {
     if (array == NULL) {
         return CONCLAVE_OK;
@@ -54,7 +40,7 @@ static enum conclave_code set_labels(struct audit_labels *labels, const msgpack_
     uint32_t count = value_count(array);
     char(*items)[LIMIT_LABEL_BYTES + 1] = NULL;
     if (count > 0) {
-        items = memory_allocate_zeroed(count, sizeof *items);
+        items = paged_allocate(heap, count, sizeof *items);
         if (items == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -62,12 +48,12 @@ static enum conclave_code set_labels(struct audit_labels *labels, const msgpack_
     for (uint32_t i = 0; i < count; i++) {
         struct slice text = value_bytes(value_item(array, i));
         if (text.size > LIMIT_LABEL_BYTES) {
-            memory_free(items);
+            paged_free(heap, items);
             return CONCLAVE_BAD_REQUEST;
         }
         memcpy(items[i], text.data, text.size);
     }
-    memory_free(labels->items);
+    paged_free(heap, labels->items);
     labels->items = items;
     labels->count = count;
     return CONCLAVE_OK;
@@ -84,14 +70,14 @@ static bool array_has(const msgpack_object *array, const char *label)
 }
 
 /* Removes the labels in `removed`, and appends missing labels of `added`. */
-static enum conclave_code change_labels(struct audit_labels *labels, const msgpack_object *added,
+static enum conclave_code change_labels(struct paged *heap, struct audit_labels *labels, const msgpack_object *added,
                                         const msgpack_object *removed)
 {
     if (added == NULL && removed == NULL) {
         return CONCLAVE_OK;
     }
     uint32_t room = labels->count + value_count(added);
-    char(*items)[LIMIT_LABEL_BYTES + 1] = memory_allocate_zeroed(room + 1u, sizeof *items);
+    char(*items)[LIMIT_LABEL_BYTES + 1] = paged_allocate(heap, room + 1u, sizeof *items);
     if (items == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -104,7 +90,7 @@ static enum conclave_code change_labels(struct audit_labels *labels, const msgpa
     for (uint32_t i = 0; i < value_count(added); i++) {
         struct slice text = value_bytes(value_item(added, i));
         if (text.size > LIMIT_LABEL_BYTES) {
-            memory_free(items);
+            paged_free(heap, items);
             return CONCLAVE_BAD_REQUEST;
         }
         const struct audit_labels kept = {.items = items, .count = count};
@@ -112,30 +98,30 @@ static enum conclave_code change_labels(struct audit_labels *labels, const msgpa
             memcpy(items[count++], text.data, text.size);
         }
     }
-    memory_free(labels->items);
+    paged_free(heap, labels->items);
     labels->items = items;
     labels->count = count;
     return CONCLAVE_OK;
 }
 
 /* Replaces the name of the model, if the command has one. */
-static enum conclave_code set_model(struct audit_person *person, const msgpack_object *value)
+static enum conclave_code set_model(struct paged *heap, struct audit_person *person, const msgpack_object *value)
 {
     struct slice name = value_bytes(value);
     if (value == NULL) {
         return CONCLAVE_OK;
     }
-    char *model = memory_allocate_zeroed(1, name.size + 1);
+    char *model = paged_allocate(heap, 1, name.size + 1);
     if (model == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     memcpy(model, name.data, name.size);
-    memory_free(person->model);
+    paged_free(heap, person->model);
     person->model = model;
     return CONCLAVE_OK;
 }
 
-static enum conclave_code change(struct audit_person *person, const msgpack_object *body)
+static enum conclave_code change(struct paged *heap, struct audit_person *person, const msgpack_object *body)
 {
     const msgpack_object *kind = value_get(body, "kind");
     person->is_model = kind == NULL ? person->is_model : value_is(kind, "model");
@@ -146,18 +132,18 @@ static enum conclave_code change(struct audit_person *person, const msgpack_obje
         person->applies = value_is(status, "applicant");
         person->historic = value_is(status, "historic");
     }
-    enum conclave_code code = set_model(person, value_get(body, "model"));
+    enum conclave_code code = set_model(heap, person, value_get(body, "model"));
     if (code == CONCLAVE_OK) {
-        code = set_labels(&person->classes, value_get(body, "classes"));
+        code = set_labels(heap, &person->classes, value_get(body, "classes"));
     }
     if (code == CONCLAVE_OK) {
-        code = set_labels(&person->roles, value_get(body, "roles"));
+        code = set_labels(heap, &person->roles, value_get(body, "roles"));
     }
     if (code == CONCLAVE_OK) {
-        code = change_labels(&person->classes, value_get(body, "add_classes"),
+        code = change_labels(heap, &person->classes, value_get(body, "add_classes"),
                              value_get(body, "remove_classes"));
     }
-    return code == CONCLAVE_OK ? change_labels(&person->roles, value_get(body, "add_roles"),
+    return code == CONCLAVE_OK ? change_labels(heap, &person->roles, value_get(body, "add_roles"),
                                                value_get(body, "remove_roles"))
                                : code;
 }
@@ -168,9 +154,7 @@ static enum conclave_code grow(struct audit_people *people)
         return CONCLAVE_OK;
     }
     size_t capacity = people->capacity == 0 ? PEOPLE_FIRST_CAPACITY : 2 * people->capacity;
-    struct audit_person **all = people->all == NULL
-                                    ? memory_allocate(capacity * sizeof *all)
-                                    : memory_resize(people->all, capacity * sizeof *all);
+    struct audit_person **all = paged_resize(people->heap, people->all, capacity * sizeof *all);
     if (all == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -183,11 +167,11 @@ static enum conclave_code grow(struct audit_people *people)
 static enum conclave_code insert(struct audit_people *people, struct audit_person *person)
 {
     enum conclave_code code = grow(people);
+    if (code == CONCLAVE_OK) {
+        code = audit_index_put(&people->by_id, people->heap, person, slice_of_text(person->id));
+    }
     if (code != CONCLAVE_OK) {
         return code;
-    }
-    if (tsearch(person, &people->by_id, compare_ids) == NULL) {
-        return CONCLAVE_NO_MEMORY;
     }
     person->number = (uint32_t)people->count;
     people->all[people->count++] = person;
@@ -195,13 +179,13 @@ static enum conclave_code insert(struct audit_people *people, struct audit_perso
 }
 
 /* Appends a key in force. */
-static enum conclave_code append_key(struct audit_person *person, struct slice key)
+static enum conclave_code append_key(struct paged *heap, struct audit_person *person, struct slice key)
 {
     if (key.size != AUDIT_KEY_BYTES) {
         return CONCLAVE_BAD_REQUEST;
     }
     size_t size = (person->key_count + 1u) * sizeof *person->keys;
-    void *grown = person->keys == NULL ? memory_allocate(size) : memory_resize(person->keys, size);
+    void *grown = paged_resize(heap, person->keys, size);
     if (grown == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -219,25 +203,21 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
     if (audit_people_find(people, id) != NULL) {
         return CONCLAVE_BAD_REQUEST;
     }
-    struct audit_person *made = memory_allocate_zeroed(1, sizeof *made);
+    struct audit_person *made = paged_allocate(people->heap, 1, sizeof *made);
     if (made == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     made->weight = 1;
     made->active = true;
-    enum conclave_code code = append_key(made, value_bytes(value_get(body, "key")));
+    enum conclave_code code = append_key(people->heap, made, value_bytes(value_get(body, "key")));
     if (code == CONCLAVE_OK) {
-        code = value_copy_id(made->id, id) ? change(made, body) : CONCLAVE_BAD_REQUEST;
+        code = value_copy_id(made->id, id) ? change(people->heap, made, body) : CONCLAVE_BAD_REQUEST;
     }
     if (code == CONCLAVE_OK) {
         code = insert(people, made);
     }
     if (code != CONCLAVE_OK) {
-        memory_free(made->keys);
-        memory_free(made->classes.items);
-        memory_free(made->roles.items);
-        memory_free(made->model);
-        memory_free(made);
+        person_free(people->heap, made);
         return code;
     }
     *person = made;
@@ -247,7 +227,7 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
 enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
 {
     struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
-    return person == NULL ? CONCLAVE_NOT_FOUND : change(person, body);
+    return person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body);
 }
 
 struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
@@ -288,23 +268,23 @@ static uint32_t count_in_force(const struct audit_person *person)
     return count;
 }
 
-enum conclave_code audit_people_rotate(struct audit_person *person, struct audit_key *signer,
+enum conclave_code audit_people_rotate(const struct audit_people *people, struct audit_person *person, struct audit_key *signer,
                                        const msgpack_object *body)
 {
     ASSERT(person != NULL && signer != NULL && !signer->ended);
     size_t place = (size_t)(signer - person->keys);
-    enum conclave_code code = append_key(person, value_bytes(value_get(body, "key")));
+    enum conclave_code code = append_key(people->heap, person, value_bytes(value_get(body, "key")));
     if (code == CONCLAVE_OK) {
         person->keys[place].ended = true;
     }
     return code;
 }
 
-enum conclave_code audit_people_add_key(struct audit_person *person, const msgpack_object *body)
+enum conclave_code audit_people_add_key(const struct audit_people *people, struct audit_person *person, const msgpack_object *body)
 {
     ASSERT(person != NULL);
     return count_in_force(person) < LIMIT_KEYS_IN_FORCE
-               ? append_key(person, value_bytes(value_get(body, "key")))
+               ? append_key(people->heap, person, value_bytes(value_get(body, "key")))
                : CONCLAVE_BAD_REQUEST;
 }
 
@@ -346,10 +326,10 @@ void audit_people_vote_in(struct audit_person *person)
     person->applies = false;
 }
 
-enum conclave_code audit_people_make_chair(struct audit_person *person)
+enum conclave_code audit_people_make_chair(const struct audit_people *people, struct audit_person *person)
 {
     ASSERT(person->roles.items == NULL);
-    person->roles.items = memory_allocate_zeroed(1, sizeof *person->roles.items);
+    person->roles.items = paged_allocate(people->heap, 1, sizeof *person->roles.items);
     if (person->roles.items == NULL) {
         return CONCLAVE_NO_MEMORY;
     }

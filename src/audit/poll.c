@@ -1,49 +1,35 @@
 /* The auditor's polls: opening, ballots and closing. */
 #include "audit/poll.h"
 
-#include <search.h>
 
 #include "audit/figures.h"
 #include "audit/notes.h"
 #include "audit/roll.h"
-#include "base/memory.h"
 
 #define SHEET_BYTES (16u * 1024u * 1024u)
 
-static int compare_ids(const void *left, const void *right)
-{
-    const struct audit_poll *one = left;
-    const struct audit_poll *other = right;
-    return strcmp(one->id, other->id);
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
-}
-
-static void poll_free(struct audit_poll *poll)
+static void poll_free(struct paged *heap, struct audit_poll *poll)
 {
     for (unsigned q = 0; poll->questions != NULL && q < poll->question_count; q++) {
-        memory_free(poll->questions[q].options);
+        paged_free(heap, poll->questions[q].options);
     }
-    memory_free(poll->questions);
-    memory_free(poll);
+    paged_free(heap, poll->questions);
+    paged_free(heap, poll);
 }
 
 void audit_polls_open(struct audit_polls *polls, struct kv *store,
                       const struct audit_people *people)
 {
-    *polls = (struct audit_polls){.store = store, .people = people, .sheet_bytes = SHEET_BYTES};
+    *polls = (struct audit_polls){.store = store, .heap = people->heap, .delegations = {.heap = people->heap}, .people = people, .sheet_bytes = SHEET_BYTES};
     polls->last = &polls->first;
 }
 
 void audit_polls_close(struct audit_polls *polls)
 {
-    tdestroy(polls->by_id, free_nothing);
+    audit_index_close(&polls->by_id, polls->heap);
     for (struct audit_poll *poll = polls->first; poll != NULL;) {
         struct audit_poll *next = poll->next;
-        poll_free(poll);
+        poll_free(polls->heap, poll);
         poll = next;
     }
     audit_delegations_close(&polls->delegations);
@@ -52,12 +38,7 @@ void audit_polls_close(struct audit_polls *polls)
 
 struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slice id)
 {
-    struct audit_poll wanted;
-    if (!value_copy_id(wanted.id, id)) {
-        return NULL;
-    }
-    void *const *found = tfind(&wanted, &polls->by_id, compare_ids);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&polls->by_id, id);
 }
 
 /* --- Opening --- */
@@ -72,7 +53,7 @@ static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t 
 }
 
 /* Reads the options and the seats of a question. */
-static enum conclave_code read_options(struct audit_poll *poll, struct audit_question *question,
+static enum conclave_code read_options(struct paged *heap, struct audit_poll *poll, struct audit_question *question,
                                        const msgpack_object *map)
 {
     const msgpack_object *options = value_get(map, "options");
@@ -84,7 +65,7 @@ static enum conclave_code read_options(struct audit_poll *poll, struct audit_que
     if (!fits_rule(&question->rule, count, seats)) {
         return CONCLAVE_BAD_REQUEST;
     }
-    question->options = memory_allocate_zeroed(count, sizeof *question->options);
+    question->options = paged_allocate(heap, count, sizeof *question->options);
     if (question->options == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -101,7 +82,7 @@ static enum conclave_code read_options(struct audit_poll *poll, struct audit_que
     return CONCLAVE_OK;
 }
 
-static enum conclave_code read_questions(struct audit_poll *poll,
+static enum conclave_code read_questions(struct paged *heap, struct audit_poll *poll,
                                          const struct audit_policies *policies,
                                          const msgpack_object *questions, struct codec_error *error)
 {
@@ -110,7 +91,7 @@ static enum conclave_code read_questions(struct audit_poll *poll,
         codec_error_set(error, "the poll has %u questions", poll->question_count);
         return CONCLAVE_BAD_REQUEST;
     }
-    poll->questions = memory_allocate_zeroed(poll->question_count, sizeof *poll->questions);
+    poll->questions = paged_allocate(heap, poll->question_count, sizeof *poll->questions);
     if (poll->questions == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -127,7 +108,7 @@ static enum conclave_code read_questions(struct audit_poll *poll,
         memcpy(question->policy, policy->id, sizeof question->policy);
         question->policy_version = policy->version;
         question->rule = policy->rule;
-        enum conclave_code code = read_options(poll, question, map);
+        enum conclave_code code = read_options(heap, poll, question, map);
         if (code != CONCLAVE_OK) {
             codec_error_set(error, "the options of question \"%s\" do not fit its policy",
                             question->id);
@@ -153,7 +134,7 @@ static bool read_delegation(struct audit_poll *poll, const msgpack_object *body)
     return poll->delegation_steps <= LIMIT_DELEGATION_STEPS;
 }
 
-static enum conclave_code read_poll(struct audit_poll *poll, const struct audit_policies *policies,
+static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll, const struct audit_policies *policies,
                                     struct audit_moment moment, const msgpack_object *body,
                                     struct codec_error *error)
 {
@@ -169,7 +150,7 @@ static enum conclave_code read_poll(struct audit_poll *poll, const struct audit_
         codec_error_set(error, "the poll has no valid category or delegation");
         return CONCLAVE_BAD_REQUEST;
     }
-    return read_questions(poll, policies, value_get(body, "questions"), error);
+    return read_questions(heap, poll, policies, value_get(body, "questions"), error);
 }
 
 enum conclave_code audit_polls_begin(struct audit_polls *polls,
@@ -182,20 +163,20 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls,
         codec_error_set(error, "poll \"%.*s\" is opened a second time", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    struct audit_poll *poll = memory_allocate_zeroed(1, sizeof *poll);
+    struct audit_poll *poll = paged_allocate(polls->heap, 1, sizeof *poll);
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     poll->number = (uint32_t)polls->count;
-    enum conclave_code code = read_poll(poll, policies, moment, body, error);
+    enum conclave_code code = read_poll(polls->heap, poll, policies, moment, body, error);
     if (code == CONCLAVE_OK) {
         code = audit_roll_freeze(polls, poll, body, moment.rules);
     }
-    if (code == CONCLAVE_OK && tsearch(poll, &polls->by_id, compare_ids) == NULL) {
-        code = CONCLAVE_NO_MEMORY;
+    if (code == CONCLAVE_OK) {
+        code = audit_index_put(&polls->by_id, polls->heap, poll, slice_of_text(poll->id));
     }
     if (code != CONCLAVE_OK) {
-        poll_free(poll);
+        poll_free(polls->heap, poll);
         return code;
     }
     *polls->last = poll;

@@ -66,9 +66,10 @@ struct audit_poll {
 
 struct audit_polls {
     struct kv *store; /* has rolls, ballots and counts (notes.h) */
+    struct paged *heap; /* has the polls; the same as the members' */
     const struct audit_people *people;
     size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
-    void *by_id;        /* tree of tsearch */
+    struct audit_index by_id;
     struct audit_poll *first, **last;
     size_t count, open_count;
     struct audit_delegations delegations;

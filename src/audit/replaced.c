@@ -1,52 +1,37 @@
 /* See replaced.h. */
 #include "audit/replaced.h"
 
-#include <search.h>
+#include <stdio.h>
 
-#include "base/memory.h"
 
 #define RULES_REPLACING 4u /* first version in which proposals replace others */
 
-static int compare_ids(const void *left, const void *right)
-{
-    const struct audit_proposal *one = left;
-    const struct audit_proposal *other = right;
-    return strcmp(one->id, other->id);
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
-}
-
 void audit_replaced_close(struct audit_links *links)
 {
-    tdestroy(links->proposals, free_nothing);
+    audit_index_close(&links->proposals, links->heap);
     while (links->first_proposal != NULL) {
         struct audit_proposal *next = links->first_proposal->next;
-        memory_free(links->first_proposal);
+        paged_free(links->heap, links->first_proposal);
         links->first_proposal = next;
     }
-    links->proposals = NULL;
 }
 
 /* Finds the record of a proposal, or adds an empty one. Returns NULL if there is no memory. */
 static struct audit_proposal *find_or_add(struct audit_links *links, const char *id)
 {
-    struct audit_proposal wanted;
-    (void)snprintf(wanted.id, sizeof wanted.id, "%s", id);
-    void *const *found = tfind(&wanted, &links->proposals, compare_ids);
+    struct audit_proposal *found = audit_index_find(&links->proposals, slice_of_text(id));
     if (found != NULL) {
-        return *found;
+        return found;
     }
-    struct audit_proposal *made = memory_allocate_zeroed(1, sizeof *made);
+    struct audit_proposal *made = paged_allocate(links->heap, 1, sizeof *made);
     if (made == NULL) {
         return NULL;
     }
-    memcpy(made->id, wanted.id, sizeof made->id);
+    (void)snprintf(made->id, sizeof made->id, "%s", id);
     made->next = links->first_proposal;
     links->first_proposal = made;
-    return tsearch(made, &links->proposals, compare_ids) == NULL ? NULL : made;
+    enum conclave_code code = audit_index_put(&links->proposals, links->heap, made, slice_of_text(made->id));
+    return code == CONCLAVE_OK ? made : NULL;
 }
 
 enum conclave_code audit_replaced_take(struct audit_links *links, const struct envelope *envelope)
@@ -82,10 +67,7 @@ static bool has_other_winner(struct audit_links *links, const struct audit_matte
     bool found = decision->has_free_winner;
     for (const struct audit_matter *option = decision->next_option; option != NULL;
          option = option->next_option) {
-        struct audit_proposal wanted;
-        memcpy(wanted.id, option->proposal, sizeof wanted.id);
-        void *const *at = tfind(&wanted, &links->proposals, compare_ids);
-        const struct audit_proposal *other = at == NULL ? NULL : *at;
+        const struct audit_proposal *other = audit_index_find(&links->proposals, slice_of_text(option->proposal));
         found = found || (other != NULL && other != old && option->passed &&
                           other->accepted_by == decision && other->replaced_by == NULL);
     }
@@ -106,7 +88,7 @@ static enum conclave_code settle_one(struct audit_links *links, struct audit_pro
     bool ends = passed && !has_other_winner(links, decision, old);
     decision->superseded_by = ends ? matter->question : NULL;
     decision->replaced_by = ends && decision->proposal[0] != '\0' ? by->id : NULL;
-    return passed ? CONCLAVE_OK : audit_links_uphold(decision, matter->question);
+    return passed ? CONCLAVE_OK : audit_links_uphold(links, decision, matter->question);
 }
 
 enum conclave_code audit_replaced_settle(struct audit_links *links, struct audit_matter *matter,

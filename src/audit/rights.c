@@ -1,43 +1,36 @@
 /* Checks what a member's status and roles allow. See rights.h. */
 #include "audit/rights.h"
 
-#include <search.h>
 #include <stdarg.h>
 #include <stdio.h>
 
 #include "audit/notes.h"
-#include "base/memory.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
                        const struct audit_polls *polls, const struct audit_links *links)
 {
-    *rights = (struct audit_rights){.people = people, .polls = polls, .links = links};
-}
-
-static void free_nothing(void *node)
-{
-    (void)node;
+    *rights = (struct audit_rights){.people = people, .polls = polls, .links = links, .heap = people->heap};
 }
 
 void audit_rights_close(struct audit_rights *rights)
 {
-    tdestroy(rights->proposals, free_nothing);
+    audit_index_close(&rights->proposals, rights->heap);
     while (rights->first_proposal != NULL) {
         struct audit_authorship *next = rights->first_proposal->next;
-        memory_free(rights->first_proposal->reviews);
-        memory_free(rights->first_proposal->former);
-        memory_free(rights->first_proposal->title);
-        memory_free(rights->first_proposal);
+        paged_free(rights->heap, rights->first_proposal->reviews);
+        paged_free(rights->heap, rights->first_proposal->former);
+        paged_free(rights->heap, rights->first_proposal->title);
+        paged_free(rights->heap, rights->first_proposal);
         rights->first_proposal = next;
     }
-    tdestroy(rights->meetings, free_nothing);
+    audit_index_close(&rights->meetings, rights->heap);
     while (rights->first_meeting != NULL) {
         struct audit_meeting *next = rights->first_meeting->next;
-        memory_free(rights->first_meeting);
+        paged_free(rights->heap, rights->first_meeting);
         rights->first_meeting = next;
     }
-    memory_free(rights->comments);
-    memory_free(rights->tasks);
+    paged_free(rights->heap, rights->comments);
+    paged_free(rights->heap, rights->tasks);
     *rights = (struct audit_rights){0};
 }
 

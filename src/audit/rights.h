@@ -107,7 +107,8 @@ struct audit_rights {
     const struct audit_people *people;
     const struct audit_polls *polls;
     const struct audit_links *links;
-    void *proposals; /* tree of tsearch, by id */
+    struct paged *heap; /* has the records below; the same as the members' */
+    struct audit_index proposals;
     struct audit_authorship *first_proposal;
     struct audit_authorship *first_application;
     uint32_t proposal_count;
@@ -121,7 +122,7 @@ struct audit_rights {
     size_t comment_count, comment_capacity;
     struct audit_task *tasks;
     size_t task_count, task_capacity;
-    void *meetings; /* tree of tsearch, by id */
+    struct audit_index meetings;
     struct audit_meeting *first_meeting;
 };
 

@@ -1,7 +1,6 @@
 /* Checks commands about comments. */
 #include "audit/rights.h"
 #include "audit/roll.h"
-#include "base/memory.h"
 
 static struct audit_comment *find(const struct audit_rights *rights, const msgpack_object *number)
 {
@@ -14,7 +13,7 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
     if (rights->comment_count == rights->comment_capacity) {
         size_t capacity = rights->comment_capacity == 0 ? 64 : 2 * rights->comment_capacity;
         struct audit_comment *comments =
-            memory_resize(rights->comments, capacity * sizeof *comments);
+            paged_resize(rights->heap, rights->comments, capacity * sizeof *comments);
         if (comments == NULL) {
             return CONCLAVE_NO_MEMORY;
         }

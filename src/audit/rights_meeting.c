@@ -1,31 +1,15 @@
 /* Checks commands about meetings. Calculates dates with the C library, so that it shares no code
  * with the state machine. */
-#include <search.h>
 #include <time.h>
 
 #include "audit/rights.h"
-#include "base/memory.h"
 
 #define WEEK_MS       UINT64_C(604800000)
 #define YEAR_10000_MS UINT64_C(253402300800000)
 
-static int compare_ids(const void *left, const void *right)
-{
-    const struct audit_meeting *one = left;
-    const struct audit_meeting *other = right;
-    return strcmp(one->id, other->id);
-}
-
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
 {
-    struct audit_meeting wanted;
-    if (id.size == 0 || id.size >= sizeof wanted.id) {
-        return NULL;
-    }
-    memcpy(wanted.id, id.data, id.size);
-    wanted.id[id.size] = '\0';
-    void *const *found = tfind(&wanted, &rights->meetings, compare_ids);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&rights->meetings, id);
 }
 
 /* --- Dates --- */
@@ -143,13 +127,13 @@ static enum conclave_code call(const struct audit_action *action)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct audit_meeting *meeting = memory_allocate_zeroed(1, sizeof *meeting);
+    struct audit_meeting *meeting = paged_allocate(rights->heap, 1, sizeof *meeting);
     if (meeting == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     *meeting = draft;
-    if (tsearch(meeting, &rights->meetings, compare_ids) == NULL) {
-        memory_free(meeting);
+    if (audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id)) != CONCLAVE_OK) {
+        paged_free(rights->heap, meeting);
         return CONCLAVE_NO_MEMORY;
     }
     meeting->next = rights->first_meeting;

@@ -1,27 +1,11 @@
 /* Checks commands about proposals, and finds the subjects of comments and tasks. */
-#include <search.h>
 
 #include "audit/rights.h"
 #include "auth/auth.h"
-#include "base/memory.h"
-
-static int compare_ids(const void *left, const void *right)
-{
-    const struct audit_authorship *one = left;
-    const struct audit_authorship *other = right;
-    return strcmp(one->id, other->id);
-}
 
 struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id)
 {
-    struct audit_authorship wanted;
-    if (id.size == 0 || id.size >= sizeof wanted.id) {
-        return NULL;
-    }
-    memcpy(wanted.id, id.data, id.size);
-    wanted.id[id.size] = '\0';
-    void *const *found = tfind(&wanted, &rights->proposals, compare_ids);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&rights->proposals, id);
 }
 
 /* --- Subjects --- */
@@ -85,12 +69,12 @@ static enum conclave_code note_text(const struct audit_action *action,
         return CONCLAVE_OK;
     }
     struct slice from = value_bytes(title);
-    char *copy = memory_allocate_zeroed(1, from.size + 1);
+    char *copy = paged_allocate(action->rights->heap, 1, from.size + 1);
     if (copy == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     memcpy(copy, from.data, from.size);
-    memory_free(proposal->title);
+    paged_free(action->rights->heap, proposal->title);
     proposal->title = copy;
     return CONCLAVE_OK;
 }
@@ -105,15 +89,15 @@ static enum conclave_code submit(const struct audit_action *action)
     if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
         return audit_action_wrong(action, "the proposal has no valid id");
     }
-    struct audit_authorship *proposal = memory_allocate_zeroed(1, sizeof *proposal);
+    struct audit_authorship *proposal = paged_allocate(rights->heap, 1, sizeof *proposal);
     if (proposal == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     memcpy(proposal->id, id.data, id.size);
     proposal->author = action->author->number;
     proposal->number = ++rights->proposal_count;
-    if (tsearch(proposal, &rights->proposals, compare_ids) == NULL) {
-        memory_free(proposal);
+    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) != CONCLAVE_OK) {
+        paged_free(rights->heap, proposal);
         return CONCLAVE_NO_MEMORY;
     }
     proposal->next = rights->first_proposal;
@@ -138,6 +122,7 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     }
     const struct audit_authorship *other = rights->first_application;
     for (; other != NULL; other = other->next_application) {
+        paged_keep_limit(rights->heap);
         if (other->author == author->number && !other->withdrawn && other->moves == 0 &&
             audit_links_latest(rights->links, slice_of_text(other->id)) == NULL) {
             return audit_action_wrong(&action, "application \"%s\" had not ended", other->id);
@@ -202,7 +187,7 @@ static enum conclave_code review(const struct audit_action *action,
     }
     if (proposal->review_count == proposal->review_capacity) {
         size_t capacity = proposal->review_capacity == 0 ? 4 : 2 * proposal->review_capacity;
-        struct audit_review *reviews = memory_resize(proposal->reviews, capacity * sizeof *reviews);
+        struct audit_review *reviews = paged_resize(action->rights->heap, proposal->reviews, capacity * sizeof *reviews);
         if (reviews == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -234,7 +219,7 @@ static enum conclave_code transfer(const struct audit_action *action,
         return CONCLAVE_OK;
     }
     uint32_t *former =
-        memory_resize(proposal->former, (proposal->former_count + 1u) * sizeof *proposal->former);
+        paged_resize(action->rights->heap, proposal->former, (proposal->former_count + 1u) * sizeof *proposal->former);
     if (former == NULL) {
         return CONCLAVE_NO_MEMORY;
     }

@@ -1,6 +1,5 @@
 /* Checks commands about tasks. */
 #include "audit/rights.h"
-#include "base/memory.h"
 
 /* Returns true if the author of the command manages the tasks of the proposal: a chair, or the
  * proposal's author unless they are an applicant. */
@@ -33,7 +32,7 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
 {
     if (rights->task_count == rights->task_capacity) {
         size_t capacity = rights->task_capacity == 0 ? 64 : 2 * rights->task_capacity;
-        struct audit_task *tasks = memory_resize(rights->tasks, capacity * sizeof *tasks);
+        struct audit_task *tasks = paged_resize(rights->heap, rights->tasks, capacity * sizeof *tasks);
         if (tasks == NULL) {
             return CONCLAVE_NO_MEMORY;
         }

@@ -87,6 +87,7 @@ static void list_voters(const struct audit_people *people, struct audit_poll *po
 {
     struct run run = {.count = 0};
     for (size_t i = 0; i < people->count; i++) {
+        paged_keep_limit(people->heap);
         struct run place = place_of(poll, people->all[i], classes);
         bool active = people->all[i]->active || (any_status && place.elector);
         if (!active || (!place.elector && place.expert == 0)) {

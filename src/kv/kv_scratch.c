@@ -28,7 +28,9 @@ struct kv_scratch {
     enum conclave_code failure;
     struct kv_environment environment;
     MDB_txn *txn; /* NULL after a failure */
-    MDB_cursor *cursor;
+    /* One for each first byte of a key, or NULL. A cursor searches its present page first, and the
+     * keys of one kind that are used in a row are mostly neighbours. */
+    MDB_cursor *cursors[UINT8_MAX + 1];
     size_t changed_bytes;
     struct buffer pair; /* copy of the pair to write, because LMDB may move the original */
     struct resident_limit *limit;
@@ -67,8 +69,21 @@ static int begin_txn(struct kv_scratch *scratch)
         rv = mdb_dbi_open(scratch->txn, NULL, 0, &scratch->environment.database);
     }
     scratch->changed_bytes = 0;
-    return rv == 0 ? mdb_cursor_open(scratch->txn, scratch->environment.database, &scratch->cursor)
-                   : rv;
+    memset(scratch->cursors, 0, sizeof scratch->cursors);
+    return rv;
+}
+
+/* Finds the cursor for a key. Every operation begins with this. */
+static enum conclave_code find_cursor(struct kv_scratch *scratch, struct slice key,
+                                      MDB_cursor **cursor)
+{
+    MDB_cursor **own = &scratch->cursors[key.size == 0 ? 0 : key.data[0]];
+    resident_limit_keep(scratch->limit);
+    if (scratch->failure == CONCLAVE_OK && *own == NULL) {
+        (void)result_of(scratch, mdb_cursor_open(scratch->txn, scratch->environment.database, own));
+    }
+    *cursor = *own;
+    return scratch->failure;
 }
 
 /* Counts a write, and commits if the changed pages may have reached their limit. */
@@ -78,7 +93,7 @@ static enum conclave_code after_write(struct kv_scratch *scratch, size_t size)
     if (scratch->changed_bytes < CHANGED_BYTES) {
         return CONCLAVE_OK;
     }
-    int rv = mdb_txn_commit(scratch->txn); /* frees it and the cursor, even if it fails */
+    int rv = mdb_txn_commit(scratch->txn); /* frees it and the cursors, even if it fails */
     scratch->txn = NULL;
     if (rv == 0 && kv_environment_grow(&scratch->environment, false) != CONCLAVE_OK) {
         rv = ENOMEM;
@@ -119,17 +134,18 @@ static void scratch_abort(struct kv_transaction *transaction)
 
 /* --- Reading --- */
 
-/* Moves the cursor, and returns the pair there. `key` and `value` may be NULL. */
+/* Moves the cursor for the key `to`, and returns the pair there. `key` and `value` may be NULL. */
 static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, struct slice to,
                                struct slice *key, struct slice *value)
 {
     MDB_val found_key = val_of(to);
     MDB_val found_value = {0};
-    if (scratch->failure != CONCLAVE_OK) {
-        return scratch->failure;
+    MDB_cursor *cursor;
+    enum conclave_code code = find_cursor(scratch, to, &cursor);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    resident_limit_keep(scratch->limit);
-    int rv = mdb_cursor_get(scratch->cursor, &found_key, &found_value, step);
+    int rv = mdb_cursor_get(cursor, &found_key, &found_value, step);
     if (rv == 0 && key != NULL) {
         *key = slice_of(found_key.mv_data, found_key.mv_size);
     }
@@ -171,8 +187,10 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
 {
     struct kv_scratch *scratch = scratch_of(transaction->kv);
     struct buffer *pair = &scratch->pair;
-    if (scratch->failure != CONCLAVE_OK) {
-        return scratch->failure;
+    MDB_cursor *cursor;
+    enum conclave_code code = find_cursor(scratch, key, &cursor);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     buffer_clear(pair);
     buffer_append(pair, key.data, key.size);
@@ -182,19 +200,22 @@ static enum conclave_code scratch_put(struct kv_transaction *transaction, struct
     }
     MDB_val put_key = {.mv_size = key.size, .mv_data = pair->data};
     MDB_val put_value = {.mv_size = value.size, .mv_data = pair->data + key.size};
-    resident_limit_keep(scratch->limit);
-    int rv = mdb_cursor_put(scratch->cursor, &put_key, &put_value, 0);
+    int rv = mdb_cursor_put(cursor, &put_key, &put_value, 0);
     return rv == 0 ? after_write(scratch, value.size) : result_of(scratch, rv);
 }
 
 static enum conclave_code scratch_remove(struct kv_transaction *transaction, struct slice key)
 {
     struct kv_scratch *scratch = scratch_of(transaction->kv);
-    enum conclave_code code = scratch_get(transaction, key, NULL);
+    MDB_cursor *cursor;
+    enum conclave_code code = find_cursor(scratch, key, &cursor);
+    if (code == CONCLAVE_OK) {
+        code = scratch_get(transaction, key, NULL);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    int rv = mdb_cursor_del(scratch->cursor, 0);
+    int rv = mdb_cursor_del(cursor, 0);
     return rv == 0 ? after_write(scratch, 0) : result_of(scratch, rv);
 }
 

@@ -142,7 +142,7 @@ static int set_up(void **state)
     model_pack(&packed, json);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     assert_int_equal(audit_people_admit(&people, &tree.root, &chair), CONCLAVE_OK);
-    assert_int_equal(audit_people_make_chair(chair), CONCLAVE_OK);
+    assert_int_equal(audit_people_make_chair(&people, chair), CONCLAVE_OK);
     codec_tree_close(&tree);
     buffer_close(&packed);
     json_decref(json);

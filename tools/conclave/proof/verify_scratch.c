@@ -12,7 +12,17 @@
 static bool open_in(struct verify_scratch *scratch, const char *directory)
 {
     scratch->directory = directory;
-    return kv_scratch_open(directory, &scratch->limit, &scratch->store) == CONCLAVE_OK;
+    if (kv_scratch_open(directory, &scratch->limit, &scratch->store) != CONCLAVE_OK) {
+        return false;
+    }
+    scratch->heap = paged_open(directory, &scratch->limit);
+    if (scratch->heap == NULL) {
+        int cause = errno;
+        kv_close(scratch->store);
+        scratch->store = NULL;
+        errno = cause;
+    }
+    return scratch->heap != NULL;
 }
 
 void verify_scratch_open(struct verify_scratch *scratch, const struct cli *cli)
@@ -35,12 +45,14 @@ void verify_scratch_open(struct verify_scratch *scratch, const struct cli *cli)
 void verify_scratch_close(struct verify_scratch *scratch)
 {
     kv_close(scratch->store);
+    paged_close(scratch->heap);
     resident_limit_close(&scratch->limit);
 }
 
 enum conclave_code verify_scratch_failure(const struct verify_scratch *scratch)
 {
-    return scratch->store == NULL ? CONCLAVE_OK : kv_scratch_failure(scratch->store);
+    enum conclave_code code = paged_failure(scratch->heap);
+    return code != CONCLAVE_OK || scratch->store == NULL ? code : kv_scratch_failure(scratch->store);
 }
 
 int verify_scratch_error(const struct verify_scratch *scratch, struct cli *cli)
