@@ -326,7 +326,8 @@ static enum conclave_code take_effect(struct command *command)
         return audit_people_update(&audit->people, envelope->body);
     }
     if (slice_is_text(envelope->kind, "member.rotate-key")) {
-        return audit_people_rotate(&audit->people, command->author, command->signer, envelope->body);
+        return audit_people_rotate(&audit->people, command->author, command->signer,
+                                   envelope->body);
     }
     if (slice_is_text(envelope->kind, "member.add-key")) {
         return audit_people_add_key(&audit->people, command->author, envelope->body);

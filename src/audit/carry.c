@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-
 /* --- Delegations --- */
 
 void audit_delegations_close(struct audit_delegations *delegations)
@@ -20,7 +19,8 @@ void audit_delegations_close(struct audit_delegations *delegations)
 /* Returns the bytes of member, scope and id. */
 static struct slice key_of(const struct audit_delegation *delegation)
 {
-    _Static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t), "no padding");
+    _Static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t),
+                   "no padding");
     return slice_of(delegation, offsetof(struct audit_delegation, id) + strlen(delegation->id));
 }
 
@@ -70,7 +70,8 @@ static struct audit_delegation *insert(struct audit_delegations *delegations,
     *added = *delegation;
     added->next = delegations->first;
     delegations->first = added;
-    enum conclave_code code = audit_index_put(&delegations->by_scope, delegations->heap, added, key_of(added));
+    enum conclave_code code =
+        audit_index_put(&delegations->by_scope, delegations->heap, added, key_of(added));
     return code == CONCLAVE_OK ? added : NULL;
 }
 

@@ -26,7 +26,7 @@ struct audit_delegation {
 };
 
 struct audit_delegations {
-    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct paged *heap;          /* has the records; NULL: ordinary memory */
     struct audit_index by_scope; /* by member, scope and id */
     struct audit_delegation *first;
 };

@@ -198,14 +198,16 @@ static bool is_in_force(const struct audit_links *links, const struct audit_matt
     return is_one_of(outcome, decide) || (matter->was_in_force && stays);
 }
 
-enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter, const struct audit_matter *by)
+enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter,
+                                      const struct audit_matter *by)
 {
     uint32_t count = matter->upheld_count;
     if (count == AUDIT_UPHELD_MAX || (count > 0 && matter->upheld_by[count - 1] == by)) {
         return CONCLAVE_OK;
     }
     if (matter->upheld_by == NULL) {
-        matter->upheld_by = paged_allocate(links->heap, 1, AUDIT_UPHELD_MAX * sizeof *matter->upheld_by);
+        matter->upheld_by =
+            paged_allocate(links->heap, 1, AUDIT_UPHELD_MAX * sizeof *matter->upheld_by);
     }
     if (matter->upheld_by == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -278,7 +280,8 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
         const struct audit_question *question = &poll->questions[q];
         char id[AUDIT_LINK_ID_BYTES];
         bool joined = join(id, slice_of_text(poll->id), slice_of_text(question->id));
-        struct audit_matter *matter = joined ? audit_index_find(&links->by_id, slice_of_text(id)) : NULL;
+        struct audit_matter *matter = joined ? audit_index_find(&links->by_id, slice_of_text(id))
+                                             : NULL;
         ASSERT(matter != NULL); /* it was added when the poll opened */
         if (poll->state == AUDIT_POLL_CLOSED) {
             code = settle_question(links, matter, question);

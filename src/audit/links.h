@@ -84,8 +84,8 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
     MUST_USE;
 
 /* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */
-enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter, const struct audit_matter *by)
-    MUST_USE;
+enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter,
+                                      const struct audit_matter *by) MUST_USE;
 
 /* Returns the question "poll/question", or NULL. */
 struct audit_matter *audit_links_find(const struct audit_links *links, struct slice poll,

@@ -1,7 +1,6 @@
 /* The register of members: an index by id, and an array by number. */
 #include "audit/people.h"
 
-
 #include "auth/auth.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
@@ -32,7 +31,8 @@ struct audit_person *audit_people_find(const struct audit_people *people, struct
     return audit_index_find(&people->by_id, id);
 }
 
-static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels, const msgpack_object *array)
+static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels,
+                                     const msgpack_object *array)
 {
     if (array == NULL) {
         return CONCLAVE_OK;
@@ -70,8 +70,8 @@ static bool array_has(const msgpack_object *array, const char *label)
 }
 
 /* Removes the labels in `removed`, and appends missing labels of `added`. */
-static enum conclave_code change_labels(struct paged *heap, struct audit_labels *labels, const msgpack_object *added,
-                                        const msgpack_object *removed)
+static enum conclave_code change_labels(struct paged *heap, struct audit_labels *labels,
+                                        const msgpack_object *added, const msgpack_object *removed)
 {
     if (added == NULL && removed == NULL) {
         return CONCLAVE_OK;
@@ -105,7 +105,8 @@ static enum conclave_code change_labels(struct paged *heap, struct audit_labels 
 }
 
 /* Replaces the name of the model, if the command has one. */
-static enum conclave_code set_model(struct paged *heap, struct audit_person *person, const msgpack_object *value)
+static enum conclave_code set_model(struct paged *heap, struct audit_person *person,
+                                    const msgpack_object *value)
 {
     struct slice name = value_bytes(value);
     if (value == NULL) {
@@ -121,7 +122,8 @@ static enum conclave_code set_model(struct paged *heap, struct audit_person *per
     return CONCLAVE_OK;
 }
 
-static enum conclave_code change(struct paged *heap, struct audit_person *person, const msgpack_object *body)
+static enum conclave_code change(struct paged *heap, struct audit_person *person,
+                                 const msgpack_object *body)
 {
     const msgpack_object *kind = value_get(body, "kind");
     person->is_model = kind == NULL ? person->is_model : value_is(kind, "model");
@@ -179,7 +181,8 @@ static enum conclave_code insert(struct audit_people *people, struct audit_perso
 }
 
 /* Appends a key in force. */
-static enum conclave_code append_key(struct paged *heap, struct audit_person *person, struct slice key)
+static enum conclave_code append_key(struct paged *heap, struct audit_person *person,
+                                     struct slice key)
 {
     if (key.size != AUDIT_KEY_BYTES) {
         return CONCLAVE_BAD_REQUEST;
@@ -211,7 +214,8 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
     made->active = true;
     enum conclave_code code = append_key(people->heap, made, value_bytes(value_get(body, "key")));
     if (code == CONCLAVE_OK) {
-        code = value_copy_id(made->id, id) ? change(people->heap, made, body) : CONCLAVE_BAD_REQUEST;
+        code = value_copy_id(made->id, id) ? change(people->heap, made, body)
+                                           : CONCLAVE_BAD_REQUEST;
     }
     if (code == CONCLAVE_OK) {
         code = insert(people, made);
@@ -268,7 +272,8 @@ static uint32_t count_in_force(const struct audit_person *person)
     return count;
 }
 
-enum conclave_code audit_people_rotate(const struct audit_people *people, struct audit_person *person, struct audit_key *signer,
+enum conclave_code audit_people_rotate(const struct audit_people *people,
+                                       struct audit_person *person, struct audit_key *signer,
                                        const msgpack_object *body)
 {
     ASSERT(person != NULL && signer != NULL && !signer->ended);
@@ -280,7 +285,8 @@ enum conclave_code audit_people_rotate(const struct audit_people *people, struct
     return code;
 }
 
-enum conclave_code audit_people_add_key(const struct audit_people *people, struct audit_person *person, const msgpack_object *body)
+enum conclave_code audit_people_add_key(const struct audit_people *people,
+                                        struct audit_person *person, const msgpack_object *body)
 {
     ASSERT(person != NULL);
     return count_in_force(person) < LIMIT_KEYS_IN_FORCE
@@ -326,7 +332,8 @@ void audit_people_vote_in(struct audit_person *person)
     person->applies = false;
 }
 
-enum conclave_code audit_people_make_chair(const struct audit_people *people, struct audit_person *person)
+enum conclave_code audit_people_make_chair(const struct audit_people *people,
+                                           struct audit_person *person)
 {
     ASSERT(person->roles.items == NULL);
     person->roles.items = paged_allocate(people->heap, 1, sizeof *person->roles.items);

@@ -36,7 +36,7 @@ struct audit_person {
 };
 
 struct audit_people {
-    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct paged *heap;        /* has the records; NULL: ordinary memory */
     struct audit_person **all; /* indexed by number */
     size_t count, capacity;
     struct audit_index by_id;
@@ -66,12 +66,14 @@ bool audit_people_has_key(const struct audit_person *person, const uint8_t key[A
 
 /* Applies the body of member.rotate-key, which replaces the key that signed it. Errors: BAD_REQUEST
  * for an invalid key; NO_MEMORY. */
-enum conclave_code audit_people_rotate(const struct audit_people *people, struct audit_person *person, struct audit_key *signer,
+enum conclave_code audit_people_rotate(const struct audit_people *people,
+                                       struct audit_person *person, struct audit_key *signer,
                                        const msgpack_object *body) MUST_USE;
 
 /* Applies the body of member.add-key. Errors: BAD_REQUEST if the key is invalid or the member has
  * too many keys; NO_MEMORY. */
-enum conclave_code audit_people_add_key(const struct audit_people *people, struct audit_person *person, const msgpack_object *body)
+enum conclave_code audit_people_add_key(const struct audit_people *people,
+                                        struct audit_person *person, const msgpack_object *body)
     MUST_USE;
 
 /* Applies the body of member.remove-key. Errors: BAD_REQUEST if the member does not have the key,
@@ -89,7 +91,8 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
 void audit_people_vote_in(struct audit_person *person);
 
 /* Gives the role of chair to the member in genesis. Errors: NO_MEMORY. */
-enum conclave_code audit_people_make_chair(const struct audit_people *people, struct audit_person *person) MUST_USE;
+enum conclave_code audit_people_make_chair(const struct audit_people *people,
+                                           struct audit_person *person) MUST_USE;
 
 /* Returns true if the labels contain `prefix` followed by `label`. */
 bool audit_labels_have(const struct audit_labels *labels, const char *prefix, struct slice label);

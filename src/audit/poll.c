@@ -1,7 +1,6 @@
 /* The auditor's polls: opening, ballots and closing. */
 #include "audit/poll.h"
 
-
 #include "audit/figures.h"
 #include "audit/notes.h"
 #include "audit/roll.h"
@@ -20,7 +19,11 @@ static void poll_free(struct paged *heap, struct audit_poll *poll)
 void audit_polls_open(struct audit_polls *polls, struct kv *store,
                       const struct audit_people *people)
 {
-    *polls = (struct audit_polls){.store = store, .heap = people->heap, .delegations = {.heap = people->heap}, .people = people, .sheet_bytes = SHEET_BYTES};
+    *polls = (struct audit_polls){.store = store,
+                                  .heap = people->heap,
+                                  .delegations = {.heap = people->heap},
+                                  .people = people,
+                                  .sheet_bytes = SHEET_BYTES};
     polls->last = &polls->first;
 }
 
@@ -53,8 +56,8 @@ static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t 
 }
 
 /* Reads the options and the seats of a question. */
-static enum conclave_code read_options(struct paged *heap, struct audit_poll *poll, struct audit_question *question,
-                                       const msgpack_object *map)
+static enum conclave_code read_options(struct paged *heap, struct audit_poll *poll,
+                                       struct audit_question *question, const msgpack_object *map)
 {
     const msgpack_object *options = value_get(map, "options");
     uint32_t count = value_count(options);
@@ -134,7 +137,8 @@ static bool read_delegation(struct audit_poll *poll, const msgpack_object *body)
     return poll->delegation_steps <= LIMIT_DELEGATION_STEPS;
 }
 
-static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll, const struct audit_policies *policies,
+static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll,
+                                    const struct audit_policies *policies,
                                     struct audit_moment moment, const msgpack_object *body,
                                     struct codec_error *error)
 {

@@ -65,7 +65,7 @@ struct audit_poll {
 };
 
 struct audit_polls {
-    struct kv *store; /* has rolls, ballots and counts (notes.h) */
+    struct kv *store;   /* has rolls, ballots and counts (notes.h) */
     struct paged *heap; /* has the polls; the same as the members' */
     const struct audit_people *people;
     size_t sheet_bytes; /* memory for the answers of a poll while it is counted */

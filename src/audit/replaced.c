@@ -3,7 +3,6 @@
 
 #include <stdio.h>
 
-
 #define RULES_REPLACING 4u /* first version in which proposals replace others */
 
 void audit_replaced_close(struct audit_links *links)
@@ -30,7 +29,8 @@ static struct audit_proposal *find_or_add(struct audit_links *links, const char 
     (void)snprintf(made->id, sizeof made->id, "%s", id);
     made->next = links->first_proposal;
     links->first_proposal = made;
-    enum conclave_code code = audit_index_put(&links->proposals, links->heap, made, slice_of_text(made->id));
+    enum conclave_code code =
+        audit_index_put(&links->proposals, links->heap, made, slice_of_text(made->id));
     return code == CONCLAVE_OK ? made : NULL;
 }
 
@@ -67,7 +67,8 @@ static bool has_other_winner(struct audit_links *links, const struct audit_matte
     bool found = decision->has_free_winner;
     for (const struct audit_matter *option = decision->next_option; option != NULL;
          option = option->next_option) {
-        const struct audit_proposal *other = audit_index_find(&links->proposals, slice_of_text(option->proposal));
+        const struct audit_proposal *other =
+            audit_index_find(&links->proposals, slice_of_text(option->proposal));
         found = found || (other != NULL && other != old && option->passed &&
                           other->accepted_by == decision && other->replaced_by == NULL);
     }

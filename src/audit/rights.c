@@ -9,7 +9,8 @@
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
                        const struct audit_polls *polls, const struct audit_links *links)
 {
-    *rights = (struct audit_rights){.people = people, .polls = polls, .links = links, .heap = people->heap};
+    *rights = (struct audit_rights){
+        .people = people, .polls = polls, .links = links, .heap = people->heap};
 }
 
 void audit_rights_close(struct audit_rights *rights)

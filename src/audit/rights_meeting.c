@@ -132,7 +132,8 @@ static enum conclave_code call(const struct audit_action *action)
         return CONCLAVE_NO_MEMORY;
     }
     *meeting = draft;
-    if (audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id)) != CONCLAVE_OK) {
+    if (audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id)) !=
+        CONCLAVE_OK) {
         paged_free(rights->heap, meeting);
         return CONCLAVE_NO_MEMORY;
     }

@@ -96,7 +96,8 @@ static enum conclave_code submit(const struct audit_action *action)
     memcpy(proposal->id, id.data, id.size);
     proposal->author = action->author->number;
     proposal->number = ++rights->proposal_count;
-    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) != CONCLAVE_OK) {
+    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) !=
+        CONCLAVE_OK) {
         paged_free(rights->heap, proposal);
         return CONCLAVE_NO_MEMORY;
     }
@@ -187,7 +188,8 @@ static enum conclave_code review(const struct audit_action *action,
     }
     if (proposal->review_count == proposal->review_capacity) {
         size_t capacity = proposal->review_capacity == 0 ? 4 : 2 * proposal->review_capacity;
-        struct audit_review *reviews = paged_resize(action->rights->heap, proposal->reviews, capacity * sizeof *reviews);
+        struct audit_review *reviews =
+            paged_resize(action->rights->heap, proposal->reviews, capacity * sizeof *reviews);
         if (reviews == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -218,8 +220,8 @@ static enum conclave_code transfer(const struct audit_action *action,
     if (to->number == proposal->author) {
         return CONCLAVE_OK;
     }
-    uint32_t *former =
-        paged_resize(action->rights->heap, proposal->former, (proposal->former_count + 1u) * sizeof *proposal->former);
+    uint32_t *former = paged_resize(action->rights->heap, proposal->former,
+                                    (proposal->former_count + 1u) * sizeof *proposal->former);
     if (former == NULL) {
         return CONCLAVE_NO_MEMORY;
     }

@@ -32,7 +32,8 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
 {
     if (rights->task_count == rights->task_capacity) {
         size_t capacity = rights->task_capacity == 0 ? 64 : 2 * rights->task_capacity;
-        struct audit_task *tasks = paged_resize(rights->heap, rights->tasks, capacity * sizeof *tasks);
+        struct audit_task *tasks =
+            paged_resize(rights->heap, rights->tasks, capacity * sizeof *tasks);
         if (tasks == NULL) {
             return CONCLAVE_NO_MEMORY;
         }

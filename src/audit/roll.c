@@ -265,9 +265,13 @@ static void load_chunk(void *context, uint32_t chunk, struct slice runs)
         run.vetoer >>= loading->sheet->first;
         run.expert >>= loading->sheet->first;
         ASSERT(roll->count + run.count <= loading->poll->voter_count);
+        const struct audit_voter first = voter_of(&run, run.member);
+        struct audit_voter *voters = &roll->voters[roll->count];
         for (uint32_t i = 0; i < run.count; i++) {
-            roll->voters[roll->count++] = voter_of(&run, run.member + i);
+            voters[i] = first;
+            voters[i].member += i;
         }
+        roll->count += run.count;
     }
 }
 

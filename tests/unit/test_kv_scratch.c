@@ -14,8 +14,10 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "kv/kv_memory.h"
 #include "kv/kv_scratch.h"
 #include "support/contract_kv.h"
+#include "unit/support/random_rule.h"
 
 #define MEGABYTE    (1024u * 1024u)
 #define VALUE_BYTES 1000u
@@ -96,6 +98,52 @@ static void a_large_store_is_not_resident(void **state)
     assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
 }
 
+/* Runs an operation in both stores, and compares the results. */
+static void operate(struct kv_transaction *const both[2], uint32_t operation, struct slice key,
+                    struct slice value)
+{
+    struct slice keys[2] = {key, key};
+    struct slice values[2] = {value, value};
+    enum conclave_code codes[2];
+    for (unsigned i = 0; i < 2; i++) {
+        codes[i] = operation == 0   ? kv_get(both[i], key, &values[i])
+                   : operation == 1 ? kv_seek(both[i], key, &keys[i], &values[i])
+                   : operation == 2 ? kv_seek_last(both[i], key, &keys[i], &values[i])
+                   : operation == 3 ? kv_remove(both[i], key)
+                                    : kv_put(both[i], key, value);
+    }
+    assert_int_equal(codes[0], codes[1]);
+    assert_true(codes[0] == CONCLAVE_NOT_FOUND ||
+                (codes[0] == CONCLAVE_OK && slice_equal(keys[0], keys[1]) &&
+                 slice_equal(values[0], values[1])));
+}
+
+/* The cursors of several first bytes meet on pages that split, merge and are committed. */
+static void it_agrees_with_the_store_in_memory(void **state)
+{
+    (void)state;
+    static uint8_t value[6000];
+    struct kv *memory;
+    struct kv_transaction *both[2];
+    assert_int_equal(kv_memory_open(&memory), CONCLAVE_OK);
+    assert_int_equal(kv_begin(memory, true, &both[0]), CONCLAVE_OK);
+    assert_int_equal(kv_begin(contract.kv, true, &both[1]), CONCLAVE_OK);
+    random_seed(1);
+    for (uint32_t i = 0; i < 400000; i++) {
+        uint32_t phase = i / 5000; /* the store grows and shrinks in turn */
+        uint8_t key[2] = {(uint8_t)random_in(0, 5)};
+        key[1] = (uint8_t)random_in(0, 60);
+        size_t size = random_in(0, random_one_in(20) ? sizeof value : 900);
+        memcpy(value, &i, sizeof i);
+        uint32_t operation = random_in(0, 5);
+        operate(both, phase % 2 == 1 && operation > 3 ? 3 : operation, slice_of(key, sizeof key),
+                slice_of(value, size));
+    }
+    kv_abort(both[0]);
+    assert_int_equal(kv_commit(both[1]), CONCLAVE_OK);
+    kv_close(memory);
+}
+
 static void a_failed_write_is_remembered(void **state)
 {
     (void)state;
@@ -142,6 +190,7 @@ int main(void)
         CONTRACT_KV_TEST(walk, setup, teardown),
         CONTRACT_KV_TEST(aliases, setup, teardown),
         cmocka_unit_test_setup_teardown(a_large_store_is_not_resident, setup, teardown),
+        cmocka_unit_test_setup_teardown(it_agrees_with_the_store_in_memory, setup, teardown),
         cmocka_unit_test_setup_teardown(a_failed_write_is_remembered, setup, teardown),
         cmocka_unit_test_setup_teardown(an_aborted_write_ends_the_store, setup, teardown),
         cmocka_unit_test(the_directory_must_exist),

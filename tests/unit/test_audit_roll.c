@@ -1,0 +1,94 @@
+/* Compares the auditor with the state machine on polls whose roll has several chunks, and whose
+ * questions do not fit on one sheet. For each decision both must have the same figures. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+#include "audit/core.h"
+#include "unit/support/model_audit.h"
+
+#define MEMBERS 520u
+#define GATES                                                                            \
+    "'veto': {'class': 'v', 'trigger': 'explicit', 'reject': [2, 3], 'revise': [1, 3], " \
+    "'share_of': 'roll', 'justification': 0}, "                                          \
+    "'experts': {'domain': 'x', 'approvals': 1, 'objections': 0}"
+#define OPTIONS "'options': [{'id': 'a', 'title': 'A'}, {'id': 'b', 'title': 'B'}]"
+
+static struct model_fixture fixture;
+
+/* These members sign commands. Their numbers are at the borders of chunks. The last one delegates
+ * to the first. */
+static const char *const voters[] = {"m1", "m255", "m256", "m257", "m511", "m512", "m520"};
+#define BALLOTS (sizeof voters / sizeof voters[0] - 1)
+
+/* Admits members with runs of equal weights. Odd ones have a veto, and are experts. */
+static void admit(void)
+{
+    for (unsigned number = 1; number <= MEMBERS; number++) {
+        char id[16];
+        bool special = number % 2 == 1 && (number < 4 || number > 250);
+        (void)snprintf(id, sizeof id, "m%u", number);
+        model_add(&fixture, "chair", "member.admit",
+                  "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': ['%s'], 'roles': [%s]}", id,
+                  model_real_key(id), 1 + number / 100, special ? "v" : "general",
+                  special ? "'expert:x'" : "");
+    }
+    model_apply_batch(&fixture, NULL);
+    for (size_t i = 0; i <= BALLOTS; i++) {
+        model_sign_with(&fixture, voters[i], voters[i]);
+    }
+}
+
+static void hold_poll(unsigned number)
+{
+    model_ok(&fixture, "chair", "poll.open",
+             "{'id': 'p%u', 'title': 'P', 'open_for_ms': 100000, 'delegation': {}, 'questions': ["
+             "{'id': 'q0', 'title': 'Q', 'policy': 'simple-majority'}, "
+             "{'id': 'q1', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}, "
+             "{'id': 'q2', 'title': 'Q', 'policy': 'simple-majority'}, "
+             "{'id': 'q3', 'title': 'Q', 'policy': 'gated'}, "
+             "{'id': 'q4', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}]}",
+             number);
+    for (unsigned i = 0; i < BALLOTS; i++) {
+        bool special = i == 0 || i == 1 || i == 3 || i == 4;
+        model_ok(&fixture, voters[i], "ballot.cast",
+                 "{'poll': 'p%u', 'answers': [{'q': 'q0', 'a': '%s'}, {'q': 'q1', 'a': ['%s']}, "
+                 "{'q': 'q2', 'a': '%s'}, {'q': 'q3', 'a': 'no' %s}, {'q': 'q4', 'a': ['%s'] %s}]}",
+                 number, i < 2 ? "yes" : "no", i < 1 ? "a" : "b", i < 5 ? "yes" : "abstain",
+                 special ? ", 'veto': true, 'review': 'approve'" : "", i < 5 ? "a" : "b",
+                 special ? ", 'veto': ['b'], 'review': {'a': 'approve'}" : "");
+    }
+    model_ok(&fixture, "chair", "poll.close", "{'id': 'p%u'}", number);
+}
+
+static void the_size_of_a_sheet_does_not_matter(void **state)
+{
+    (void)state;
+    model_audit_open(&fixture, NULL, 4);
+    admit();
+    model_ok(&fixture, "chair", "policy.put",
+             "{'id': 'gated', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], " GATES "}}");
+    model_ok(&fixture, "chair", "policy.put",
+             "{'id': 'gated-approval', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], " GATES
+             "}}");
+    model_ok(&fixture, voters[BALLOTS], "delegation.set", "{'to': '%s'}", voters[0]);
+    for (unsigned number = 0; number < 8; number++) { /* from one question a sheet to all */
+        fixture.auditor->polls.sheet_bytes = (size_t)number * 180;
+        hold_poll(number);
+    }
+    model_ok(&fixture, "chair", "member.update", "{'id': 'm256', 'weight': 50}");
+    hold_poll(8);
+    assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p7"))->roll, 0);
+    assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p8"))->roll, 8);
+    model_audit_finish(&fixture);
+    model_close(&fixture);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(the_size_of_a_sheet_does_not_matter)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
