@@ -18,6 +18,7 @@
 #include "cluster/init.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/progress.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "people/key.h"
@@ -214,6 +215,27 @@ static void print_restored(const struct cli *cli, const struct restoring *restor
     init_print(cli, &restoring->init, false);
 }
 
+/* Checks the backup's checksum, and keeps it for the genesis. The verification reads the same
+ * file. */
+static int take_backup(struct cli *cli, struct restoring *restoring, const char *path)
+{
+    struct codec_error error = {.text = "cannot find the absolute path"};
+    struct progress progress = {
+        .output = &cli->output, .clock = &clock_system, .action = "checking the checksum"};
+    progress_begin(&progress);
+    enum conclave_code code =
+        backup_source_pin(path, restoring->backup)
+            ? backup_source_check(restoring->backup, restoring->former.backup, &error)
+            : CONCLAVE_IO;
+    progress_end(&progress);
+    restoring->init.backup = restoring->backup;
+    if (code == CONCLAVE_OK) {
+        return 0;
+    }
+    int status = backup_check(cli, path); /* explains the failure */
+    return status != 0 ? status : cli_error(cli, code, "", "%s: %s", path, error.text);
+}
+
 static int take_options(struct cli *cli, struct restoring *restoring)
 {
     struct init *init = &restoring->init;
@@ -223,22 +245,13 @@ static int take_options(struct cli *cli, struct restoring *restoring)
         return cli_usage(cli, "--out DIR is needed: the directory for the new cluster's files");
     }
     int status = init_take_nodes(cli, init);
-    if (status == 0) {
-        status = backup_check(cli, args_word(&cli->args, 0));
-    }
-    if (status == 0 && !backup_source_pin(args_word(&cli->args, 0), restoring->backup)) {
-        return cli_error(cli, CONCLAVE_IO, "", "%s: cannot find the absolute path",
-                         args_word(&cli->args, 0));
-    }
-    init->backup = restoring->backup;
-    return status;
+    return status == 0 ? take_backup(cli, restoring, args_word(&cli->args, 0)) : status;
 }
 
 static int run(struct cli *cli, struct restoring *restoring)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    struct codec_error error = {.text = ""};
     int status = take_options(cli, restoring);
     if (status == 0) {
         status = record_named_cluster(cli, cluster_id, &named);
@@ -259,12 +272,6 @@ static int run(struct cli *cli, struct restoring *restoring)
         return status;
     }
     restoring->init.chair = cli->author;
-    /* Get the file's hash, which the genesis records. The verification reads the same file. */
-    enum conclave_code code =
-        backup_source_check(restoring->backup, restoring->former.backup, &error);
-    if (code != CONCLAVE_OK) {
-        return cli_error(cli, code, NULL, "%s: %s", restoring->backup, error.text);
-    }
     const struct verify_wish wish = {.path = restoring->backup,
                                      .cluster_id = named ? cluster_id : NULL,
                                      .first_receipt = 1,

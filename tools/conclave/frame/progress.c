@@ -27,7 +27,7 @@ static void draw(const struct progress *progress, uint64_t done, uint64_t count)
     uint64_t spent_ms = progress->drawn_ms - progress->begun_ms;
     char percent[16] = "";
     char left[FORMAT_DURATION_BYTES] = "";
-    char figures[128];
+    char figures[128] = "";
     line.file = line.error;
     line.color = line.error_color;
     done = done < total ? done : total; /* a file may grow while it is read */
@@ -38,8 +38,10 @@ static void draw(const struct progress *progress, uint64_t done, uint64_t count)
     if (done > 0 && done < total && spent_ms >= ESTIMATE_AFTER_MS) {
         write_time_left(spent_ms, done, total, left);
     }
-    snprintf(figures, sizeof figures, "%s%" PRIu64 " %s%s%s%s", percent, count, progress->items,
-             left[0] == '\0' ? "" : ", ", left, left[0] == '\0' ? "" : " left");
+    if (progress->items != NULL) {
+        snprintf(figures, sizeof figures, "%s%" PRIu64 " %s%s%s%s", percent, count, progress->items,
+                 left[0] == '\0' ? "" : ", ", left, left[0] == '\0' ? "" : " left");
+    }
     /* A line that wraps cannot be overwritten, so a narrow terminal gets less. */
     size_t taken = strlen(progress->action) + 3;
     size_t free_columns = line.width == 0      ? sizeof figures

@@ -14,7 +14,7 @@ struct progress {
     const struct output *output;
     const struct clock *clock;
     const char *action; /* such as "verifying" */
-    const char *items;  /* what is counted, such as "commands" */
+    const char *items;  /* what is counted, such as "commands"; NULL: show only the action */
     uint64_t total;     /* the whole work, in any unit; 0: unknown, so no bar and no time left */
 
     uint64_t begun_ms, drawn_ms;
