@@ -53,7 +53,9 @@ static const struct command verify_commands[] = {
          "time, decides every command again, recounts every poll, and compares the results with "
          "the published decisions. The tree over all commands must have the root that the nodes "
          "have signed, and must agree with the given receipts. If something is wrong, the message "
-         "names the first fault and its place in the log. Exit status: 0 if everything is proven, "
+         "names the first fault and its place in the log. It uses all processors, and temporary "
+         "files in TMPDIR (default /var/tmp), which can be as large as the export. Exit status: 0 "
+         "if everything is proven, "
          "up to the time shown; 1 if something is wrong; 2 for wrong usage; 3 if a file does not "
          "exist; 8 if nothing is wrong, but a majority of the nodes has not signed all of the log. "
          "With several receipts, the first one that is not proven determines the exit status.",

@@ -266,7 +266,8 @@ static int run_audit(struct verify *verify)
     struct cli *cli = verify->cli;
     const struct verify_wish *wish = verify->wish;
     const struct audit_options options = {.cluster_id = wish->cluster_id,
-                                          .store = verify->scratch.store, .heap = verify->scratch.heap};
+                                          .store = verify->scratch.store,
+                                          .heap = verify->scratch.heap};
     int status = verify_conclude(verify, audit_open_with(&options, &verify->audit));
     for (size_t i = wish->first_receipt; status == 0 && i < cli->args.word_count; i++) {
         status = expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id);
