@@ -12,8 +12,9 @@ import { Time } from '../lib/time.js';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.js';
 
 /** The selections that the page offers, with the parameters of their queries. @type {[string, string, Record<string, any>][]} */
-const SHOWN = [['', 'Underway', { underway: true }], ['accepted', 'Accepted', { stage: 'accepted' }], ['rejected', 'Rejected', { stage: 'rejected' }],
-  ['withdrawn', 'Withdrawn', { stage: 'withdrawn' }], ['all', 'All', {}]];
+const SHOWN = [['', 'Underway', { underway: true }],
+  ['accepted', 'Accepted', { stage: 'accepted', recent: true }], ['rejected', 'Rejected', { stage: 'rejected', recent: true }],
+  ['withdrawn', 'Withdrawn', { stage: 'withdrawn', recent: true }], ['all', 'All', { recent: true }]];
 const SEARCH_MS = 250;
 const EXPORT_MOST = 100_000;
 
