@@ -172,7 +172,7 @@ static void host_persist(void *context, const struct replica_write *write)
     ASSERT(node->write == NULL); /* one write at a time */
     node->write = write;
     uint64_t takes_ms = between(world, world->disks.write_min_ms, world->disks.write_max_ms);
-    push(world, (struct world_event){.time_ms = world->now_ms + takes_ms,
+    push(world, (struct world_event){.time_ms = world->now_ms + takes_ms + node->slower_ms,
                                      .type = WORLD_WRITTEN,
                                      .to = node->id,
                                      .life = node->life});

@@ -84,6 +84,7 @@ struct world_node {
     uint64_t random_state;
     uint64_t tick_ms; /* when replica_tick is due */
     uint64_t held_until_ms;
+    uint64_t slower_ms; /* added to each write of its log */
     int64_t wall_skew_ms;
     const struct replica_write *write; /* in progress */
     /* roles of all nodes, as reported to the host */

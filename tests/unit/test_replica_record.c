@@ -229,6 +229,27 @@ static void a_waiting_client_gets_its_checkpoint_soon(void **state)
     close_world(world);
 }
 
+/* Hurried checkpoints follow each other faster than a slow follower reaches them. It still gets
+ * final ones, and the last one soon after its last write. */
+static void a_slow_follower_gets_hurried_checkpoints(void **state)
+{
+    (void)state;
+    struct world *world = open_world(3);
+    world_start_all(world);
+    unsigned leader = world_await_leader(world, TIMEOUT_MS);
+    unsigned slow = leader % 3 + 1;
+    await_final(world, 1);
+    world->nodes[slow].slower_ms = 100;
+    for (uint64_t size = 2; size <= 201; size++) {
+        admit(world, leader);
+        (void)world_await_final(world, leader, size, TIMEOUT_MS);
+    }
+    assert_true(status_of(world, slow).final_size > 100);
+    world_run(world, 500);
+    assert_one_record(world, 201);
+    close_world(world);
+}
+
 /* Waiting clients cause no more requests for signatures if nobody answers them. */
 static void failing_checkpoints_are_not_hurried(void **state)
 {
@@ -631,6 +652,7 @@ int main(void)
         cmocka_unit_test(one_node_is_its_own_majority),
         cmocka_unit_test(at_most_one_checkpoint_a_second),
         cmocka_unit_test(a_waiting_client_gets_its_checkpoint_soon),
+        cmocka_unit_test(a_slow_follower_gets_hurried_checkpoints),
         cmocka_unit_test(failing_checkpoints_are_not_hurried),
         cmocka_unit_test(a_lost_leader_breaks_nothing),
         cmocka_unit_test(a_returning_node_gets_the_newest_checkpoint),

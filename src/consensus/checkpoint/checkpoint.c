@@ -497,7 +497,9 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
                       FIELD_U64("peer", node_id));
         return;
     }
-    if (claim.size <= checkpoints->offered.size) {
+    if (checkpoints->offered.size > checkpoints->final.size) {
+        /* Keep the earlier offer, because a node that lags would never reach the newest one. It
+         * gets the newest one again when it confirms the earlier one. */
         return;
     }
     buffer_clear(&checkpoints->offered_note);

@@ -54,8 +54,9 @@ void checkpoint_spread_run(struct replica *replica)
     }
 }
 
-/* Records the newest final checkpoint of a node. If all places are taken, it replaces the node with
- * the oldest checkpoint, which then gets the newest one again. */
+/* Records the newest final checkpoint of a node, and sends it a newer one if there is one. If all
+ * places are taken, it replaces the node with the oldest checkpoint, which then gets the newest one
+ * again. */
 void checkpoint_held(struct replica *replica, uint64_t node_id, uint64_t size)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
@@ -70,4 +71,7 @@ void checkpoint_held(struct replica *replica, uint64_t node_id, uint64_t size)
     }
     uint64_t before = place->node_id == node_id ? place->size : 0;
     *place = (struct checkpoint_holder){.node_id = node_id, .size = size > before ? size : before};
+    if (size > before && size < checkpoints->final.size) {
+        checkpoint_spread_to(replica, node_id);
+    }
 }
