@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <msgpack/fbuffer.h>
 #include <poll.h>
+#include <stdio_ext.h>
 #include <string.h>
 
 #include "backup/backup_write.h"
@@ -43,10 +44,14 @@ int export_flush(struct export *export)
     if (export->out != NULL) {
         return out_stream_flush(export->cli, export->out);
     }
-    return fflush(export->file) == 0 && !ferror(export->file)
-               ? 0
-               : cli_error(export->cli, CONCLAVE_IO, "", "the output could not be written: %s",
-                           strerror(errno));
+    if (fflush(export->file) == 0 && !ferror(export->file)) {
+        return 0;
+    }
+    int error = errno;
+    __fpurge(export->file); /* or cli_main would report the error again */
+    clearerr(export->file);
+    return cli_error(export->cli, CONCLAVE_IO, "", "the output could not be written: %s",
+                     strerror(error));
 }
 
 static int conclude_write(struct export *export, enum conclave_code code)
