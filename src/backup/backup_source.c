@@ -96,9 +96,15 @@ static bool begins_with(const struct joining *joining, const char *start)
     return strncmp(joining->text, start, strlen(start)) == 0;
 }
 
+static void pass_on(struct joining *joining, struct slice line)
+{
+    backup_hash_add(&joining->joined_hash, line.data, line.size);
+    joining->pending = line;
+}
+
 static void pass_line(struct joining *joining)
 {
-    joining->pending = slice_of(joining->text, joining->size);
+    pass_on(joining, slice_of(joining->text, joining->size));
 }
 
 /* Goes on to the next part, or after the last one to the first part and the next stage. */
@@ -128,7 +134,7 @@ static void make_head(struct joining *joining)
         return;
     }
     joining->made[size] = '\n';
-    joining->pending = slice_of(joining->made, size + 1);
+    pass_on(joining, slice_of(joining->made, size + 1));
     joining->stage++;
 }
 
@@ -208,7 +214,7 @@ static void make_end(struct joining *joining)
                    "{\"schema\":\"conclave.end.v1\",\"entries\":\"%" PRIu64
                    "\",\"commands\":\"%" PRIu64 "\",\"decisions\":\"%" PRIu64 "\"}\n",
                    parts->entries, parts->commands, parts->decisions);
-    joining->pending = slice_of_text(joining->made);
+    pass_on(joining, slice_of_text(joining->made));
     joining->stage++;
 }
 
@@ -230,9 +236,6 @@ static ssize_t on_read(void *context, char *bytes, size_t capacity)
     struct joining *joining = context;
     while (joining->pending.size == 0 && joining->stage < STAGE_OVER) {
         stages[joining->stage](joining);
-        if (joining->stage < STAGE_OVER) {
-            backup_hash_add(&joining->joined_hash, joining->pending.data, joining->pending.size);
-        }
     }
     if (joining->stage == STAGE_FAILED) {
         errno = EIO;
