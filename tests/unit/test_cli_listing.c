@@ -162,14 +162,15 @@ static void reading_stops_if_the_output_fails(void **state)
     for (int json = 0; json <= 1; json++) {
         FILE *full = fopen("/dev/full", "we");
         assert_non_null(full);
-        assert_int_equal(run((struct source){9, 2, NO_FAILURE}, json, "--all", full).requests, 1);
+        assert_int_equal(run((struct source){9, 2, NO_FAILURE}, json, "--all", full).requests,
+                         json ? 1 : 2);
     }
 }
 
 static void later_rows_stay_aligned(void **state)
 {
     (void)state;
-    expect((struct source){11, 2, NO_FAILURE}, false, "--after p7",
+    expect((struct source){11, 1, NO_FAILURE}, false, "--after p7",
            "ID      N\np8      8\np9      9\np10    10\np11    11\n");
     expect((struct source){0, 2, NO_FAILURE}, false, "", "none\n");
 }

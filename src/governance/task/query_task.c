@@ -278,7 +278,7 @@ static enum conclave_code list_changes(const struct query *query, const struct t
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = after; i < task->changes && !page_full(page); i++) {
-        struct task_change change;
+        struct task_change change = {0};
         code = task_change_load(query->transaction, task->number, i + 1, &change);
         if (code == CONCLAVE_OK) {
             code = write_change(query, &page->item, i + 1, &change);

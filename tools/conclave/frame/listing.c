@@ -7,6 +7,10 @@
 #include "json/convert.h"
 
 #define MORE_BYTES 256u
+/* The first page is small, so that the first line comes soon even if the items are large. If its
+ * rows are short, they wait for the second page, because more rows give better widths. */
+#define FIRST_PAGE_ITEMS 100u
+#define FIRST_ROWS_BYTES 16384u
 
 /* What the options ask for. */
 struct wishes {
@@ -21,6 +25,7 @@ struct printer {
     const struct listing *listing;
     struct json_stream stream;
     struct output_table table;
+    size_t page_count;
     bool more; /* whether the list continues after the latest page */
 };
 
@@ -78,7 +83,8 @@ static void print_page(struct printer *printer, json_t *page, bool is_last)
     for (size_t i = 0; i < json_array_size(items); i++) {
         listing->add_row(&printer->table, json_array_get(items, i), listing->context);
     }
-    if (!is_last) {
+    bool waits = printer->page_count++ == 0 && printer->table.text_bytes < FIRST_ROWS_BYTES;
+    if (!is_last && !waits) {
         output_table_flush(&printer->table, &printer->cli->output);
     }
 }
@@ -171,6 +177,7 @@ int listing_run(struct cli *cli, const struct listing *listing, struct body *par
     struct wishes wishes = {.since_ms = 0};
     struct printer printer = {.cli = cli, .listing = listing};
     pages_open(&pages, cli, listing->method, listing->cursor, params);
+    pages.page_items = FIRST_PAGE_ITEMS;
     pages_take_options(&pages);
     if (pages.status == 0 && listing->is_short) {
         pages.status = take_wishes(cli, listing, &pages, &wishes);

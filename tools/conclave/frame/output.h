@@ -110,6 +110,7 @@ struct output_table {
     unsigned flags[OUTPUT_COLUMNS_MAX];
     struct output_cell *cells; /* of the rows that are not printed yet */
     size_t cell_count, cell_capacity;
+    size_t text_bytes;                         /* of all cells so far */
     size_t widest[OUTPUT_COLUMNS_MAX];         /* width of the widest cell so far */
     size_t widest_word[OUTPUT_COLUMNS_MAX];    /* the same for the words of a column that wraps */
     size_t printed_widths[OUTPUT_COLUMNS_MAX]; /* of the printed rows; 0: the column is left out */

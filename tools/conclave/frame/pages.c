@@ -11,7 +11,11 @@ void pages_open(struct pages *pages, struct cli *cli, const char *method, const 
                 struct body *params)
 {
     ASSERT(pages != NULL && cli != NULL && method != NULL && cursor != NULL);
-    *pages = (struct pages){.cli = cli, .method = method, .cursor = cursor, .wanted = PAGES_ALL};
+    *pages = (struct pages){.cli = cli,
+                            .method = method,
+                            .cursor = cursor,
+                            .wanted = PAGES_ALL,
+                            .page_items = LIMIT_PAGE_ITEMS};
     body_copy(&pages->params, params);
     if (params != NULL) {
         body_close(params);
@@ -60,7 +64,9 @@ static json_t *ask(struct pages *pages)
     } else {
         body_text(&params, "after", after);
     }
-    body_u64(&params, "limit", pages->wanted < LIMIT_PAGE_ITEMS ? pages->wanted : LIMIT_PAGE_ITEMS);
+    body_u64(&params, "limit",
+             pages->wanted < pages->page_items ? pages->wanted : pages->page_items);
+    pages->page_items = LIMIT_PAGE_ITEMS;
     return session_query(pages->cli, pages->method, &params, &pages->status);
 }
 

@@ -20,12 +20,13 @@ struct pages {
     const char *method;
     const char *cursor; /* the field of the last item after which the next page begins */
     struct body params;
-    json_t *after;   /* where the next page begins; NULL: at the start of the list */
-    uint64_t wanted; /* the most items that are still to be read; the caller may change it */
-    json_t *page;    /* the current answer, valid until the next call */
-    json_t *items;   /* its items */
-    bool is_last;    /* no page follows the current one */
-    int status;      /* 0, or the exit status of a failure, which was already reported */
+    json_t *after;       /* where the next page begins; NULL: at the start of the list */
+    uint64_t wanted;     /* the most items that are still to be read; the caller may change it */
+    uint64_t page_items; /* the most items of the next page; LIMIT_PAGE_ITEMS after each page */
+    json_t *page;        /* the current answer, valid until the next call */
+    json_t *items;       /* its items */
+    bool is_last;        /* no page follows the current one */
+    int status;          /* 0, or the exit status of a failure, which was already reported */
 };
 
 /* Prepares to read all items of a list query. Takes the params (NULL: none). */

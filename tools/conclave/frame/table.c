@@ -84,6 +84,7 @@ void output_table_styled(struct output_table *table, enum output_style style, co
         table->failed = true;
         return;
     }
+    table->text_bytes += strlen(safe);
     measure_cell(table, table->cell_count % table->column_count, safe);
     table->cells[table->cell_count++] = (struct output_cell){.text = safe, .style = style};
 }
