@@ -13,13 +13,13 @@
 #include "codec/writer.h"
 #include "frame/format.h"
 #include "frame/own_clock.h"
+#include "frame/pages.h"
 #include "frame/saved_text.h"
 #include "frame/text.h"
 #include "json/convert.h"
 #include "schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
-#define PAGE_ITEMS    1000u
 #define HINT_BYTES    256u
 
 /* Identifies the user to a node by the key file, if there is one. Reports errors in the key file
@@ -293,57 +293,22 @@ int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t
     return 0;
 }
 
-/* Requests one page. Does not change `base`. */
-static json_t *query_page(struct cli *cli, const char *method, const struct body *base,
-                          const char *after, uint64_t limit, int *status)
-{
-    struct body page;
-    body_copy(&page, base);
-    body_text(&page, "after", after);
-    body_u64(&page, "limit", limit);
-    return session_query(cli, method, &page, status);
-}
-
 json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
                      int *status)
 {
-    ASSERT(cli != NULL && method != NULL && cursor != NULL && status != NULL);
-    json_t *whole = NULL;
-    uint64_t wanted;
-    char after[sizeof "decision//" + 2u * LIMIT_ID_BYTES];
-    const char *start = args_text(&cli->args, "after");
-    snprintf(after, sizeof after, "%s", start == NULL ? "" : start);
-    *status = session_number(cli, "limit", 1, UINT64_MAX, UINT64_MAX, &wanted);
-    while (*status == 0) {
-        json_t *page = query_page(cli, method, params, after[0] == '\0' ? NULL : after,
-                                  wanted < PAGE_ITEMS ? wanted : PAGE_ITEMS, status);
-        if (page == NULL) {
-            break;
-        }
-        json_t *items = json_object_get(page, "items");
-        size_t count = json_array_size(items);
-        const char *next = json_string_value(convert_next_page(page, cursor));
-        snprintf(after, sizeof after, "%s", next == NULL ? "" : next);
-        wanted -= count < wanted ? count : wanted;
-        if (whole == NULL) {
-            whole = page;
-        } else {
-            (void)json_array_extend(json_object_get(whole, "items"), items);
-            (void)json_object_set(whole, "more", json_object_get(page, "more"));
-            (void)json_object_set(whole, "index", json_object_get(page, "index"));
-            json_decref(page);
-        }
-        if (wanted == 0 || after[0] == '\0') {
-            break;
+    ASSERT(status != NULL);
+    struct pages pages;
+    json_t *items = json_array();
+    pages_open(&pages, cli, method, cursor, params);
+    while (pages_next(&pages)) {
+        if (json_array_extend(items, pages.items) != 0) {
+            pages.status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
+                                     conclave_code_text(CONCLAVE_NO_MEMORY));
         }
     }
-    if (*status != 0) {
-        json_decref(whole);
-        whole = NULL;
-    }
-    if (params != NULL) {
-        body_close(params);
-    }
+    *status = pages_close(&pages);
+    json_t *whole = *status == 0 ? json_pack("{s:O}", "items", items) : NULL;
+    json_decref(items);
     return whole;
 }
 

@@ -56,9 +56,8 @@ json_t *session_try(struct cli *cli, const char *method, struct body *params,
 json_t *session_try_since(struct cli *cli, const char *method, struct body *params, uint64_t index,
                           enum conclave_code *code) MUST_USE;
 
-/* Requests all pages of a list query, up to --limit items after --after. Returns an object with
- * `items`, `more` (as in a single answer) and the `index` of the last page. The field `cursor` of
- * the last item is where the next page begins. */
+/* Collects all pages of a list query, and returns an object with `items`. Only for lists that are
+ * needed as a whole: commands that print a list use listing.h. `cursor` is as in pages.h. */
 json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
                      int *status) MUST_USE;
 
