@@ -112,9 +112,11 @@ static struct sockaddr_in find_free_port(void)
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr = {htonl(INADDR_LOOPBACK)}};
     socklen_t size = sizeof address;
     int probe = socket(AF_INET, SOCK_STREAM, 0);
-    must(probe >= 0 && bind(probe, (struct sockaddr *)&address, size) == 0 &&
-             getsockname(probe, (struct sockaddr *)&address, &size) == 0 && close(probe) == 0,
-         "no free port");
+    must(probe >= 0, "no socket");
+    bool found = bind(probe, (struct sockaddr *)&address, size) == 0 &&
+                 getsockname(probe, (struct sockaddr *)&address, &size) == 0;
+    (void)close(probe);
+    must(found, "no free port");
     return address;
 }
 
