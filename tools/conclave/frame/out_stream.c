@@ -81,11 +81,12 @@ static ssize_t on_write(void *context, const char *bytes, size_t size)
 }
 
 /* Frees a replaced file in steps, and closes it. Freeing hundreds of megabytes at once stalls the
- * file system. The kernel grants the lease only if no other process has the file open. */
+ * file system. The first fsync makes it durable that the file has lost its name. The kernel grants
+ * the lease only if no other process has the file open. */
 static void free_replaced(int fd)
 {
     struct stat file;
-    bool unused = fstat(fd, &file) == 0 && file.st_nlink == 0 &&
+    bool unused = fstat(fd, &file) == 0 && file.st_nlink == 0 && fsync(fd) == 0 &&
                   fcntl(fd, F_SETLEASE, F_WRLCK) == 0 && fcntl(fd, F_SETLEASE, F_UNLCK) == 0;
     for (off_t size = unused ? file.st_size - FREE_BYTES : 0; size > 0; size -= FREE_BYTES) {
         if (ftruncate(fd, size) != 0 || fsync(fd) != 0) {
@@ -143,8 +144,10 @@ int out_stream_commit(struct cli *cli, struct out_stream *out, enum whole_file_p
     }
     int replaced = open(out->whole.path, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     int error = whole_file_commit(&out->whole, place) ? 0 : errno;
-    if (replaced >= 0) {
+    if (replaced >= 0 && error == 0) {
         free_replaced(replaced);
+    } else if (replaced >= 0) {
+        (void)close(replaced);
     }
     if (error == EEXIST) {
         return cli_error(cli, CONCLAVE_BUSY, "",
