@@ -7,7 +7,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -33,21 +32,28 @@ struct joining {
     unsigned number; /* of the part that is being read */
     FILE *part;      /* NULL: it is not open yet */
     struct backup_hash part_hash, joined_hash;
-    char *text; /* the last line that was read, by getline */
-    size_t capacity, size;
+    char *text; /* the last line that was read; has room for BACKUP_LINE_BYTES_MAX */
+    size_t size;
     char made[4096];      /* a line that no part has */
     struct slice pending; /* the rest of the line that is being passed on */
 };
 
 /* --- Lines of a part --- */
 
-static void fail(struct joining *joining, const char *what)
+static void fail_with(struct joining *joining, enum conclave_code code, const char *what)
 {
     if (joining->stage != STAGE_FAILED) {
+        joining->source->failure = code;
         codec_error_set(&joining->source->error, "part " BACKUP_PART_NAME ": %s", joining->number,
                         what);
     }
     joining->stage = STAGE_FAILED;
+}
+
+/* Reports that the part is not as it was written. */
+static void fail(struct joining *joining, const char *what)
+{
+    fail_with(joining, CONCLAVE_NOT_PROVEN, what);
 }
 
 static void close_part(struct joining *joining)
@@ -58,7 +64,7 @@ static void close_part(struct joining *joining)
     }
 }
 
-/* These functions return false after they have called fail. */
+/* These functions return false after they have reported a failure. */
 
 static bool open_part(struct joining *joining, off_t offset)
 {
@@ -66,7 +72,7 @@ static bool open_part(struct joining *joining, off_t offset)
     backup_parts_path(&joining->parts, joining->number, path);
     joining->part = fopen(path, "rbe");
     if (joining->part == NULL || fseeko(joining->part, offset, SEEK_SET) != 0) {
-        fail(joining, strerror(errno));
+        fail_with(joining, CONCLAVE_IO, strerror(errno));
         return false;
     }
     return true;
@@ -74,13 +80,17 @@ static bool open_part(struct joining *joining, off_t offset)
 
 static bool read_line(struct joining *joining)
 {
-    ssize_t size = getline(&joining->text, &joining->capacity, joining->part);
-    joining->size = size < 0 ? 0 : (size_t)size;
-    if (size < 0) {
-        fail(joining,
-             feof(joining->part) ? "it is damaged: its last lines are missing" : strerror(errno));
+    off_t begin = ftello(joining->part); /* strlen would stop at a zero byte of a damaged line */
+    bool got = fgets(joining->text, BACKUP_LINE_BYTES_MAX, joining->part) != NULL;
+    joining->size = got ? (size_t)(ftello(joining->part) - begin) : 0;
+    if (ferror(joining->part)) {
+        fail_with(joining, CONCLAVE_IO, strerror(errno));
+    } else if (!got) {
+        fail(joining, "it is damaged: its last lines are missing");
+    } else if (joining->size + 1 >= BACKUP_LINE_BYTES_MAX) {
+        fail(joining, "it is damaged: it has a longer line than any backup");
     }
-    return size >= 0;
+    return joining->stage != STAGE_FAILED;
 }
 
 /* Adds the current line to the part's checksum, and reads the next one. */
@@ -256,7 +266,7 @@ static int on_close(void *context)
     backup_hash_close(&joining->part_hash);
     backup_hash_close(&joining->joined_hash);
     backup_parts_close(&joining->parts);
-    free(joining->text);
+    memory_free(joining->text);
     memory_free(joining->entries_end);
     memory_free(joining);
     return 0;
@@ -272,8 +282,9 @@ static enum conclave_code open_joined(struct backup_source *source, const char *
     enum conclave_code code = backup_parts_open(&joining->parts, path, &source->error);
     if (code == CONCLAVE_OK) {
         joining->entries_end = memory_allocate_zeroed(joining->parts.count + 1, sizeof(off_t));
+        joining->text = memory_allocate(BACKUP_LINE_BYTES_MAX); /* only used pages take memory */
     }
-    if (joining->entries_end != NULL) {
+    if (joining->entries_end != NULL && joining->text != NULL) {
         source->file =
             fopencookie(joining, "r", (cookie_io_functions_t){.read = on_read, .close = on_close});
     }
@@ -296,7 +307,7 @@ enum conclave_code backup_source_open(struct backup_source *source, const char *
 {
     ASSERT(source != NULL && path != NULL);
     struct stat file;
-    *source = (struct backup_source){.file = NULL};
+    *source = (struct backup_source){.failure = CONCLAVE_IO};
     if (backup_is_incremental(path)) {
         return open_joined(source, path);
     }

@@ -8,10 +8,13 @@
 
 #include "backup/backup_parts.h"
 
+#define BACKUP_LINE_BYTES_MAX (32u * 1024u * 1024u) /* also of exports */
+
 struct backup_source {
-    FILE *file;          /* cannot seek, and may have no descriptor; close it with fclose */
-    uint64_t size_bytes; /* on the disk; 0: unknown */
-    unsigned parts;      /* 0: it is one file */
+    FILE *file;                 /* cannot seek, and may have no descriptor; close it with fclose */
+    uint64_t size_bytes;        /* on the disk; 0: unknown */
+    unsigned parts;             /* 0: it is one file */
+    enum conclave_code failure; /* after a failed read: IO, or NOT_PROVEN for a damaged part */
     struct codec_error error;
 };
 

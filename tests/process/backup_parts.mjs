@@ -124,8 +124,11 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
     await conclave(0, ['backup', 'verify', 'copy']);
     fs.writeFileSync(at('copy', name(2)), fs.readFileSync(at('copy', name(2)), 'utf8').replace('"term":"7"', '"term":"8"'));
     for (const args of [['backup', 'verify'], ['backup', 'inspect'], ['verify', '--export']]) {
-      assert.match((await conclave(1, [...args, 'copy'])).error, /part 000002\.backup: .*damaged/);
+      assert.match((await conclave(1, [...args, 'copy'])).error, /part 000002\.backup: .*damaged[^]*\(not_proven\)/);
     }
+    const [head, ...rest] = fs.readFileSync(at('copy', name(2)), 'utf8').split('\n');
+    fs.writeFileSync(at('copy', name(2)), [head, '\0'.repeat(33 << 20), ...rest].join('\n'));
+    assert.match((await conclave(1, ['verify', '--export', 'copy'])).error, /part 000002\.backup: .*longer line/);
     await conclave(0, ['backup', 'verify', `copy/${name(1)}`]);
 
     copy();

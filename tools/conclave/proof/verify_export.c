@@ -172,8 +172,8 @@ static int end_lines(struct verify *verify, enum conclave_code code)
     }
     switch (code) {
     case CONCLAVE_IO:
-        return cli_error(verify->cli, CONCLAVE_IO, "", "%s cannot be read: %s", verify->path,
-                         cause);
+        return cli_error(verify->cli, verify->input.source.failure, "", "%s cannot be read: %s",
+                         verify->path, cause);
     case CONCLAVE_NO_MEMORY:
         return verify_out_of_memory(verify);
     case CONCLAVE_TOO_LARGE:

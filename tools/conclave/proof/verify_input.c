@@ -8,9 +8,9 @@
 enum conclave_code verify_input_open(struct verify_input *input, const char *path)
 {
     *input = (struct verify_input){.ended = false};
-    buffer_init(&input->bytes, VERIFY_LINE_BYTES_MAX + READ_BYTES);
+    buffer_init(&input->bytes, BACKUP_LINE_BYTES_MAX + READ_BYTES);
     if (strcmp(path, "-") == 0) {
-        input->source.file = stdin;
+        input->source = (struct backup_source){.file = stdin, .failure = CONCLAVE_IO};
         return CONCLAVE_OK;
     }
     return backup_source_open(&input->source, path);

@@ -6,8 +6,6 @@
 #include "base/buffer.h"
 
 /* Several times the longest line that an export can have. */
-#define VERIFY_LINE_BYTES_MAX (32u * 1024u * 1024u)
-
 struct verify_input {
     struct backup_source source;
     struct buffer bytes;
