@@ -1,5 +1,5 @@
 /* Decodes base64url without padding (RFC 4648, section 5), for public data in bulk. libsodium's
- * decoder is for secrets: it takes constant time, and is ten times slower. */
+ * decoder is for secrets: it takes constant time, and is much slower. */
 #ifndef JSON_BASE64URL_H
 #define JSON_BASE64URL_H
 

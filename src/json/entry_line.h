@@ -1,4 +1,4 @@
-/* Recognises the usual line of an entry in an export or backup, ten times faster than parsing it.
+/* Recognises the usual line of an entry in an export or backup, much faster than parsing it.
  *
  * A line shows each command twice: as its bytes, and as JSON that follows from them (entry_json.h).
  * This module takes the bytes from the line, lets yajl write the line that Conclave writes for

@@ -63,11 +63,11 @@ int verify_scratch_error(const struct verify_scratch *scratch, struct cli *cli)
     if (code == CONCLAVE_NO_MEMORY) {
         return cli_error(cli, code, NULL, "out of memory");
     }
-    return cli_error(cli, code,
-                     "set TMPDIR to a directory with at least as much free space as the log's file "
-                     "takes",
-                     "the log was not verified, because the temporary file in %s cannot be "
-                     "written: %s",
-                     scratch->directory,
-                     code == CONCLAVE_DISK_FULL ? "the disk is full" : conclave_code_text(code));
+    return cli_error(
+        cli, code,
+        "set TMPDIR to a directory with free space of three times the size of the export",
+        "the log was not verified, because the temporary file in %s cannot be "
+        "written: %s",
+        scratch->directory,
+        code == CONCLAVE_DISK_FULL ? "the disk is full" : conclave_code_text(code));
 }
