@@ -10,6 +10,7 @@
 #include "backup/backup_source.h"
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "json/entry_line.h"
 
 #define BASE64_VARIANT sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
@@ -18,6 +19,7 @@ struct reading {
     void *context;
     struct codec_error *error;
     uint64_t line;
+    struct entry_line usual; /* the last line that needed no parsing */
     struct buffer bytes; /* of the entry's commands and internal commands, one after the other */
     struct slice closes[LIMIT_OPEN_POLLS];
     struct slice commands[LIMIT_BATCH_COMMANDS];
@@ -137,6 +139,19 @@ static enum conclave_code read_entry(struct reading *reading, const json_t *line
     return reading->on_entry(reading->context, &entry, reading->error);
 }
 
+static enum conclave_code take_usual_entry(const struct reading *reading)
+{
+    const struct entry_line *line = &reading->usual;
+    const struct backup_entry entry = {.index = line->index,
+                                       .term = line->term,
+                                       .type = BACKUP_BATCH,
+                                       .time_ms = line->time_ms,
+                                       .commands = line->commands,
+                                       .command_count = line->command_count,
+                                       .with_internal_commands = line->with_internal_commands};
+    return reading->on_entry(reading->context, &entry, reading->error);
+}
+
 static enum conclave_code read_lines(struct reading *reading, const struct backup_source *source)
 {
     FILE *file = source->file;
@@ -146,10 +161,14 @@ static enum conclave_code read_lines(struct reading *reading, const struct backu
     enum conclave_code code = CONCLAVE_OK;
     while (code == CONCLAVE_OK && (size = getline(&text, &capacity, file)) >= 0) {
         json_error_t problem;
+        reading->line++;
+        if (entry_line_recognise(&reading->usual, slice_of(text, (size_t)size))) {
+            code = take_usual_entry(reading);
+            continue;
+        }
         /* Allow NUL, because texts in commands may contain it. */
         json_t *line =
             json_loadb(text, (size_t)size, JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &problem);
-        reading->line++;
         if (line == NULL) {
             code = bad_line(reading, problem.text);
         } else if (strcmp(text_of(line, "schema"), "conclave.entry.v1") == 0) {
@@ -195,7 +214,9 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
     reading->context = context;
     reading->error = error;
     buffer_init(&reading->bytes, 2u * LIMIT_BATCH_BYTES);
+    entry_line_open(&reading->usual);
     code = read_lines(reading, &source);
+    entry_line_close(&reading->usual);
     buffer_close(&reading->bytes);
     memory_free(reading);
     (void)fclose(source.file);

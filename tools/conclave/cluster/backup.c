@@ -3,13 +3,18 @@
 
 #include "backup/backup_source.h"
 #include "frame/commands.h"
+#include "frame/progress.h"
 #include "proof/record_ask.h"
 #include "proof/verify_export.h"
 
 int backup_check(struct cli *cli, const char *path)
 {
     struct codec_error error = {.text = ""};
+    struct progress progress = {
+        .output = &cli->output, .clock = &clock_system, .action = "checking the checksum"};
+    progress_begin(&progress);
     enum conclave_code code = backup_source_check(path, NULL, &error);
+    progress_end(&progress);
     const char *damaged = backup_is_incremental(path)
                               ? "take that file from another copy, or name the last good part "
                                 "instead of the directory"
