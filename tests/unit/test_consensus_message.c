@@ -451,7 +451,7 @@ static void test_checkpoint_wanted(void **state)
     assert_true(message.type == MESSAGE_CHECKPOINT_WANTED && message.checkpoint.size == 300);
     message_close(&message);
     buffer_close(&buffer);
-    assert_int_equal(decode(BYTES("\x93\x01\x1d\x00")), CONCLAVE_BAD_REQUEST);
+    assert_int_equal(decode(BYTES("\x92\x01\x1d")), CONCLAVE_BAD_REQUEST); /* without a size */
 }
 
 static void test_signers(void **state)
