@@ -48,8 +48,9 @@ test('health and metrics of a real cluster', { timeout: 1_500_000 }, async (t) =
 
   await t.test('requests and commands are counted', async () => {
     await cluster.json(['poll', 'open', 'p', '--title', 'P', '--for', '1h', '--question', 'q,title=Q?']);
-    const before = (await cluster.http(1, '/metrics')).text;
     const endpoints = cluster.endpoint(1);
+    await cluster.json(['poll', 'show', 'p'], { endpoints }); // a follower that lags would refuse the first query for the poll
+    const before = (await cluster.http(1, '/metrics')).text;
     await cluster.json(['vote', 'p', 'q=yes', '--yes'], { key: ada, endpoints });
     await cluster.json(['vote', 'p', 'q=no', '--yes'], { key: ada, endpoints });
     const refused = await cluster.conclave(['vote', 'nothing', 'q=no', '--yes'], { key: ada, endpoints });
@@ -63,7 +64,7 @@ test('health and metrics of a real cluster', { timeout: 1_500_000 }, async (t) =
     assert.equal(more('conclave_ballots_total{outcome="refused"}'), 1);
     assert.equal(more('conclave_request_duration_seconds_count{kind="command"}'), 3);
     assert.equal(more('conclave_request_stage_duration_seconds_count{stage="decide"}'), 3);
-    assert.equal(more('conclave_refusals_total{code="unknown_poll"}'), 2); // of the query for the poll, and of the ballot
+    assert.equal(more('conclave_refusals_total{code="unknown_poll"}'), 3); // of a stale and a linearizable query, and of the ballot
     assert.ok(more('conclave_log_write_duration_seconds_count') >= 2);
     assert.equal(valueOf(after, 'conclave_polls_open'), 1);
     assert.equal(valueOf(after, 'conclave_members'), 2);

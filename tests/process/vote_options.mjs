@@ -67,6 +67,15 @@ test('votes on options', { timeout: 600_000 }, async (t) => {
     assert.match(error, pattern);
   }
 
+  await t.test('a follower takes an option of a poll that has just been opened', async () => {
+    const endpoints = cluster.endpoint(await cluster.leader() % 3 + 1);
+    for (const id of ['new-1', 'new-2', 'new-3']) {
+      await cluster.json(['poll', 'open', id, '--title', 'Logo', '--for', '1h', '--question', 'logo,title=Which?', '--option', 'yes=Yes!', '--option', 'fox=Fox']);
+      await cluster.json(['vote', id, 'logo=yes'], { key: ada, endpoints });
+      assert.deepEqual((await cluster.json(['ballot', 'show', id, 'ada'])).answers[0].a, ['yes']);
+    }
+  });
+
   await t.test('a model says which one it is', async () => {
     const missing = await as(gpt, ['vote', 'logo', 'owl']);
     assert.match(missing.error, /\(by_missing\)\nhint: add --prompt FILE/);

@@ -31,22 +31,32 @@ const json_t *vote_words_poll(struct vote_words *words, int *status)
     return words->poll;
 }
 
-/* Reads the poll from any node, for a second at most, and prints nothing if that fails. */
+static enum conclave_code ask_poll(struct vote_words *words, bool stale)
+{
+    enum conclave_code code;
+    struct body params;
+    body_init(&params);
+    body_text(&params, "id", words->draft->poll);
+    if (stale) {
+        body_bool(&params, "stale", true);
+    }
+    words->poll = session_try(words->cli, "poll.get", &params, &code);
+    return code;
+}
+
+/* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */
 static int try_poll(struct vote_words *words)
 {
     struct cli *cli = words->cli;
-    enum conclave_code code;
     int status = words->poll == NULL ? session_load_key(cli) : 0;
     status = status == 0 ? session_connect(cli) : status;
     if (words->poll != NULL || status != 0) {
         return status;
     }
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", words->draft->poll);
-    body_bool(&params, "stale", true);
     conclave_set_timeout(cli->client, cli->timeout_ms < BRIEF_MS ? cli->timeout_ms : BRIEF_MS);
-    words->poll = session_try(cli, "poll.get", &params, &code);
+    if (ask_poll(words, true) == CONCLAVE_UNKNOWN_POLL) {
+        (void)ask_poll(words, false); /* a follower learns of a new poll with the next heartbeat */
+    }
     conclave_set_timeout(cli->client, cli->timeout_ms);
     return 0;
 }
