@@ -168,6 +168,11 @@ static enum conclave_code show(struct tls_context *context, const struct tls_fil
     return code == CONCLAVE_OK ? use_key(context, files, error) : code;
 }
 
+bool tls_start_for_command(void)
+{
+    return OPENSSL_init_crypto(OPENSSL_INIT_NO_ADD_ALL_CIPHERS | OPENSSL_INIT_NO_ATEXIT, NULL) == 1;
+}
+
 enum conclave_code tls_context_open(const struct tls_files *files, struct tls_context **context,
                                     struct tls_error *error)
 {

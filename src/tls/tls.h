@@ -30,6 +30,11 @@ struct tls_context;
  * library never. */
 void tls_keep_buffers(void);
 
+/* Starts OpenSSL for a process that soon ends. OpenSSL then frees nothing at the exit, and fills no
+ * table for EVP_get_cipherbyname, which TLS does not need. As above, only `main` may call it.
+ * Returns false if OpenSSL does not start. */
+bool tls_start_for_command(void) MUST_USE;
+
 /* --- Contexts --- */
 
 struct tls_files {

@@ -3,11 +3,16 @@
 
 #include "auth/process.h"
 #include "frame/cli.h"
+#include "tls/tls.h"
 
 int main(int argc, char **argv)
 {
     if (auth_process_protect() != CONCLAVE_OK) {
         (void)fputs("conclave: the process could not be kept from dumping its memory\n", stderr);
+        return 1;
+    }
+    if (!tls_start_for_command()) {
+        (void)fputs("conclave: OpenSSL does not start\n", stderr);
         return 1;
     }
     return cli_main(argc, argv);
