@@ -37,7 +37,7 @@ static enum conclave_code open_ssl(struct tls_context *context, struct tls_error
     }
     (void)SSL_CTX_set_options(ssl, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION |
                                        SSL_OP_NO_COMPRESSION | SSL_OP_CIPHER_SERVER_PREFERENCE);
-    (void)SSL_CTX_set_mode(ssl, SSL_MODE_RELEASE_BUFFERS);
+    (void)SSL_CTX_set_mode(ssl, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
     SSL_CTX_set_read_ahead(ssl, 1); /* reads a record and its header in one call */
     (void)SSL_CTX_set_session_cache_mode(ssl, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_verify_depth(ssl, CHAIN_DEPTH);
@@ -116,6 +116,9 @@ static enum conclave_code check_own(struct tls_context *context, const struct tl
     return code;
 }
 
+/* Sets the certificates that a handshake sends: those of the file, or a single one with its issuers
+ * among the trusted CAs. The root is left out then, because the peer has it and would only spend
+ * time on parsing it. */
 static enum conclave_code use_chain(struct tls_context *context, const char *path,
                                     STACK_OF(X509) * chain, struct tls_error *error)
 {
@@ -126,6 +129,12 @@ static enum conclave_code use_chain(struct tls_context *context, const char *pat
         if (SSL_CTX_add1_chain_cert(context->ssl, sk_X509_value(chain, i)) != 1) {
             return refuse_openssl(error, path);
         }
+    }
+    /* check_own has judged the chain, and may have accepted an expired certificate. */
+    long flags = SSL_BUILD_CHAIN_FLAG_NO_ROOT | SSL_BUILD_CHAIN_FLAG_IGNORE_ERROR |
+                 SSL_BUILD_CHAIN_FLAG_CLEAR_ERROR;
+    if (sk_X509_num(chain) == 1 && SSL_CTX_build_cert_chain(context->ssl, flags) == 0) {
+        return refuse_openssl(error, path);
     }
     return CONCLAVE_OK;
 }

@@ -277,3 +277,25 @@ test('three nodes with TLS', { timeout: 1_500_000 }, async (t) => {
     await putBack();
   });
 });
+
+test('a node sends the issuers of its certificate, but not the root', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { tls: true });
+  const ca = path.join(cluster.data, 'certs/ca.pem');
+  const root = path.join(cluster.directory, 'root.pem');
+  async function openssl(...args) {
+    const result = await run('openssl', args, { directory: cluster.directory });
+    assert.equal(result.status, 0, result.error);
+    return result.out;
+  }
+  const countSent = async (trusted) => (await openssl('s_client', '-connect', cluster.endpoint(1), '-CAfile', trusted, '-verify_return_error', '-showcerts'))
+    .match(/BEGIN CERTIFICATE/g).length;
+  assert.equal(await countSent(ca), 1);
+
+  // The cluster's CA becomes an intermediate one, and the client trusts only the root.
+  await openssl('req', '-x509', '-newkey', 'ed25519', '-noenc', '-subj', '/CN=root', '-keyout', 'root.key', '-out', root);
+  fs.writeFileSync(path.join(cluster.directory, 'extensions'), 'basicConstraints = critical, CA:true\nauthorityKeyIdentifier = keyid\n');
+  const intermediate = await openssl('x509', '-in', ca, '-CA', root, '-CAkey', 'root.key', '-extfile', 'extensions');
+  fs.writeFileSync(ca, intermediate + fs.readFileSync(root, 'utf8'));
+  await cluster.local('restart', '1');
+  assert.equal(await countSent(root), 2);
+});
