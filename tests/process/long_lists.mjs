@@ -1,4 +1,4 @@
-// Tests lists that need several pages on a running cluster: complete for programs, short and with the newest first for people.
+// Tests lists that need several pages on a running cluster: complete for programs, short and with the newest first on a terminal.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
@@ -16,6 +16,12 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     const { status, out, error } = await cluster.conclave([...command.split(' '), '--timeout', '60s'], { environment: { COLUMNS: '80' } });
     assert.equal(status, 0, error);
     return out.trimEnd().split('\n');
+  };
+  const onTerminal = async (command) => {
+    const { status, out } = await run('script', ['-qec', `'${path.join(binaryDirectory, 'conclave')}' ${command} --timeout 60s`, '/dev/null'],
+      { environment: { CONCLAVE_ENDPOINTS: cluster.endpoints(), COLUMNS: '80' } });
+    assert.equal(status, 0, out);
+    return out.trimEnd().split('\r\n');
   };
   const firstWords = async (command) => (await lines(command)).slice(1).map((line) => line.trim().split(' ')[0]);
   const items = async (command) => (await cluster.json(command.split(' '))).items;
@@ -39,10 +45,13 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(heads(await lines('log --limit 100000')).reverse().slice(0, indexes.length), indexes);
     assert.equal((await lines('log --kind ballot.cast --limit 100000')).filter((line) => line.includes('ballot.cast')).length,
       (await items('log --kind ballot.cast')).flatMap(({ commands }) => commands).length);
-    const short = await lines('log');
+    const short = await onTerminal('log');
     assert.equal(heads(short).length, 20);
     assert.ok(short.length <= 20 * 7 + 1);
     assert.match(short.at(-1), /^there are earlier entries: add --limit N/);
+    const piped = await lines('log');
+    assert.equal(heads(piped).length, 20);
+    assert.deepEqual(piped.filter((line) => /^ +and \d+ more|^there are/.test(line)), []);
   });
 
   await t.test('people see the open and the newest first', async () => {
@@ -52,11 +61,14 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     await cluster.json(['task', 'update', '7', '--status', 'done']);
     const since = `--since ${new Date(Number(time)).toISOString()}`;
     for (const [command, first] of [['poll', /^big /], ['proposal', /^tea /], ['decision', /^zoo\/q /], ['task', / Carry out P-/]]) {
-      const table = await lines(`${command} list`);
+      const table = await onTerminal(`${command} list`);
       assert.match(table[1], first);
       assert.equal(table.length, 22);
       assert.equal(table.at(-1), 'there are more than these 20: add --all, --limit N or --since TIME');
       assert.ok(table.every((line) => line.length <= 80));
+      const piped = await lines(`${command} list`);
+      assert.match(piped[1], first);
+      assert.equal(piped.slice(1).filter((line) => /^ {0,5}\S/.test(line)).length, (await items(`${command} list`)).length, 'a pipe gets every row');
     }
     assert.deepEqual(await firstWords(`poll list ${since}`), ['big', 'zoo']);
     assert.deepEqual(await firstWords(`task list ${since}`), ['7']);

@@ -66,6 +66,12 @@ static struct recent_rank rank_of(const json_t *item)
     return (struct recent_rank){time_ms != 2, time_ms, 0};
 }
 
+enum form {
+    PIPE,
+    JSON,
+    TERMINAL
+};
+
 struct result {
     int status;
     size_t requests;
@@ -75,7 +81,7 @@ struct result {
 
 /* Runs a list with the options in `words`. Writes to `file`, or to the result's text if it is NULL.
  * The caller frees the text. */
-static struct result run(struct source source, bool json, const char *words, FILE *file)
+static struct result run(struct source source, enum form form, const char *words, FILE *file)
 {
     static const struct args_option options[] = {LISTING_OPTIONS("", ""), LISTING_AFTER_OPTION,
                                                  ARGS_END};
@@ -107,7 +113,8 @@ static struct result run(struct source source, bool json, const char *words, FIL
         .client = client_of_one(node, ENOUGH_MS),
         .output = {.file = file != NULL ? file : open_memstream(&result.text, &result.size),
                    .error = tmpfile(),
-                   .json = json}};
+                   .terminal = form == TERMINAL,
+                   .json = form == JSON}};
     assert_true(args_parse(&cli.args, argv, count, tables, 1));
     result.status = listing_run(&cli, &listing, NULL);
     result.requests = fake_node_request_count(node);
@@ -119,9 +126,9 @@ static struct result run(struct source source, bool json, const char *words, FIL
     return result;
 }
 
-static void expect(struct source source, bool json, const char *words, const char *expected)
+static void expect(struct source source, enum form form, const char *words, const char *expected)
 {
-    struct result result = run(source, json, words, NULL);
+    struct result result = run(source, form, words, NULL);
     assert_int_equal(result.status, 0);
     assert_string_equal(result.text, expected);
     free(result.text);
@@ -130,10 +137,10 @@ static void expect(struct source source, bool json, const char *words, const cha
 static void json_is_one_object_for_all_pages(void **state)
 {
     (void)state;
-    expect((struct source){0, 1, NO_FAILURE}, true, "",
+    expect((struct source){0, 1, NO_FAILURE}, JSON, "",
            "{\n  \"schema\": \"conclave.polls.v1\",\n  \"index\": \"100\",\n  \"items\": [],\n"
            "  \"more\": false\n}\n");
-    expect((struct source){9, 1, NO_FAILURE}, true, "--after p3 --limit 2",
+    expect((struct source){9, 1, NO_FAILURE}, JSON, "--after p3 --limit 2",
            "{\n  \"schema\": \"conclave.polls.v1\",\n  \"items\": [\n"
            "    {\n      \"id\": \"p4\",\n      \"time\": \"4\"\n    },\n"
            "    {\n      \"id\": \"p5\",\n      \"time\": \"5\"\n    }\n"
@@ -143,13 +150,13 @@ static void json_is_one_object_for_all_pages(void **state)
 static void a_failure_leaves_no_complete_answer(void **state)
 {
     (void)state;
-    struct result result = run((struct source){9, 2, 4}, true, "", NULL);
+    struct result result = run((struct source){9, 2, 4}, JSON, "", NULL);
     assert_int_equal(result.status, 3);
     assert_non_null(strstr(result.text, "\"p4\""));
     assert_null(json_loads(result.text, JSON_DISABLE_EOF_CHECK, NULL));
     free(result.text);
     for (int json = 0; json <= 1; json++) { /* on the first page, and while sorting */
-        result = run((struct source){9, 2, json ? 0 : 4}, json, "", NULL);
+        result = run((struct source){9, 2, json ? 0 : 4}, json ? JSON : TERMINAL, "", NULL);
         assert_int_equal(result.status, 3);
         assert_string_equal(result.text, "");
         free(result.text);
@@ -162,33 +169,43 @@ static void reading_stops_if_the_output_fails(void **state)
     for (int json = 0; json <= 1; json++) {
         FILE *full = fopen("/dev/full", "we");
         assert_non_null(full);
-        assert_int_equal(run((struct source){9, 2, NO_FAILURE}, json, "--all", full).requests,
-                         json ? 1 : 2);
+        assert_int_equal(
+            run((struct source){9, 2, NO_FAILURE}, json ? JSON : PIPE, "--all", full).requests,
+            json ? 1 : 2);
     }
 }
 
 static void later_rows_stay_aligned(void **state)
 {
     (void)state;
-    expect((struct source){11, 1, NO_FAILURE}, false, "--after p7",
+    expect((struct source){11, 1, NO_FAILURE}, PIPE, "--after p7",
            "ID      N\np8      8\np9      9\np10    10\np11    11\n");
-    expect((struct source){0, 2, NO_FAILURE}, false, "", "none\n");
+    expect((struct source){0, 2, NO_FAILURE}, PIPE, "", "none\n");
+}
+
+static void a_pipe_gets_every_row_and_nothing_else(void **state)
+{
+    (void)state;
+    struct result result = run((struct source){25, 1000, NO_FAILURE}, PIPE, "", NULL);
+    assert_int_equal(result.size, (1 + 25) * strlen("p25  25\n"));
+    assert_string_equal(strstr(result.text, "p25"), "p25  25\n");
+    free(result.text);
 }
 
 static void an_old_cluster_is_sorted_by_the_client(void **state)
 {
     (void)state;
     const struct source source = {1200, 300, NO_FAILURE};
-    expect(source, false, "--limit 3", "ID        N\np2        2\np1200  1200\np1199  1199\n");
-    expect(source, false, "--since 1970-01-01T00:00:01.199Z",
+    expect(source, PIPE, "--limit 3", "ID        N\np2        2\np1200  1200\np1199  1199\n");
+    expect(source, PIPE, "--since 1970-01-01T00:00:01.199Z",
            "ID        N\np1200  1200\np1199  1199\n");
-    struct result result = run(source, false, "", NULL);
+    struct result result = run(source, TERMINAL, "", NULL);
     assert_string_equal(
         strstr(result.text, "p1182"),
         "p1182  1182\nthere are more than these 20: add --all, --limit N or --since TIME\n");
     free(result.text);
 
-    result = run(source, true, "--recent", NULL); /* needs several passes */
+    result = run(source, JSON, "--recent", NULL); /* needs several passes */
     json_t *answer = json_loads(result.text, 0, NULL);
     const json_t *items = json_object_get(answer, "items");
     assert_int_equal(json_array_size(items), 1200);
@@ -209,6 +226,7 @@ int main(void)
         cmocka_unit_test(a_failure_leaves_no_complete_answer),
         cmocka_unit_test(reading_stops_if_the_output_fails),
         cmocka_unit_test(later_rows_stay_aligned),
+        cmocka_unit_test(a_pipe_gets_every_row_and_nothing_else),
         cmocka_unit_test(an_old_cluster_is_sorted_by_the_client),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

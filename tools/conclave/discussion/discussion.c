@@ -233,7 +233,7 @@ int discussion_find(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYT
     snprintf(on, DISCUSSION_ON_BYTES, "%s%s", is_reference(name) ? "" : "decision/", name);
     *counts = ask_count(cli, on, &code);
     const char *hint = code == CONCLAVE_NOT_FOUND && strncmp(on, "meeting/", 8) != 0
-                           ? "`conclave decision list` shows all decisions"
+                           ? "`conclave decision list --all` shows all decisions"
                            : NULL;
     return code == CONCLAVE_OK ? 0 : cli_failure_hinted(cli, hint, NULL);
 }

@@ -74,11 +74,11 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
     case CONCLAVE_SHUTTING_DOWN:
         return "try again in a moment";
     case CONCLAVE_UNKNOWN_POLL:
-        return "`conclave poll list` shows all polls; ids are case-sensitive";
+        return "`conclave poll list --all` shows all polls; ids are case-sensitive";
     case CONCLAVE_UNKNOWN_QUESTION:
         return "`conclave poll show POLL` shows the poll's questions; ids are case-sensitive";
     case CONCLAVE_UNKNOWN_PROPOSAL:
-        return "`conclave proposal list` shows all proposals; ids are case-sensitive";
+        return "`conclave proposal list --all` shows all proposals; ids are case-sensitive";
     case CONCLAVE_UNKNOWN_TRACK:
         return "`conclave track list` shows all tracks";
     case CONCLAVE_UNKNOWN_POLICY:

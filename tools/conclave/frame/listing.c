@@ -46,9 +46,9 @@ void listing_say_more(const struct output *output, const char *format, ...)
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
-    if (output->terminal || !output->error_terminal) {
+    if (output->terminal) {
         output_styled_words(output, OUTPUT_DIM, 0, text);
-    } else if (output_flush(output)) {
+    } else if (output->error_terminal && output_flush(output)) {
         (void)fprintf(output->error, "conclave: %s\n", text);
     }
 }
@@ -156,8 +156,8 @@ static int take_wishes(struct cli *cli, const struct listing *listing, struct pa
     }
     int status = past_take(cli, "since", true, &wishes->since_ms);
     wishes->is_recent = listing->is_recent && (is_for_people || asks_recent);
-    wishes->is_cut = is_for_people && !has_since && !args_given(args, "all") &&
-                     !args_given(args, "limit");
+    wishes->is_cut = is_for_people && cli->output.terminal && !has_since &&
+                     !args_given(args, "all") && !args_given(args, "limit");
     if (wishes->is_cut) {
         pages->wanted = LISTING_SHORT_ITEMS;
     }

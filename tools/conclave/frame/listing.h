@@ -1,8 +1,9 @@
 /* Runs a command that lists items: reads them a page at a time (pages.h), and prints each page at
  * once, as rows of a table or as items of one JSON object. Memory does not grow with the list.
  *
- * Tables of things that pile up over the years are short by default, and begin with the open and
- * the newest items. --json prints all items in the order of the query, unless it is combined with
+ * Tables of things that pile up over the years begin with the open and the newest items. On a
+ * terminal they are short by default. A pipe or a file gets all rows. --json prints all items in
+ * the order of the query, unless it is combined with
  * --recent or --since. */
 #ifndef CONCLAVE_LISTING_H
 #define CONCLAVE_LISTING_H
@@ -27,8 +28,8 @@ struct listing {
     void (*add_row)(struct output_table *table, const json_t *item, void *context);
     void *context;                        /* for add_row, which adds a cell for each column */
     bool (*is_shown)(const json_t *item); /* NULL: all are. --limit also counts the others */
-    /* Whether the command has LISTING_OPTIONS. Its table then has LISTING_SHORT_ITEMS by default.
-     */
+    /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
+     * default. */
     bool is_short;
     /* Whether the query's order `recent` is used. `rank` sorts the items if the cluster does not
      * have that order. It is NULL if all clusters that know the query have it. */
@@ -44,13 +45,14 @@ struct listing {
          .help = since_ ": 7d, yesterday, monday, 2026-08-01"},                                   \
         {.name = "limit",                                                                         \
          .argument = "N",                                                                         \
-         .help = "Show at most N items (default: 20; all with --json, --since or --after)"},      \
+         .help = "Show at most N items (default: 20 on a terminal, otherwise all)"},              \
     {                                                                                             \
         .name = "recent", .help = "With --json: sort as the table, the open and the newest first" \
     }
 
-#define LISTING_DETAILS \
-    "The table has the first 20. With --json, all are listed in the order of their ids."
+#define LISTING_DETAILS                                                                          \
+    "A terminal shows the first 20, and a pipe or a file gets all. With --json, all are listed " \
+    "in the order of their ids."
 
 #define LISTING_AFTER_OPTION                                                               \
     {                                                                                      \
@@ -63,8 +65,8 @@ int listing_run(struct cli *cli, const struct listing *listing, struct body *par
 /* Starts a table with these columns. */
 void listing_table_init(struct output_table *table, const struct listing_column *columns);
 
-/* Prints the last line of a short list, which says how to see more. If a person sends the list to
- * another program, such as grep, the line goes to standard error, so that it is not lost. */
+/* Prints the last line of a short list, which says how to see more. The line is only for people.
+ * If the list goes to a pipe or a file, the line goes to standard error, if that is a terminal. */
 void listing_say_more(const struct output *output, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -359,13 +359,14 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
                   const json_t *reply)
 {
     char text[HINT_BYTES];
-    const char *hint = code == CONCLAVE_EXPIRED        ? own_clock_hint(offset_ms, text)
-                       : code == CONCLAVE_UNKNOWN_KIND ? version_hint(kind, text)
-                       : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply, text)
-                       : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
-                           ? "`conclave proposal list` shows all proposals. Name a decision as "
-                             "POLL/QUESTION"
-                           : NULL;
+    const char *hint =
+        code == CONCLAVE_EXPIRED        ? own_clock_hint(offset_ms, text)
+        : code == CONCLAVE_UNKNOWN_KIND ? version_hint(kind, text)
+        : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply, text)
+        : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
+            ? "`conclave proposal list --all` shows all proposals. Name a decision as "
+              "POLL/QUESTION"
+            : NULL;
     if (code == cli->expected) {
         return conclave_code_exit_status(code);
     }

@@ -148,7 +148,8 @@ static void show_entry(struct log_view *view, json_t *entry)
     if (!log_range_has(&view->range, entry)) {
         return;
     }
-    size_t left_out = view->is_short && !is_filtered(view) ? cut_commands(entry) : 0;
+    bool is_cut = view->is_short && view->cli->output.terminal && !is_filtered(view);
+    size_t left_out = is_cut ? cut_commands(entry) : 0;
     entry_json_expand(entry);
     if (filter_entry(view, entry)) {
         view->shown++;
@@ -314,8 +315,8 @@ static const struct command log_commands[] = {
     {.summary = "Show log entries: the decided commands with their results",
      .usage = "[--from INDEX] [--since TIME] [--until TIME] [--author ID] [--kind KIND] [--limit "
               "N]",
-     .details = "Shows the last 20 entries, the newest first, and of each the first 5 commands. "
-                "With --from or --since it shows all "
+     .details = "Shows the last 20 entries, the newest first. A terminal shows the first 5 "
+                "commands of each. With --from or --since it shows all "
                 "entries from there on, the oldest first. --json always has the oldest first, and "
                 "with --author or --kind it starts at the first entry.\n\n"
                 "Days and times of day are in your time zone (TZ). Entries are shown with their "
