@@ -55,7 +55,7 @@ const cases = [
   [['vote', 'tee', 'q=yes'], 3, /there is no poll "tee" .*\nhint: `conclave poll list` shows/],
   [['vote', 'tea', 'q=yes', '--key', 'nobody.key'], 3, /there is no key file nobody\.key .*\nhint: make a key with/],
   [['export', '--from', '5', '--to', '2'], 2, /--from 5 comes after --to 2/],
-  [['log', '--from', '0'], 2, /--from 0: not a whole number from 1/],
+  [['log', '--from', '0'], 2, /--from 0: not a whole number from 1 up/],
   [['log', '--since', 'someday'], 2, /--since someday: not a day such as yesterday/],
   [['log', '--since', 'today', '--until', 'yesterday'], 2, /--since today is later than --until yesterday/],
   [['report', '--period', 'fortnight'], 2, /--period fortnight: not day, week, month or quarter, nor a day such as/],

@@ -21,6 +21,7 @@
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
 #define HINT_BYTES    256u
+#define U64_DIGITS    20u
 
 /* Identifies the user to a node by the key file, if there is one. Reports errors in the key file
  * here, and not a second time (cli_failure). */
@@ -286,11 +287,16 @@ int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t
     if (text == NULL) {
         return 0;
     }
-    if (!decimal_parse_u64(text, value) || *value < least || *value > most) {
-        return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
-                         (unsigned long long)least, (unsigned long long)most);
+    if (decimal_parse_u64(text, value) && *value >= least && *value <= most) {
+        return 0;
     }
-    return 0;
+    bool can_be_too_large = most < UINT64_MAX - 1 || strlen(text) >= U64_DIGITS;
+    if (!can_be_too_large) {
+        return cli_usage(cli, "--%s %s: not a whole number from %llu up", option, text,
+                         (unsigned long long)least);
+    }
+    return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
+                     (unsigned long long)least, (unsigned long long)most);
 }
 
 json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
