@@ -38,6 +38,16 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.equal(ballots.at(-1).answers[19].why, 'A reason that takes half a line.');
   });
 
+  await t.test('--limit counts only the members who are missing', async () => {
+    await cluster.json(['poll', 'open', 'late', '--title', 'Late', '--for', '1h', '--question', 'q,title=Late?']);
+    await cluster.json(['vote', 'late', 'q=yes', '--yes']); // the chair is the first on the roll
+    const [, second, third] = (await items('poll roll late --limit 3')).map(({ member }) => member);
+    assert.deepEqual(await firstWords('poll roll late --missing --limit 1'), [second]);
+    const missing = await cluster.json(['poll', 'roll', 'late', '--missing', '--limit', '2']);
+    assert.deepEqual([missing.items.map(({ member }) => member), missing.more], [[second, third], true]);
+    await cluster.json(['poll', 'close', 'late']);
+  });
+
   await t.test('the log is the same backwards', async () => {
     const indexes = (await items('log --from 1')).map(({ index }) => index);
     assert.deepEqual(indexes, times(indexes.length, (i) => String(i + 1)));
@@ -73,7 +83,8 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.deepEqual(await firstWords(`poll list ${since}`), ['big', 'zoo']);
     assert.deepEqual(await firstWords(`task list ${since}`), ['7']);
     assert.deepEqual(await firstWords(`meeting list ${since}`), ['weekly']);
-    assert.equal(new Set(await firstWords('poll list --all')).size, count + 2);
+    assert.deepEqual(await lines('decision list --since 2100-01-01T00:00:00Z'), ['no decisions since 2100-01-01 00:00:00Z']);
+    assert.equal(new Set(await firstWords('poll list --all')).size, count + 3);
     assert.deepEqual((await items('poll list --recent --limit 2')).map(({ id }) => id), ['big', 'zoo']);
   });
 

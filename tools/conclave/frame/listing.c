@@ -3,10 +3,11 @@
 
 #include <stdarg.h>
 
+#include "frame/format.h"
 #include "frame/past.h"
 #include "json/convert.h"
 
-#define MORE_BYTES 256u
+#define LINE_BYTES 256u
 /* The first page is small, so that the first line comes soon even if the items are large. If its
  * rows are short, they wait for the second page, because more rows give better widths. */
 #define FIRST_PAGE_ITEMS 100u
@@ -41,7 +42,7 @@ void listing_table_init(struct output_table *table, const struct listing_column 
 
 void listing_say_more(const struct output *output, const char *format, ...)
 {
-    char text[MORE_BYTES];
+    char text[LINE_BYTES];
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
@@ -70,11 +71,6 @@ static void print_page(struct printer *printer, json_t *page, bool is_last)
 {
     const struct listing *listing = printer->listing;
     json_t *items = json_object_get(page, "items");
-    for (size_t i = json_array_size(items); listing->is_shown != NULL && i-- > 0;) {
-        if (!listing->is_shown(json_array_get(items, i))) {
-            (void)json_array_remove(items, i);
-        }
-    }
     printer->more = convert_bool(page, "more");
     if (printer->cli->output.json) {
         listing_print_json(&printer->stream, page, is_last);
@@ -100,7 +96,12 @@ static int finish(struct printer *printer, const struct wishes *wishes, int stat
         output_table_drop(&printer->table);
         return json_stream_close(&printer->stream, status);
     }
-    output_table_finish(&printer->table, &cli->output, printer->listing->nothing);
+    char since[FORMAT_TIME_BYTES];
+    char nothing[LINE_BYTES];
+    format_time(wishes->since_ms, since);
+    (void)snprintf(nothing, sizeof nothing, "%s since %s", printer->listing->nothing, since);
+    output_table_finish(&printer->table, &cli->output,
+                        wishes->since_ms > 0 ? nothing : printer->listing->nothing);
     if (wishes->is_cut && printer->more) {
         listing_say_more(&cli->output,
                          "there are more than these %u: add --all, --limit N or --since TIME",
@@ -124,13 +125,39 @@ static void print_sorted(struct printer *printer, struct pages *pages, uint64_t 
     }
 }
 
+/* Removes the items of the current page that are not shown, and those after the first `*wanted`.
+ * Counts `*wanted` down, and ends the list if it reaches 0. */
+static void filter_page(const struct listing *listing, struct pages *pages, uint64_t *wanted)
+{
+    for (size_t i = 0; i < json_array_size(pages->items);) {
+        bool is_shown = listing->is_shown(json_array_get(pages->items, i));
+        if (is_shown && *wanted > 0) {
+            (*wanted)--;
+            i++;
+            continue;
+        }
+        if (is_shown && json_object_set(pages->page, "more", json_true()) != 0) {
+            pages->status = cli_error(pages->cli, CONCLAVE_NO_MEMORY, NULL, "%s",
+                                      conclave_code_text(CONCLAVE_NO_MEMORY));
+        }
+        (void)json_array_remove(pages->items, i);
+    }
+    pages->is_last = pages->is_last || *wanted == 0;
+}
+
 static void print_pages(struct printer *printer, struct pages *pages, const struct wishes *wishes)
 {
     uint64_t wanted = pages->wanted;
     /* Sorting all items of an old cluster would delay the first row for a long time. */
     bool needs_order = wanted != PAGES_ALL || wishes->since_ms > 0 ||
                        args_given(&pages->cli->args, "recent");
+    if (printer->listing->is_shown != NULL) {
+        pages->wanted = PAGES_ALL; /* the node cannot count the items that are shown */
+    }
     while (pages_next(pages)) {
+        if (printer->listing->is_shown != NULL) {
+            filter_page(printer->listing, pages, &wanted);
+        }
         if (convert_bool(pages->page, "recent")) {
             (void)json_object_del(pages->page, "recent");
             (void)json_object_del(pages->page, "next"); /* --after does not take it */

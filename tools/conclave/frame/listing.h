@@ -27,7 +27,7 @@ struct listing {
     const struct listing_column *columns;
     void (*add_row)(struct output_table *table, const json_t *item, void *context);
     void *context;                        /* for add_row, which adds a cell for each column */
-    bool (*is_shown)(const json_t *item); /* NULL: all are. --limit also counts the others */
+    bool (*is_shown)(const json_t *item); /* NULL: all are. --limit counts only these */
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;
