@@ -33,6 +33,9 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
       'poll roll big --missing': 1, 'comment list weekly': count, 'proposal list --since 1d': count };
     for (const [command, size] of Object.entries(sizes)) assert.equal((await items(command)).length, size, command);
     assert.equal((await cluster.json(['meeting', 'show', 'weekly'])).notes.length, count);
+    const { decisions, tasks, agenda, left_out } = await cluster.json(['meeting', 'agenda', 'weekly']);
+    assert.deepEqual([decisions.length, agenda.length, agenda[0]], [count, 32, 'poll/big']);
+    assert.equal(Number(left_out), 1 + tasks.length + count - 32); // each task has a subject of its own
     const ballots = await items('ballot list big');
     assert.equal(new Set(ballots.map(({ member }) => member)).size, count);
     assert.equal(ballots.at(-1).answers[19].why, 'A reason that takes half a line.');

@@ -1,8 +1,7 @@
 /* See meeting_agenda.h.
  *
- * Each section asks the cluster for one list, and keeps the items that a meeting should talk about.
- * The answer is one JSON object with the sections. The text for people and the topics for --set are
- * made from it. */
+ * Each section reads one list from the cluster, and prints the items that a meeting should talk
+ * about while it reads them. Only their subjects are kept, for the field `agenda` and for --set. */
 #include "discussion/meeting_agenda.h"
 
 #include <inttypes.h>
@@ -12,7 +11,9 @@
 #include "discussion/discussion.h"
 #include "discussion/meeting_topics.h"
 #include "frame/format.h"
+#include "frame/json_stream.h"
 #include "frame/own_clock.h"
+#include "frame/pages.h"
 #include "frame/past.h"
 #include "frame/session.h"
 #include "json/convert.h"
@@ -26,15 +27,50 @@ struct agenda {
     struct cli *cli;
     json_t *meeting; /* an answer of meeting.get, or NULL */
     uint64_t now_ms;
-    uint64_t since_ms; /* decisions since this time are topics */
-    uint64_t until_ms; /* tasks that are due before this time are topics */
-    json_t *answer;    /* JSON object with the sections */
+    uint64_t since_ms;             /* decisions since this time are topics */
+    uint64_t until_ms;             /* tasks that are due before this time are topics */
+    bool prints_text, prints_json; /* both are false with --set */
+    struct json_stream stream;
+    json_t *topics;         /* references to the first LIMIT_AGENDA subjects */
+    json_t *known;          /* set of the subjects so far, except decisions of the last section */
+    uint64_t subject_count; /* of all sections */
 };
 
-/* Sets a number as text, because the answers of the cluster have numbers as text too. */
-static void set_number(json_t *object, const char *name, uint64_t number)
+struct section {
+    const char *name; /* in the JSON object */
+    const char *heading;
+    const char *method, *cursor;
+    const char *label;          /* the field of an item that begins its line */
+    const char *prefix, *field; /* together they are the reference to the subject of an item */
+};
+
+enum section_number {
+    VOTES,
+    DISCUSSIONS,
+    STEPS,
+    TASKS,
+    DECISIONS,
+    SECTIONS
+};
+
+static const struct section sections[SECTIONS] = {
+    [VOTES] = {"votes", "Open votes", "poll.list", "id", "id", "poll/", "id"},
+    [DISCUSSIONS] = {"discussions", "Open questions and concerns", "comment.threads", "on", "on",
+                     "", "on"},
+    [STEPS] = {"steps", "Proposals that are late or cannot go on", "proposal.list", "id", "id",
+               "proposal/", "id"},
+    [TASKS] = {"tasks", "Tasks that are overdue or due before the meeting", "task.list", "place",
+               "task", "", "on"},
+    [DECISIONS] = {"decisions", "Decided since the last meeting", "decision.list", "id", "id",
+                   "decision/", "id"},
+};
+
+/* Prints a number as text, because the answers of the cluster have numbers as text too. */
+static void print_number(struct json_stream *stream, const char *name, uint64_t number)
 {
-    (void)json_object_set_new(object, name, json_sprintf("%" PRIu64, number));
+    json_t *text = json_sprintf("%" PRIu64, number);
+    json_stream_field(stream, name, text);
+    json_decref(text);
 }
 
 /* --- The meeting --- */
@@ -100,142 +136,64 @@ static int take_times(struct agenda *agenda)
                : cli_usage(cli, "--since %s: not a time such as 2026-08-01, monday or 10d", since);
 }
 
-/* --- The sections --- */
-
-/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or cannot
- * go on. All items of the other lists do. */
-static bool is_topic(const char *section, const json_t *item)
-{
-    const json_t *step = json_object_get(item, "step");
-    const char *state = convert_text(step, "state");
-    bool runs = strcmp(state, "active") == 0 || strcmp(state, "returned") == 0;
-    return strcmp(section, "steps") != 0 ||
-           (runs && (convert_bool(step, "late") || !convert_is_null(step, "stuck")));
-}
-
-/* Asks for a list and adds its topics as `section`. Returns 0 or the exit status. */
-static int add_section(struct agenda *agenda, const char *section, const char *method,
-                       const char *cursor, struct body *params)
-{
-    int status;
-    size_t i;
-    json_t *item;
-    json_t *list = session_list(agenda->cli, method, params, cursor, &status);
-    json_t *items = json_array();
-    json_array_foreach(json_object_get(list, "items"), i, item)
-    {
-        if (is_topic(section, item)) {
-            (void)json_array_append(items, item);
-        }
-    }
-    (void)json_object_set_new(agenda->answer, section, items);
-    json_decref(list);
-    return status;
-}
-
-static int add_sections(struct agenda *agenda)
-{
-    struct body params;
-    body_init(&params);
-    body_text(&params, "state", "open");
-    int status = add_section(agenda, "votes", "poll.list", "id", &params);
-    if (status == 0) {
-        body_init(&params);
-        status = add_section(agenda, "discussions", "comment.threads", "on", &params);
-    }
-    if (status == 0) {
-        body_init(&params);
-        body_bool(&params, "underway", true);
-        status = add_section(agenda, "steps", "proposal.list", "id", &params);
-    }
-    if (status == 0) {
-        body_init(&params);
-        body_bool(&params, "unfinished", true);
-        body_u64(&params, "due_before", agenda->until_ms);
-        status = add_section(agenda, "tasks", "task.list", "place", &params);
-    }
-    if (status == 0) {
-        body_init(&params);
-        body_u64(&params, "since", agenda->since_ms);
-        body_bool(&params, "recent", true); /* the node reads only these decisions */
-        status = add_section(agenda, "decisions", "decision.list", "id", &params);
-    }
-    return status;
-}
-
 /* --- The topics --- */
 
-/* Adds a topic to `topics`, unless the set `known` already has it. */
-static void add_topic(json_t *topics, json_t *known, const char *prefix, const char *id)
+/* Counts the subject of an item, and adds it to the topics, unless an earlier item had it. */
+static void add_topic(struct agenda *agenda, enum section_number section, const json_t *item)
 {
     char topic[DISCUSSION_ON_BYTES];
-    (void)snprintf(topic, sizeof topic, "%s%s", prefix, id);
-    if (json_object_get(known, topic) == NULL) {
-        (void)json_object_set_new(known, topic, json_true());
-        (void)json_array_append_new(topics, json_string(topic));
+    (void)snprintf(topic, sizeof topic, "%s%s", sections[section].prefix,
+                   convert_text(item, sections[section].field));
+    if (json_object_get(agenda->known, topic) != NULL) {
+        return;
+    }
+    if (section != DECISIONS) { /* there can be many, and no later item repeats one */
+        (void)json_object_set_new(agenda->known, topic, json_true());
+    }
+    if (agenda->subject_count++ < LIMIT_AGENDA) {
+        (void)json_array_append_new(agenda->topics, json_string(topic));
     }
 }
 
-/* Sets the field `agenda`: references to the subjects of all sections, and then the texts that the
- * meeting's agenda has already. The last references are left out if there are too many. */
-static void add_topics(struct agenda *agenda)
+/* Appends the texts that the meeting's agenda has already to the topics. Removes the last
+ * references if there is no room. Returns the number of subjects that are left out. */
+static uint64_t finish_topics(struct agenda *agenda)
 {
-    static const struct {
-        const char *section, *prefix, *field;
-    } sections[] = {{"votes", "poll/", "id"},
-                    {"discussions", "", "on"},
-                    {"steps", "proposal/", "id"},
-                    {"tasks", "", "on"},
-                    {"decisions", "decision/", "id"}};
-    json_t *topics = json_array();
-    json_t *texts = json_array();
-    json_t *known = json_object();
+    size_t references = json_array_size(agenda->topics);
     size_t i;
-    json_t *item;
-    json_array_foreach(json_object_get(agenda->meeting, "agenda"), i, item)
+    json_t *topic;
+    json_array_foreach(json_object_get(agenda->meeting, "agenda"), i, topic)
     {
-        if (!meeting_topic_is_reference(json_string_value(item))) {
-            (void)json_array_append(texts, item);
+        if (!meeting_topic_is_reference(json_string_value(topic))) {
+            (void)json_array_append(agenda->topics, topic);
         }
     }
-    for (size_t j = 0; j < sizeof sections / sizeof sections[0]; j++) {
-        json_array_foreach(json_object_get(agenda->answer, sections[j].section), i, item)
-        {
-            add_topic(topics, known, sections[j].prefix, convert_text(item, sections[j].field));
-        }
+    while (references > 0 && json_array_size(agenda->topics) > LIMIT_AGENDA) {
+        (void)json_array_remove(agenda->topics, --references);
     }
-    json_decref(known);
-    size_t room = LIMIT_AGENDA - json_array_size(texts);
-    size_t left_out = json_array_size(topics) > room ? json_array_size(topics) - room : 0;
-    while (json_array_size(topics) > room) {
-        (void)json_array_remove(topics, json_array_size(topics) - 1);
-    }
-    (void)json_array_extend(topics, texts);
-    json_decref(texts);
-    (void)json_object_set_new(agenda->answer, "agenda", topics);
-    set_number(agenda->answer, "left_out", left_out);
+    return agenda->subject_count - references;
 }
 
 /* --- Text --- */
 
 /* Writes what to say about an item after its title. */
-static void write_line(const struct agenda *agenda, const char *section, const json_t *item,
+static void write_line(const struct agenda *agenda, enum section_number section, const json_t *item,
                        char line[LINE_BYTES])
 {
     char due[TODO_DUE_BYTES];
     char text[TRACK_TEXT_BYTES];
-    if (strcmp(section, "votes") == 0) {
+    if (section == VOTES) {
         todo_due_text(convert_u64(item, "closes_at"), agenda->now_ms, due);
         (void)snprintf(line, LINE_BYTES, "%s of %s have voted, closes %s",
                        convert_text(item, "voted"),
                        convert_text(json_object_get(item, "roll"), "heads"), due);
-    } else if (strcmp(section, "discussions") == 0) {
+    } else if (section == DISCUSSIONS) {
         discussion_write_counts(item, text);
         (void)snprintf(line, LINE_BYTES, "%s", text);
-    } else if (strcmp(section, "steps") == 0) {
+    } else if (section == STEPS) {
         track_step_sentence(json_object_get(item, "step"), agenda->now_ms, text);
         (void)snprintf(line, LINE_BYTES, "%s", text);
-    } else if (strcmp(section, "tasks") == 0) {
+    } else if (section == TASKS) {
         todo_due_text(convert_u64(item, "due"), agenda->now_ms, due);
         bool late = convert_u64(item, "due") < agenda->now_ms;
         (void)snprintf(line, LINE_BYTES, "%s, %s%s", convert_text(item, "owner"),
@@ -245,91 +203,123 @@ static void write_line(const struct agenda *agenda, const char *section, const j
     }
 }
 
-/* Prints a section with a heading. Returns whether it has items. */
-static bool print_section(const struct agenda *agenda, const char *section, const char *heading)
+static void print_item(const struct agenda *agenda, enum section_number section, const json_t *item)
 {
     const struct output *output = &agenda->cli->output;
-    const json_t *items = json_object_get(agenda->answer, section);
-    size_t i;
-    const json_t *item;
-    if (json_array_size(items) == 0) {
-        return false;
-    }
-    output_print(output, OUTPUT_BOLD, "\n%s\n", heading);
-    json_array_foreach(items, i, item)
-    {
-        char line[LINE_BYTES];
-        bool is_task = strcmp(section, "tasks") == 0;
-        write_line(agenda, section, item, line);
-        output_print(output, OUTPUT_PLAIN, "  ");
-        output_safe(output, OUTPUT_ACCENT,
-                    convert_text(item, is_task                               ? "task"
-                                       : strcmp(section, "discussions") == 0 ? "on"
-                                                                             : "id"));
-        output_print(output, OUTPUT_PLAIN, "  ");
-        const json_t *tally =
-            json_object_get(item, "tally"); /* only decisions have one, with the title */
-        output_safe(output, OUTPUT_PLAIN, convert_text(tally == NULL ? item : tally, "title"));
-        output_print(output, OUTPUT_PLAIN, ": ");
-        output_safe(output, OUTPUT_PLAIN, line);
-        output_print(output, OUTPUT_PLAIN, "\n");
-    }
-    return true;
+    const json_t *titled = section == DECISIONS ? json_object_get(item, "tally") : item;
+    char line[LINE_BYTES];
+    write_line(agenda, section, item, line);
+    output_print(output, OUTPUT_PLAIN, "  ");
+    output_safe(output, OUTPUT_ACCENT, convert_text(item, sections[section].label));
+    output_print(output, OUTPUT_PLAIN, "  ");
+    output_safe(output, OUTPUT_PLAIN, convert_text(titled, "title"));
+    output_print(output, OUTPUT_PLAIN, ": ");
+    output_safe(output, OUTPUT_PLAIN, line);
+    output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-static void print(const struct agenda *agenda)
+/* Prints what comes before the sections. */
+static void print_head(struct agenda *agenda)
 {
-    static const struct {
-        const char *section, *heading;
-    } sections[] = {{"votes", "Open votes"},
-                    {"discussions", "Open questions and concerns"},
-                    {"steps", "Proposals that are late or cannot go on"},
-                    {"tasks", "Tasks that are overdue or due before the meeting"},
-                    {"decisions", "Decided since the last meeting"}};
     const struct output *output = &agenda->cli->output;
-    bool any = false;
-    if (agenda->meeting != NULL) {
+    if (agenda->prints_json) {
+        json_stream_field(&agenda->stream, "meeting",
+                          agenda->meeting == NULL ? json_null() : agenda->meeting);
+        print_number(&agenda->stream, "since", agenda->since_ms);
+    } else if (agenda->prints_text && agenda->meeting != NULL) {
         char next[TODO_DUE_BYTES];
         todo_due_text(convert_u64(agenda->meeting, "next"), agenda->now_ms, next);
         output_safe(output, OUTPUT_BOLD, convert_text(agenda->meeting, "title"));
         output_print(output, OUTPUT_PLAIN, ", %s\n", next);
     }
-    for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
-        any = print_section(agenda, sections[i].section, sections[i].heading) || any;
+}
+
+/* --- The sections --- */
+
+static void write_params(const struct agenda *agenda, enum section_number section,
+                         struct body *params)
+{
+    if (section == VOTES) {
+        body_text(params, "state", "open");
+    } else if (section == STEPS) {
+        body_bool(params, "underway", true);
+    } else if (section == TASKS) {
+        body_bool(params, "unfinished", true);
+        body_u64(params, "due_before", agenda->until_ms);
+    } else if (section == DECISIONS) {
+        body_u64(params, "since", agenda->since_ms);
+        body_bool(params, "recent", true); /* the node reads only these decisions */
     }
-    if (!any) {
-        output_print(output, OUTPUT_PLAIN,
-                     "Nothing to talk about: no open votes, questions or concerns, nothing is "
-                     "late, and nothing was decided.\n");
+}
+
+/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or cannot
+ * go on. All items of the other lists do. */
+static bool is_topic(enum section_number section, const json_t *item)
+{
+    const json_t *step = json_object_get(item, "step");
+    const char *state = convert_text(step, "state");
+    bool runs = strcmp(state, "active") == 0 || strcmp(state, "returned") == 0;
+    return section != STEPS ||
+           (runs && (convert_bool(step, "late") || !convert_is_null(step, "stuck")));
+}
+
+/* Reads and prints a section. Returns 0 or the exit status. */
+static int read_section(struct agenda *agenda, enum section_number section)
+{
+    struct pages pages;
+    bool has_heading = false;
+    pages_open(&pages, agenda->cli, sections[section].method, sections[section].cursor, NULL);
+    write_params(agenda, section, &pages.params);
+    if (agenda->prints_json) {
+        json_stream_array(&agenda->stream, sections[section].name);
     }
+    while (pages_next(&pages)) {
+        for (size_t i = 0; i < json_array_size(pages.items); i++) {
+            const json_t *item = json_array_get(pages.items, i);
+            if (!is_topic(section, item)) {
+                continue;
+            }
+            add_topic(agenda, section, item);
+            if (agenda->prints_json) {
+                json_stream_item(&agenda->stream, item);
+            } else if (agenda->prints_text) {
+                if (!has_heading) {
+                    output_print(&agenda->cli->output, OUTPUT_BOLD, "\n%s\n",
+                                 sections[section].heading);
+                }
+                has_heading = true;
+                print_item(agenda, section, item);
+            }
+        }
+    }
+    return pages_close(&pages);
 }
 
 /* --- The command --- */
 
 /* Writes the topics as the agenda of the meeting. */
-static int set_agenda(struct agenda *agenda)
+static int set_agenda(struct agenda *agenda, uint64_t left_out)
 {
     struct cli *cli = agenda->cli;
     struct body body;
     json_t *reply;
-    const json_t *topics = json_object_get(agenda->answer, "agenda");
-    const char *left_out = convert_text(agenda->answer, "left_out");
     if (agenda->meeting == NULL) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "`conclave meeting call` calls one",
                          "no meeting is coming whose agenda could be set");
     }
     body_init(&body);
     body_text(&body, "id", convert_text(agenda->meeting, "id"));
-    body_json(&body, "agenda", topics);
+    body_json(&body, "agenda", agenda->topics);
     int status = session_submit(cli, "meeting.update", &body, &reply);
     if (status != 0) {
         return status;
     }
-    bool all = strcmp(left_out, "0") == 0;
-    return session_done(cli, reply, "%s has an agenda of %zu topics%s%s%s",
-                        convert_text(agenda->meeting, "id"), json_array_size(topics),
-                        all ? "" : "; there was no room for ", all ? "" : left_out,
-                        all ? "" : " more");
+    char rest[LINE_BYTES] = "";
+    if (left_out > 0) {
+        (void)snprintf(rest, sizeof rest, "; there was no room for %" PRIu64 " more", left_out);
+    }
+    return session_done(cli, reply, "%s has an agenda of %zu topics%s",
+                        convert_text(agenda->meeting, "id"), json_array_size(agenda->topics), rest);
 }
 
 static int propose(struct agenda *agenda)
@@ -340,22 +330,25 @@ static int propose(struct agenda *agenda)
         status = take_times(agenda);
     }
     if (status == 0) {
-        (void)json_object_set(agenda->answer, "meeting",
-                              agenda->meeting == NULL ? json_null() : agenda->meeting);
-        set_number(agenda->answer, "since", agenda->since_ms);
-        status = add_sections(agenda);
+        print_head(agenda);
+    }
+    for (int section = 0; status == 0 && section < SECTIONS; section++) {
+        status = read_section(agenda, (enum section_number)section);
     }
     if (status != 0) {
         return status;
     }
-    add_topics(agenda);
+    uint64_t left_out = finish_topics(agenda);
     if (args_given(&cli->args, "set")) {
-        return set_agenda(agenda);
+        return set_agenda(agenda, left_out);
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "agenda", json_incref(agenda->answer));
-    } else {
-        print(agenda);
+    if (agenda->prints_json) {
+        json_stream_field(&agenda->stream, "agenda", agenda->topics);
+        print_number(&agenda->stream, "left_out", left_out);
+    } else if (agenda->subject_count == 0) {
+        output_print(&cli->output, OUTPUT_PLAIN,
+                     "Nothing to talk about: no open votes, questions or concerns, nothing is "
+                     "late, and nothing was decided.\n");
     }
     return 0;
 }
@@ -366,10 +359,17 @@ int meeting_agenda_run(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    struct agenda agenda = {
-        .cli = cli, .now_ms = own_clock_cluster_ms(cli), .answer = json_object()};
+    bool prints = !args_given(&cli->args, "set");
+    struct agenda agenda = {.cli = cli,
+                            .now_ms = own_clock_cluster_ms(cli),
+                            .prints_text = prints && !cli->output.json,
+                            .prints_json = prints && cli->output.json,
+                            .topics = json_array(),
+                            .known = json_object()};
+    json_stream_open(&agenda.stream, &cli->output, "agenda");
     status = propose(&agenda);
     json_decref(agenda.meeting);
-    json_decref(agenda.answer);
-    return status;
+    json_decref(agenda.topics);
+    json_decref(agenda.known);
+    return agenda.prints_json ? json_stream_close(&agenda.stream, status) : status;
 }

@@ -13,7 +13,6 @@
 #include "codec/writer.h"
 #include "frame/format.h"
 #include "frame/own_clock.h"
-#include "frame/pages.h"
 #include "frame/saved_text.h"
 #include "frame/text.h"
 #include "json/convert.h"
@@ -297,25 +296,6 @@ int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t
     }
     return cli_usage(cli, "--%s %s: not a whole number from %llu to %llu", option, text,
                      (unsigned long long)least, (unsigned long long)most);
-}
-
-json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
-                     int *status)
-{
-    ASSERT(status != NULL);
-    struct pages pages;
-    json_t *items = json_array();
-    pages_open(&pages, cli, method, cursor, params);
-    while (pages_next(&pages)) {
-        if (json_array_extend(items, pages.items) != 0) {
-            pages.status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                                     conclave_code_text(CONCLAVE_NO_MEMORY));
-        }
-    }
-    *status = pages_close(&pages);
-    json_t *whole = *status == 0 ? json_pack("{s:O}", "items", items) : NULL;
-    json_decref(items);
-    return whole;
 }
 
 /* Writes what to do if the cluster does not know a kind of command, or returns NULL. */

@@ -56,11 +56,6 @@ json_t *session_try(struct cli *cli, const char *method, struct body *params,
 json_t *session_try_since(struct cli *cli, const char *method, struct body *params, uint64_t index,
                           enum conclave_code *code) MUST_USE;
 
-/* Collects all pages of a list query, and returns an object with `items`. Only for lists that are
- * needed as a whole: commands that print a list use listing.h. `cursor` is as in pages.h. */
-json_t *session_list(struct cli *cli, const char *method, struct body *params, const char *cursor,
-                     int *status) MUST_USE;
-
 /* Signs and submits a command, and frees its body. Returns 0 if the command was accepted, and sets
  * `*reply` to a new reference: the reply as JSON with the added key `request`. Otherwise returns
  * the exit status and sets `*reply` to NULL. */
