@@ -6,6 +6,7 @@
 #include "json/convert.h"
 #include "report/insight/period_votes.h"
 #include "report/order.h"
+#include "report/poll_ballots.h"
 #include "report/rationales.h"
 #include "report/source.h"
 
@@ -77,20 +78,16 @@ struct measured {
 static bool read_poll(struct facts *facts, struct counts *counts, const json_t *poll,
                       struct measured *measured)
 {
-    json_t *ballots = json_array();
-    bool good = ballots != NULL &&
-                (convert_u64(poll, "ballots") == 0 ||
-                 source_list(facts->source, "ballot.list",
-                             json_pack("{s:s}", "poll", convert_text(poll, "id")), "member",
-                             source_append, ballots));
+    json_t *ballots = convert_u64(poll, "ballots") == 0
+                          ? json_array()
+                          : poll_ballots_read(facts->source, convert_text(poll, "id"));
+    bool good = ballots != NULL;
     if (!good && source_is_archived(facts->source)) {
-        json_decref(ballots);
         return source_list(facts->source, "poll.roll",
                            json_pack("{s:s}", "id", convert_text(poll, "id")), "member", take_voted,
                            counts) &&
                !counts_failed(counts);
     }
-    good = good && order_in_place(&ballots, "index", "member");
     if (good) {
         count_ballots(counts, ballots);
         const json_t *decisions = json_object_get(facts->decided, convert_text(poll, "id"));

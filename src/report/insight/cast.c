@@ -6,15 +6,13 @@
 #include "json/convert.h"
 #include "json/entry_json.h"
 #include "report/order.h"
+#include "report/poll_ballots.h"
 #include "report/source.h"
-
-/* Greater than the number of commands in any log entry. */
-#define ENTRY_COMMANDS_MAX 1000000u
 
 /* A search for the events of the replaced ballots. */
 struct search {
     const char *poll;
-    const json_t *last; /* member -> number of the valid ballot */
+    const json_t *last; /* member -> number of the valid ballot, if it replaced one */
     json_t *found;      /* events of replaced ballots */
     uint64_t wanted;    /* number of replaced ballots */
     uint64_t seen;      /* events that were read */
@@ -41,19 +39,6 @@ static bool take_event(void *context, json_t *event)
     return !search->is_over;
 }
 
-/* Adds a ballot. `position` is the position of its command in the log entry. */
-static bool add_ballot(struct cast *cast, const json_t *ballot, uint64_t position, json_t *answers)
-{
-    uint64_t index = convert_u64(ballot, "index");
-    uint64_t place = index * ENTRY_COMMANDS_MAX + position;
-    return json_array_append_new(
-               cast->ballots,
-               json_pack("{s:s, s:I, s:I, s:I, s:O, s:I}", "member", convert_text(ballot, "member"),
-                         "ballot", (json_int_t)convert_u64(ballot, "ballot"), "index",
-                         (json_int_t)index, "time", (json_int_t)convert_u64(ballot, "time"),
-                         "answers", answers, "place", (json_int_t)place)) == 0;
-}
-
 /* Returns whether a command of a log entry cast the ballot that the event reports. */
 static bool is_ballot(const json_t *command, const struct search *search, const json_t *event)
 {
@@ -74,7 +59,8 @@ static bool add_replaced(struct cast *cast, const struct search *search, json_t 
         json_t *command = json_array_get(commands, i);
         if (is_ballot(command, search, event)) {
             json_t *answers = json_object_get(json_object_get(command, "body"), "answers");
-            return add_ballot(cast, event, i, answers) &&
+            return json_array_append_new(cast->ballots, poll_ballots_pack(event, i, answers)) ==
+                       0 &&
                    json_object_set_new(command, "kind", json_string("")) == 0;
         }
     }
@@ -143,13 +129,12 @@ bool cast_read(struct cast *cast, const struct report_source *source, const stru
     bool good = cast->ballots != NULL && last != NULL;
     size_t valid = json_array_size(poll->ballots);
     for (size_t i = 0; good && i < valid; i++) {
-        const json_t *ballot = json_array_get(poll->ballots, i);
+        json_t *ballot = json_array_get(poll->ballots, i);
         uint64_t number = convert_u64(ballot, "ballot");
         cast->replaced += number > 1 ? number - 1 : 0;
-        good = add_ballot(cast, ballot, convert_u64(ballot, "position"),
-                          json_object_get(ballot, "answers")) &&
-               json_object_set_new(last, convert_text(ballot, "member"),
-                                   json_integer((json_int_t)number)) == 0;
+        good = json_array_append(cast->ballots, ballot) == 0 &&
+               (number <= 1 || json_object_set_new(last, convert_text(ballot, "member"),
+                                                   json_integer((json_int_t)number)) == 0);
     }
     if (cast->replaced > CAST_REPLACED_MAX) {
         cast->missing = "many";

@@ -10,8 +10,8 @@
 #define CAST_EVENTS_MAX   100000u /* events that are read to find them */
 
 struct cast {
-    /* Array in the order of the log: {member, ballot, index, time, answers, place}. `ballot` counts
-     * the ballots of a member from 1. `place` is the sort key. */
+    /* Ballots as in poll_ballots.h, in the order of the log. `ballot` counts the ballots of a
+     * member from 1. */
     json_t *ballots;
     uint64_t replaced;   /* number of replaced ballots */
     const char *missing; /* why replaced ballots are missing: "archived", "many" or "not_stored";

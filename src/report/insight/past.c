@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "json/convert.h"
-#include "report/order.h"
+#include "report/poll_ballots.h"
 #include "report/source.h"
 
 /* Polls requested at a time. More than PAST_POLLS_MAX, because some of them are left out. */
@@ -13,17 +13,16 @@
 static bool read_poll(struct past_poll *at, const struct report_source *source, const char *id)
 {
     *at = (struct past_poll){
-        .poll = source->ask(source->context, "poll.get", json_pack("{s:s}", "id", id)),
-        .ballots = json_array()};
-    if (at->poll == NULL || at->ballots == NULL) {
+        .poll = source->ask(source->context, "poll.get", json_pack("{s:s}", "id", id))};
+    if (at->poll == NULL) {
         return false;
     }
-    if (source_list(source, "ballot.list", json_pack("{s:s}", "poll", id), "member", source_append,
-                    at->ballots)) {
-        return order_in_place(&at->ballots, "index", "member");
+    at->ballots = poll_ballots_read(source, id);
+    if (at->ballots == NULL && source_is_archived(source)) {
+        at->is_archived = true;
+        at->ballots = json_array();
     }
-    at->is_archived = source_is_archived(source);
-    return at->is_archived && json_array_clear(at->ballots) == 0;
+    return at->ballots != NULL;
 }
 
 /* Returns whether a closed poll can be compared with the first poll of `past`. It must have closed

@@ -10,7 +10,7 @@
 
 struct past_poll {
     json_t *poll;     /* the answer to poll.get, which has the questions */
-    json_t *ballots;  /* the items of ballot.list, in the order of the log */
+    json_t *ballots;  /* from poll_ballots_read */
     bool is_archived; /* the node cannot read the archived ballots, so `ballots` is empty */
 };
 

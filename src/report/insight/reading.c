@@ -210,35 +210,40 @@ static struct haste find_haste(const struct parts *parts, const json_t *ballot, 
     return worst;
 }
 
-/* Returns an object with all members by id, from which find_ballots takes their kinds. Returns an
- * empty object if every ballot left enough time for a person, because the kinds are then not
- * needed. Returns NULL after an error. */
-static json_t *read_kinds(const struct report_source *source, const struct parts *parts,
-                          const json_t *ballots)
+static bool take_person(void *persons, json_t *member)
+{
+    return strcmp(convert_text(member, "kind"), "person") != 0 ||
+           json_object_set_new(persons, convert_text(member, "id"), json_true()) == 0;
+}
+
+/* Returns the set of the members who are persons. Returns an empty set if every ballot left enough
+ * time for a person, because the kinds are then not needed. Returns NULL after an error. */
+static json_t *read_persons(const struct report_source *source, const struct parts *parts,
+                            const json_t *ballots)
 {
     bool is_needed = false;
-    json_t *members = json_object();
+    json_t *persons = json_object();
     for (size_t i = 0; !is_needed && i < json_array_size(ballots); i++) {
         const json_t *ballot = json_array_get(ballots, i);
         is_needed = find_haste(parts, ballot, COURSE_PERSON_MS_PER_WORD).first != NULL;
     }
-    if (members == NULL || (is_needed && !source_list(source, "member.list", json_object(), "id",
-                                                      source_add_by_id, members))) {
-        json_decref(members);
+    if (persons == NULL || (is_needed && !source_list(source, "member.list", json_object(), "id",
+                                                      take_person, persons))) {
+        json_decref(persons);
         return NULL;
     }
-    return members;
+    return persons;
 }
 
 /* Returns the ballots that were cast too early, or NULL if memory runs out. */
-static json_t *find_ballots(const struct parts *parts, const json_t *members, const json_t *ballots)
+static json_t *find_ballots(const struct parts *parts, const json_t *persons, const json_t *ballots)
 {
     json_t *items = json_array();
     bool good = items != NULL;
     for (size_t i = 0; good && i < json_array_size(ballots); i++) {
         const json_t *ballot = json_array_get(ballots, i);
         const char *id = convert_text(ballot, "member");
-        bool is_person = strcmp(convert_text(json_object_get(members, id), "kind"), "person") == 0;
+        bool is_person = json_object_get(persons, id) != NULL;
         struct haste haste = find_haste(
             parts, ballot, is_person ? COURSE_PERSON_MS_PER_WORD : COURSE_MODEL_MS_PER_WORD);
         if (haste.first != NULL) {
@@ -277,9 +282,9 @@ json_t *course_reading(const struct report_source *source, const struct past_pol
     }
     if (good) {
         qsort(parts.list, parts.count, sizeof *parts.list, compare_parts);
-        json_t *members = read_kinds(source, &parts, poll->ballots);
-        items = members == NULL ? NULL : find_ballots(&parts, members, poll->ballots);
-        json_decref(members);
+        json_t *persons = read_persons(source, &parts, poll->ballots);
+        items = persons == NULL ? NULL : find_ballots(&parts, persons, poll->ballots);
+        json_decref(persons);
     }
     for (size_t i = 0; i < parts.count; i++) {
         words += parts.list[i].words;
