@@ -120,7 +120,7 @@ _conclave() {
     certs/list) options+=" --days" ;;
     certs/show) options+=" --days" ;;
     backup) words="save inspect verify" ;;
-    backup/save) options+=" --incremental --force" ;;
+    backup/save) options+=" --incremental --fast --force" ;;
     backup/verify) options+=" --cluster" ;;
     restore) options+=" --node --out --name --tls --cluster" ;;
     receipt) options+=" --index --position --request --pending --out --cluster" ;;

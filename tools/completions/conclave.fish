@@ -414,6 +414,7 @@ complete -c conclave -n '__fish_seen_subcommand_from certs; and __fish_seen_subc
 complete -c conclave -n __fish_use_subcommand -a backup -d 'Save, inspect and verify backups'
 complete -c conclave -n '__fish_seen_subcommand_from backup' -a save -d 'Save the cluster\'s whole log and state digest to a file, read from a follower'
 complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_subcommand_from save' -l incremental -d 'Add what is new to the backup in the directory DIR, or start one there'
+complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_subcommand_from save' -l fast -d 'Do not slow down while members vote'
 complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_subcommand_from save' -l force -d 'Replace FILE if it exists'
 complete -c conclave -n '__fish_seen_subcommand_from backup' -a inspect -d 'Show the contents of a backup: the last entry, its time, and the number of commands'
 complete -c conclave -n '__fish_seen_subcommand_from backup' -a verify -d 'Verify a backup without a server: every byte, signature, decision and root'

@@ -51,21 +51,19 @@ static const struct args_option verify_options[] = {
 static const struct command backup_commands[] = {
     {.verb = "save",
      .summary = "Save the cluster's whole log and state digest to a file, read from a follower",
-     .usage = "FILE [--force] | --incremental DIR",
+     .usage = "(FILE [--force] | --incremental DIR) [--fast]",
      .details = "The backup has every log entry up to the last one at the start of the command, "
                 "the decisions, the state's digest at that entry, the newest checkpoint signed by "
                 "a majority of the nodes, the proof that this checkpoint covers the log, and a "
-                "checksum. It is read from a follower, so that voting continues undisturbed. If "
-                "only the leader answers, it is read from the leader, and the command reports "
-                "this. The file gets its name only when it is complete, so an interrupted backup "
-                "leaves nothing. With --stale "
-                "the command needs no quorum, and saves what the asked node has.\n\n"
+                "checksum. It is read from a follower, and slowly while members vote, so that they "
+                "do not notice it. If only the leader answers, it is read from the leader, and the "
+                "command reports this. The file gets its name only when it is complete, so an "
+                "interrupted backup leaves nothing. With --stale the command needs no quorum, and "
+                "saves what the asked node has.\n\n"
                 "With --incremental, each run adds one file to the directory: a part with the "
-                "entries since the last run. "
-                "The first part has the whole log. `backup verify`, `backup inspect` and `restore` "
-                "take the directory, "
-                "or a part to use the backup as it was then. The command refuses to continue if a "
-                "part is missing, or if the "
+                "entries since the last run. The first part has the whole log. `backup verify`, "
+                "`backup inspect` and `restore` take the directory, or a part to use the backup as "
+                "it was then. The command refuses to continue if a part is missing, or if the "
                 "cluster has another id or another history than the backup.",
      .examples = "conclave backup save hive.backup && conclave backup verify hive.backup\n"
                  "conclave backup save --incremental /var/backups/hive\n",

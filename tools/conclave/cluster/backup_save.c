@@ -9,11 +9,9 @@
  * The failure modes are: no node answers, the cluster loses its quorum, the disk is full, or the
  * process is killed. No file is left then, and existing files stay. If no checkpoint comes in time,
  * the backup is still complete, and a warning is printed. */
-#include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
 
 #include "base/clock.h"
@@ -28,7 +26,6 @@
 #include "proof/record_ask.h"
 
 #define CHECKPOINT_LOOK_MS 50
-#define NICENESS           10 /* leaves a tenth of a processor that a node wants, too */
 
 struct save {
     struct cli *cli;
@@ -189,7 +186,7 @@ static int write_proof(struct save *save, const struct record_checkpoint *checkp
 }
 
 /* Gets a final checkpoint that covers all leaves, with the proof that it continues the backup's
- * log. The nodes make at most one checkpoint a second, so this may have to wait. Returns 0 even if
+ * log. The nodes usually make one checkpoint a second, so this may have to wait. Returns 0 even if
  * none comes in time. */
 static int cover(struct save *save)
 {
@@ -299,16 +296,6 @@ static int choose_file(struct save *save)
     return 0;
 }
 
-/* Lets nodes on this machine go first. The kernel derives the I/O priority from this one. */
-static void lower_priority(void)
-{
-    errno = 0;
-    int niceness = getpriority(PRIO_PROCESS, 0);
-    if (errno == 0 && niceness < NICENESS) {
-        (void)setpriority(PRIO_PROCESS, 0, NICENESS);
-    }
-}
-
 static int write_file(struct save *save)
 {
     struct cli *cli = save->cli;
@@ -316,6 +303,7 @@ static int write_file(struct save *save)
     int status = out_stream_open(cli, &save->out, save->path, 0600);
     export_open(&save->export, cli, &save->out, first, UINT64_MAX, first == 1);
     save->export.without_links = save->incremental;
+    save->export.paced = !args_given(&cli->args, "fast");
     backup_hash_begin(&save->hash);
     save->out.hash = &save->hash;
     if (status == 0) {
@@ -391,7 +379,6 @@ int backup_run_save(struct cli *cli)
     save->incremental = args_given(&cli->args, "incremental");
     save->next.lock = -1;
     save->started_ms = clock_monotonic_ms(&clock_system);
-    lower_priority();
     int status = choose_file(save);
     if (status == 0) {
         status = write_file(save);
@@ -407,5 +394,6 @@ int backup_run_save(struct cli *cli)
 const struct args_option backup_save_options[] = {
     {.name = "incremental",
      .help = "Add what is new to the backup in the directory DIR, or start one there"},
+    {.name = "fast", .help = "Do not slow down while members vote"},
     {.name = "force", .help = "Replace FILE if it exists"},
     ARGS_END};

@@ -29,6 +29,7 @@ void export_open(struct export *export, struct cli *cli, struct out_stream *out,
                               .from = first,
                               .to = to,
                               .all_polls = whole};
+    export_pace_init(&export->pace);
     buffer_init(&export->polls, EXPORT_POLLS_BYTES);
 }
 
@@ -157,15 +158,27 @@ static bool has_index(const msgpack_object *entry, uint64_t index)
            found->via.u64 == index;
 }
 
+static void pause_after(struct export *export, const struct export_page *page)
+{
+    uint64_t last_index;
+    const msgpack_object *last = backup_member(&page->tree.root, "last");
+    if (last != NULL && codec_get_u64(last, &last_index) == CONCLAVE_OK) {
+        unsigned pause_ms = export_pace_page(&export->pace, clock_monotonic_ms(&clock_system),
+                                             last_index, page->count, page->bytes.size);
+        (void)poll(NULL, 0, (int)pause_ms);
+    }
+}
+
 /* Writes a page of entries. Sets `more` if the log has further ones. */
 static int write_page(struct export *export, bool *more)
 {
     struct body params;
     struct export_page page;
     uint64_t left = export->to - export->from + 1;
+    uint64_t most = export->pace.page_entries;
     body_init(&params);
     body_u64(&params, "from", export->from);
-    body_u64(&params, "limit", left < LIMIT_PAGE_ITEMS ? left : LIMIT_PAGE_ITEMS);
+    body_u64(&params, "limit", left < most ? left : most);
     int status = export_ask_page(export->cli, "log.read", &params, false, &page);
     for (uint32_t i = 0; status == 0 && i < page.count && i < left; i++) {
         status = has_index(&page.items[i], export->from)
@@ -174,6 +187,9 @@ static int write_page(struct export *export, bool *more)
                                  "the node's answer lacks entry %" PRIu64, export->from);
     }
     *more = page.more;
+    if (status == 0 && export->paced) {
+        pause_after(export, &page);
+    }
     export_page_close(&page);
     return status == 0 ? export_flush(export) : status;
 }

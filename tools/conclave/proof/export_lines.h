@@ -6,6 +6,7 @@
 #include "codec/reader.h"
 #include "frame/out_stream.h"
 #include "frame/session.h"
+#include "proof/export_pace.h"
 
 struct export
 {
@@ -19,6 +20,9 @@ struct export
     uint64_t entries, commands, decisions;
     uint64_t leaves; /* number of leaves in the written entries */
     bool covered;    /* a final checkpoint covers the last entry (export_until_covered) */
+
+    bool paced; /* it slows down while members vote */
+    struct export_pace pace;
 
     /* The polls that the written entries may have ended (export_decisions.h). */
     bool all_polls; /* they are not collected, and all decisions are read */
