@@ -208,7 +208,7 @@ void audit_delegations_resolve(const struct audit_delegations *delegations,
 {
     ASSERT(closing->steps >= 1 && closing->steps <= LIMIT_DELEGATION_STEPS);
     for (size_t i = 0; i < roll->count; i++) {
-        struct audit_voter *voter = &roll->voters[i];
+        struct audit_voter *voter = audit_roll_at(roll, i);
         if (voter->elector && voter->answers == NULL) {
             follow(delegations, closing, roll, voter);
         }

@@ -87,7 +87,7 @@ static uint32_t add_up(const struct audit_roll *roll, const struct audit_rule *r
     uint32_t ranked = 0;
     audit_count_answers(roll, rule, question, rest, &result->figures);
     for (size_t i = 0; i < roll->count; i++) {
-        const struct audit_voter *voter = &roll->voters[i];
+        const struct audit_voter *voter = audit_roll_at(roll, i);
         const struct audit_marks *marks = audit_marks_for(voter, contest, question);
         if (voter->answers != NULL) {
             add_gates(contest, &voter->marks[contest->number], result);
@@ -362,7 +362,7 @@ bool audit_contest_settled(const struct audit_roll *roll, const struct audit_rul
     struct scenarios scenarios = {.rest = 0};
     bool all_voted = true;
     for (size_t i = 0; i < roll->count; i++) {
-        const struct audit_voter *voter = &roll->voters[i];
+        const struct audit_voter *voter = audit_roll_at(roll, i);
         bool counts = voter->elector || (voter->expert >> question & 1u) != 0;
         all_voted = all_voted && (voter->answers != NULL || !counts);
         scenarios.rest += voter->answers == NULL && voter->elector ? voter->weight : 0;

@@ -14,10 +14,11 @@ struct audit_voter *audit_roll_find(const struct audit_roll *roll, uint32_t memb
     size_t to = roll->count;
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        if (roll->voters[middle].member == member) {
-            return &roll->voters[middle];
+        struct audit_voter *voter = audit_roll_at(roll, middle);
+        if (voter->member == member) {
+            return voter;
         }
-        if (roll->voters[middle].member < member) {
+        if (voter->member < member) {
             from = middle + 1;
         } else {
             to = middle;
@@ -174,7 +175,7 @@ static void count_roll(const struct audit_roll *roll, unsigned question,
                        struct audit_figures *figures)
 {
     for (size_t i = 0; i < roll->count; i++) {
-        const struct audit_voter *voter = &roll->voters[i];
+        const struct audit_voter *voter = audit_roll_at(roll, i);
         if (voter->elector) {
             figures->roll_heads++;
             figures->roll_weight += voter->weight;
@@ -216,7 +217,7 @@ void audit_count_answers(const struct audit_roll *roll, const struct audit_rule 
     *figures = (struct audit_figures){0};
     count_roll(roll, question, figures);
     for (size_t i = 0; i < roll->count; i++) {
-        const struct audit_voter *voter = &roll->voters[i];
+        const struct audit_voter *voter = audit_roll_at(roll, i);
         const struct audit_voter *delegate = voter->delegate;
         struct audit_answer answer = {.choice = AUDIT_LEFT_OUT};
         if (voter->answers != NULL) {

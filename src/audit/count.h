@@ -4,6 +4,7 @@
 #define AUDIT_COUNT_H
 
 #include "audit/rule.h"
+#include "base/paged.h"
 
 enum audit_choice {
     AUDIT_LEFT_OUT,
@@ -62,7 +63,17 @@ struct audit_roll {
     struct audit_voter *voters; /* sorted by member number */
     size_t count;
     bool carried_in_quorum; /* votes carried by delegates count for the quorum */
+    struct paged *heap;     /* has the voters and their ballots; NULL: ordinary memory */
 };
+
+/* Returns the voter at a place of the roll. Loops use it, because it keeps the resident limit. */
+static inline struct audit_voter *audit_roll_at(const struct audit_roll *roll, size_t place)
+{
+    if (roll->heap != NULL) {
+        paged_keep_limit(roll->heap);
+    }
+    return &roll->voters[place];
+}
 
 /* Returns the voter with this member number, or NULL. */
 struct audit_voter *audit_roll_find(const struct audit_roll *roll, uint32_t member);

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/memory.h"
 #include "codec/writer.h"
 
 #define CARRIERS_MAX 100u
@@ -271,6 +270,22 @@ static int compare_carriers(const void *left, const void *right)
     return one->member < other->member ? -1 : one->member > other->member;
 }
 
+/* Moves those who carried a vote to the front, and sorts them. `carriers` has an item for each
+ * voter. Returns their number. */
+static uint32_t sort_carriers(const struct audit_roll *roll, struct carrier *carriers)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; i < roll->count; i++) {
+        uint32_t member = audit_roll_at(roll, i)->member;
+        if (carriers[i].carried[0] > 0) {
+            carriers[count] = carriers[i];
+            carriers[count++].member = member;
+        }
+    }
+    qsort(carriers, count, sizeof *carriers, compare_carriers);
+    return count;
+}
+
 static void write_delegation(struct buffer *buffer, const struct audit_people *people,
                              const struct audit_poll *poll, const struct audit_roll *roll,
                              struct carrier *carriers)
@@ -279,21 +294,18 @@ static void write_delegation(struct buffer *buffer, const struct audit_people *p
                                           "circle", "too_far",   "revoked"};
     uint64_t carried[2] = {0};
     uint64_t lost[AUDIT_LOST_REASONS] = {0};
-    uint32_t count = 0;
     for (size_t i = 0; i < roll->count; i++) {
-        const struct audit_voter *voter = &roll->voters[i];
-        carriers[i].member = voter->member;
+        const struct audit_voter *voter = audit_roll_at(roll, i);
         lost[voter->lost]++;
         if (voter->delegate != NULL) {
             uint64_t *by = carriers[voter->delegate - roll->voters].carried;
-            count += by[0] == 0;
             by[0]++;
             by[1] += voter->weight;
             carried[0]++;
             carried[1] += voter->weight;
         }
     }
-    qsort(carriers, roll->count, sizeof *carriers, compare_carriers);
+    uint32_t count = sort_carriers(roll, carriers);
     codec_write_map(buffer, 5);
     write_number(buffer, "steps", poll->delegation_steps);
     codec_write_text(buffer, "quorum");
@@ -336,12 +348,12 @@ enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit
     }
     codec_write_text(buffer, "carried");
     write_carried(&writing);
-    struct carrier *carriers = memory_allocate_zeroed(roll->count + 1, sizeof *carriers);
+    struct carrier *carriers = paged_allocate(roll->heap, roll->count + 1, sizeof *carriers);
     if (carriers == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     codec_write_text(buffer, "delegation");
     write_delegation(buffer, people, poll, roll, carriers);
-    memory_free(carriers);
+    paged_free(roll->heap, carriers);
     return buffer->status;
 }

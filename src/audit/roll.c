@@ -2,7 +2,6 @@
 #include "audit/roll.h"
 
 #include "audit/notes.h"
-#include "base/memory.h"
 #include "base/sha256.h"
 
 #define CHUNK_MEMBERS 256u
@@ -231,6 +230,7 @@ struct loading {
     const struct audit_poll *poll;
     unsigned questions, contests; /* on the sheet */
     size_t ballots, ballots_max;
+    size_t place; /* on the roll, of the last ballot's author */
 };
 
 /* Chooses the questions of the sheet: the first one, and those after it that fit. */
@@ -279,8 +279,13 @@ static void load_ballot(void *context, uint32_t member, struct slice ballot)
 {
     struct loading *loading = context;
     const struct audit_sheet *sheet = loading->sheet;
-    struct audit_voter *voter = audit_roll_find(&sheet->roll, member);
-    ASSERT(voter != NULL && loading->ballots < loading->ballots_max);
+    /* Ballots come in the order of the roll. */
+    while (loading->place < sheet->roll.count &&
+           audit_roll_at(&sheet->roll, loading->place)->member != member) {
+        loading->place++;
+    }
+    ASSERT(loading->place < sheet->roll.count && loading->ballots < loading->ballots_max);
+    struct audit_voter *voter = &sheet->roll.voters[loading->place];
     voter->answers = &sheet->answers[loading->ballots * loading->questions];
     voter->marks = &sheet->marks[loading->ballots * loading->contests];
     memcpy(voter->answers, ballot.data + sheet->first * sizeof *voter->answers,
@@ -302,6 +307,27 @@ static void follow_delegations(struct audit_sheet *sheet, const struct audit_pol
     audit_delegations_resolve(&polls->delegations, &closing, &sheet->roll);
 }
 
+/* Allocates the arrays of the sheet. They are in the temporary file if a single question may need
+ * more than polls->sheet_bytes. Smaller rolls are counted faster in ordinary memory. */
+static enum conclave_code allocate_sheet(const struct loading *loading,
+                                         const struct audit_polls *polls)
+{
+    struct audit_sheet *sheet = loading->sheet;
+    size_t voter_count = loading->poll->voter_count;
+    size_t voter_bytes = sizeof *sheet->roll.voters + sizeof *sheet->answers + sizeof *sheet->marks;
+    struct paged *heap = voter_count * voter_bytes > polls->sheet_bytes ? polls->heap : NULL;
+    sheet->roll.heap = heap;
+    /* Each array has one more item, because an allocation must not be empty. */
+    sheet->roll.voters = paged_resize(heap, NULL, (voter_count + 1) * sizeof *sheet->roll.voters);
+    sheet->answers = paged_resize(
+        heap, NULL, (loading->ballots_max * loading->questions + 1) * sizeof *sheet->answers);
+    sheet->marks = paged_resize(
+        heap, NULL, (loading->ballots_max * loading->contests + 1) * sizeof *sheet->marks);
+    return sheet->roll.voters == NULL || sheet->answers == NULL || sheet->marks == NULL
+               ? CONCLAVE_NO_MEMORY
+               : CONCLAVE_OK;
+}
+
 enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct audit_polls *polls,
                                        const struct audit_poll *poll, unsigned question)
 {
@@ -315,18 +341,11 @@ enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct a
         .ballots_max = poll->cast_count < poll->voter_count ? poll->cast_count : poll->voter_count};
     audit_sheet_close(sheet);
     choose_questions(&loading, question, polls->sheet_bytes);
-    /* Each array has one more item, because an allocation must not be empty. */
     sheet->roll.carried_in_quorum = poll->carried_in_quorum;
-    sheet->roll.voters = memory_allocate((poll->voter_count + 1) * sizeof *sheet->roll.voters);
-    sheet->answers =
-        memory_allocate((loading.ballots_max * loading.questions + 1) * sizeof *sheet->answers);
-    sheet->marks =
-        memory_allocate((loading.ballots_max * loading.contests + 1) * sizeof *sheet->marks);
-    if (sheet->roll.voters == NULL || sheet->answers == NULL || sheet->marks == NULL) {
-        return CONCLAVE_NO_MEMORY;
+    enum conclave_code code = allocate_sheet(&loading, polls);
+    if (code == CONCLAVE_OK) {
+        code = audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading);
     }
-    enum conclave_code code =
-        audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading);
     if (code == CONCLAVE_OK) {
         code =
             audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading);
@@ -339,9 +358,9 @@ enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct a
 
 void audit_sheet_close(struct audit_sheet *sheet)
 {
-    memory_free(sheet->roll.voters);
-    memory_free(sheet->answers);
-    memory_free(sheet->marks);
+    paged_free(sheet->roll.heap, sheet->roll.voters);
+    paged_free(sheet->roll.heap, sheet->answers);
+    paged_free(sheet->roll.heap, sheet->marks);
     *sheet = (struct audit_sheet){0};
 }
 

@@ -1,5 +1,5 @@
-/* The rolls and ballots of the auditor's polls. They are notes (notes.h), and are in memory only
- * while a poll is counted. All functions can return NO_MEMORY and the errors of the store. */
+/* The rolls and ballots of the auditor's polls. They are notes (notes.h), and are loaded onto a
+ * sheet while a poll is counted. All functions can return NO_MEMORY and the errors of the store. */
 #ifndef AUDIT_ROLL_H
 #define AUDIT_ROLL_H
 
@@ -34,8 +34,9 @@ enum conclave_code audit_roll_answers(const struct audit_polls *polls,
 
 /* --- Counting --- */
 
-/* A roll in memory, with the answers to the questions from `first` up to `end`. On the sheet, these
- * questions and their marks are numbered from 0. A struct of zeros is an empty sheet. */
+/* A roll as an array, with the answers to the questions from `first` up to `end`. On the sheet,
+ * these questions and their marks are numbered from 0. The sheet of a large roll is in polls->heap.
+ * A struct of zeros is an empty sheet. */
 struct audit_sheet {
     struct audit_roll roll;
     unsigned first, end;

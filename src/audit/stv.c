@@ -62,7 +62,7 @@ static void add_up(const struct count *count, struct audit_stage *stage)
 {
     uint64_t held = 0;
     for (size_t i = 0; i < count->roll->count; i++) {
-        const struct audit_voter *voter = &count->roll->voters[i];
+        const struct audit_voter *voter = audit_roll_at(count->roll, i);
         const struct audit_marks *marks = audit_marks_for(voter, count->contest, count->question);
         uint64_t value;
         uint32_t at = marks == NULL ? NOBODY : follow(count, marks, &value);

@@ -1,5 +1,6 @@
 /* Compares the auditor with the state machine on polls whose roll has several chunks, and whose
- * questions do not fit on one sheet. For each decision both must have the same figures. */
+ * questions do not fit on one sheet. For each decision both must have the same figures. The
+ * auditor's records are in a temporary file, whose pages are unmapped again and again. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,6 +9,7 @@
 #include <cmocka.h>
 
 #include "audit/core.h"
+#include "audit/roll.h"
 #include "unit/support/model_audit.h"
 
 #define MEMBERS 520u
@@ -64,10 +66,29 @@ static void hold_poll(unsigned number)
     model_ok(&fixture, "chair", "poll.close", "{'id': 'p%u'}", number);
 }
 
+/* Returns the heap that has the sheet of a poll. */
+static const struct paged *heap_of_sheet(const char *id)
+{
+    struct audit_sheet sheet = {0};
+    const struct audit_poll *poll = audit_poll(fixture.auditor, slice_of_text(id));
+    assert_int_equal(audit_sheet_turn_to(&sheet, &fixture.auditor->polls, poll, 0), CONCLAVE_OK);
+    const struct paged *heap = sheet.roll.heap;
+    audit_sheet_close(&sheet);
+    return heap;
+}
+
 static void the_size_of_a_sheet_does_not_matter(void **state)
 {
     (void)state;
-    model_audit_open(&fixture, NULL, 4);
+    struct resident_limit limit;
+    resident_limit_open(&limit, 0);
+    struct paged *heap = paged_open("/tmp", &limit);
+    assert_non_null(heap);
+    model_open_empty(&fixture, NULL);
+    assert_int_equal(audit_open_with(&(struct audit_options){.heap = heap}, &fixture.auditor),
+                     CONCLAVE_OK);
+    model_sign_with(&fixture, "chair", "chair");
+    model_found(&fixture, 4, model_real_key("chair"));
     admit();
     model_ok(&fixture, "chair", "policy.put",
              "{'id': 'gated', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], " GATES "}}");
@@ -80,11 +101,16 @@ static void the_size_of_a_sheet_does_not_matter(void **state)
         hold_poll(number);
     }
     model_ok(&fixture, "chair", "member.update", "{'id': 'm256', 'weight': 50}");
+    assert_ptr_equal(heap_of_sheet("p7"), heap);
+    fixture.auditor->polls.sheet_bytes = 1000000;
     hold_poll(8);
+    assert_null(heap_of_sheet("p8"));
     assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p7"))->roll, 0);
     assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p8"))->roll, 8);
     model_audit_finish(&fixture);
     model_close(&fixture);
+    paged_close(heap);
+    resident_limit_close(&limit);
 }
 
 int main(void)
