@@ -35,6 +35,7 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     }
     made->people.heap = options->heap;
     made->links.heap = options->heap;
+    made->tracks.heap = options->heap;
     buffer_init(&made->batch, 2 * LIMIT_BATCH_BYTES);
     buffer_init(&made->note, CHECKPOINT_NOTE_BYTES_MAX);
     audit_polls_open(&made->polls, made->replay.kv, &made->people);
@@ -45,7 +46,8 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     }
     if (code == CONCLAVE_OK) {
         made->items = memory_allocate_zeroed(LIMIT_BATCH_COMMANDS, sizeof *made->items);
-        code = made->items == NULL ? CONCLAVE_NO_MEMORY : audit_policies_open(&made->policies);
+        code = made->items == NULL ? CONCLAVE_NO_MEMORY
+                                   : audit_policies_open(&made->policies, options->heap);
     }
     if (code != CONCLAVE_OK) {
         audit_close(made);

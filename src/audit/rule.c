@@ -1,8 +1,6 @@
 /* Reads the policies from the log. */
 #include "audit/rule.h"
 
-#include "base/memory.h"
-
 #define POLICIES_FIRST_CAPACITY 32u
 
 #define HALF_OF_HEADS .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}
@@ -36,10 +34,11 @@ static const struct audit_policy options_presets[] = {
     {"seats", 1, {.method = AUDIT_METHOD_STV, .listed = true, HALF_OF_HEADS}},
 };
 
-enum conclave_code audit_policies_open(struct audit_policies *policies)
+enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
 {
     *policies = (struct audit_policies){
-        .all = memory_allocate(POLICIES_FIRST_CAPACITY * sizeof *policies->all),
+        .heap = heap,
+        .all = paged_allocate(heap, POLICIES_FIRST_CAPACITY, sizeof *policies->all),
         .capacity = POLICIES_FIRST_CAPACITY,
         .count = sizeof presets / sizeof presets[0]};
     if (policies->all == NULL) {
@@ -52,13 +51,14 @@ enum conclave_code audit_policies_open(struct audit_policies *policies)
 
 void audit_policies_close(struct audit_policies *policies)
 {
-    memory_free(policies->all);
+    paged_free(policies->heap, policies->all);
     *policies = (struct audit_policies){0};
 }
 
 static struct audit_policy *find(const struct audit_policies *policies, struct slice id)
 {
     for (size_t i = 0; i < policies->count; i++) {
+        paged_keep_limit(policies->heap);
         if (slice_is_text(id, policies->all[i].id)) {
             return &policies->all[i];
         }
@@ -174,7 +174,7 @@ static enum conclave_code grow(struct audit_policies *policies)
         return CONCLAVE_OK;
     }
     struct audit_policy *all =
-        memory_resize(policies->all, 2 * policies->capacity * sizeof *policies->all);
+        paged_resize(policies->heap, policies->all, 2 * policies->capacity * sizeof *policies->all);
     if (all == NULL) {
         return CONCLAVE_NO_MEMORY;
     }

@@ -6,6 +6,7 @@
 #include <conclave/limits.h>
 
 #include "audit/value.h"
+#include "base/paged.h"
 
 struct audit_share {
     uint64_t numerator, denominator;
@@ -65,12 +66,14 @@ struct audit_policy {
 
 /* The newest version of each policy. */
 struct audit_policies {
+    struct paged *heap; /* has `all`; NULL: ordinary memory */
     struct audit_policy *all;
     size_t count, capacity;
 };
 
 /* Starts with the presets. Errors: NO_MEMORY. */
-enum conclave_code audit_policies_open(struct audit_policies *policies) MUST_USE;
+enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
+    MUST_USE;
 void audit_policies_close(struct audit_policies *policies);
 
 /* Adds the presets that this state machine version has and earlier ones do not. Errors: NO_MEMORY.

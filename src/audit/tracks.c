@@ -1,10 +1,6 @@
 /* See tracks.h. */
 #include "audit/tracks.h"
 
-#include <search.h>
-
-#include "base/memory.h"
-
 #define BODY_PLACE 6u /* index of the body in an envelope (docs/PROTOCOL.md, "Commands") */
 
 #define DAYS(count) (UINT64_C(86400000) * (count))
@@ -64,72 +60,61 @@ static const struct preset *find_preset(struct slice id)
     return NULL;
 }
 
-struct track {
+struct audit_track {
     char id[LIMIT_ID_BYTES + 1];
     struct slice *versions; /* owned; the envelope of each track.put */
     size_t count, capacity;
+    struct audit_track *next;
 };
-
-static int compare(const void *left, const void *right)
-{
-    const struct track *one = left;
-    const struct track *other = right;
-    return strcmp(one->id, other->id);
-}
-
-static void free_track(void *node)
-{
-    struct track *track = node;
-    for (size_t i = 0; i < track->count; i++) {
-        memory_free((void *)(uintptr_t)track->versions[i].data);
-    }
-    memory_free(track->versions);
-    memory_free(track);
-}
 
 void audit_tracks_close(struct audit_tracks *tracks)
 {
-    tdestroy(tracks->by_id, free_track);
+    audit_index_close(&tracks->by_id, tracks->heap);
+    while (tracks->first != NULL) {
+        struct audit_track *track = tracks->first;
+        tracks->first = track->next;
+        for (size_t i = 0; i < track->count; i++) {
+            paged_free(tracks->heap, (void *)(uintptr_t)track->versions[i].data);
+        }
+        paged_free(tracks->heap, track->versions);
+        paged_free(tracks->heap, track);
+    }
     *tracks = (struct audit_tracks){0};
 }
 
-static struct track *find(const struct audit_tracks *tracks, struct slice id)
+static struct audit_track *find(const struct audit_tracks *tracks, struct slice id)
 {
-    struct track wanted = {0};
-    if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
-        return NULL;
-    }
-    memcpy(wanted.id, id.data, id.size);
-    void *const *found = tfind(&wanted, &tracks->by_id, compare);
-    return found == NULL ? NULL : *found;
+    return audit_index_find(&tracks->by_id, id);
 }
 
-static struct track *add(struct audit_tracks *tracks, struct slice id)
+static struct audit_track *add(struct audit_tracks *tracks, struct slice id)
 {
-    struct track *track = memory_allocate_zeroed(1, sizeof *track);
+    struct audit_track *track = paged_allocate(tracks->heap, 1, sizeof *track);
     if (track == NULL) {
         return NULL;
     }
     memcpy(track->id, id.data, id.size);
-    if (tsearch(track, &tracks->by_id, compare) == NULL) {
-        memory_free(track);
-        return NULL;
-    }
-    return track;
+    track->next = tracks->first;
+    tracks->first = track;
+    enum conclave_code code =
+        audit_index_put(&tracks->by_id, tracks->heap, track, slice_of(track->id, id.size));
+    return code == CONCLAVE_OK ? track : NULL;
 }
 
-static enum conclave_code add_version(struct track *track, struct slice envelope)
+static enum conclave_code add_version(struct paged *heap, struct audit_track *track,
+                                      struct slice envelope)
 {
     if (track->count == track->capacity) {
         size_t capacity = track->capacity == 0 ? 4 : 2 * track->capacity;
-        struct slice *versions = memory_resize(track->versions, capacity * sizeof *track->versions);
+        struct slice *versions =
+            paged_resize(heap, track->versions, capacity * sizeof *track->versions);
         if (versions == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
         track->versions = versions;
         track->capacity = capacity;
     }
-    uint8_t *copy = memory_allocate(envelope.size);
+    uint8_t *copy = paged_allocate(heap, envelope.size, 1);
     if (copy == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -148,9 +133,9 @@ enum conclave_code audit_tracks_take(struct audit_tracks *tracks, const struct e
     if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
         return CONCLAVE_BAD_REQUEST;
     }
-    struct track *track = find(tracks, id);
+    struct audit_track *track = find(tracks, id);
     track = track == NULL ? add(tracks, id) : track;
-    return track == NULL ? CONCLAVE_NO_MEMORY : add_version(track, envelope->bytes);
+    return track == NULL ? CONCLAVE_NO_MEMORY : add_version(tracks->heap, track, envelope->bytes);
 }
 
 /* --- Steps --- */
@@ -208,7 +193,7 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
 {
     ASSERT(tracks != NULL && steps != NULL);
     const struct preset *preset = find_preset(id);
-    const struct track *track = find(tracks, id);
+    const struct audit_track *track = find(tracks, id);
     uint64_t place = version - (preset != NULL ? 2 : 1); /* the preset is version 1 */
     *steps = (struct audit_track_steps){.count = 0};
     if (preset != NULL && version == 1) {
@@ -298,7 +283,7 @@ enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
 {
     ASSERT(tracks != NULL && poll != NULL && asked != NULL);
     const struct preset *preset = find_preset(poll->track);
-    const struct track *track = find(tracks, poll->track);
+    const struct audit_track *track = find(tracks, poll->track);
     uint64_t place = poll->version - (preset != NULL ? 2 : 1); /* the preset is version 1 */
     *asked = preset != NULL && poll->version == 1 && preset_has_vote(preset, poll);
     if (track == NULL || place >= track->count) {

@@ -6,12 +6,15 @@
 
 #include <conclave/limits.h>
 
+#include "audit/index.h"
 #include "audit/value.h"
 #include "codec/envelope.h"
 
 /* The known tracks. A struct of zeros has only the presets. */
 struct audit_tracks {
-    void *by_id; /* tree of tsearch */
+    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct audit_index by_id;
+    struct audit_track *first;
 };
 
 void audit_tracks_close(struct audit_tracks *tracks);

@@ -27,7 +27,7 @@ static int set_up(void **state)
     people = (struct audit_people){0};
     assert_int_equal(kv_memory_open(&store), CONCLAVE_OK);
     audit_polls_open(&polls, store, &people);
-    return audit_policies_open(&policies) == CONCLAVE_OK ? 0 : -1;
+    return audit_policies_open(&policies, NULL) == CONCLAVE_OK ? 0 : -1;
 }
 
 static int tear_down(void **state)

@@ -135,7 +135,7 @@ static int set_up(void **state)
     links = (struct audit_links){.rules = 4};
     assert_int_equal(kv_memory_open(&store), CONCLAVE_OK);
     audit_polls_open(&polls, store, &people);
-    assert_int_equal(audit_policies_open(&policies), CONCLAVE_OK);
+    assert_int_equal(audit_policies_open(&policies, NULL), CONCLAVE_OK);
     assert_int_equal(audit_policies_upgrade(&policies, links.rules), CONCLAVE_OK);
     audit_rights_open(&rights, &people, &polls, &links);
     buffer_init(&packed, 4096);
