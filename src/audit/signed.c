@@ -3,6 +3,7 @@
 
 #include "audit/core.h"
 #include "base/memory.h"
+#include "base/plural.h"
 
 static const char note_name[] = "the checkpoint that came with the log";
 
@@ -148,9 +149,9 @@ static enum conclave_code take_note(struct audit *audit, uint64_t index)
                                      !merkle_hash_equal(&root, &expected.hash))) {
         return audit_fault_at(
             audit, index,
-            "the checkpoint that came with the log does not go with the %llu leaves "
-            "that the log had when its cluster began",
-            (unsigned long long)tree->size);
+            "the checkpoint that came with the log does not go with the " PLURAL_FORMAT
+            " that the log had when its cluster began",
+            PLURAL(tree->size, "leaf", "leaves"));
     }
     audit->summary.final_size = expected.at;
     return audit_expect_add(&audit->replay.expect, &expected);
@@ -201,11 +202,11 @@ enum conclave_code audit_check_tree(struct audit *audit, uint64_t index)
         return audit_fault_at(audit, index, "leaf %llu of this log is not the one that %s proves",
                               (unsigned long long)replay->broken_at, replay->broken->name);
     }
-    return audit_fault_at(
-        audit, index,
-        "with these %llu leaves the root is not the one that %s has: something up to "
-        "here was changed, dropped or put in",
-        (unsigned long long)replay->tree.size, replay->broken->name);
+    return audit_fault_at(audit, index,
+                          "with " PLURAL_FORMAT
+                          " the root is not the one that %s has: something up to "
+                          "here was changed, dropped or put in",
+                          PLURAL(replay->tree.size, "leaf", "leaves"), replay->broken->name);
 }
 
 enum conclave_code audit_check_tree_end(struct audit *audit)
@@ -218,11 +219,11 @@ enum conclave_code audit_check_tree_end(struct audit *audit)
     if (item == NULL) {
         return CONCLAVE_OK;
     }
-    return audit_fault_at(audit, audit->summary.last_index,
-                          "the log ends with %llu leaves, and %s is %s %llu: something was dropped",
-                          (unsigned long long)size, item->name,
-                          item->is_leaf ? "about leaf" : "of a tree of",
-                          (unsigned long long)item->at);
+    return audit_fault_at(
+        audit, audit->summary.last_index,
+        "the log ends with " PLURAL_FORMAT ", and %s is %s %llu: something was dropped",
+        PLURAL(size, "leaf", "leaves"), item->name, item->is_leaf ? "about leaf" : "of a tree of",
+        (unsigned long long)item->at);
 }
 
 enum conclave_code audit_covered(struct audit *audit, struct slice note,

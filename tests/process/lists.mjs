@@ -138,7 +138,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     await until('the poll is closed', async () => (await cluster.json(['poll', 'show', 'P-3-vote'])).state === 'closed');
     const file = path.join(cluster.directory, 'export.jsonl');
     await cluster.conclave(['export', '--out', file]);
-    assert.match((await cluster.conclave(['verify', '--export', file])).out, /0 ballots in 1 polls recounted, 1 published decisions agree/);
+    assert.match((await cluster.conclave(['verify', '--export', file])).out, /0 ballots in 1 poll recounted, 1 published decision agrees/);
   });
 
   await t.test('a policy whose experts do not exist', async () => {

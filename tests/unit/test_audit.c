@@ -211,9 +211,9 @@ static const struct {
     {{true, 11, {{1}}, "R"}, 7, false, 0, "leaf 11 of this log is not the one that R proves"},
     {{true, 12, {{1}}, "R"}, 7, true, 0, "leaf 12 of this log is not the one that R proves"},
     {{true, 13, {{1}}, "R"}, 7, false, 0, "ends with 13 leaves, and R is about leaf 13"},
-    {{false, 1, {{1}}, "R"}, 2, true, 0, "with these 1 leaves the root is not the one that R has"},
-    {{false, 5, {{1}}, "R"}, 4, true, 0, "with these 5 leaves the root is not the one that R has"},
-    {{false, 13, {{1}}, "R"}, 7, true, 0, "with these 13 leaves the root is not the one"},
+    {{false, 1, {{1}}, "R"}, 2, true, 0, "with 1 leaf the root is not the one that R has"},
+    {{false, 5, {{1}}, "R"}, 4, true, 0, "with 5 leaves the root is not the one that R has"},
+    {{false, 13, {{1}}, "R"}, 7, true, 0, "with 13 leaves the root is not the one"},
     {{false, 14, {{1}}, "R"}, 7, false, 0, "ends with 13 leaves, and R is of a tree of 14"},
 };
 

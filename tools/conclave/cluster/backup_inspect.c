@@ -5,6 +5,7 @@
 
 #include "backup/backup_source.h"
 #include "base/memory.h"
+#include "base/plural.h"
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
 #include "frame/format.h"
@@ -107,20 +108,22 @@ static void print_text(const struct inspect *inspect)
                 node[0] == '\0' ? "" : " (", convert_text(head, "from_state"),
                 node[0] == '\0' ? "" : ")");
     print_field(inspect, "digest", "%s", convert_text(head, "digest"));
-    print_field(inspect, "tree", "%" PRIu64 " leaves, %" PRIu64 " covered by a checkpoint",
-                counts->leaves,
+    print_field(inspect, "tree", PLURAL_FORMAT ", %" PRIu64 " covered by a checkpoint",
+                PLURAL(counts->leaves, "leaf", "leaves"),
                 counts->signed_leaves < counts->leaves ? counts->signed_leaves : counts->leaves);
     print_field(inspect, "commands",
-                "%" PRIu64 " in %" PRIu64 " entries, %" PRIu64 " refused, %" PRIu64 " sent again",
-                counts->commands, counts->entries, counts->refused, counts->copies);
+                "%" PRIu64 " in " PLURAL_FORMAT ", %" PRIu64 " refused, %" PRIu64 " sent again",
+                counts->commands, PLURAL(counts->entries, "entry", "entries"), counts->refused,
+                counts->copies);
     print_field(inspect, "ballots",
-                "%" PRIu64 ", of them %" PRIu64 " revotes, %" PRIu64 " imported; %" PRIu64
-                " explicit vetoes",
-                counts->ballots, counts->revotes, counts->imported, counts->vetoes);
+                "%" PRIu64 ", of them " PLURAL_FORMAT ", %" PRIu64 " imported; " PLURAL_FORMAT,
+                counts->ballots, PLURAL(counts->revotes, "revote", "revotes"), counts->imported,
+                PLURAL(counts->vetoes, "explicit veto", "explicit vetoes"));
     print_field(inspect, "members", "%" PRIu64 " admitted, %" PRIu64 " revoked", counts->members,
                 counts->revoked);
-    print_field(inspect, "polls", "%" PRIu64 " open, %" PRIu64 " closed, %" PRIu64 " decisions",
-                counts->polls - counts->closed, counts->closed, counts->decisions);
+    print_field(inspect, "polls", "%" PRIu64 " open, %" PRIu64 " closed, " PLURAL_FORMAT,
+                counts->polls - counts->closed, counts->closed,
+                PLURAL(counts->decisions, "decision", "decisions"));
     output_print(&inspect->cli->output, OUTPUT_PLAIN, "\n");
     print_kinds(inspect);
 }

@@ -16,6 +16,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/plural.h"
 #include "client/connection.h"
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
@@ -361,9 +362,10 @@ static int print_saved(const struct save *save)
             snprintf(since, sizeof since, " after entry %" PRIu64, export->first - 1);
         }
         output_print(output, OUTPUT_PLAIN,
-                     "saved  %s: the log%s up to entry %" PRIu64 " (%s), %" PRIu64
-                     " commands, %" PRIu64 " bytes, from node %s in %" PRIu64 ".%" PRIu64 " s\n",
-                     save->path, since, export->to, time, export->commands, save->out.size_bytes,
+                     "saved  %s: the log%s up to entry %" PRIu64 " (%s), " PLURAL_FORMAT
+                     ", %" PRIu64 " bytes, from node %s in %" PRIu64 ".%" PRIu64 " s\n",
+                     save->path, since, export->to, time,
+                     PLURAL(export->commands, "command", "commands"), save->out.size_bytes,
                      save->node[0] == '\0' ? "?" : save->node, took_ms / 1000, took_ms / 100 % 10);
     }
     return 0;

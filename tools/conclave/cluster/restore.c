@@ -14,6 +14,7 @@
 
 #include "backup/backup_source.h"
 #include "base/memory.h"
+#include "base/plural.h"
 #include "cluster/backup.h"
 #include "cluster/init.h"
 #include "frame/commands.h"
@@ -194,8 +195,8 @@ static void print_restored(const struct cli *cli, const struct restoring *restor
         convert_hex(slice_of(former->clusters[former->count - 1], AUTH_CLUSTER_ID_BYTES));
     if (!cli->output.json && !cli->output.quiet) {
         char place[96];
-        snprintf(place, sizeof place, "entry %" PRIu64 ", %" PRIu64 " leaves", former->index,
-                 former->leaves);
+        snprintf(place, sizeof place, "entry %" PRIu64 ", " PLURAL_FORMAT, former->index,
+                 PLURAL(former->leaves, "leaf", "leaves"));
         output_field(&cli->output, "backup", restoring->backup);
         output_field(&cli->output, "up to", place);
         output_field(&cli->output, "was", before == NULL ? "" : before);

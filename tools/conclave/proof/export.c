@@ -14,6 +14,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/plural.h"
 #include "frame/commands.h"
 #include "json/convert.h"
 #include "proof/export_decisions.h"
@@ -79,8 +80,9 @@ static void print_exported(const struct export *export, const char *path)
                               export->covered));
     } else if (!output->quiet) {
         output_print(output, OUTPUT_PLAIN,
-                     "exported %" PRIu64 " entries with %" PRIu64 " commands to %s\n",
-                     export->entries, export->commands, path);
+                     "exported " PLURAL_FORMAT " with " PLURAL_FORMAT " to %s\n",
+                     PLURAL(export->entries, "entry", "entries"),
+                     PLURAL(export->commands, "command", "commands"), path);
     }
 }
 

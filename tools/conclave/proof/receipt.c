@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/clock.h"
+#include "base/plural.h"
 #include "codec/envelope.h"
 #include "frame/commands.h"
 #include "frame/kept_file.h"
@@ -215,8 +216,8 @@ static int get_pending(struct cli *cli)
     if (tally.refused > 0) {
         return cli_error(cli, CONCLAVE_NOT_PROVEN,
                          "keep the pending files as evidence: they have the signed ballots",
-                         "the log has other commands in the place of %zu signed ballots",
-                         tally.refused);
+                         "the log has other commands in the place of " PLURAL_FORMAT,
+                         PLURAL(tally.refused, "signed ballot", "signed ballots"));
     }
     return tally.pending > 0 ? conclave_code_exit_status(CONCLAVE_NOT_FINAL) : 0;
 }

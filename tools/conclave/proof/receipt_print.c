@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/plural.h"
 #include "codec/reply.h"
 #include "frame/format.h"
 #include "json/convert.h"
@@ -39,11 +40,11 @@ void receipt_what(const struct audit_receipt *proven, char text[RECEIPT_WHAT_BYT
     ASSERT(proven != NULL && text != NULL);
     const char *copy = proven->leaf.kind == LEAF_COPY ? " (sent again)" : "";
     if (proven->leaf.kind == LEAF_CLOSING) {
-        snprintf(text, RECEIPT_WHAT_BYTES, "closing of %" PRIu32 " polls",
-                 proven->leaf.close_count);
+        snprintf(text, RECEIPT_WHAT_BYTES, "closing of " PLURAL_FORMAT,
+                 PLURAL(proven->leaf.close_count, "poll", "polls"));
     } else if (proven->leaf.kind == LEAF_INTERNAL_COMMANDS) {
-        snprintf(text, RECEIPT_WHAT_BYTES, "%" PRIu32 " internal commands of the leader",
-                 proven->leaf.internal_count);
+        snprintf(text, RECEIPT_WHAT_BYTES, PLURAL_FORMAT " of the leader",
+                 PLURAL(proven->leaf.internal_count, "internal command", "internal commands"));
     } else if (!proven->has_command) {
         snprintf(text, RECEIPT_WHAT_BYTES, "a command whose bytes are not in the receipt%s", copy);
     } else {

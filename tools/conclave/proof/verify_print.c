@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/memory.h"
+#include "base/plural.h"
 #include "frame/format.h"
 #include "json/convert.h"
 #include "proof/verify_lines.h"
@@ -43,11 +44,28 @@ static void write_reach(const struct verify *verify, const struct audit_summary 
     }
 }
 
+static void print_counts(const struct output *output, const struct audit_summary *summary)
+{
+    output_print(output, OUTPUT_PLAIN,
+                 "  " PLURAL_FORMAT ", " PLURAL_FORMAT " (%" PRIu64
+                 " refused), each decided as the rules say\n",
+                 PLURAL(summary->entries, "entry", "entries"),
+                 PLURAL(summary->commands, "command", "commands"), summary->refused);
+    output_print(output, OUTPUT_PLAIN, "  " PLURAL_FORMAT " checked\n",
+                 PLURAL(summary->signatures, "signature", "signatures"));
+    output_print(
+        output, OUTPUT_PLAIN,
+        "  " PLURAL_FORMAT " in " PLURAL_FORMAT " recounted, " PLURAL_FORMAT "\n",
+        PLURAL(summary->ballots, "ballot", "ballots"), PLURAL(summary->polls, "poll", "polls"),
+        PLURAL(summary->decisions, "published decision agrees", "published decisions agree"));
+}
+
 static void print_tree(const struct verify *verify, const struct audit_summary *summary)
 {
     const struct output *output = &verify->cli->output;
     size_t receipts = verify->cli->args.word_count - verify->wish->first_receipt;
-    output_print(output, OUTPUT_PLAIN, "  %" PRIu64 " leaves", summary->leaves);
+    output_print(output, OUTPUT_PLAIN, "  " PLURAL_FORMAT,
+                 PLURAL(summary->leaves, "leaf", "leaves"));
     if (summary->final_size > 0) {
         output_print(output, OUTPUT_PLAIN,
                      "; a majority of the nodes has signed the root of the first %" PRIu64,
@@ -55,7 +73,8 @@ static void print_tree(const struct verify *verify, const struct audit_summary *
     }
     output_print(output, OUTPUT_PLAIN, "\n");
     if (receipts > 0) {
-        output_print(output, OUTPUT_PLAIN, "  %zu receipts agree\n", receipts);
+        output_print(output, OUTPUT_PLAIN, "  " PLURAL_FORMAT "\n",
+                     PLURAL(receipts, "receipt agrees", "receipts agree"));
     }
     if (summary->recovered_index > 0) {
         char node[32] = "an unknown node";
@@ -163,13 +182,7 @@ int verify_print(const struct verify *verify)
                      whole ? "verified" : "verified in part");
         output_print(output, OUTPUT_PLAIN, "  %s, cluster %s\n", verify->path, cluster);
         output_print(output, whole ? OUTPUT_PLAIN : OUTPUT_NOTICE, "  %s\n", reach);
-        output_print(output, OUTPUT_PLAIN,
-                     "  %" PRIu64 " entries, %" PRIu64 " commands (%" PRIu64 " refused), each "
-                     "decided as the rules say\n  %" PRIu64 " signatures checked\n  %" PRIu64
-                     " ballots in %" PRIu64 " polls recounted, %" PRIu64
-                     " published decisions agree\n",
-                     summary.entries, summary.commands, summary.refused, summary.signatures,
-                     summary.ballots, summary.polls, summary.decisions);
+        print_counts(output, &summary);
         print_tree(verify, &summary);
         print_not_proven(verify);
     }
