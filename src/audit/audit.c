@@ -33,6 +33,7 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     } else {
         audit_replay_open_in(&made->replay, options->store);
     }
+    made->replay.key_checks = made->key_checks;
     made->people.heap = options->heap;
     made->links.heap = options->heap;
     made->tracks.heap = options->heap;
@@ -481,6 +482,8 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
     }
     for (uint32_t i = 0; i < entry->command_count; i++) {
         audit->items[i] = entry->commands[i].bytes;
+        audit->key_checks[i].accepted = entry->commands[i].code == CONCLAVE_OK;
+        audit->key_checks[i].key_count = 0;
     }
     buffer_clear(&audit->batch);
     const struct batch_parts parts = {
@@ -534,6 +537,7 @@ static enum conclave_code take_commands(struct audit *audit, const struct audit_
         if (code != CONCLAVE_OK) {
             return code;
         }
+        ASSERT(audit->key_checks[i].key_count == 0); /* audit_check_signature has taken it */
     }
     return audit_take_requested(audit, entry->index, entry->command_count);
 }

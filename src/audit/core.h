@@ -37,6 +37,7 @@ struct audit {
     struct buffer note;            /* checkpoint that came with the log; empty: none */
     struct buffer batch;           /* temporary buffer */
     struct slice *items;           /* temporary array of LIMIT_BATCH_COMMANDS */
+    struct audit_key_check key_checks[LIMIT_BATCH_COMMANDS]; /* of the present entry */
     struct audit_summary summary;
     struct audit_fault fault;
 };
@@ -46,8 +47,9 @@ enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const cha
     __attribute__((format(printf, 3, 4)));
 
 /* Checks that a key of the person signed the command at this position of the present entry, or
- * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If `signer`
- * is not NULL, checks at once and returns the key there. */
+ * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the
+ * state machine has left its check to the auditor, the key must also be one of those it named. If
+ * `signer` is not NULL, checks at once and returns the key there. */
 enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                          const struct envelope *envelope,
                                          const struct audit_person *person, bool ended,

@@ -2,7 +2,6 @@
 #include "audit/replay.h"
 
 #include "audit/value.h"
-#include "auth/auth.h"
 #include "base/memory.h"
 #include "codec/envelope.h"
 #include "governance/model.h"
@@ -201,12 +200,28 @@ static void on_event(void *context, struct slice event)
 
 /* --- Entries --- */
 
+static bool take_key_check(void *context, uint32_t position, struct slice keys)
+{
+    const struct replaying *replaying = context;
+    struct audit_key_check *checks = replaying->replay->key_checks;
+    if (checks == NULL || !checks[position].accepted) {
+        return false;
+    }
+    ASSERT(keys.size > 0 && keys.size <= sizeof checks->keys);
+    memcpy(checks[position].keys, keys.data, keys.size);
+    checks[position].key_count = (uint32_t)(keys.size / sizeof checks->keys[0]);
+    return true;
+}
+
 static enum conclave_code apply(struct audit_replay *replay, struct kv_transaction *transaction,
                                 uint64_t index, struct slice batch)
 {
     struct replaying replaying = {.replay = replay, .index = index};
-    const struct model_sink sink = {
-        .context = &replaying, .begin = on_begin, .reply = on_reply, .event = on_event};
+    const struct model_sink sink = {.context = &replaying,
+                                    .begin = on_begin,
+                                    .reply = on_reply,
+                                    .event = on_event,
+                                    .take_key_check = take_key_check};
     struct kv_digest digest;
     memcpy(replay->digest_before, replay->digest, sizeof replay->digest);
     replay->tree_before = replay->tree;

@@ -9,6 +9,7 @@
 #include <conclave/limits.h>
 
 #include "audit/expect.h"
+#include "auth/auth.h"
 #include "kv/kv.h"
 #include "kv/kv_digest.h"
 #include "record/leaf.h"
@@ -43,9 +44,20 @@ struct audit_travels {
     size_t taken; /* number of changes that the auditor has handled */
 };
 
+/* The state machine checks the signature of a command if a key of its author has ended. The auditor
+ * checks all signatures anyway, and on all processors. So for a command that the export shows as
+ * accepted, the state machine only names the keys that it would try. */
+struct audit_key_check {
+    bool accepted;      /* by the export; set before the replay */
+    uint32_t key_count; /* 0: the state machine has left no check to the auditor */
+    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
+};
+
 struct audit_replay {
     struct kv *kv;  /* has the state */
     struct kv *own; /* the same if the replay has opened it, or NULL */
+    /* Not owned; one for each command of the entry. NULL: the state machine runs its checks. */
+    struct audit_key_check *key_checks;
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];

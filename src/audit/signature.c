@@ -20,19 +20,30 @@ enum conclave_code audit_signature_fault(struct audit *audit,
                                          const struct audit_signature *signature)
 {
     audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
-    return audit_fault_at(audit, signature->index,
-                          "the signature of this %.*s is not by the key of its author \"%.*s\": "
-                          "the command was altered, or made by somebody else",
-                          SHOWN(signature->kind), SHOWN(signature->author));
+    return audit_fault_at(
+        audit, signature->index,
+        "the signature of this %.*s is not by the key of its author \"%.*s\": "
+        "the command was altered, made by somebody else, or signed with a key that had ended",
+        SHOWN(signature->kind), SHOWN(signature->author));
+}
+
+/* Returns true if the state machine would accept a signature by this key. */
+static bool passes_check(const struct audit_key_check *check, const struct audit_key *key)
+{
+    bool named = false;
+    for (uint32_t i = 0; i < check->key_count; i++) {
+        named = named || memcmp(check->keys[i], key->bytes, AUDIT_KEY_BYTES) == 0;
+    }
+    return named || check->key_count == 0;
 }
 
 /* Copies the keys that may have signed. Returns false if they are too many, which needs keys that
  * have ended. */
 static bool copy_keys(struct audit_signature *signature, const struct audit_person *person,
-                      bool ended)
+                      bool ended, const struct audit_key_check *check)
 {
     for (uint32_t i = 0; i < person->key_count; i++) {
-        if (person->keys[i].ended && !ended) {
+        if ((person->keys[i].ended && !ended) || !passes_check(check, &person->keys[i])) {
             continue;
         }
         if (signature->key_count == LIMIT_KEYS_IN_FORCE) {
@@ -56,14 +67,19 @@ enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                         .author = envelope->author};
     memcpy(signature.signature, envelope->signature.data, AUTH_SIGNATURE_BYTES);
     audit->summary.signatures++;
-    if (audit->checker.defer != NULL && signer == NULL && copy_keys(&signature, person, ended)) {
+    struct audit_key_check *check = &audit->key_checks[position];
+    bool valid = true;
+    if (audit->checker.defer != NULL && signer == NULL &&
+        copy_keys(&signature, person, ended, check)) {
         audit->checker.defer(audit->checker.context, &signature);
-        return CONCLAVE_OK;
+    } else {
+        struct audit_key *key =
+            audit_people_signer(person, envelope->bytes, signature.signature, ended);
+        valid = key != NULL && passes_check(check, key);
+        if (signer != NULL) {
+            *signer = key;
+        }
     }
-    struct audit_key *key =
-        audit_people_signer(person, envelope->bytes, signature.signature, ended);
-    if (signer != NULL) {
-        *signer = key;
-    }
-    return key != NULL ? CONCLAVE_OK : audit_signature_fault(audit, &signature);
+    check->key_count = 0;
+    return valid ? CONCLAVE_OK : audit_signature_fault(audit, &signature);
 }

@@ -62,6 +62,10 @@ struct model_sink {
     void (*reply)(void *context, const struct model_decided *decided);
     /* Called for each event that subscribers receive: a packed map (docs/PROTOCOL.md, "Events"). */
     void (*event)(void *context, struct slice event);
+    /* Called if a command's signature must be checked again (member/member_key.h), with the
+     * author's keys in force, 32 bytes each. Returns true to take over the check: the command is
+     * then decided as if one of them had signed it. NULL on nodes. */
+    bool (*take_key_check)(void *context, uint32_t position, struct slice keys);
     /* The latest state machine version that the node may use. 0 means STATE_VERSION_MAX. */
     uint32_t state_version_max;
 };

@@ -8,6 +8,8 @@
 
 #include <cmocka.h>
 
+#include "auth/statement.h"
+#include "codec/writer.h"
 #include "support/export_maker.h"
 #include "tools/conclave/proof/verify_export.h"
 #include "tools/conclave/proof/verify_signatures.h"
@@ -46,6 +48,12 @@ static int tear_down(void **state)
     return 0;
 }
 
+static void end_export(void)
+{
+    export_maker_close(&maker);
+    assert_int_equal(fclose(maker.file), 0);
+}
+
 /* Casts the ballots, and ends the export. From the ballot with the number `forged` on, every 50th
  * is signed with another member's key. */
 static void finish_export(unsigned forged)
@@ -63,8 +71,7 @@ static void finish_export(unsigned forged)
         }
     }
     export_maker_about(&maker, "poll.close", "lunch");
-    export_maker_close(&maker);
-    assert_int_equal(fclose(maker.file), 0);
+    end_export();
 }
 
 /* Verifies the export, with the first `from` in the line of an entry replaced by `to`. Returns the
@@ -132,6 +139,105 @@ static void the_last_signature_is_checked(void **state)
     expect_fault(FIRST_BALLOTS, "", "", "log 43, command 7: the signature");
 }
 
+/* --- Keys that have ended --- */
+
+/* Adds a command that replaces the key of v0. Returns v0 with the new key. */
+static struct actor rotate_key(void)
+{
+    struct actor rotated = voters[0];
+    struct actor other;
+    struct buffer statement;
+    struct buffer body;
+    uint8_t proof[AUTH_SIGNATURE_BYTES];
+    actor_init(&other, "the new key");
+    buffer_init(&statement, LIMIT_COMMAND_BYTES);
+    statement_rotation(&statement, maker.cluster_id, slice_of_text("v0"), voters[0].key.public_key,
+                       other.key.public_key);
+    auth_sign(&other.key, buffer_slice(&statement), proof);
+    buffer_init(&body, LIMIT_COMMAND_BYTES);
+    codec_write_map(&body, 2);
+    codec_write_text(&body, "key");
+    codec_write_bytes(&body, slice_of(other.key.public_key, sizeof other.key.public_key));
+    codec_write_text(&body, "proof");
+    codec_write_bytes(&body, slice_of(proof, sizeof proof));
+    actor_command(&voters[0], export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                  "member.rotate-key", buffer_slice(&body));
+    buffer_close(&statement);
+    buffer_close(&body);
+    rotated.key = other.key;
+    rotated.nonces = 100;
+    return rotated;
+}
+
+static void vote(struct actor *voter, const char *poll)
+{
+    actor_vote(voter, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms, poll,
+               "yes");
+}
+
+/* From now on, the cluster accepts commands that were signed with keys that have ended. */
+static void ignore_ends_of_keys(void)
+{
+    static struct audit_key_check checks[LIMIT_BATCH_COMMANDS];
+    for (unsigned i = 0; i < LIMIT_BATCH_COMMANDS; i++) {
+        checks[i].accepted = true;
+    }
+    maker.replay.key_checks = checks;
+}
+
+static void only_the_new_key_counts(void **state)
+{
+    (void)state;
+    struct actor rotated = rotate_key();
+    export_maker_entry(&maker);
+    vote(&rotated, "lunch");
+    export_maker_entry(&maker);
+    vote(&voters[0], "lunch");
+    end_export();
+    assert_int_equal(verify_changed(6, "\"key_revoked\"", "\"key_revoked\""), VERIFY_IN_PART);
+    expect_fault(5, "\"ok\"", "\"key_revoked\"",
+                 "log 5, command 0: the export says \"key_revoked\"");
+    expect_fault(6, "\"key_revoked\"", "\"ok\"", "log 6, command 0: the signature");
+}
+
+static void a_key_ends_within_an_entry(void **state)
+{
+    (void)state;
+    ignore_ends_of_keys();
+    vote(&voters[0], "lunch");
+    struct actor rotated = rotate_key();
+    vote(&rotated, "lunch");
+    vote(&voters[0], "lunch");
+    end_export();
+    expect_fault(4, "", "", "log 4, command 3: the signature");
+}
+
+/* Opens the poll "dinner" two days later, when the state machine has dropped all replies. */
+static void open_much_later(void)
+{
+    export_maker_entry(&maker);
+    maker.time_ms += 2 * LIMIT_NOT_AFTER_AHEAD_MS;
+    maker.not_after_ms = maker.time_ms + 60000;
+    actor_open(&maker.chair, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+               "dinner", "simple-majority", 60000);
+    export_maker_entry(&maker);
+}
+
+/* A copy may be signed with a key that has ended. This command is no copy. */
+static void an_ended_key_cannot_use_a_nonce_again(void **state)
+{
+    (void)state;
+    struct actor thief = voters[0];
+    ignore_ends_of_keys();
+    (void)rotate_key();
+    open_much_later();
+    vote(&thief, "dinner");
+    end_export();
+    expect_fault(6, "\"ok\"", "\"ok\"", "log 6, command 0: the signature");
+}
+
+/* --- Threads --- */
+
 /* Defers `count` checks, of which those from `wrong` on fail. Returns the index of the reported
  * one, or `count`. */
 static uint64_t first_failure(unsigned threads, uint64_t count, uint64_t wrong,
@@ -176,6 +282,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_wrong_signature_comes_before_later_faults, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(the_last_signature_is_checked, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(only_the_new_key_counts, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_key_ends_within_an_entry, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(an_ended_key_cannot_use_a_nonce_again, set_up, tear_down),
         cmocka_unit_test(threads_find_the_first_failure),
     };
     return auth_init() == CONCLAVE_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;

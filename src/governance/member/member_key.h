@@ -12,7 +12,7 @@
  * So the state machine checks the signature of such an author again, with the keys that are in
  * force at that place in the log. All nodes get the same result, and the end of a key takes effect
  * between two commands, even in the same batch. Commands of other authors are not checked again,
- * even if they have several keys.
+ * even if they have several keys. The auditor can take over the check (struct model_sink).
  */
 #ifndef GOVERNANCE_MEMBER_KEY_H
 #define GOVERNANCE_MEMBER_KEY_H
