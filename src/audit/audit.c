@@ -421,8 +421,7 @@ static enum conclave_code take_envelope(struct command *command)
     }
     bool again = false;
     enum conclave_code code = ok ? audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED,
-                                                      command->author->number, envelope->nonce,
-                                                      &again)
+                                                      command->author->number, envelope, &again)
                                  : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
         code = check_signature(command, command->author, ok && !again);

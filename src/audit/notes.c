@@ -57,10 +57,14 @@ enum conclave_code audit_note_write(struct kv *store, struct audit_note_key key,
 }
 
 enum conclave_code audit_note_command(struct kv *store, enum audit_space set, uint32_t author,
-                                      struct slice nonce, bool *again)
+                                      const struct envelope *envelope, bool *again)
 {
     /* Our clients' nonces begin with the time, so new keys are close to each other. */
-    struct audit_note_key key = audit_note_key_of(set, nonce, author);
+    uint8_t id[ENVELOPE_NONCE_BYTES + sizeof envelope->not_after_ms];
+    ASSERT(envelope->nonce.size == ENVELOPE_NONCE_BYTES);
+    memcpy(id, envelope->nonce.data, ENVELOPE_NONCE_BYTES);
+    memcpy(id + ENVELOPE_NONCE_BYTES, &envelope->not_after_ms, sizeof envelope->not_after_ms);
+    struct audit_note_key key = audit_note_key_of(set, slice_of(id, sizeof id), author);
     enum conclave_code code = audit_note_read(store, key, NULL);
     *again = code == CONCLAVE_OK;
     return code == CONCLAVE_NOT_FOUND ? audit_note_write(store, key, slice_of("", 0)) : code;

@@ -5,8 +5,8 @@
  * The store does not outlive the process, so values are structs as they are in memory.
  *
  *   space       parts                   value                               written in
- *   APPLIED     nonce, member           empty; the command took effect      audit.c
- *   REFUSED     nonce, member           empty; refused for its author       rights.c
+ *   APPLIED     nonce, expiry, member   empty; the command took effect      audit.c
+ *   REFUSED     nonce, expiry, member   empty; refused for its author       rights.c
  *   ROLL_HASH   SHA-256 of the voters   number of the roll                  roll.c
  *   ROLL        roll, chunk             voters among 256 members            roll.c
  *   BALLOT      poll, member            answers and marks                   ballot.c
@@ -17,6 +17,7 @@
 #define AUDIT_NOTES_H
 
 #include "base/buffer.h"
+#include "codec/envelope.h"
 #include "kv/kv.h"
 
 enum audit_space {
@@ -46,9 +47,11 @@ enum conclave_code audit_note_write(struct kv *store, struct audit_note_key key,
     MUST_USE;
 
 /* Adds a command to the set APPLIED or REFUSED. Sets `again` if it was already there. The sets are
- * independent of the state machine's table of replies, and never forget a command. */
+ * independent of the state machine's table of replies, and never forget a command. That table
+ * does forget a nonce after its command has expired. So a command with the same nonce and another
+ * `not_after` is a new one. */
 enum conclave_code audit_note_command(struct kv *store, enum audit_space set, uint32_t author,
-                                      struct slice nonce, bool *again) MUST_USE;
+                                      const struct envelope *envelope, bool *again) MUST_USE;
 
 /* Calls `visit` for each note whose key has the number `first`, in the order of the second number.
  * `visit` must not use the store. */

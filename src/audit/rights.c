@@ -197,7 +197,7 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
     /* A repeated command gets its first reply again, even if its author has more rights since. So
      * only the first one is checked. */
     enum conclave_code noted = audit_note_command(rights->polls->store, AUDIT_SPACE_REFUSED,
-                                                  author->number, envelope->nonce, &again);
+                                                  author->number, envelope, &again);
     if (noted != CONCLAVE_OK || again) {
         return noted;
     }

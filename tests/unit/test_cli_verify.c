@@ -223,6 +223,21 @@ static void open_much_later(void)
     export_maker_entry(&maker);
 }
 
+static void a_new_command_with_an_old_nonce_counts(void **state)
+{
+    (void)state;
+    struct actor again = voters[0];
+    vote(&voters[0], "lunch");
+    open_much_later();
+    vote(&again, "dinner");
+    export_maker_about(&maker, "poll.close", "dinner");
+    end_export();
+    assert_non_null(strstr(export, "\"ballots\":\"1\""));
+    int status = verify_changed(6, "", "");
+    assert_string_equal(said, "");
+    assert_int_equal(status, VERIFY_IN_PART);
+}
+
 /* A copy may be signed with a key that has ended. This command is no copy. */
 static void an_ended_key_cannot_use_a_nonce_again(void **state)
 {
@@ -284,6 +299,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_last_signature_is_checked, set_up, tear_down),
         cmocka_unit_test_setup_teardown(only_the_new_key_counts, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_key_ends_within_an_entry, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_new_command_with_an_old_nonce_counts, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_ended_key_cannot_use_a_nonce_again, set_up, tear_down),
         cmocka_unit_test(threads_find_the_first_failure),
     };
