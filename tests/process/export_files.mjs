@@ -114,6 +114,20 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
     }
   }
 
+  await t.test('an export that waits for a checkpoint makes the nodes hurry', async (hurry) => {
+    let sent = '';
+    const endpoints = await listen(hurry, (client) => {
+      const node = net.connect(cluster.portBase + 101, '127.0.0.1').on('error', () => {});
+      client.on('data', (data) => { sent += data.toString('latin1'); }).pipe(node).pipe(client);
+    });
+    let count = 0;
+    await until('an export to begin before the next regular checkpoint', async () => {
+      const { index } = await open(`late-${count++}`, 1);
+      assert.ok((await exported([], { endpoints })).includes(`"index":"${index}"`));
+      return sent.includes('record.receipt');
+    });
+  });
+
   await t.test('a replaced file stays whole for those who still have it', async () => {
     const old = Buffer.alloc(9 * 1024 * 1024, 'old'); // large enough to be freed in steps
     fs.writeFileSync(file, old);

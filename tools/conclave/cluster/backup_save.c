@@ -187,8 +187,7 @@ static int write_proof(struct save *save, const struct record_checkpoint *checkp
 }
 
 /* Gets a final checkpoint that covers all leaves, with the proof that it continues the backup's
- * log. The nodes usually make one checkpoint a second, so this may have to wait. Returns 0 even if
- * none comes in time. */
+ * log. This may have to wait. Returns 0 even if none comes in time. */
 static int cover(struct save *save)
 {
     struct audit_signers signers;
@@ -197,6 +196,7 @@ static int cover(struct save *save)
     struct codec_error error = {.text = ""};
     uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + save->cli->timeout_ms;
     int status = record_nodes(save->cli, save->cluster_id, &signers, NULL);
+    status = status == 0 ? export_hurry_checkpoint(save->cli, save->leaves) : status;
     if (status != 0) {
         return status;
     }

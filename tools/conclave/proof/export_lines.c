@@ -17,6 +17,7 @@
 
 #define COVER_WAIT_MS 5000u
 #define COVER_LOOK_MS 50
+#define HURRY_MS      1000u
 
 void export_open(struct export *export, struct cli *cli, struct out_stream *out, uint64_t first,
                  uint64_t to, bool whole)
@@ -229,30 +230,20 @@ static int write_checkpoint(struct export *export, const json_t *checkpoint)
                                  json_object_get(checkpoint, "links")));
 }
 
-/* Returns the newest checkpoint. Waits for one that covers all current leaves, up to a time
- * limit. */
-static json_t *await_checkpoint(struct cli *cli, bool *covered, int *status)
-{
-    uint64_t wait_ms = cli->timeout_ms < COVER_WAIT_MS ? cli->timeout_ms : COVER_WAIT_MS;
-    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + (cli->stale ? 0 : wait_ms);
-    json_t *checkpoint = session_query(cli, "record.checkpoint", NULL, status);
-    uint64_t wanted = convert_u64(checkpoint, "size");
-    *covered = convert_u64(checkpoint, "final") >= wanted;
-    while (checkpoint != NULL && !*covered && clock_monotonic_ms(&clock_system) < give_up_ms) {
-        (void)poll(NULL, 0, COVER_LOOK_MS);
-        json_decref(checkpoint);
-        checkpoint = session_query(cli, "record.checkpoint", NULL, status);
-        *covered = convert_u64(checkpoint, "final") >= wanted;
-    }
-    return checkpoint;
-}
+/* Where a leaf is in the log. */
+struct place {
+    uint64_t index; /* 0: the log has no such leaf yet */
+    uint32_t position;
+    bool is_command;
+};
 
-int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
+static int find_place(struct cli *cli, uint64_t leaf_number, struct place *place)
 {
     struct body params;
     struct leaf leaf;
     struct buffer bytes;
     int status;
+    *place = (struct place){.index = 0};
     body_init(&params);
     body_u64(&params, "from", leaf_number);
     body_u64(&params, "limit", 1);
@@ -261,7 +252,6 @@ int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
         return status;
     }
     if (leaf_number >= convert_u64(page, "size")) {
-        *index = 0;
         json_decref(page);
         return 0;
     }
@@ -272,12 +262,65 @@ int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
         leaf_decode(&leaf, slice_of(at, strlen(hex) / 2)) != CONCLAVE_OK) {
         status = cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
     } else {
-        *index = leaf.index;
+        *place = (struct place){
+            .index = leaf.index, .position = leaf.position, .is_command = leaf_is_command(&leaf)};
         leaf_close(&leaf);
     }
     buffer_close(&bytes);
     json_decref(page);
     return status;
+}
+
+int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
+{
+    struct place place;
+    int status = find_place(cli, leaf_number, &place);
+    *index = place.index;
+    return status;
+}
+
+int export_hurry_checkpoint(struct cli *cli, uint64_t size)
+{
+    struct place last = {.is_command = false};
+    int status = size > 0 && !cli->stale ? find_place(cli, size - 1, &last) : 0;
+    if (last.is_command) {
+        struct body params;
+        enum conclave_code ignored; /* the caller goes on to ask for the checkpoint itself */
+        body_init(&params);
+        body_u64(&params, "index", last.index);
+        body_u64(&params, "position", last.position);
+        conclave_set_timeout(cli->client, cli->timeout_ms < HURRY_MS ? cli->timeout_ms : HURRY_MS);
+        json_decref(session_try(cli, "record.receipt", &params, &ignored));
+        conclave_set_timeout(cli->client, cli->timeout_ms);
+    }
+    return status;
+}
+
+/* Returns the newest checkpoint. Waits for one that covers all current leaves, up to a time
+ * limit. */
+static json_t *await_checkpoint(struct cli *cli, bool *covered, int *status)
+{
+    uint64_t wait_ms = cli->timeout_ms < COVER_WAIT_MS ? cli->timeout_ms : COVER_WAIT_MS;
+    uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + (cli->stale ? 0 : wait_ms);
+    json_t *checkpoint = session_query(cli, "record.checkpoint", NULL, status);
+    uint64_t wanted = convert_u64(checkpoint, "size");
+    *covered = convert_u64(checkpoint, "final") >= wanted;
+    if (!*covered) {
+        *status = export_hurry_checkpoint(cli, wanted);
+    }
+    if (*status != 0) {
+        json_decref(checkpoint);
+        return NULL;
+    }
+    while (checkpoint != NULL && !*covered && clock_monotonic_ms(&clock_system) < give_up_ms) {
+        json_decref(checkpoint);
+        checkpoint = session_query(cli, "record.checkpoint", NULL, status);
+        *covered = convert_u64(checkpoint, "final") >= wanted;
+        if (!*covered) {
+            (void)poll(NULL, 0, COVER_LOOK_MS);
+        }
+    }
+    return checkpoint;
 }
 
 int export_until_covered(struct export *export)

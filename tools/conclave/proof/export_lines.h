@@ -62,6 +62,10 @@ json_t *export_counts(const struct export *export);
 /* Finds the log entry that has a leaf. Sets `index` to 0 if the log has no such leaf yet. */
 int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MUST_USE;
 
+/* Asks for the receipt of the last of `size` leaves, because the nodes then make a checkpoint at
+ * once, and not within a second. Usually one covers these leaves afterwards. */
+int export_hurry_checkpoint(struct cli *cli, uint64_t size) MUST_USE;
+
 /* One answer to a list query. */
 struct export_page {
     struct buffer bytes;
