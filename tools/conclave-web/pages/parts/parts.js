@@ -37,6 +37,14 @@ export function Section({ title, children, id }) {
 /** Shows a message for an empty list, with a suggested action. @param {{children?: any, action?: any}} props */
 export const Empty = ({ children, action }) => html`<div class="none"><p>${children}</p>${action && html`<p>${action}</p>`}</div>`;
 
+/** Renders `children(shown)` for the first `step` items, and a button that shows `step` more.
+ * @param {{items: any[], step: number, noun: string, children: (shown: any[]) => any}} props */
+export function Shortened({ items, step, noun, children }) {
+  const [most, setMost] = useState(step);
+  return html`${children(items.slice(0, most))}
+    ${items.length > most && html`<div><button type="button" onClick=${() => setMost(most + step)}>Show more ${noun}</button></div>`}`;
+}
+
 /** Shows a table, whose rows become blocks on phones. Columns are names, or {name, number: true}. Cells are text or elements. The first cell is
  * the heading of its row.
  * @param {{caption: string, columns: (string | {name: string, number?: boolean})[], rows: any[][], showCaption?: boolean}} props */

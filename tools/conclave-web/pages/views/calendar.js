@@ -8,9 +8,9 @@ import { useReader } from '../lib/reader.js';
 import { navigate } from '../lib/router.js';
 import { saveAnswer } from '../lib/save.js';
 import { clockTime, dayOf, Time, timeZone } from '../lib/time.js';
-import { Action, Badge, Empty, Field, Heading, Loaded, Section } from '../parts/parts.js';
+import { Action, Badge, Empty, Field, Heading, Loaded, Section, Shortened } from '../parts/parts.js';
 
-const DAYS_MOST = 60;
+const EVENTS_STEP = 50;
 /** The page for an event, by the prefix of its id. @type {Record<string, string>} */
 const PLACES = { poll: 'polls', step: 'proposals', report: 'proposals', meeting: 'meetings' };
 
@@ -40,7 +40,7 @@ function Days({ items }) {
     days.set(day, [...(days.get(day) ?? []), item]);
   }
   if (items.length === 0) return html`<${Section} title="Nothing is planned"><${Empty}>No meeting is called, and nothing has a deadline.</${Empty}></${Section}>`;
-  return [...days].slice(0, DAYS_MOST).map(([day, events]) => html`<${Section} key=${day} title=${day}><ul class="list agenda">${events.map(({ uid, title, at, place, repeat }) => html`
+  return [...days].map(([day, events]) => html`<${Section} key=${day} title=${day}><ul class="list agenda">${events.map(({ uid, title, at, place, repeat }) => html`
     <li><time dateTime=${new Date(Number(at)).toISOString()}>${clockTime(Number(at))}</time>
       <span><a href=${pageOf(uid)}>${title}</a>${place && html`<br /><span class="quiet small">${place}</span>`}</span>
       ${repeat ? html`<${Badge} tone="accent">meeting, ${repeat}</${Badge}>` : uid.startsWith('meeting-') ? html`<${Badge} tone="accent">meeting</${Badge}>` : html`<span class="quiet small"><${Time} at=${at} /></span>`}</li>`)}</ul></${Section}>`);
@@ -73,6 +73,7 @@ export function Calendar({ search }) {
   const show = (/** @type {any} */ event) => navigate(event.target.checked ? '/calendar' : '/calendar?show=all', { replace: true });
   return html`<${Heading} title="Calendar" actions=${chair && html`<a class="button" href="/chair/meeting">Call a meeting</a>`}>Meetings and deadlines, in the time of your device (${timeZone()}).</${Heading}>
     ${id && html`<label class="choice"><input type="checkbox" checked=${own} onChange=${show} />Only what concerns me</label>`}
-    <div class="columns"><div class="stack"><${Loaded} from=${events}>${(/** @type {any[]} */ items) => html`<${Days} items=${items} />`}</${Loaded}></div>
+    <div class="columns"><div class="stack"><${Loaded} from=${events}>${(/** @type {any[]} */ items) => html`
+      <${Shortened} items=${items} step=${EVENTS_STEP} noun="events">${(/** @type {any[]} */ shown) => html`<${Days} items=${shown} />`}</${Shortened}>`}</${Loaded}></div>
       <div class="stack"><${Subscribe} member=${member} /></div></div>`;
 }

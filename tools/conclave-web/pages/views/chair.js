@@ -5,7 +5,9 @@ import { html } from '../lib/html.js';
 import { useIdentity } from '../lib/keys.js';
 import { Time } from '../lib/time.js';
 import { ChairsOnly } from '../parts/chairs_only.js';
-import { Badge, Empty, Loaded, Section } from '../parts/parts.js';
+import { Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.js';
+
+const APPLICANTS_STEP = 20;
 
 /** The to-do items that only chairs have, and the page on which a chair settles each of them. docs/MEMBERS.md lists the kinds.
  * @type {Record<string, [string, (item: any) => string]>} */
@@ -43,7 +45,8 @@ function Applicants() {
   /** @type {any[]} */
   const applicants = (listed.value ?? []).filter((/** @type {any} */ { status }) => status === 'applicant'); // earlier releases ignore the filter
   return html`<${Section} title="Members"><p>People who are new here send you a link. Open it to admit them.</p>
-    ${applicants.length > 0 && html`<h3>Applicants</h3><ul class="list">${applicants.map((member) => html`<li><a href=${`/${pathOf('members', member.id)}`}>${member.name || member.id}</a></li>`)}</ul>`}
+    ${applicants.length > 0 && html`<h3>Applicants</h3><${Shortened} items=${applicants} step=${APPLICANTS_STEP} noun="applicants">${(/** @type {any[]} */ shown) => html`
+      <ul class="list">${shown.map((member) => html`<li><a href=${`/${pathOf('members', member.id)}`}>${member.name || member.id}</a></li>`)}</ul>`}</${Shortened}>`}
     <p>To suspend somebody, or to change roles and classes, open the person in the <a href="/members">list of members</a>.</p></${Section}>`;
 }
 

@@ -5,7 +5,7 @@ import { get, pathOf, Problem } from '../lib/api.js';
 import { answerWords } from '../lib/entries.js';
 import { html } from '../lib/html.js';
 import { keyText } from '../lib/keys.js';
-import { readPages } from '../lib/pages.js';
+import { readList, readPages } from '../lib/pages.js';
 import { aboutMember, labelWords, STATUSES } from '../lib/people.js';
 import { useReader } from '../lib/reader.js';
 import { fromHex } from '../lib/sign.js';
@@ -19,7 +19,6 @@ import { ManageMember } from './member_manage.js';
 import { Since } from './keys_own.js';
 
 const PAGE = 10;
-const PROPOSALS_PAGE = 50;
 const TONES = /** @type {Record<string, 'good' | 'bad' | ''>} */ ({ yes: 'good', no: 'bad' });
 
 /** Adds the member's ballot to a poll, and the questions if it has several. @param {any} poll @param {string} member */
@@ -42,7 +41,7 @@ async function recordOf(member, pages) {
 /** Returns the member's latest proposals, the undecided ones first. The cluster's search also finds other fields than the author.
  * @param {string} member @param {number} pages */
 async function proposalsOf(member, pages) {
-  const { items, more } = await readPages('proposals', { search: member, recent: true, limit: PROPOSALS_PAGE }, pages);
+  const { items, more } = await readPages('proposals', { search: member, recent: true, limit: PAGE }, pages);
   return { items: items.filter(({ author }) => author === member), more };
 }
 
@@ -81,10 +80,12 @@ function Proposals({ member }) {
 
 /** @param {{member: string}} props */
 function Tasks({ member }) {
-  const tasks = useAnswer('tasks', { owner: member, limit: 50 }, (event) => event.type.startsWith('task.'));
-  return html`<${Section} title="Tasks"><${Loaded} from=${tasks}>${(/** @type {any} */ { items }) => (items.length === 0 ? html`<${Empty}>None.</${Empty}>`
+  const [most, setMost] = useState(PAGE);
+  const tasks = useLoaded(`tasks ${most} ${member}`, () => readList('tasks', { owner: member }, 'place', most), (event) => event.type.startsWith('task.'));
+  return html`<${Section} title="Tasks"><${Loaded} from=${tasks}>${(/** @type {any} */ { items, more }) => (items.length === 0 ? html`<${Empty}>None.</${Empty}>`
     : html`<ul class="list">${items.map((/** @type {any} */ task) => html`<li class="row spread"><span>${task.title}</span>
-        <span class="quiet small">${TASK_STATES[task.status].name}${task.due !== '0' && (task.status === 'open' || task.status === 'doing') && html`, due <${Time} at=${task.due} />`}</span></li>`)}</ul>`)}
+        <span class="quiet small">${TASK_STATES[task.status].name}${task.due !== '0' && (task.status === 'open' || task.status === 'doing') && html`, due <${Time} at=${task.due} />`}</span></li>`)}</ul>
+      ${more && html`<div><button onClick=${() => setMost(most * 5)}>Show more tasks</button></div>`}`)}
   </${Loaded}></${Section}>`;
 }
 
