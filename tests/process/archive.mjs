@@ -158,10 +158,10 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
   });
 
   await t.test('without the archive files', async () => {
-    await conclave(0, ['backup', 'save', '--incremental', 'nightly']);
+    await conclave(0, ['backup', 'save', '--incremental', 'nightly', '--timeout', '60s']);
     for (const id of [1, 2, 3]) fs.renameSync(archives(id), `${archives(id)}.away`);
     await vote(turn++);
-    await conclave(0, ['backup', 'save', '--incremental', 'nightly']);
+    await conclave(0, ['backup', 'save', '--incremental', 'nightly', '--timeout', '60s']);
     await conclave(0, ['backup', 'verify', 'nightly']);
     await conclave(0, ['tally', 'lunch']);
     await conclave(0, ['verify', ...receipts, '--cluster', oldId]);

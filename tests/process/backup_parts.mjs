@@ -9,6 +9,7 @@ import { binaryDirectory, Cluster, run, until } from './support/cluster.mjs';
 import { Node } from './support/node.mjs';
 
 const LINKS = ['superseded_by', 'upheld_by', 'replaced_by'];
+const PATIENT = ['--timeout', '60s']; // a busy machine may cause an election
 const name = (number) => `${String(number).padStart(6, '0')}.backup`;
 const only = (lines, kind) => lines.filter(({ schema }) => schema === `conclave.${kind}.v1`);
 
@@ -16,7 +17,7 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   const at = (...names) => path.join(cluster.directory, ...names);
   const conclave = async (status, args, options) => {
-    const result = await cluster.conclave(args, { directory: cluster.directory, ...options });
+    const result = await cluster.conclave([...args, ...PATIENT], { directory: cluster.directory, ...options });
     assert.equal(result.status, status, `conclave ${args.join(' ')}: exit ${result.status}\n${result.out}${result.error}`);
     return result;
   };
@@ -25,10 +26,10 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
   const decide = async (poll, more = '') => {
     await json('poll', 'open', poll, '--title', poll, '--for', '1h', '--question', `q,policy=simple-majority,${more}title=Shall we?`);
     await json('vote', poll, 'q=yes', '--yes');
-    await cluster.conclave(['poll', 'close', poll]); // it may have closed by itself, because everybody has voted
+    await cluster.conclave(['poll', 'close', poll, ...PATIENT]); // it may have closed by itself, because everybody has voted
     await json('decision', 'show', `${poll}/q`);
   };
-  const night = (directory) => json('backup', 'save', '--incremental', directory, '--timeout', '60s');
+  const night = (directory) => json('backup', 'save', '--incremental', directory);
   const copy = () => {
     fs.rmSync(at('copy'), { recursive: true, force: true });
     fs.cpSync(at('nightly'), at('copy'), { recursive: true });
@@ -46,11 +47,14 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
   await decide('second', 'supersedes=first/q,'); // changes a decision of the first part
   saved.push(await night('nightly'));
   await night('other');
-  await until('a third night and a full backup end with the same entry', async () => { // an election adds one
+  // An election adds an entry, and a backup reads from the follower that is furthest ahead at that moment.
+  await until('a third night and a full backup end with the same entry of the same node', async () => {
     fs.rmSync(at('nightly', name(3)), { force: true });
     fs.writeFileSync(at('nightly/latest'), `${name(2)}\n`);
     saved[2] = await night('nightly/');
-    return (await json('backup', 'save', '--force', 'full.backup', '--timeout', '60s')).index === saved[2].index;
+    await json('backup', 'save', '--force', 'full.backup');
+    const [[part], [whole]] = [read('nightly', name(3)), read('full.backup')];
+    return ['to', 'node', 'from_state'].every((key) => part[key] === whole[key]);
   });
   const full = read('full.backup');
 
@@ -118,11 +122,11 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
       assert.deepEqual(fs.readdirSync(at('copy')), files);
     }
     copy();
-    rewrite(2, (lines) => { only(lines, 'entry').at(-1).term = '7'; }); // no signature covers the last term
+    rewrite(2, (lines) => { only(lines, 'entry').at(-1).term = '700'; }); // no signature covers the last term
     fs.rmSync(at('copy', name(3)));
     fs.writeFileSync(at('copy/latest'), `${name(2)}\n`);
     await conclave(0, ['backup', 'verify', 'copy']);
-    fs.writeFileSync(at('copy', name(2)), fs.readFileSync(at('copy', name(2)), 'utf8').replace('"term":"7"', '"term":"8"'));
+    fs.writeFileSync(at('copy', name(2)), fs.readFileSync(at('copy', name(2)), 'utf8').replace('"term":"700"', '"term":"701"'));
     for (const args of [['backup', 'verify'], ['backup', 'inspect'], ['verify', '--export']]) {
       assert.match((await conclave(1, [...args, 'copy'])).error, /part 000002\.backup: .*damaged[^]*\(not_proven\)/);
     }
@@ -181,7 +185,7 @@ test('incremental backups', { timeout: 900_000 }, async (t) => {
       for (let killed = true; killed; kills++) {
         copy();
         const environment = { LD_PRELOAD: path.join(binaryDirectory, 'test-cut-off.so'), CUT_OFF_BEFORE: String(kills + 1), ...fileSystem };
-        killed = (await cluster.conclave(['backup', 'save', '--incremental', at('copy')], { environment })).signal === 'SIGKILL';
+        killed = (await cluster.conclave(['backup', 'save', '--incremental', at('copy'), ...PATIENT], { environment })).signal === 'SIGKILL';
         assert.match((await json('backup', 'inspect', 'copy')).parts, /^[34]$/);
         const { part } = await night('copy');
         assert.deepEqual(fs.readdirSync(at('copy')).sort(), [...Array.from({ length: Number(part) }, (_, i) => name(i + 1)), 'latest']);

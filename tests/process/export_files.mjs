@@ -8,6 +8,7 @@ import test from 'node:test';
 import { parsed } from './support/changes.mjs';
 import { binaryDirectory, Cluster, run, until } from './support/cluster.mjs';
 
+const PATIENT = ['--timeout', '60s']; // a busy machine may cause an election
 const decisionsOf = (text) => parsed(text).filter(({ schema }) => schema === 'conclave.decision.v1');
 
 // Listens on a free port until the test ends. Returns the address.
@@ -31,7 +32,7 @@ function openFiles(pid) {
 test('exports and backups', { timeout: 900_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   const exported = async (args, options) => {
-    const result = await cluster.conclave(['export', ...args], options);
+    const result = await cluster.conclave(['export', ...args, ...PATIENT], options);
     assert.equal(result.status, 0, result.error);
     return result.out;
   };
@@ -85,7 +86,7 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
         assert.equal(lost.status, 5, lost.error);
         isUnchanged('no cluster');
 
-        const full = await run('sh', ['-c', 'trap "" XFSZ; ulimit -f 8; exec "$@"', 'sh', path.join(binaryDirectory, 'conclave'), ...args],
+        const full = await run('sh', ['-c', 'trap "" XFSZ; ulimit -f 8; exec "$@"', 'sh', path.join(binaryDirectory, 'conclave'), ...args, ...PATIENT],
           { environment: { ...environment, CONCLAVE_ENDPOINTS: cluster.endpoints(), CONCLAVE_KEY: path.join(cluster.data, 'chair.key') } });
         assert.equal(full.status, 1);
         assert.match(full.error, /hive cannot be written: File too large/);
@@ -107,7 +108,7 @@ test('exports and backups', { timeout: 900_000 }, async (t) => {
           }
         }
 
-        assert.equal((await cluster.conclave(args, { environment })).status, 0);
+        assert.equal((await cluster.conclave([...args, ...PATIENT], { environment })).status, 0);
         assert.deepEqual(fs.readdirSync(directory), ['hive'], 'the next run removes what a killed one has left');
         assert.equal((await cluster.conclave(['verify', '--export', file])).status, 0);
       });

@@ -14,7 +14,7 @@ export async function submitEach(cluster, count, ...makers) {
   for (let from = 0; from < count; from += chunk) {
     for (const make of makers) {
       const commands = times(Math.min(chunk, count - from), (i) => make(from + i));
-      const codes = await submitAll(cluster, leader, commands);
+      const codes = await submitAll(cluster, leader, commands, { resends: true });
       if (codes.ok !== commands.length) throw new Error(`the cluster answered ${JSON.stringify(codes)} to ${commands[0].kind}`);
     }
   }
