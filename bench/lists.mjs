@@ -22,7 +22,8 @@ exit status: 0 measured, 1 failed, 2 wrong usage
 `;
 
 const commands = [
-  'poll list', 'poll list --state cancelled', 'proposal list', 'decision list', 'task list', 'meeting list --all --limit 20', 'log',
+  'poll list --limit 20', 'poll list --state cancelled', 'proposal list --limit 20', 'decision list --limit 20', 'task list --limit 20',
+  'meeting list --all --limit 20', 'log', 'meeting agenda',
   'poll list --all', 'poll list --json', 'proposal list --json', 'decision list --since 1d', 'decision list --json', 'task list --all',
   'meeting list --all --json', 'comment list meeting/weekly', 'meeting show weekly --json', 'member list', 'poll roll big', 'ballot list big',
   'ballot list big --json', 'log --from 1', 'log --from 1 --json',
