@@ -41,6 +41,11 @@ test('lists of several pages', { timeout: 600_000 }, async (t) => {
     assert.equal(ballots.at(-1).answers[19].why, 'A reason that takes half a line.');
   });
 
+  await t.test('insight groups thousands of equal reasons', async () => {
+    const { findings } = await cluster.json(['insight', 'big']);
+    assert.match(JSON.stringify(findings), /For q0, 1,049 reasons resemble that of member-/);
+  });
+
   await t.test('--limit counts only the members who are missing', async () => {
     await cluster.json(['poll', 'open', 'late', '--title', 'Late', '--for', '1h', '--question', 'q,title=Late?']);
     await cluster.json(['vote', 'late', 'q=yes', '--yes']); // the chair is the first on the roll

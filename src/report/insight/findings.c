@@ -1,6 +1,7 @@
 /* See findings.h. */
 #include "report/insight/findings.h"
 
+#include <conclave/limits.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -281,19 +282,25 @@ static void add_group(struct writer *writer, const json_t *items, size_t first)
 static void add_reasons(struct writer *writer)
 {
     const json_t *items = json_object_get(json_object_get(writer->insight, "reasons"), "items");
+    json_t *sources = json_object(); /* set of "question/member" of the earlier reasons */
     uint64_t shown = 0;
     for (size_t i = 0; i < json_array_size(items); i++) {
-        bool is_new = true;
-        for (size_t j = 0; is_new && j < i; j++) {
-            is_new = !has_same_source(json_array_get(items, i), json_array_get(items, j));
+        const json_t *item = json_array_get(items, i);
+        char source[2u * LIMIT_ID_BYTES + 2u];
+        (void)snprintf(source, sizeof source, "%s/%s", convert_text(item, "question"),
+                       convert_text(item, "of"));
+        if (json_object_get(sources, source) != NULL) {
+            continue;
         }
-        if (is_new && shown < FINDINGS_OF_KIND) {
+        writer->failed |= json_object_set_new(sources, source, json_true()) != 0;
+        if (shown < FINDINGS_OF_KIND) {
             add_group(writer, items, i);
             shown++;
         } else {
-            writer->more += is_new;
+            writer->more++;
         }
     }
+    json_decref(sources);
 }
 
 static void add_reading(struct writer *writer)
