@@ -45,7 +45,8 @@ void audit_replay_close(struct audit_replay *replay)
 
 /* --- Leaves --- */
 
-static void append_leaf(struct replaying *replaying, uint32_t position)
+/* Appends the leaf in replay->leaf. `command` has its fields, or is NULL if it has no command. */
+static void append_leaf(struct replaying *replaying, const struct leaf *command)
 {
     struct audit_replay *replay = replaying->replay;
     struct merkle_hash nodes[MERKLE_LEVELS];
@@ -56,10 +57,13 @@ static void append_leaf(struct replaying *replaying, uint32_t position)
     }
     merkle_hash_leaf(buffer_slice(&replay->leaf), &hash);
     (void)merkle_append(&replay->tree, &hash, nodes);
+    if (command != NULL) {
+        tree_append_hashed_command(&replay->append, command, &hash);
+    }
     if (replay->broken == NULL) {
         replay->broken = audit_expect_check(&replay->expect, &replay->tree, &hash);
         replay->broken_at = replay->tree.size - 1;
-        replay->broken_position = position;
+        replay->broken_position = command == NULL ? UINT32_MAX : command->position;
     }
 }
 
@@ -75,7 +79,7 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
         tree_append_closing(&replay->append, batch->closes, batch->close_count);
         buffer_clear(leaf);
         leaf_write_closing(leaf, replaying->index, time_ms, batch->closes, batch->close_count);
-        append_leaf(replaying, UINT32_MAX);
+        append_leaf(replaying, NULL);
     }
     if (batch->internal_count > 0) {
         struct buffer *leaf = &replay->leaf;
@@ -84,7 +88,7 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
         buffer_clear(leaf);
         leaf_write_internal_commands(leaf, replaying->index, time_ms, batch->internal_commands,
                                      batch->internal_count);
-        append_leaf(replaying, UINT32_MAX);
+        append_leaf(replaying, NULL);
     }
 }
 
@@ -115,11 +119,10 @@ static void on_reply(void *context, const struct model_decided *decided)
         replaying->failure = code;
         return;
     }
-    tree_append_command(&replaying->replay->append, &leaf, decided->reply);
     auth_sha256(decided->reply, reply);
     buffer_clear(buffer);
     leaf_write(buffer, &leaf);
-    append_leaf(replaying, decided->position);
+    append_leaf(replaying, &leaf);
 }
 
 static enum conclave_code note_opened(struct audit_opened *opened, uint32_t position,

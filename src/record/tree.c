@@ -87,6 +87,13 @@ void tree_append_begin(struct tree_append *append, struct merkle_tree *tree, uin
     buffer_clear(&append->nodes);
 }
 
+static void append_hash(struct tree_append *append, const struct merkle_hash *leaf)
+{
+    struct merkle_hash nodes[MERKLE_LEVELS];
+    unsigned count = merkle_append(append->tree, leaf, nodes);
+    buffer_append(&append->nodes, nodes, count * sizeof nodes[0]);
+}
+
 /* Adds the leaf in append->leaf to the tree. */
 static void append_leaf(struct tree_append *append)
 {
@@ -97,10 +104,19 @@ static void append_leaf(struct tree_append *append)
         return;
     }
     struct merkle_hash leaf;
-    struct merkle_hash nodes[MERKLE_LEVELS];
     merkle_hash_leaf(buffer_slice(&append->leaf), &leaf);
-    unsigned count = merkle_append(append->tree, &leaf, nodes);
-    buffer_append(&append->nodes, nodes, count * sizeof nodes[0]);
+    append_hash(append, &leaf);
+}
+
+/* Records what the entry's value has about a command, apart from the nodes of the tree. */
+static void note_command(struct tree_append *append, const struct leaf *leaf)
+{
+    ASSERT(leaf->kind == LEAF_COMMAND || leaf->kind == LEAF_COPY);
+    ASSERT(leaf->reply.size == LEAF_DIGEST_BYTES);
+    uint8_t kind = (uint8_t)leaf->kind;
+    buffer_append(&append->kinds, &kind, 1);
+    buffer_append(&append->replies, leaf->reply.data, leaf->reply.size);
+    append->command_count++;
 }
 
 void tree_append_closing(struct tree_append *append, const msgpack_object *closes,
@@ -138,20 +154,25 @@ void tree_append_internal_commands(struct tree_append *append,
 void tree_append_command(struct tree_append *append, const struct leaf *leaf, struct slice reply)
 {
     ASSERT(append != NULL && leaf != NULL);
-    ASSERT(leaf->kind == LEAF_COMMAND || leaf->kind == LEAF_COPY);
     struct leaf whole = *leaf;
     uint8_t digest[LEAF_DIGEST_BYTES];
-    uint8_t kind = (uint8_t)leaf->kind;
     sha256(reply, digest);
     whole.index = append->index;
     whole.time_ms = append->time_ms;
-    whole.position = append->command_count++;
+    whole.position = append->command_count;
     whole.reply = slice_of(digest, sizeof digest);
     buffer_clear(&append->leaf);
     leaf_write(&append->leaf, &whole);
     append_leaf(append);
-    buffer_append(&append->kinds, &kind, 1);
-    buffer_append(&append->replies, digest, sizeof digest);
+    note_command(append, &whole);
+}
+
+void tree_append_hashed_command(struct tree_append *append, const struct leaf *leaf,
+                                const struct merkle_hash *hash)
+{
+    ASSERT(append != NULL && leaf != NULL && hash != NULL);
+    append_hash(append, hash);
+    note_command(append, leaf);
 }
 
 static enum conclave_code status_of(const struct tree_append *append)

@@ -57,6 +57,10 @@ void tree_append_internal_commands(struct tree_append *append,
  * is the whole reply. */
 void tree_append_command(struct tree_append *append, const struct leaf *leaf, struct slice reply);
 
+/* Does the same for a caller that has written and hashed the complete leaf itself. */
+void tree_append_hashed_command(struct tree_append *append, const struct leaf *leaf,
+                                const struct merkle_hash *hash);
+
 /* Stores the entry's value. After an error the tree is invalid. Errors: NO_MEMORY, and those of the
  * store. */
 enum conclave_code tree_append_finish(struct tree_append *append,
