@@ -150,7 +150,9 @@ static int read_line(struct verify *verify, const char *text, size_t size)
     if (verify->expected == EXPECT_CHECKSUM) {
         return verify_checksum(verify, text, size);
     }
-    backup_hash_add(&verify->hash, text, size);
+    if (verify->backup || verify->expected == EXPECT_HEAD) { /* an export has no checksum */
+        backup_hash_add(&verify->hash, text, size);
+    }
     if ((verify->expected == EXPECT_CHECKPOINT || verify->expected == EXPECT_ENTRY) &&
         entry_line_recognise(&verify->usual, slice_of(text, size))) {
         verify->expected = EXPECT_ENTRY;
