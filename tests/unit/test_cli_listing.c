@@ -45,7 +45,7 @@ static enum conclave_code answer_page(void *context, struct slice method, struct
                                     json_pack("{s:o, s:I}", "id", json_sprintf("p%d", (int)last),
                                               "time", (json_int_t)last));
     }
-    json_t *page = json_pack("{s:I, s:o, s:b}", "index", (json_int_t)(100 + last), "items", items,
+    json_t *page = json_pack("{s:I, s:o, s:b}", "index", 100 + (json_int_t)last, "items", items,
                              "more", last < source->count);
     bool written = convert_to_msgpack(answer, page, &what);
     json_decref(page);
