@@ -21,8 +21,8 @@
 
 static struct model_fixture fixture;
 
-/* These members sign commands. Their numbers are at the borders of chunks. The last one delegates
- * to the first. */
+/* These members sign commands. Their numbers are at the borders of chunks. The last one only
+ * delegates. */
 static const char *const voters[] = {"m1", "m255", "m256", "m257", "m511", "m512", "m520"};
 #define BALLOTS (sizeof voters / sizeof voters[0] - 1)
 
@@ -95,7 +95,9 @@ static void the_size_of_a_sheet_does_not_matter(void **state)
     model_ok(&fixture, "chair", "policy.put",
              "{'id': 'gated-approval', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], " GATES
              "}}");
-    model_ok(&fixture, voters[BALLOTS], "delegation.set", "{'to': '%s'}", voters[0]);
+    /* The later carrier has more weight, so the decision lists it first. */
+    model_ok(&fixture, "chair", "delegation.set", "{'to': '%s'}", voters[0]);
+    model_ok(&fixture, voters[BALLOTS], "delegation.set", "{'to': '%s'}", voters[BALLOTS - 1]);
     for (unsigned number = 0; number < 8; number++) { /* from one question a sheet to all */
         fixture.auditor->polls.sheet_bytes = (size_t)number * 180;
         hold_poll(number);
