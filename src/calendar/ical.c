@@ -9,10 +9,12 @@
 #include "base/library.h"
 #include "codec/utf8.h"
 
-#define END_MS         (UINT64_C(253402300800) * 1000u) /* the year 10000 */
-#define REFRESH_S      3600
-#define PRODUCT        "-//Conclave//Calendar//EN"
-#define TEXT_MAX_BYTES (128u * 1024u)
+#define END_MS           (UINT64_C(253402300800) * 1000u) /* the year 10000 */
+#define REFRESH_S        3600
+#define PRODUCT          "-//Conclave//Calendar//EN"
+#define TEXT_MAX_BYTES   (128u * 1024u)
+#define EVENTS_MAX_BYTES (256u * 1024u * 1024u)
+#define LAST_LINE        "END:VCALENDAR\r\n"
 
 #define ICAL_FUNCTIONS(F)               \
     F(icalcomponent_add_component)      \
@@ -116,6 +118,16 @@ static struct icaltimetype time_of(uint64_t time_ms)
                                              lib.icaltimezone_get_utc_timezone());
 }
 
+static void append_text(struct ical *ical, icalcomponent *component, struct buffer *buffer)
+{
+    char *text = ical->failed ? NULL : lib.icalcomponent_as_ical_string_r(component);
+    if (text != NULL) {
+        buffer_append(buffer, text, strlen(text));
+        lib.icalmemory_free_buffer(text);
+    }
+    ical->failed = text == NULL || buffer->status != CONCLAVE_OK;
+}
+
 /* --- The calendar --- */
 
 /* Adds a non-standard property, such as X-WR-CALNAME. */
@@ -147,6 +159,7 @@ bool ical_open(struct ical *ical, const char *name, uint64_t remind_ms,
 {
     *ical = (struct ical){.remind_ms = remind_ms};
     buffer_init(&ical->text, TEXT_MAX_BYTES);
+    buffer_init(&ical->event_lines, EVENTS_MAX_BYTES);
     if (!start(problem)) {
         return false;
     }
@@ -197,11 +210,10 @@ void ical_add(struct ical *ical, const struct event *event)
         return;
     }
     icalcomponent *component = lib.icalcomponent_new(ICAL_VEVENT_COMPONENT);
-    if (component == NULL || ical->calendar == NULL) {
+    if (component == NULL) {
         ical->failed = true;
         return;
     }
-    lib.icalcomponent_add_component(ical->calendar, component);
     put(ical, component, lib.icalproperty_new_uid(clean(ical, event->uid, false)));
     put(ical, component, lib.icalproperty_new_dtstamp(time_of(event->changed_ms)));
     put(ical, component, lib.icalproperty_new_lastmodified(time_of(event->changed_ms)));
@@ -221,17 +233,23 @@ void ical_add(struct ical *ical, const struct event *event)
     put(ical, component,
         lib.icalproperty_new_transp(event->busy ? ICAL_TRANSP_OPAQUE : ICAL_TRANSP_TRANSPARENT));
     put_reminder(ical, component, event);
+    append_text(ical, component, &ical->event_lines);
+    lib.icalcomponent_free(component);
     ical->events++;
 }
 
 bool ical_write(struct ical *ical, struct buffer *buffer)
 {
-    char *text = ical->failed ? NULL : lib.icalcomponent_as_ical_string_r(ical->calendar);
-    if (text == NULL) {
+    size_t end_size = strlen(LAST_LINE);
+    append_text(ical, ical->calendar, buffer);
+    if (ical->failed) {
         return false;
     }
-    buffer_append(buffer, text, strlen(text));
-    lib.icalmemory_free_buffer(text);
+    ASSERT(buffer->size >= end_size);
+    buffer->size -= end_size;
+    ASSERT(memcmp(buffer->data + buffer->size, LAST_LINE, end_size) == 0);
+    buffer_append(buffer, ical->event_lines.data, ical->event_lines.size);
+    buffer_append(buffer, LAST_LINE, end_size);
     return buffer->status == CONCLAVE_OK;
 }
 
@@ -241,4 +259,5 @@ void ical_close(struct ical *ical)
         lib.icalcomponent_free(ical->calendar);
     }
     buffer_close(&ical->text);
+    buffer_close(&ical->event_lines);
 }

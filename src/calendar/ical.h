@@ -14,7 +14,8 @@
 #define ICAL_PROBLEM_BYTES 320u
 
 struct ical {
-    void *calendar; /* icalcomponent of libical */
+    void *calendar;            /* icalcomponent of libical, without the events */
+    struct buffer event_lines; /* the events as text, which takes a tenth of their components */
     struct buffer text;
     uint64_t remind_ms;
     size_t events;
