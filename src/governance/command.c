@@ -148,10 +148,11 @@ static enum conclave_code load_author(struct model_context *context, struct comm
 static enum conclave_code decide(struct model_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
-    uint64_t latest_ms = context->head.time_ms + LIMIT_NOT_AFTER_AHEAD_MS;
-    if (envelope->not_after_ms > latest_ms) {
+    /* Not head.time_ms: after a cluster.time in this batch, the command would outlive its reply. */
+    uint64_t now_ms = context->head.stamp_ms - context->head.offset_ms;
+    if (envelope->not_after_ms > now_ms + LIMIT_NOT_AFTER_AHEAD_MS) {
         return refuse(context, REFUSAL_NOT_AFTER_TOO_FAR, .time = envelope->not_after_ms,
-                      .now = context->head.time_ms);
+                      .now = now_ms);
     }
     if (slice_is_text(envelope->kind, GENESIS)) {
         return refuse(context, REFUSAL_GENESIS_AGAIN);

@@ -167,6 +167,38 @@ static void each_time_begins_an_epoch(void **state)
     assert_string_equal(apply(), "ok");
 }
 
+/* Adds a cluster.time that has the same bytes in each call. */
+static void add_set_back(void)
+{
+    static const uint8_t nonce[16] = {9};
+    json_t *body = json_pack("{s:I}", "time", (json_int_t)MODEL_START_MS);
+    fixture.time_ms += AHEAD_MS;
+    model_command(&fixture, &command, "chair", nonce, fixture.time_ms + MODEL_HOUR_MS,
+                  "cluster.time", body);
+    json_decref(body);
+    model_add_bytes(&fixture, buffer_slice(&command));
+}
+
+/* Whoever sees a cluster.time before it is applied knows its epoch. Such a command in the same
+ * entry must not stay valid for longer than its reply is kept. */
+static void a_command_of_the_same_entry_takes_effect_once_at_most(void **state)
+{
+    add_set_back();
+    model_apply_batch(&fixture, NULL);
+    struct model_times foreseen = times();
+    assert_int_equal(close_fixture(state), 0);
+    assert_int_equal(open_fixture(state), 0);
+
+    add_set_back();
+    sign("ada", MODEL_START_MS + AHEAD_MS + MODEL_HOUR_MS, foreseen.epoch);
+    model_add_bytes(&fixture, buffer_slice(&command));
+    model_apply_batch(&fixture, NULL);
+    assert_memory_equal(times().epoch, foreseen.epoch, sizeof foreseen.epoch);
+    model_expect_at(json_array_get(fixture.replies, 1), "code", "'not_after_too_far'");
+    fixture.time_ms += AHEAD_MS;
+    assert_string_equal(apply(), "not_after_too_far");
+}
+
 /* A poll ends at the time that its members were told, even if log time is set back. */
 static void polls_keep_their_deadlines(void **state)
 {
@@ -224,6 +256,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(it_goes_back, open_fixture, close_fixture),
         cmocka_unit_test_setup_teardown(no_old_command_comes_back, open_fixture, close_fixture),
         cmocka_unit_test_setup_teardown(each_time_begins_an_epoch, open_fixture, close_fixture),
+        cmocka_unit_test_setup_teardown(a_command_of_the_same_entry_takes_effect_once_at_most,
+                                        open_fixture, close_fixture),
         cmocka_unit_test_setup_teardown(polls_keep_their_deadlines, open_fixture, close_fixture),
         cmocka_unit_test_setup_teardown(what_is_refused, open_fixture, close_fixture),
     };
