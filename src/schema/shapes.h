@@ -108,6 +108,6 @@
              "str}], notices?: [bin]}` (`notices` in batches of version 2); `time` is the " \
              "leader's timestamp, and `log_time` exists if log time was set back and differs. " \
              "`code` is the result of the command. A copy of an earlier command has the same " \
-             "code, so count commands once, by author and nonce")
+             "code, so count commands once, by their envelope")
 
 #endif

@@ -63,7 +63,8 @@ json_t *export_counts(const struct export *export);
 int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MUST_USE;
 
 /* Asks for the receipt of the last of `size` leaves, because the nodes then make a checkpoint at
- * once, and not within a second. Usually one covers these leaves afterwards. */
+ * once, and not within a second. Usually one covers these leaves afterwards. A missing receipt is
+ * no error. */
 int export_hurry_checkpoint(struct cli *cli, uint64_t size) MUST_USE;
 
 /* One answer to a list query. */
