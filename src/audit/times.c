@@ -40,7 +40,7 @@ const char *audit_times_object(const struct audit_times *times, const struct env
     if (envelope->not_after_ms < times->now_ms) {
         return "a command was accepted after the time that its author had set for it";
     }
-    if (envelope->not_after_ms - times->now_ms > DAY_MS) {
+    if (envelope->not_after_ms > times->next_ms + DAY_MS) {
         return "a command was accepted that was to hold for more than a day";
     }
     if (times->was_set && envelope->not_after_ms <= times->closed_ms &&
