@@ -6,8 +6,9 @@
  *
  * When log time goes back, expired commands would become valid again, although their replies have
  * been dropped. So each cluster.time begins an epoch. If the not_after of a command is so early
- * that the command may be older than the epoch, its nonce must end with the epoch. An older command
- * cannot contain the epoch, because it is taken from the hash of the cluster.time command.
+ * that the command may be older than the epoch, its nonce must end with the epoch. The epoch is
+ * taken from the hash of the cluster.time command, so an older command contains it only if its
+ * author foresaw that command (docs/FAULT_MODEL.md).
  */
 #include "base/mutant.h"
 #include "governance/cluster/cluster.h"
