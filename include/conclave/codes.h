@@ -92,7 +92,11 @@
     X(WRONG_MODEL, "wrong_model", 6, "the ballot names another model than the member's record") \
     X(WRONG_QUESTION, "wrong_question", 6, "the ballot was made for other questions")           \
     /* outcome unknown */                                                                       \
-    X(UNKNOWN_OUTCOME, "unknown_outcome", 7, "the outcome is not known")
+    X(UNKNOWN_OUTCOME, "unknown_outcome", 7, "the outcome is not known")                        \
+    /* New codes follow here, so that the numbers of the released ones stay the same. */        \
+    X(HALTED, "halted", 5, "the node cannot apply an entry of the log")                         \
+    X(SET_ASIDE, "set_aside", 6, "the nodes could not apply the command: it was set aside")     \
+    X(FORK, "fork", 1, "the cluster contradicts a checkpoint that it signed earlier")
 
 enum conclave_code {
 #define X(name, wire, status, text) CONCLAVE_##name,

@@ -28,6 +28,7 @@
  *    - an index sorts lists by what is open and newest (governance/state/recent.h)
  *    - refusals are stored as data, without a sentence (codec/refusals.h)
  *    - the events of each entry are stored (governance/state/event_record.h)
+ * 5  no single command, node or member harms everybody:
  *
  * A command that is new in a version says so in its description (src/schema).
  *
@@ -39,12 +40,13 @@
 #define STATE_VERSION_2 2u
 /* First version in which batches may have internal commands ("notices"). */
 #define STATE_VERSION_3 3u
-#define STATE_VERSION_4 4u /* not released yet, so its meaning may still change */
+#define STATE_VERSION_4 4u
+#define STATE_VERSION_5 5u /* not released yet, so its meaning may still change */
 
 /* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
  * like an old release (conclaved-rules-2), to test upgrades. */
 #ifndef CONCLAVE_STATE_VERSION_MAX
-#define CONCLAVE_STATE_VERSION_MAX 4
+#define CONCLAVE_STATE_VERSION_MAX 5
 #endif
 #define STATE_VERSION_MAX ((uint32_t)CONCLAVE_STATE_VERSION_MAX)
 
