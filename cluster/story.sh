@@ -92,12 +92,15 @@ story_end() {
 
 build() {
     heading "Build"
-    "$here/tools/setup" >"$directory/setup.out" 2>&1 || { cat "$directory/setup.out"; exit 1; }
     cd "$here" || exit
-    printf "%s$ cmake --preset release%s\n" "$blue" "$plain"
-    cmake --preset release >"$directory/configure.out" 2>&1 || { cat "$directory/configure.out"; exit 1; }
-    printf '%s$ cmake --build --preset release%s\n' "$blue" "$plain"
-    cmake --build --preset release --target conclave conclaved conclave-web 2>&1 | while IFS= read -r line; do
+    show "$here/tools/setup" --build
+    if [ ! -f build/release/build.ninja ]; then # an existing build keeps its tests
+        show cmake --preset release -DBUILD_TESTING=OFF >"$directory/configure.out" || { cat "$directory/configure.out"; exit 1; }
+        head -n 1 "$directory/configure.out"
+    fi
+    local command=(cmake --build --preset release --target conclave conclaved conclave-web)
+    printf '%s$ %s%s\n' "$blue" "${command[*]}" "$plain"
+    "${command[@]}" 2>&1 | while IFS= read -r line; do
         if [[ "$line" =~ ^\[([0-9]+)/([0-9]+)\] ]]; then
             progress "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}" "steps"
         elif [ "$line" != "ninja: no work to do." ]; then
