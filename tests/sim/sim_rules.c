@@ -13,8 +13,10 @@
 #define FIRST 2u /* the version of a cluster whose genesis does not name one */
 /* the first version with internal commands in batches and with cluster.upgrade */
 #define INTERNAL_COMMANDS_FROM 3u
-#define LATEST                 4u
+#define LATEST                 5u
 #define GREET_MS               50u
+
+_Static_assert(LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
 
 /* Draws the state machine versions of a run. In half of the worlds, all nodes run the same program,
  * and the cluster may begin with any version. In the others, the cluster is upgraded. Automatic
@@ -25,7 +27,7 @@ void sim_rules_open(struct sim *sim)
     uint32_t first = FIRST + (uint32_t)sim_random_below(&sim->version_random, LATEST - FIRST + 1);
     sim->mixed = !sim->replacements && sim_random_below(&sim->version_random, 2) == 0;
     if (sim->mixed && first == LATEST) {
-        first = INTERNAL_COMMANDS_FROM;
+        first = LATEST - 1;
     }
     if (sim->replacements && first < INTERNAL_COMMANDS_FROM) {
         first = INTERNAL_COMMANDS_FROM;
@@ -35,6 +37,7 @@ void sim_rules_open(struct sim *sim)
                    : first;
     sim->genesis_rules = first == FIRST ? 0 : first;
     sim->model->rules = first;
+    sim_count(sim, (enum sim_count)(SIM_began_under_2 + first - FIRST));
     if (first >= SIM_OPTIONS_FROM) {
         sim_options_begin(sim->model);
     }
@@ -49,7 +52,10 @@ void sim_rules_start(struct sim_node *node)
     /* After the upgrade, few nodes get an old program again. */
     uint64_t of_ten = sim->model->rules >= sim->rules_goal ? 1 : 4;
     bool old = sim_random_below(&sim->version_random, 10) < of_ten && !sim->faults_over;
-    node->state_version_max = old ? sim->rules_goal - 1 : sim->rules_goal;
+    /* An old program knows at least the version with which the cluster began. */
+    uint32_t span = sim->rules_goal - (sim->genesis_rules == 0 ? FIRST : sim->genesis_rules);
+    uint32_t behind = old ? 1 + (uint32_t)sim_random_below(&sim->version_random, span) : 0;
+    node->state_version_max = sim->rules_goal - behind;
     sim_say(sim, "node %u runs rules %u", node->id, node->state_version_max);
 }
 
@@ -169,6 +175,7 @@ const char *sim_rules_decide(struct sim *sim, const msgpack_object *kind,
     }
     sim->model->rules = rules;
     sim_count(sim, SIM_went_over);
+    SOMETIMES(sim, rules == LATEST, went_over_to_latest);
     return "ok";
 }
 
