@@ -27,9 +27,10 @@
 /* If all connections are in use, one idle for this long may be closed for a new one. */
 #define LIMIT_IDLE_LEAST_MS 10000u
 /* Requests a second on one connection while the node is overloaded. */
-#define LIMIT_CONNECTION_RATE 1000u
-#define LIMIT_MEMBER_RATE     200u   /* commands a second by one member; default value */
-#define LIMIT_STALLED_MS      30000u /* longest time in which a client must read its data */
+#define LIMIT_CONNECTION_RATE  1000u
+#define LIMIT_MEMBER_RATE      200u   /* commands a second by one member; default value */
+#define LIMIT_MEMBER_MIB_A_DAY 64u    /* disk space for one member's commands; default value */
+#define LIMIT_STALLED_MS       30000u /* longest time in which a client must read its data */
 /* Unsent bytes of a client, after which its requests are not read. */
 #define LIMIT_UNREAD_BYTES (1024u * 1024u)
 /* Unsent bytes of all clients, after which the slowest are disconnected. */
@@ -163,5 +164,17 @@
 #define LIMIT_NOT_AFTER_AHEAD_MS (24ull * 3600u * 1000u)
 /* Expired entries of the table of replies that a batch removes at most. */
 #define LIMIT_REPLIES_EXPIRED_PER_BATCH 4096u
+/* From version 5 on: the share of one author who is no chair (docs/SECURITY.md, "Shares"). */
+#define LIMIT_SHARE_PROPOSALS           200u  /* submitted, and still on their tracks */
+#define LIMIT_SHARE_APPLICANT_PROPOSALS 20u   /* the same for an applicant */
+#define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks given to one member */
+#define LIMIT_SHARE_SUBJECT_TASKS       1000u /* tasks added to one subject */
+#define LIMIT_SHARE_TASK_CHANGES        250u  /* changes of one task */
+/* Mentions of one member in that member's to-do list. The same number applies to open questions and
+ * concerns. */
+#define LIMIT_SHARE_WAITING 250u
+/* The parts of LIMIT_OPEN_POLLS and LIMIT_SUBJECT_TASKS that only chairs can use. */
+#define LIMIT_CHAIRS_OPEN_POLLS    128u
+#define LIMIT_CHAIRS_SUBJECT_TASKS 10000u
 
 #endif

@@ -13,6 +13,7 @@
 #define CODEC_REFUSALS_H
 
 #include "codec/refusals_options.h"
+#include "codec/refusals_shares.h"
 
 /* The details: X(NAME, name, TYPE). TEXT: struct slice; INTEGER: int64_t; the others: uint64_t.
  * They are stored in this order, so add new ones at the end. */
@@ -685,6 +686,7 @@
     X(RESTORE_NOT_CHAIR, "restore_not_chair", NOT_CHAIR, WITH_MEMBER,                              \
       "cluster.restore: member \"{member}\" is not a chair")                                       \
     X(RESTORE_KEY, "restore_key", KEY_REVOKED, WITH_MEMBER, "member \"{member}\" has another key") \
+    REFUSALS_OF_SHARES(X)                                                                          \
     REFUSALS_OF_OPTIONS(X)
 
 #endif

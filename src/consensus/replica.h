@@ -306,9 +306,11 @@ struct model_author;
 enum conclave_code replica_author(struct replica *replica, struct slice author,
                                   struct model_author *out) MUST_USE;
 
-/* model_reply and model_reads_public, on the present state. */
+/* model_reply, model_screen and model_reads_public, on the present state. */
 enum conclave_code replica_reply(struct replica *replica, struct slice author, struct slice nonce,
                                  struct slice envelope, struct buffer *reply) MUST_USE;
+enum conclave_code replica_screen(struct replica *replica, struct slice command,
+                                  struct buffer *reply) MUST_USE;
 enum conclave_code replica_reads_public(struct replica *replica, bool *reads_public) MUST_USE;
 
 /* Ends all waiting requests now, as if their deadlines had passed, because no more messages will

@@ -194,6 +194,7 @@ enum conclave_code model_author(struct kv_transaction *transaction, struct slice
     if (code != CONCLAVE_OK) {
         return code;
     }
+    out->number = number;
     out->roles = member_roles(&member);
     return member_keys_author(transaction, &member, out);
 }

@@ -110,6 +110,7 @@ enum conclave_code model_cluster(struct kv_transaction *transaction, struct mode
 #define MODEL_OLD_KEYS 8u
 struct model_author {
     uint8_t public_key[32]; /* the oldest key in force */
+    uint32_t number;        /* of the member; stays the same when keys change */
     role_set roles;         /* from the member's status and own roles */
     uint64_t key_index;     /* log index from which the newest of these keys is or was valid */
     uint8_t more_keys[LIMIT_KEYS_IN_FORCE - 1][32]; /* the other keys in force */
@@ -125,6 +126,12 @@ enum conclave_code model_author(struct kv_transaction *transaction, struct slice
 enum conclave_code model_reply(struct kv_transaction *transaction, struct slice author,
                                struct slice nonce, struct slice envelope, struct buffer *reply)
     MUST_USE;
+
+/* Finds out whether a command with a valid signature needs a log entry (screen.c). If not, appends
+ * its answer to `reply`: the stored reply to a copy, or a refusal with the index 0. Otherwise
+ * `reply` is unchanged. Returns OK in both cases, or an error of the store. */
+enum conclave_code model_screen(struct kv_transaction *transaction, struct slice command,
+                                struct buffer *reply) MUST_USE;
 
 /* Sets `reads_public` if everybody may read, not only members. NOT_FOUND, and false, before
  * genesis. */

@@ -92,6 +92,8 @@
  *                   question u8
  *   REPLACES        revision u32, id            proposals that it replaces       replaces.c
  *   RECENT          see recent.h                empty; open and newest first     recent.c
+ *   SHARE           see share.h                 number of items in the share     share.c
+ *   SHARE_ITEM      see share.h                 key of the item's share          share.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.
@@ -126,6 +128,8 @@ enum key_space {
     KEY_MEMBER_TABLE = 0x26,
     KEY_APPLICANT = 0x27,
     KEY_MEMBER_KEYS = 0x28,
+    KEY_SHARE = 0x2c,
+    KEY_SHARE_ITEM = 0x2d,
     KEY_POLICY_ID = 0x30,
     KEY_POLICY = 0x31,
     KEY_PROPOSAL = 0x38,
