@@ -55,14 +55,27 @@ const listeners = new Set();
 let current;
 /** @type {Waiting | null | undefined} */
 let waiting;
+/** The latest read of the keys. @type {Promise<void> | undefined} */
+let reading;
 channel.onmessage = () => { read(); };
 
-async function read() {
-  const load = (/** @type {string} */ name) => withStore('readonly', (store) => store.get(name)).catch(() => null);
-  const [identityFound, waitingFound] = await Promise.all([load(CURRENT), load(WAITING)]);
-  current = identityFound ?? null;
+/** @param {Identity | null | undefined} known @param {Identity | null} found */
+const isSame = (known, found) => known && found && known.member === found.member && keyText(known.publicKey) === keyText(found.publicKey);
+
+/** Loads the keys. IndexedDB returns a new object each time, but `current` is replaced only by another key, because token.js makes a token for
+ * each object. */
+async function load() {
+  const get = (/** @type {string} */ name) => withStore('readonly', (store) => store.get(name)).catch(() => null);
+  const [identityFound, waitingFound] = await Promise.all([get(CURRENT), get(WAITING)]);
+  if (!isSame(current, identityFound)) current = identityFound ?? null;
   waiting = waitingFound ?? null;
   for (const listener of listeners) listener();
+}
+
+/** Loads the keys after all earlier reads have ended, so that an old result cannot replace a newer one. */
+function read() {
+  reading = reading ? reading.then(load, load) : load();
+  return reading;
 }
 
 async function changed() {
@@ -72,7 +85,7 @@ async function changed() {
 
 /** Returns the identity of this browser, or null. */
 export async function identity() {
-  if (current === undefined) await read();
+  if (current === undefined) await (reading ?? read());
   return current ?? null;
 }
 
@@ -83,7 +96,7 @@ function useKeys() {
   useEffect(() => {
     const listener = () => render((count) => count + 1);
     listeners.add(listener);
-    if (current === undefined) read();
+    if (!reading) read();
     else if (current !== rendered) listener(); // the identity was read between the rendering and this effect
     return () => { listeners.delete(listener); };
   }, []);
