@@ -3,9 +3,11 @@
 #include <time.h>
 
 #include "audit/rights.h"
+#include "base/mutant.h"
 
 #define WEEK_MS       UINT64_C(604800000)
 #define YEAR_10000_MS UINT64_C(253402300800000)
+#define ENDLESS_MS    UINT64_MAX /* state machine version 4 accepts a meeting of this duration */
 
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
 {
@@ -43,7 +45,8 @@ static uint64_t occurrence(const struct audit_meeting *meeting, int64_t number)
 /* Returns the beginning of the first occurrence that has not ended, or 0 if the meeting is over. */
 static uint64_t next_of(const struct audit_meeting *meeting, uint64_t now_ms)
 {
-    if (now_ms < meeting->at_ms + meeting->for_ms || now_ms > YEAR_10000_MS) {
+    bool endless = meeting->for_ms == ENDLESS_MS && !MUTANT(203);
+    if (endless || now_ms < meeting->at_ms + meeting->for_ms || now_ms > YEAR_10000_MS) {
         return meeting->at_ms;
     }
     if (meeting->repeat == AUDIT_MEETING_ONCE) {
@@ -112,7 +115,7 @@ static enum conclave_code call(const struct audit_action *action)
 {
     struct audit_rights *rights = action->rights;
     struct slice id = value_bytes(value_get(action->body, "id"));
-    struct audit_meeting draft = {.repeat = AUDIT_MEETING_ONCE};
+    struct audit_meeting draft = {.for_ms = ENDLESS_MS, .repeat = AUDIT_MEETING_ONCE};
     if (audit_meeting_find(rights, id) != NULL) {
         return audit_action_wrong(action, "there was such a meeting already");
     }

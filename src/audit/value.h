@@ -6,6 +6,7 @@
 #include <conclave/limits.h>
 #include <string.h>
 
+#include "base/mutant.h"
 #include "codec/reader.h"
 
 /* Returns the value of a key in a map, or NULL. */
@@ -37,10 +38,13 @@ static inline uint32_t value_count(const msgpack_object *array)
     return array != NULL && array->type == MSGPACK_OBJECT_ARRAY ? array->via.array.size : 0;
 }
 
+/* Returns a number, or `otherwise` if it is absent. 2^64-1 counts as absent, because state machine
+ * versions before 5 take it so in a body. Later versions refuse it. */
 static inline uint64_t value_u64(const msgpack_object *value, uint64_t otherwise)
 {
-    return value != NULL && value->type == MSGPACK_OBJECT_POSITIVE_INTEGER ? value->via.u64
-                                                                           : otherwise;
+    bool given = value != NULL && value->type == MSGPACK_OBJECT_POSITIVE_INTEGER &&
+                 (value->via.u64 != UINT64_MAX || MUTANT(201) || MUTANT(202));
+    return given ? value->via.u64 : otherwise;
 }
 
 static inline bool value_true(const msgpack_object *value)

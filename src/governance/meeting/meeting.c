@@ -1,6 +1,7 @@
 /* See meeting.h. */
 #include "governance/meeting/meeting.h"
 
+#include "base/mutant.h"
 #include "governance/state/recent.h"
 
 #define MEETING_VERSION        1u
@@ -53,7 +54,8 @@ uint8_t meeting_repeat_from_name(struct slice name)
 
 static bool times_valid(const struct meeting_times *times)
 {
-    return times->for_ms > 0 && times->for_ms <= LIMIT_MEETING_MS &&
+    bool endless = times->for_ms == MEETING_ENDLESS_MS && !MUTANT(200);
+    return times->for_ms > 0 && (times->for_ms <= LIMIT_MEETING_MS || endless) &&
            times->repeat >= MEETING_ONCE && times->repeat <= MEETING_MONTHLY;
 }
 

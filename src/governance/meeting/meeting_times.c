@@ -63,7 +63,7 @@ static uint64_t next_monthly(uint64_t at_ms, uint64_t after_ms)
 
 bool meeting_next(const struct meeting_times *times, uint64_t now_ms, uint64_t *next_ms)
 {
-    ASSERT(times->for_ms > 0 && times->for_ms <= WEEK_MS);
+    ASSERT(times->for_ms > 0 && (times->for_ms <= WEEK_MS || times->for_ms == MEETING_ENDLESS_MS));
     *next_ms = times->at_ms;
     if (now_ms < times->at_ms || now_ms - times->at_ms < times->for_ms) {
         return true;

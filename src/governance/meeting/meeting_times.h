@@ -8,6 +8,10 @@
 /* The last day that every month has. A monthly meeting may not begin on a later day. */
 #define MEETING_LAST_DAY 28u
 
+/* The duration of a meeting without an end. State machine version 4 accepts it in meeting.call, so
+ * stored states have it. Such a meeting runs until a chair changes or cancels it. */
+#define MEETING_ENDLESS_MS UINT64_MAX
+
 enum meeting_repeat {
     MEETING_ONCE = 1,
     MEETING_WEEKLY,
@@ -16,7 +20,7 @@ enum meeting_repeat {
 
 struct meeting_times {
     uint64_t at_ms;  /* when the first occurrence begins */
-    uint64_t for_ms; /* duration of each occurrence, at most a week */
+    uint64_t for_ms; /* duration of each occurrence, at most a week or MEETING_ENDLESS_MS */
     uint8_t repeat;  /* enum meeting_repeat */
 };
 

@@ -42,6 +42,10 @@ static void pack_string(struct buffer *buffer, const json_t *value)
 {
     const char *text = json_string_value(value);
     size_t size = json_string_length(value);
+    if (size > 4 && memcmp(text, "u64:", 4) == 0) {
+        codec_write_u64(buffer, strtoull(text + 4, NULL, 10));
+        return;
+    }
     if (size < 4 || memcmp(text, "hex:", 4) != 0) {
         codec_write_string(buffer, slice_of(text, size));
         return;
@@ -118,8 +122,9 @@ static json_t *unpack(const msgpack_object *object)
     case MSGPACK_OBJECT_BOOLEAN:
         return json_boolean(object->via.boolean);
     case MSGPACK_OBJECT_POSITIVE_INTEGER:
-        assert_true(object->via.u64 <= INT64_MAX);
-        return json_integer((json_int_t)object->via.u64);
+        return object->via.u64 <= INT64_MAX
+                   ? json_integer((json_int_t)object->via.u64)
+                   : json_sprintf("u64:%llu", (unsigned long long)object->via.u64);
     case MSGPACK_OBJECT_NEGATIVE_INTEGER:
         return json_integer(object->via.i64);
     case MSGPACK_OBJECT_STR: {

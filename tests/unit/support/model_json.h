@@ -1,6 +1,6 @@
 /* Converts between JSON in the notation of the tests and MessagePack. Texts are printf formats in
- * which ' stands for ", and a text "hex:..." stands for bytes, in both directions. Invalid data
- * fails the test. */
+ * which ' stands for ", and a text "hex:..." stands for bytes, in both directions. So does
+ * "u64:..." for a number from 2^63 on, which Jansson cannot hold. Invalid data fails the test. */
 #ifndef TESTS_UNIT_SUPPORT_MODEL_JSON_H
 #define TESTS_UNIT_SUPPORT_MODEL_JSON_H
 
