@@ -12,7 +12,8 @@
  * 7. A key in force of its author signed it. This is checked here only if a key of the author has
  *    ended (member/member_key.h).
  * 8. It expires within 24 hours, its kind exists, and its author may send this kind.
- * 9. The handler of its kind accepts it.
+ * 9. Its body does not have the number 2^64-1 (from version 5 on), and the handler of its kind
+ *    accepts it.
  *
  * The order is part of the log's meaning. The first check that fails determines the error code,
  * which is stored in the state and hashed into the transparency log. Nodes of two releases that
@@ -40,6 +41,7 @@
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/member/member_key.h"
+#include "governance/state/body.h"
 #include "governance/state/replies.h"
 #include "schema/schema.h"
 
@@ -168,6 +170,9 @@ static enum conclave_code decide(struct model_context *context, struct command *
             enum conclave_code code = load_author(context, command);
             if (code == CONCLAVE_OK) {
                 code = check_author(context, command);
+            }
+            if (code == CONCLAVE_OK) {
+                code = body_check_numbers(context, envelope->body);
             }
             return code == CONCLAVE_OK ? handlers[i].apply(context, command) : code;
         }

@@ -67,3 +67,37 @@ enum conclave_code body_decode(struct model_context *context, const struct comma
     }
     return code;
 }
+
+/* Returns whether the value is or contains SCHEMA_ABSENT. Sets `key` to the innermost key of a map
+ * that leads to it. The decoder has limited the depth to LIMIT_NESTING. */
+static bool find_absent(const msgpack_object *value, const msgpack_object **key)
+{
+    if (value->type == MSGPACK_OBJECT_MAP) {
+        for (uint32_t i = 0; i < value->via.map.size; i++) {
+            if (find_absent(&value->via.map.ptr[i].val, key)) {
+                *key = *key == NULL ? &value->via.map.ptr[i].key : *key;
+                return true;
+            }
+        }
+    } else if (value->type == MSGPACK_OBJECT_ARRAY) {
+        for (uint32_t i = 0; i < value->via.array.size; i++) {
+            if (find_absent(&value->via.array.ptr[i], key)) {
+                return true;
+            }
+        }
+    }
+    return value->type == MSGPACK_OBJECT_POSITIVE_INTEGER && value->via.u64 == SCHEMA_ABSENT;
+}
+
+enum conclave_code body_check_numbers(struct model_context *context, const msgpack_object *body)
+{
+    const msgpack_object *key = NULL;
+    struct slice name;
+    if (context->head.state_version < STATE_VERSION_5 || !find_absent(body, &key)) {
+        return CONCLAVE_OK;
+    }
+    return key != NULL && codec_get_string(key, &name) == CONCLAVE_OK
+               ? refuse(context, REFUSAL_FIELD_HIGH, .field = name, .got = SCHEMA_ABSENT,
+                        .limit = SCHEMA_ABSENT - 1)
+               : refuse(context, REFUSAL_FIELD_NAME_FORM);
+}
