@@ -4,7 +4,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "audit/kinds.h"
 #include "audit/notes.h"
+#include "base/mutant.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
                        const struct audit_polls *polls, const struct audit_links *links)
@@ -77,53 +79,12 @@ static bool begins(struct slice kind, const char *area)
     return kind.size > size && memcmp(kind.data, area, size) == 0;
 }
 
-/* Returns true if all members but historic ones may send this command, because it is about their
- * own keys. */
-static bool is_for_key_holders(struct slice kind)
-{
-    return slice_is_text(kind, "member.rotate-key") || slice_is_text(kind, "member.add-key") ||
-           slice_is_text(kind, "member.remove-key");
-}
-
 /* Returns true if the command removes a key of another member than its author. */
 static bool removes_foreign_key(const struct audit_action *action)
 {
     const msgpack_object *id = value_get(action->body, "id");
     return audit_action_is(action, "member.remove-key") && id != NULL &&
            !slice_is_text(value_bytes(id), action->author->id);
-}
-
-/* Returns true if only chairs may send this command. */
-static bool is_for_chairs(struct slice kind)
-{
-    static const char *const areas[] = {"cluster.", "meeting.", "member.", "node.",
-                                        "policy.",  "poll.",    "track."};
-    static const char *const kinds[] = {"comment.hide", "comment.unhide", "proposal.move"};
-    for (size_t i = 0; i < sizeof areas / sizeof areas[0]; i++) {
-        if (begins(kind, areas[i])) {
-            return !is_for_key_holders(kind);
-        }
-    }
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (slice_is_text(kind, kinds[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Returns true if applicants may send this command. */
-static bool is_for_applicants(struct slice kind)
-{
-    static const char *const kinds[] = {
-        "comment.acknowledge", "comment.add",     "comment.edit",    "comment.reopen",
-        "comment.resolve",     "proposal.revise", "proposal.submit", "proposal.transfer",
-        "proposal.withdraw",   "task.update"};
-    bool found = false;
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        found = found || slice_is_text(kind, kinds[i]);
-    }
-    return found;
 }
 
 enum conclave_code audit_rights_take(struct audit_rights *rights, const struct audit_person *author,
@@ -137,20 +98,24 @@ enum conclave_code audit_rights_take(struct audit_rights *rights, const struct a
                                         .kind = envelope->kind,
                                         .body = envelope->body,
                                         .error = error};
-    bool foreign = removes_foreign_key(&action);
-    if (audit_action_is(&action, "ballot.cast")) {
-        return CONCLAVE_OK; /* the poll's roll decides who may do this */
+    enum audit_senders senders = removes_foreign_key(&action) ? AUDIT_SENDERS_CHAIRS
+                                                              : audit_senders_of(action.kind);
+    if (senders == AUDIT_SENDERS_UNKNOWN) {
+        return audit_action_wrong(&action, "the auditor does not know this kind of command");
     }
-    if (is_for_key_holders(action.kind) && !foreign) {
+    if (senders == AUDIT_SENDERS_ROLL) {
+        return CONCLAVE_OK; /* audit_polls_cast checks the roll */
+    }
+    if (senders == AUDIT_SENDERS_KEY_HOLDERS) {
         return author->historic
                    ? audit_action_wrong(&action, "the author was a historic member, who cannot "
                                                  "change keys")
                    : CONCLAVE_OK;
     }
-    if (!author->active && !(author->applies && is_for_applicants(action.kind))) {
+    if (!author->active && !(author->applies && senders == AUDIT_SENDERS_CONTRIBUTORS)) {
         return audit_action_wrong(&action, "the author was not an active member");
     }
-    if ((foreign || is_for_chairs(action.kind)) && !is_chair(author)) {
+    if (senders == AUDIT_SENDERS_CHAIRS && !is_chair(author)) {
         return audit_action_wrong(&action, "the author was no chair");
     }
     if (begins(action.kind, "comment.")) {
@@ -184,6 +149,17 @@ static bool blames_author(struct slice kind, enum conclave_code code)
            (known && (code == CONCLAVE_NOT_AUTHOR || code == CONCLAVE_NOT_ACTIVE));
 }
 
+/* Returns true if the command gives a category to a proposal that has left the first step of its
+ * track. Only a chair may change the category then (docs/TRACKS.md). */
+static bool sets_late_category(const struct audit_rights *rights, const struct envelope *envelope)
+{
+    const struct audit_authorship *proposal =
+        audit_authorship_find(rights, value_bytes(value_get(envelope->body, "id")));
+    return slice_is_text(envelope->kind, "proposal.revise") && proposal != NULL &&
+           proposal->journey.place > 0 && value_get(envelope->body, "category") != NULL &&
+           !MUTANT(204);
+}
+
 enum conclave_code audit_rights_refuse(struct audit_rights *rights,
                                        const struct audit_person *author, uint64_t time_ms,
                                        const struct envelope *envelope, enum conclave_code code,
@@ -200,6 +176,9 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
                                                   author->number, envelope, &again);
     if (noted != CONCLAVE_OK || again) {
         return noted;
+    }
+    if (code == CONCLAVE_NOT_CHAIR && !is_chair(author) && sets_late_category(rights, envelope)) {
+        return CONCLAVE_OK;
     }
     noted = audit_rights_take(rights, author, time_ms, envelope, error);
     if (noted != CONCLAVE_OK) {

@@ -1,0 +1,20 @@
+/* The kinds of commands that the auditor knows, and who may send each (docs/PROTOCOL.md, "Kinds of
+ * commands"). The table is the auditor's own. tests/unit/test_audit_kinds.c compares it with
+ * src/schema, so a new command cannot pass the audit unchecked. */
+#ifndef AUDIT_KINDS_H
+#define AUDIT_KINDS_H
+
+#include "base/slice.h"
+
+enum audit_senders {
+    AUDIT_SENDERS_UNKNOWN,      /* also for the commands that found a cluster */
+    AUDIT_SENDERS_ROLL,         /* members on the poll's roll, of any status */
+    AUDIT_SENDERS_KEY_HOLDERS,  /* all members but historic ones, for their own keys */
+    AUDIT_SENDERS_CONTRIBUTORS, /* active members and applicants */
+    AUDIT_SENDERS_MEMBERS,      /* active members */
+    AUDIT_SENDERS_CHAIRS        /* active chairs */
+};
+
+enum audit_senders audit_senders_of(struct slice kind);
+
+#endif

@@ -1,0 +1,62 @@
+/* The auditor knows every command of src/schema, and agrees on who may send it. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "audit/kinds.h"
+#include "schema/schema.h"
+
+static enum audit_senders senders_of(role_set allowed)
+{
+    switch (allowed) {
+    case ROLES_VOTERS:
+        return AUDIT_SENDERS_ROLL;
+    case ROLES_KEY_HOLDERS:
+        return AUDIT_SENDERS_KEY_HOLDERS;
+    case ROLES_CONTRIBUTORS:
+    case ROLES_EDITORS: /* the auditor checks authorship separately */
+        return AUDIT_SENDERS_CONTRIBUTORS;
+    case ROLES_MEMBERS:
+        return AUDIT_SENDERS_MEMBERS;
+    case ROLES_CHAIRS:
+        return AUDIT_SENDERS_CHAIRS;
+    default:
+        return AUDIT_SENDERS_UNKNOWN;
+    }
+}
+
+static void the_auditor_knows_every_command(void **state)
+{
+    (void)state;
+    size_t count;
+    const struct schema_command *commands = schema_commands(&count);
+    for (size_t i = 0; i < count; i++) {
+        const struct role_rule *rule = &commands[i].rule;
+        enum audit_senders known = audit_senders_of(slice_of_text(rule->name));
+        if (known == AUDIT_SENDERS_UNKNOWN && rule->allowed != ROLES_NONE) {
+            fail_msg("the auditor does not know %s: add it to src/audit/kinds.c, and check its "
+                     "rules in src/audit/rights.c",
+                     rule->name);
+        }
+        if (known != senders_of(rule->allowed)) {
+            fail_msg("src/audit/kinds.c and src/schema differ on who may send %s", rule->name);
+        }
+    }
+}
+
+static void a_kind_is_not_known_by_its_prefix(void **state)
+{
+    (void)state;
+    assert_int_equal(audit_senders_of(slice_of_text("poll.extend")), AUDIT_SENDERS_UNKNOWN);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_auditor_knows_every_command),
+        cmocka_unit_test(a_kind_is_not_known_by_its_prefix),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
