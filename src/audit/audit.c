@@ -1,18 +1,15 @@
 /* Processes log entries: for each command checks the form, the cluster, the signature and the
- * decision, and updates the auditor's own records. */
+ * decision. These checks are the proof. opinion.c adds the second opinion. */
 
 #include <stdarg.h>
 #include <stdio.h>
 
 #include "audit/core.h"
 #include "audit/notes.h"
-#include "audit/replaced.h"
 #include "auth/auth.h"
 #include "base/memory.h"
 #include "base/state_version.h"
 #include "codec/envelope.h"
-
-#define RULES_EARLY_END 4u /* first state machine version that records early closing */
 
 /* --- Opening and closing --- */
 
@@ -33,6 +30,8 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     } else {
         audit_replay_open_in(&made->replay, options->store);
     }
+    made->proof_only = options->proof_only;
+    audit_replayed_open(&made->replayed);
     made->replay.key_checks = made->key_checks;
     made->people.heap = options->heap;
     made->links.heap = options->heap;
@@ -64,6 +63,7 @@ void audit_close(struct audit *audit)
         return;
     }
     audit_replay_close(&audit->replay);
+    audit_replayed_close(&audit->replayed);
     audit_rights_close(&audit->rights);
     audit_links_close(&audit->links);
     audit_polls_close(&audit->polls);
@@ -113,13 +113,14 @@ enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const cha
 
 /* --- Chairs --- */
 
-enum conclave_code audit_chair(const struct audit *audit, struct slice id,
+enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     ASSERT(audit != NULL && key != NULL);
-    const struct audit_person *person = audit_people_find(&audit->people, id);
-    if (person == NULL) {
-        return CONCLAVE_UNKNOWN_AUTHOR;
+    struct audit_person *person;
+    enum conclave_code code = audit_member(audit, id, &person);
+    if (code != CONCLAVE_OK || person == NULL) {
+        return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
     }
     if (!person->active) {
         return CONCLAVE_NOT_ACTIVE;
@@ -132,20 +133,7 @@ enum conclave_code audit_chair(const struct audit *audit, struct slice id,
 
 /* --- Commands --- */
 
-/* The command being processed. */
-struct command {
-    struct audit *audit;
-    uint64_t index;
-    uint32_t position;
-    struct slice bytes;
-    enum conclave_code code; /* as exported and as replayed */
-    const struct envelope *envelope;
-    struct audit_person *author;
-    struct audit_key *signer; /* the key that signed a member.rotate-key */
-    struct codec_error error;
-};
-
-static enum conclave_code fault_of(const struct command *command, const char *text)
+enum conclave_code audit_fault_of(const struct audit_case *command, const char *text)
 {
     enum conclave_code code = audit_fault_at(command->audit, command->index, "%s", text);
     command->audit->fault.has_position = true;
@@ -155,18 +143,19 @@ static enum conclave_code fault_of(const struct command *command, const char *te
 
 /* Checks the signature with the person's keys in force. A command without effect (refused, or a
  * repeated copy) may also be signed with a key that has ended. */
-static enum conclave_code check_signature(struct command *command,
+static enum conclave_code check_signature(struct audit_case *command,
                                           const struct audit_person *person, bool effect)
 {
     if (effect && person->revoked) {
-        return fault_of(command, "a command was accepted whose author's key had been revoked");
+        return audit_fault_of(command,
+                              "a command was accepted whose author's key had been revoked");
     }
     bool rotates = slice_is_text(command->envelope->kind, "member.rotate-key");
     return audit_check_signature(command->audit, command->position, command->envelope, person,
                                  !effect, rotates ? &command->signer : NULL);
 }
 
-static enum conclave_code take_genesis(struct command *command)
+static enum conclave_code take_genesis(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const msgpack_object *chair = value_get(command->envelope->body, "chair");
@@ -178,7 +167,7 @@ static enum conclave_code take_genesis(struct command *command)
         code = audit_people_make_chair(&audit->people, person);
     }
     if (code == CONCLAVE_BAD_REQUEST) {
-        return fault_of(command, "the genesis names no chair with a key");
+        return audit_fault_of(command, "the genesis names no chair with a key");
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -192,7 +181,7 @@ static enum conclave_code take_genesis(struct command *command)
 }
 
 /* Checks that the command restores the cluster whose log precedes it. */
-static enum conclave_code check_restored(struct command *command, const struct genesis *genesis)
+static enum conclave_code check_restored(struct audit_case *command, const struct genesis *genesis)
 {
     const struct audit *audit = command->audit;
     const struct genesis_former *former = &genesis->former;
@@ -201,36 +190,43 @@ static enum conclave_code check_restored(struct command *command, const struct g
     merkle_root(&audit->replay.tree_before, &root);
     if (former->leaves != audit->replay.tree_before.size ||
         memcmp(former->root, root.bytes, sizeof root.bytes) != 0) {
-        return fault_of(command, "the cluster was restored with another record than the one before "
-                                 "this: the root is not the one that the chair signed");
+        return audit_fault_of(command,
+                              "the cluster was restored with another record than the one before "
+                              "this: the root is not the one that the chair signed");
     }
     if (memcmp(former->digest, audit->replay.digest_before, sizeof former->digest) != 0) {
-        return fault_of(command, "the cluster was restored with another state than the one before "
-                                 "this: the digest is not the one that the chair signed");
+        return audit_fault_of(command,
+                              "the cluster was restored with another state than the one before "
+                              "this: the digest is not the one that the chair signed");
     }
     if (former->count != summary->former_count + 1 ||
         memcmp(former->clusters, summary->former,
                summary->former_count * sizeof summary->former[0]) != 0 ||
         memcmp(former->clusters[summary->former_count], audit->cluster_id,
                sizeof audit->cluster_id) != 0) {
-        return fault_of(command, "the cluster was restored from the record of another one");
+        return audit_fault_of(command, "the cluster was restored from the record of another one");
     }
     return CONCLAVE_OK;
 }
 
 /* Applies a restore. The rest of the log belongs to the new cluster, with the same members. */
-static enum conclave_code take_restore(struct command *command, struct slice bytes)
+static enum conclave_code take_restore(struct audit_case *command, struct slice bytes)
 {
     struct audit *audit = command->audit;
     struct genesis genesis;
     enum conclave_code code = genesis_decode(&genesis, bytes, &command->error);
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NO_MEMORY ? code : fault_of(command, command->error.text);
+        return code == CONCLAVE_NO_MEMORY ? code : audit_fault_of(command, command->error.text);
     }
     audit->summary.signatures++;
-    if (audit_chair(audit, genesis.chair, genesis.chair_key.data) != CONCLAVE_OK) {
-        return fault_of(command, "the cluster was restored by somebody who was no chair, or with "
-                                 "another key than the chair's");
+    code = audit_chair(audit, genesis.chair, genesis.chair_key.data);
+    if (audit_is_failure(code)) {
+        return code;
+    }
+    if (code != CONCLAVE_OK) {
+        return audit_fault_of(command,
+                              "the cluster was restored by somebody who was no chair, or with "
+                              "another key than the chair's");
     }
     code = check_restored(command, &genesis);
     if (code != CONCLAVE_OK) {
@@ -249,157 +245,7 @@ static enum conclave_code take_restore(struct command *command, struct slice byt
     return audit_take_restored(audit, command->index, bytes);
 }
 
-enum conclave_code audit_take_asked(struct audit *audit, const msgpack_object *body)
-{
-    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
-    ASSERT(poll != NULL);
-    return audit_rights_hash_asked(
-        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
-}
-
-static enum conclave_code open_poll(struct command *command, struct audit_moment moment)
-{
-    struct audit *audit = command->audit;
-    const msgpack_object *body = command->envelope->body;
-    enum conclave_code code =
-        audit_polls_begin(&audit->polls, &audit->policies, moment, body, &command->error);
-    if (code == CONCLAVE_OK) {
-        code = audit_take_asked(audit, body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    codec_error_set(&command->error, "a question supersedes a decision that is not there");
-    return audit_links_begin(&audit->links, body);
-}
-
-static enum conclave_code close_poll(struct command *command, struct audit_moment moment,
-                                     bool cancel)
-{
-    struct audit *audit = command->audit;
-    const msgpack_object *body = command->envelope->body;
-    bool shown = audit->links.rules >= RULES_EARLY_END;
-    enum conclave_code code = audit_polls_end(&audit->polls, moment, body, cancel,
-                                              shown ? command->envelope->author : slice_of("", 0),
-                                              &command->error);
-    return code == CONCLAVE_OK
-               ? audit_settle(audit,
-                              audit_polls_find(&audit->polls, value_bytes(value_get(body, "id"))))
-               : code;
-}
-
-static enum conclave_code revoke(struct audit *audit, const msgpack_object *body)
-{
-    const struct audit_person *person =
-        audit_people_find(&audit->people, value_bytes(value_get(body, "id")));
-    if (person != NULL) {
-        audit_delegations_revoke(&audit->polls.delegations, person->number);
-    }
-    return audit_people_revoke(&audit->people, body);
-}
-
-/* Updates the auditor's records after an accepted command. */
-static enum conclave_code take_effect(struct command *command)
-{
-    struct audit *audit = command->audit;
-    const struct envelope *envelope = command->envelope;
-    struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
-    struct audit_person *person;
-    if (slice_is_text(envelope->kind, "ballot.cast")) {
-        audit->summary.ballots++;
-        return audit_polls_cast(&audit->polls, command->author, moment, envelope->body,
-                                &command->error);
-    }
-    if (slice_is_text(envelope->kind, "poll.open")) {
-        return open_poll(command, moment);
-    }
-    bool cancel = slice_is_text(envelope->kind, "poll.cancel");
-    if (cancel || slice_is_text(envelope->kind, "poll.close")) {
-        return close_poll(command, moment, cancel);
-    }
-    codec_error_set(&command->error, "an accepted %.*s does not fit what was before it",
-                    SHOWN(envelope->kind));
-    if (slice_is_text(envelope->kind, "policy.put")) {
-        return audit_policies_put(&audit->policies, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.admit")) {
-        return audit_people_admit(&audit->people, envelope->body, &person);
-    }
-    if (slice_is_text(envelope->kind, "member.update")) {
-        return audit_people_update(&audit->people, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.rotate-key")) {
-        return audit_people_rotate(&audit->people, command->author, command->signer,
-                                   envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.add-key")) {
-        return audit_people_add_key(&audit->people, command->author, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.remove-key")) {
-        return audit_people_remove_key(&audit->people, command->author, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.revoke")) {
-        return revoke(audit, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "delegation.set")) {
-        return audit_delegations_set(&audit->polls.delegations, &audit->people,
-                                     command->author->number, moment.time_ms, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "delegation.end")) {
-        return audit_delegations_end(&audit->polls.delegations, command->author->number,
-                                     envelope->body);
-    }
-    audit_times_take(&audit->times, envelope);
-    audit_links_take(&audit->links, envelope);
-    if (slice_is_text(envelope->kind, "cluster.upgrade")) {
-        return audit_policies_upgrade(&audit->policies, audit->links.rules);
-    }
-    if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
-        return audit_take_link(audit, command->bytes, true);
-    }
-    enum conclave_code code = audit_replaced_take(&audit->links, envelope);
-    return code == CONCLAVE_OK ? audit_tracks_take(&audit->tracks, envelope) : code;
-}
-
-/* Handles an accepted command that is no repeated copy. */
-static enum conclave_code take_accepted(struct command *command)
-{
-    const char *objection = audit_times_object(&command->audit->times, command->envelope);
-    if (objection != NULL) {
-        return fault_of(command, objection);
-    }
-    enum conclave_code code = audit_rights_take(&command->audit->rights, command->author,
-                                                command->audit->times.now_ms, command->envelope,
-                                                &command->error);
-    if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.submit")) {
-        code =
-            audit_take_submit(command->audit, command->author, command->envelope, &command->error);
-    }
-    if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.review")) {
-        code =
-            audit_take_review(command->audit, command->author, command->envelope, &command->error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = take_effect(command);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_journey_command(command->audit, command->envelope->kind, command->position);
-    }
-    if (audit_is_failure(code) || code == CONCLAVE_OK || command->audit->fault.found) {
-        return code;
-    }
-    return fault_of(command, command->error.text);
-}
-
-static enum conclave_code take_refused(struct command *command)
-{
-    enum conclave_code code = audit_rights_refuse(&command->audit->rights, command->author,
-                                                  command->audit->times.now_ms, command->envelope,
-                                                  command->code, &command->error);
-    return code == CONCLAVE_BAD_REQUEST ? fault_of(command, command->error.text) : code;
-}
-
-static enum conclave_code take_envelope(struct command *command)
+static enum conclave_code take_envelope(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
@@ -409,42 +255,33 @@ static enum conclave_code take_envelope(struct command *command)
     bool ok = command->code == CONCLAVE_OK;
     bool ours =
         slice_equal(envelope->cluster, slice_of(audit->cluster_id, sizeof audit->cluster_id));
-    command->author = audit_people_find(&audit->people, envelope->author);
+    enum conclave_code code = audit_member(audit, envelope->author, &command->author);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     if (ok && !ours) {
-        return fault_of(command, "a command that was signed for another cluster was accepted");
+        return audit_fault_of(command,
+                              "a command that was signed for another cluster was accepted");
     }
     if (ok && command->author == NULL) {
-        return fault_of(command, "a command was accepted whose author is not a member");
+        return audit_fault_of(command, "a command was accepted whose author is not a member");
     }
     if (command->author == NULL || !ours) {
         return CONCLAVE_OK; /* refused, so it has no effect */
     }
-    bool again = false;
-    enum conclave_code code = ok ? audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED,
-                                                      command->author->number, envelope, &again)
-                                 : CONCLAVE_OK;
+    bool again = ok && audit->key_checks[command->position].repeated;
+    if (ok && !audit->proof_only) {
+        code = audit_note_command(audit->replay.kv, AUDIT_SPACE_APPLIED, command->author->number,
+                                  envelope, &again);
+    }
     if (code == CONCLAVE_OK) {
         code = check_signature(command, command->author, ok && !again);
     }
-    if (code != CONCLAVE_OK || again) {
-        return code;
-    }
-    return ok ? take_accepted(command) : take_refused(command);
+    return code != CONCLAVE_OK || again || audit->proof_only ? code
+                                                             : audit_opinion_command(command);
 }
 
-/* Adds the polls that the cluster opened before the command. A command about a proposal can open a
- * poll itself. Such a poll is added before the next command, or at the end of the entry. */
-static enum conclave_code take_polls_before(const struct command *command)
-{
-    struct slice kind = command->envelope->kind;
-    bool opens = kind.size > 9 && memcmp(kind.data, "proposal.", 9) == 0;
-    return opens && command->position == 0
-               ? CONCLAVE_OK
-               : audit_take_requested(command->audit, command->index,
-                                      command->position - (opens ? 1 : 0));
-}
-
-static enum conclave_code take_command(struct command *command, struct slice bytes)
+static enum conclave_code take_command(struct audit_case *command, struct slice bytes)
 {
     struct envelope envelope;
     enum conclave_code code = envelope_decode(&envelope, bytes, &command->error);
@@ -453,7 +290,7 @@ static enum conclave_code take_command(struct command *command, struct slice byt
     }
     if (code != CONCLAVE_OK) {
         return command->code == CONCLAVE_OK
-                   ? fault_of(command, "a command was accepted that cannot be decoded")
+                   ? audit_fault_of(command, "a command was accepted that cannot be decoded")
                    : CONCLAVE_OK;
     }
     command->envelope = &envelope;
@@ -462,8 +299,11 @@ static enum conclave_code take_command(struct command *command, struct slice byt
     if (restores) {
         code = command->code == CONCLAVE_OK ? take_restore(command, bytes) : CONCLAVE_OK;
     } else {
-        code = take_polls_before(command);
+        code = command->audit->proof_only ? CONCLAVE_OK : audit_opinion_before(command);
         code = code == CONCLAVE_OK ? take_envelope(command) : code;
+    }
+    if (code == CONCLAVE_OK && command->audit->proof_only) {
+        code = audit_replayed_take(command);
     }
     command->envelope = NULL;
     envelope_close(&envelope);
@@ -516,11 +356,11 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
 static enum conclave_code take_commands(struct audit *audit, const struct audit_entry *entry)
 {
     for (uint32_t i = 0; i < entry->command_count; i++) {
-        struct command command = {.audit = audit,
-                                  .index = entry->index,
-                                  .position = i,
-                                  .bytes = entry->commands[i].bytes,
-                                  .code = entry->commands[i].code};
+        struct audit_case command = {.audit = audit,
+                                     .index = entry->index,
+                                     .position = i,
+                                     .bytes = entry->commands[i].bytes,
+                                     .code = entry->commands[i].code};
         enum conclave_code decided = i < audit->replay.command_count ? audit->replay.codes[i]
                                                                      : CONCLAVE_CODE_COUNT;
         if (decided != command.code) {
@@ -528,7 +368,7 @@ static enum conclave_code take_commands(struct audit *audit, const struct audit_
             (void)snprintf(text, sizeof text,
                            "the export says \"%s\" of this command; by the rules it is \"%s\"",
                            conclave_code_name(command.code), conclave_code_name(decided));
-            return fault_of(&command, text);
+            return audit_fault_of(&command, text);
         }
         audit->summary.commands++;
         audit->summary.refused += command.code != CONCLAVE_OK;
@@ -538,7 +378,7 @@ static enum conclave_code take_commands(struct audit *audit, const struct audit_
         }
         ASSERT(audit->key_checks[i].key_count == 0); /* audit_check_signature has taken it */
     }
-    return audit_take_requested(audit, entry->index, entry->command_count);
+    return CONCLAVE_OK;
 }
 
 /* Refuses commands outside of batches, where no node looks for them. */
@@ -556,17 +396,6 @@ static enum conclave_code check_content(struct audit *audit, const struct audit_
                : CONCLAVE_OK;
 }
 
-static enum conclave_code close_due(struct audit *audit, struct audit_moment moment,
-                                    struct slice id)
-{
-    const struct audit_poll *poll = audit_polls_find(&audit->polls, id);
-    if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = audit_polls_close_due(&audit->polls, moment, id);
-    return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
-}
-
 enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)
 {
     ASSERT(audit != NULL && entry != NULL && !audit->fault.found);
@@ -582,6 +411,7 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
         return code;
     }
     audit->batch_index = entry->index;
+    buffer_clear(&audit->replayed.new_keys);
     audit->summary.set_back = audit->times.was_set;
     if (!audit->has_cluster && entry->command_count > 0) {
         code = audit_take_nodes(audit, entry->index, entry->commands[0].bytes);
@@ -592,30 +422,19 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
     if (code != CONCLAVE_OK) {
         return code;
     }
-    audit_times_enter(&audit->times, entry->time_ms);
-    struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
-    audit->summary.entry_ms = moment.time_ms;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
-        code = close_due(audit, moment, entry->closes[i]);
-    }
+    audit->summary.entry_ms = audit->replay.entry_ms;
+    audit->replayed.within_entry = true;
+    code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
         code = audit_take_link(audit, entry->internal_commands[i], false);
-        if (code == CONCLAVE_OK) {
-            code = audit_journey_timers(audit, entry->internal_commands[i]);
-        }
     }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (code == CONCLAVE_OK) { /* before the tree, because their errors are more specific */
+        code = take_commands(audit, entry);
     }
-    /* Check these first, because their errors are more specific. */
-    code = take_commands(audit, entry);
-    if (code == CONCLAVE_OK) {
-        code = audit_journey_finish(audit);
+    if (code == CONCLAVE_OK && !audit->proof_only) {
+        code = audit_opinion_end(audit, entry);
     }
-    if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
-        return audit_fault_at(audit, entry->index,
-                              "log time by the entries' stamps is not the state's");
-    }
+    audit->replayed.within_entry = false;
     if (code == CONCLAVE_OK) {
         audit_note_covered(audit, entry->index);
         code = audit_check_tree(audit, entry->index);

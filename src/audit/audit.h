@@ -1,14 +1,19 @@
 /* The auditor: reads a complete exported log of a cluster, and trusts nothing in it.
  *
+ * The proof:
  *   - It verifies the signature of every command with the author's key at that place in the log.
  *   - It replays the log through the state machine, and compares each decision with the export
- *     (replay.h).
- *   - It recounts every poll from its ballots, with code that shares nothing with the nodes' code
- *     (people.h, rule.h, poll.h, roll.h, count.h), and compares the result with each published
- * decision.
+ *     (replay.h), and the tree with what the nodes have signed.
+ *
+ * The second opinion, from code that shares nothing with the nodes' code:
+ *   - It recounts every poll from its ballots (people.h, rule.h, poll.h, roll.h, count.h), and
+ *     compares the result with each published decision.
  *   - It checks that the author of each accepted command was allowed to send it, and that the
  *     command was possible at that place in the log (rights.h).
  *   - It checks that proposals took the steps of their tracks in order (travel.h).
+ *
+ * If a log fails the audit, but passes one with `proof_only`, then it is what the members signed
+ * and the nodes decided, and either the state machine or the auditor has a bug.
  *
  * Pass the entries in order (audit_entry), then the published decisions (audit_decision), then call
  * audit_finish. The first error ends the audit, and the fault has its place and reason. This code
@@ -121,6 +126,7 @@ struct audit_options {
      * audit. NULL: memory. */
     struct kv *store;
     struct paged *heap; /* for its records of members, polls and the like; NULL: memory */
+    bool proof_only;    /* give no second opinion, and take the keys from the replayed state */
 };
 
 /* Starts an audit. `cluster_id` (16 bytes) is the expected cluster, or NULL to accept the one in
@@ -156,7 +162,7 @@ enum conclave_code audit_covered(struct audit *audit, struct slice note,
 
 /* Checks that the member may sign as a chair at the end of the log, with this key. Errors:
  * UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a different key). */
-enum conclave_code audit_chair(const struct audit *audit, struct slice id,
+enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
 
 /* Checks that every decided question was published exactly once. */
@@ -169,7 +175,7 @@ enum conclave_code audit_finish(struct audit *audit) MUST_USE;
 enum conclave_code audit_query(const struct audit *audit, const char *method, struct slice params,
                                struct buffer *answer) MUST_USE;
 
-/* Returns the auditor's own record of a poll (poll.h), or NULL. */
+/* Returns the auditor's own record of a poll (poll.h), or NULL. With `proof_only` there is none. */
 const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
 
 /* Returns the auditor's record of a question with its links to others (links.h), or NULL. */

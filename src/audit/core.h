@@ -1,4 +1,4 @@
-/* Shared by audit.c and signed.c, which compares the log with what nodes have signed. */
+/* Shared by the files of the auditor. */
 #ifndef AUDIT_CORE_H
 #define AUDIT_CORE_H
 
@@ -11,7 +11,18 @@
 #include "audit/times.h"
 #include "audit/tracks.h"
 
+/* Stands in for the auditor's own records in an audit without a second opinion (replayed.c). */
+struct audit_replayed {
+    struct audit_person member; /* the result of the last audit_member */
+    struct buffer keys;         /* its keys */
+    bool within_entry;          /* the commands of the last replayed entry are being checked */
+    struct buffer new_keys;     /* the keys that the accepted ones have named so far */
+    char chair_role[1][LIMIT_LABEL_BYTES + 1];
+};
+
 struct audit {
+    bool proof_only;
+    struct audit_replayed replayed;
     bool has_cluster; /* genesis was read */
     bool wants_cluster;
     uint8_t wanted_id[AUTH_CLUSTER_ID_BYTES];
@@ -42,9 +53,46 @@ struct audit {
     struct audit_fault fault;
 };
 
-/* Records the first error. Returns NOT_PROVEN. */
+/* The command being processed. */
+struct audit_case {
+    struct audit *audit;
+    uint64_t index;
+    uint32_t position;
+    struct slice bytes;
+    enum conclave_code code; /* as exported and as replayed */
+    const struct envelope *envelope;
+    struct audit_person *author;
+    struct audit_key *signer; /* the key that signed a member.rotate-key */
+    struct codec_error error;
+};
+
+/* Record the first error. Return NOT_PROVEN. */
+enum conclave_code audit_fault_of(const struct audit_case *command, const char *text);
 enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
+
+/* The second opinion (opinion.c). The functions are called at the beginning of a replayed batch,
+ * before each command, for a member's command that is no repeated copy, and at the batch's end. */
+enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
+    MUST_USE;
+enum conclave_code audit_opinion_before(const struct audit_case *command) MUST_USE;
+enum conclave_code audit_opinion_command(struct audit_case *command) MUST_USE;
+enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry) MUST_USE;
+
+/* Finds a member as they are at the present place in the log. Sets `person` to NULL if there is no
+ * such member. Without a second opinion, the record comes from the replayed state, has only keys,
+ * status and the role of chair, and is valid until the next call. */
+enum conclave_code audit_member(struct audit *audit, struct slice id, struct audit_person **person)
+    MUST_USE;
+
+void audit_replayed_open(struct audit_replayed *replayed);
+void audit_replayed_close(struct audit_replayed *replayed);
+
+/* Notes the effects of a command on which the proof depends, if there is no second opinion. */
+enum conclave_code audit_replayed_take(const struct audit_case *command) MUST_USE;
+
+/* Counts the decisions in the replayed state. */
+enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
 
 /* Checks that a key of the person signed the command at this position of the present entry, or
  * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the

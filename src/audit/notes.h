@@ -11,6 +11,7 @@
  *   ROLL        roll, chunk             voters among 256 members            roll.c
  *   BALLOT      poll, member            answers and marks                   ballot.c
  *   COUNT       poll, question          figures, and the written count      poll.c
+ *   PUBLISHED   SHA-256 of the id       empty; only without second opinion  published.c
  *
  * The functions must be called outside of a transaction. All can return the errors of the store. */
 #ifndef AUDIT_NOTES_H
@@ -26,7 +27,8 @@ enum audit_space {
     AUDIT_SPACE_ROLL_HASH,
     AUDIT_SPACE_ROLL,
     AUDIT_SPACE_BALLOT,
-    AUDIT_SPACE_COUNT
+    AUDIT_SPACE_COUNT,
+    AUDIT_SPACE_PUBLISHED
 };
 
 struct audit_note_key {

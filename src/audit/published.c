@@ -4,6 +4,8 @@
 
 #include "audit/core.h"
 #include "audit/figures.h"
+#include "audit/notes.h"
+#include "base/sha256.h"
 #include "codec/writer.h"
 
 static enum conclave_code compare(struct audit *audit, const struct audit_published *published,
@@ -27,6 +29,26 @@ static enum conclave_code compare(struct audit *audit, const struct audit_publis
     return CONCLAVE_OK;
 }
 
+/* Queries the decision in the replayed state. The caller closes `tree`, also after an error. */
+static enum conclave_code ask_decision(const struct audit *audit,
+                                       const struct audit_published *published,
+                                       struct buffer *answer, struct codec_tree *tree)
+{
+    struct buffer params;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 2);
+    codec_write_text(&params, "poll");
+    codec_write_string(&params, published->poll);
+    codec_write_text(&params, "question");
+    codec_write_string(&params, published->question);
+    enum conclave_code code = params.status;
+    if (code == CONCLAVE_OK) {
+        code = audit_query(audit, "decision.get", buffer_slice(&params), answer);
+    }
+    buffer_close(&params);
+    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+}
+
 /* Compares the figures of a decision in the replayed state with the auditor's count. The caller of
  * audit_decision compares the replayed state with the published decision. */
 static enum conclave_code compare_state(struct audit *audit,
@@ -35,32 +57,18 @@ static enum conclave_code compare_state(struct audit *audit,
                                         struct slice counted)
 {
     struct audit_mismatch mismatch = {.path = ""};
-    struct buffer params;
     struct buffer answer;
     struct codec_tree tree = {0};
     if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0) {
         return CONCLAVE_OK;
     }
-    buffer_init(&params, LIMIT_FRAME_BYTES);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    codec_write_map(&params, 2);
-    codec_write_text(&params, "poll");
-    codec_write_string(&params, published->poll);
-    codec_write_text(&params, "question");
-    codec_write_string(&params, published->question);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = audit_query(audit, "decision.get", buffer_slice(&params), &answer);
-    }
-    if (code == CONCLAVE_OK) {
-        code = codec_parse(&tree, buffer_slice(&answer));
-    }
+    enum conclave_code code = ask_decision(audit, published, &answer, &tree);
     if (code == CONCLAVE_OK) {
         code = audit_figures_compare(counted, &tree.root, &mismatch);
     }
     codec_tree_close(&tree);
     buffer_close(&answer);
-    buffer_close(&params);
     return code != CONCLAVE_OK || mismatch.path[0] == '\0'
                ? code
                : audit_fault_at(audit, published->index,
@@ -88,9 +96,54 @@ static enum conclave_code compare_count(struct audit *audit,
     return code;
 }
 
+static enum conclave_code fault_undecided(struct audit *audit,
+                                          const struct audit_published *published)
+{
+    return audit_fault_at(audit, published->index,
+                          "decision %.*s/%.*s was published, but the log decides no such question",
+                          SHOWN(published->poll), SHOWN(published->question));
+}
+
+static enum conclave_code fault_twice(struct audit *audit, const struct audit_published *published)
+{
+    return audit_fault_at(audit, published->index, "decision %.*s/%.*s was published twice",
+                          SHOWN(published->poll), SHOWN(published->question));
+}
+
+/* Checks without a second opinion that the decision is in the replayed state, and is published
+ * once. The caller of audit_decision compares the two. */
+static enum conclave_code take_replayed(struct audit *audit,
+                                        const struct audit_published *published)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    uint8_t hash[SHA256_BYTES];
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = ask_decision(audit, published, &answer, &tree);
+    if (code == CONCLAVE_OK) {
+        sha256(value_bytes(value_get(&tree.root, "id")), hash);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    if (code != CONCLAVE_OK) {
+        return audit_is_failure(code) ? code : fault_undecided(audit, published);
+    }
+    const struct audit_note_key key =
+        audit_note_key_of(AUDIT_SPACE_PUBLISHED, slice_of(hash, sizeof hash), 0);
+    code = audit_note_read(audit->replay.kv, key, NULL);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code == CONCLAVE_OK ? fault_twice(audit, published) : code;
+    }
+    audit->summary.decisions++;
+    return audit_note_write(audit->replay.kv, key, slice_of("", 0));
+}
+
 enum conclave_code audit_decision(struct audit *audit, const struct audit_published *published)
 {
     ASSERT(audit != NULL && published != NULL && !audit->fault.found);
+    if (audit->proof_only) {
+        return take_replayed(audit, published);
+    }
     struct audit_poll *poll = audit_polls_find(&audit->polls, published->poll);
     unsigned q = 0;
     while (poll != NULL && q < poll->question_count &&
@@ -98,10 +151,7 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
         q++;
     }
     if (poll == NULL || q == poll->question_count || poll->state == AUDIT_POLL_OPEN) {
-        return audit_fault_at(
-            audit, published->index,
-            "decision %.*s/%.*s was published, but the log decides no such question",
-            SHOWN(published->poll), SHOWN(published->question));
+        return fault_undecided(audit, published);
     }
     if (published->index != poll->closed_index) {
         return audit_fault_at(
@@ -111,8 +161,7 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
             (unsigned long long)published->index, (unsigned long long)poll->closed_index);
     }
     if (poll->questions[q].published) {
-        return audit_fault_at(audit, published->index, "decision %.*s/%.*s was published twice",
-                              SHOWN(published->poll), SHOWN(published->question));
+        return fault_twice(audit, published);
     }
     poll->questions[q].published = true;
     audit->summary.decisions++;
@@ -142,14 +191,19 @@ enum conclave_code audit_finish(struct audit *audit)
     if (audit->note_waits) {
         return audit_fault_at(audit, audit->founded_index, "%s", audit->no_note.text);
     }
+    enum conclave_code code = audit->proof_only ? audit_replayed_count(audit, &decided)
+                                                : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     if (decided != audit->summary.decisions) {
         return audit_fault_at(
             audit, 0, "the log decides %llu questions; %llu decisions were published",
             (unsigned long long)decided, (unsigned long long)audit->summary.decisions);
     }
-    enum conclave_code code = audit_check_people(audit);
-    if (code == CONCLAVE_OK) {
-        code = audit_check_travel(audit);
+    if (!audit->proof_only) {
+        code = audit_check_people(audit);
+        code = code == CONCLAVE_OK ? audit_check_travel(audit) : code;
     }
     return code == CONCLAVE_OK ? audit_check_tree_end(audit) : code;
 }

@@ -73,6 +73,7 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
     replaying->time_ms = time_ms;
     replaying->batch = batch;
     struct audit_replay *replay = replaying->replay;
+    replay->entry_ms = time_ms;
     tree_append_begin(&replay->append, &replay->kept, replaying->index, time_ms);
     if (batch->close_count > 0) {
         struct buffer *leaf = &replay->leaf;
@@ -97,6 +98,9 @@ static void on_reply(void *context, const struct model_decided *decided)
 {
     struct replaying *replaying = context;
     replaying->decided++;
+    if (replaying->replay->key_checks != NULL) {
+        replaying->replay->key_checks[decided->position].repeated = decided->repeated;
+    }
     struct buffer *buffer = &replaying->replay->leaf;
     uint8_t envelope[LEAF_DIGEST_BYTES];
     uint8_t reply[AUTH_SHA256_BYTES];

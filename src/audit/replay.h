@@ -49,6 +49,7 @@ struct audit_travels {
  * accepted, the state machine only names the keys that it would try. */
 struct audit_key_check {
     bool accepted;      /* by the export; set before the replay */
+    bool repeated;      /* by the replay: the command is a copy of an earlier one */
     uint32_t key_count; /* 0: the state machine has left no check to the auditor */
     uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
 };
@@ -61,7 +62,8 @@ struct audit_replay {
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
-    uint64_t time_ms; /* log time after the entry */
+    uint64_t entry_ms; /* log time of the entry */
+    uint64_t time_ms;  /* log time after the entry */
     struct audit_opened opened;
     struct audit_travels travels;
 

@@ -17,19 +17,24 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
     return audit->note.status;
 }
 
-/* Trusts the author of a link if they are a chair at the end of the log, and signed it with a key
- * in force. */
-static void trust_chair(struct audit *audit, const struct signers_link *link)
+/* Makes `signers` trust the key with which the author of a link signed it. With `now`, only if the
+ * author is a chair and the key is in force. Otherwise tries all keys that the author has had. */
+static enum conclave_code trust_chair(struct audit *audit, struct audit_signers *signers,
+                                      const struct signers_link *link, bool now)
 {
-    const struct audit_person *chair =
-        audit_people_find(&audit->people, slice_of_text(link->chair));
-    const struct audit_key *key =
-        chair == NULL ? NULL
-                      : audit_people_signer(chair, link->envelope, link->signature.data, false);
-    if (key != NULL && audit_chair(audit, slice_of_text(link->chair), key->bytes) == CONCLAVE_OK) {
-        memcpy(audit->signers.chairs[1].key, key->bytes, AUTH_PUBLIC_KEY_BYTES);
-        audit->signers.chair_count = 2;
+    struct audit_person *chair;
+    enum conclave_code code = audit_member(audit, slice_of_text(link->chair), &chair);
+    if (code != CONCLAVE_OK || chair == NULL) {
+        return code;
     }
+    const struct audit_key *key =
+        audit_people_signer(chair, link->envelope, link->signature.data, !now);
+    bool is_chair = chair->active && audit_labels_have(&chair->roles, "", slice_of_text("chair"));
+    if (key != NULL && (is_chair || !now)) {
+        memcpy(signers->chairs[1].key, key->bytes, AUTH_PUBLIC_KEY_BYTES);
+        signers->chair_count = 2;
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)
@@ -47,10 +52,12 @@ enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)
         return CONCLAVE_OK; /* the log already had it */
     }
     if (code == CONCLAVE_OK) {
-        trust_chair(audit, &link);
+        code = trust_chair(audit, &audit->signers, &link, true);
+    }
+    if (code == CONCLAVE_OK) {
         code = audit_signers_follow(&audit->signers, bytes, &error);
     }
-    return code == CONCLAVE_OK || code == CONCLAVE_NO_MEMORY
+    return code == CONCLAVE_OK || audit_is_failure(code)
                ? code
                : audit_fault_at(audit, 0, "%s", error.text);
 }
@@ -100,14 +107,14 @@ enum conclave_code audit_take_link(struct audit *audit, struct slice bytes, bool
     enum conclave_code code =
         signers_read_link(&link, bytes, audit->signers.nodes.cluster_id, &error);
     if (code == CONCLAVE_OK && by_chair) { /* the command was accepted, so its author is a chair */
-        trust_chair(audit, &link);
+        code = trust_chair(audit, &audit->signers, &link, false);
     }
     if (code == CONCLAVE_OK && link.by_chair == by_chair &&
         signers_may_succeed(&link, &audit->signers.set)) {
         code = audit_signers_follow(&audit->signers, bytes, &error);
     }
     if (code != CONCLAVE_OK) { /* another internal command, or one that the state machine ignores */
-        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK;
+        return audit_is_failure(code) ? code : CONCLAVE_OK;
     }
     return prove_note(audit);
 }
@@ -266,18 +273,6 @@ void audit_founders(const struct audit *audit, struct audit_signers *signers)
     *signers = audit->founders;
 }
 
-/* Returns the key with which the chair signed a link, or NULL. Tries all keys that the chair has
- * had. */
-static const uint8_t *find_chair_key(const struct audit *audit, const struct signers_link *link)
-{
-    const struct audit_person *chair =
-        audit_people_find(&audit->people, slice_of_text(link->chair));
-    const struct audit_key *key =
-        chair == NULL ? NULL
-                      : audit_people_signer(chair, link->envelope, link->signature.data, true);
-    return key == NULL ? NULL : key->bytes;
-}
-
 enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signers,
                                 struct slice bytes)
 {
@@ -285,15 +280,13 @@ enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signe
     struct signers_link link;
     struct codec_error error;
     enum conclave_code code = signers_read_link(&link, bytes, signers->nodes.cluster_id, &error);
-    const uint8_t *key = code == CONCLAVE_OK && link.by_chair ? find_chair_key(audit, &link) : NULL;
-    if (key != NULL) {
-        memcpy(signers->chairs[1].key, key, AUTH_PUBLIC_KEY_BYTES);
-        signers->chair_count = 2;
+    if (code == CONCLAVE_OK && link.by_chair) {
+        code = trust_chair(audit, signers, &link, false);
     }
     if (code == CONCLAVE_OK) {
         code = audit_signers_follow(signers, bytes, &error);
     }
-    return code == CONCLAVE_OK || code == CONCLAVE_NO_MEMORY
+    return code == CONCLAVE_OK || audit_is_failure(code)
                ? code
                : audit_fault_at(audit, 0, "%s", error.text);
 }

@@ -122,7 +122,7 @@ _conclave() {
     backup) words="save inspect verify" ;;
     backup/save) options+=" --incremental --fast --force" ;;
     backup/verify) options+=" --cluster" ;;
-    restore) options+=" --node --out --name --tls --cluster" ;;
+    restore) options+=" --node --out --name --tls --cluster --despite-entry" ;;
     receipt) options+=" --index --position --request --pending --out --cluster" ;;
     verify) options+=" --export --cluster --public-key --chair-key" ;;
     audit) options+=" --receipts --cluster" ;;

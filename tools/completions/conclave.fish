@@ -425,6 +425,7 @@ complete -c conclave -n '__fish_seen_subcommand_from restore' -l out -x -d 'The 
 complete -c conclave -n '__fish_seen_subcommand_from restore' -l name -x -d 'The cluster\'s name (default: the name in the backup)'
 complete -c conclave -n '__fish_seen_subcommand_from restore' -l tls -d 'Encrypt all connections, and make the certificates (default if an address is not loopback)'
 complete -c conclave -n '__fish_seen_subcommand_from restore' -l cluster -x -d 'The id of the cluster in the backup, 32 hex digits (CONCLAVE_CLUSTER)'
+complete -c conclave -n '__fish_seen_subcommand_from restore' -l despite-entry -x -d 'Go on although the auditor\'s second opinion differs at this log entry'
 complete -c conclave -n __fish_use_subcommand -a receipt -d 'Get a receipt: the proof that your ballot is in the log'
 complete -c conclave -n '__fish_seen_subcommand_from receipt' -l index -x -d 'The command\'s log entry'
 complete -c conclave -n '__fish_seen_subcommand_from receipt' -l position -x -d 'The command\'s position in the entry, from 0 (default 0)'

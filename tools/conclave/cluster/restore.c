@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
+#include "base/decimal.h"
 #include "base/memory.h"
 #include "base/plural.h"
 #include "cluster/backup.h"
@@ -31,6 +32,8 @@ struct restoring {
     struct genesis_former former;
     char name[LIMIT_NAME_BYTES + 1];
     char backup[CLI_PATH_BYTES]; /* absolute path */
+    uint64_t despite_index;      /* --despite-entry; 0: not given */
+    bool disputed;
 };
 
 /* Checks that the directory is empty or does not exist. Otherwise files of another cluster could be
@@ -104,7 +107,7 @@ static int read_head(struct cli *cli, struct restoring *restoring)
     return init_check_name(cli, restoring->name);
 }
 
-static int check_chair(struct cli *cli, const struct audit *audit)
+static int check_chair(struct cli *cli, struct audit *audit)
 {
     enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
     switch (code) {
@@ -118,13 +121,36 @@ static int check_chair(struct cli *cli, const struct audit *audit)
         return cli_error(cli, code, "name the key file that was valid when the backup was made",
                          "in this backup, \"%s\" has another key than %s", cli->author,
                          cli->key_path);
-    default:
+    case CONCLAVE_NOT_ACTIVE:
+    case CONCLAVE_NOT_CHAIR:
         return cli_error(
             cli, code,
             "a chair must sign the restored cluster: name the chair's key file with --key FILE",
             "\"%s\", the owner of the key %s, is not an active chair in this backup", cli->author,
             cli->key_path);
+    default:
+        return cli_error(cli, code, NULL, "cannot read the chairs of the backup: %s",
+                         conclave_code_text(code));
     }
+}
+
+/* Refuses a backup that the auditor's second opinion disputes, unless the chair has named the
+ * entry. */
+static int check_dispute(struct cli *cli, struct restoring *restoring,
+                         const struct verify_fault *dispute)
+{
+    char hint[320];
+    restoring->disputed = dispute != NULL;
+    if (dispute == NULL || dispute->index == restoring->despite_index) {
+        return 0;
+    }
+    snprintf(hint, sizeof hint,
+             "signatures, decisions and roots are proven, so the nodes or the auditor have a bug. "
+             "To restore what the nodes decided, add --despite-entry %" PRIu64,
+             dispute->index);
+    return cli_error(cli, CONCLAVE_NOT_PROVEN, hint,
+                     "the auditor's second opinion differs at entry %" PRIu64 ": %s",
+                     dispute->index, dispute->text);
 }
 
 /* Decides the command as the nodes will. */
@@ -146,14 +172,18 @@ static int try_command(struct cli *cli, struct audit *audit, const struct init *
 }
 
 /* Creates the new cluster. Called when the backup is proven. */
-static int make_cluster(struct cli *cli, struct audit *audit, void *context)
+static int make_cluster(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
+                        void *context)
 {
     struct restoring *restoring = context;
     struct genesis_former *former = &restoring->former;
     struct init *init = &restoring->init;
     struct audit_summary summary;
     audit_summary(audit, &summary);
-    int status = check_chair(cli, audit);
+    int status = check_dispute(cli, restoring, dispute);
+    if (status == 0) {
+        status = check_chair(cli, audit);
+    }
     if (status != 0) {
         return status;
     }
@@ -200,6 +230,11 @@ static void print_restored(const struct cli *cli, const struct restoring *restor
         output_field(&cli->output, "backup", restoring->backup);
         output_field(&cli->output, "up to", place);
         output_field(&cli->output, "was", before == NULL ? "" : before);
+        if (restoring->disputed) {
+            snprintf(place, sizeof place, "the auditor's second opinion on entry %" PRIu64,
+                     restoring->despite_index);
+            output_field(&cli->output, "despite", place);
+        }
         if (former->recovered) {
             char text[160];
             char node[32] = "an unknown node";
@@ -244,6 +279,14 @@ static int take_options(struct cli *cli, struct restoring *restoring)
     init->tls = args_given(&cli->args, "tls");
     if (init->out == NULL) {
         return cli_usage(cli, "--out DIR is needed: the directory for the new cluster's files");
+    }
+    const char *despite = args_text(&cli->args, "despite-entry");
+    if (despite != NULL &&
+        (!decimal_parse_u64(despite, &restoring->despite_index) || restoring->despite_index == 0)) {
+        return cli_usage(
+            cli,
+            "--despite-entry needs the log index that `conclave backup verify` names, not \"%s\"",
+            despite);
     }
     int status = init_take_nodes(cli, init);
     return status == 0 ? take_backup(cli, restoring, args_word(&cli->args, 0)) : status;
@@ -308,6 +351,9 @@ static const struct args_option restore_options[] = {
     {.name = "cluster",
      .argument = "ID",
      .help = "The id of the cluster in the backup, 32 hex digits (CONCLAVE_CLUSTER)"},
+    {.name = "despite-entry",
+     .argument = "INDEX",
+     .help = "Go on although the auditor's second opinion differs at this log entry"},
     ARGS_END};
 
 static const struct command restore_commands[] = {
@@ -320,7 +366,10 @@ static const struct command restore_commands[] = {
          "and an empty data directory, and continues from the end of the backup. The new cluster "
          "has all members, polls, ballots and decisions of the backup. Commands decided after the "
          "backup are missing. The cluster has a new id, so that it cannot be confused with the old "
-         "one. Its log records the restore, the old cluster's id and the chair. Exit status: 1 if "
+         "one. Its log records the restore, the old cluster's id and the chair. If only the "
+         "auditor's second opinion differs (`backup verify` ends with status 9), the command needs "
+         "--despite-entry with the disputed entry. A wrong checksum, signature, decision or root "
+         "is never accepted. Exit status: 1 if "
          "the backup is not proven, 2 if it is not a backup or the command is wrong, 3 if a file "
          "does not exist, 4 if the key is not a chair's.",
      .examples = "conclave restore hive.backup --key alice.key --out ./hive-2 \\\n"

@@ -239,14 +239,16 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
     codec_write_text(&params, question);
     json_t *decision = ask(audit, "decision.get", &params);
     const struct audit_poll *of = audit_poll(audit, slice_of_text(poll));
-    if (decision == NULL || matter == NULL || of == NULL) {
-        json_decref(decision);
+    if (decision == NULL) {
         return NULL;
     }
     (void)json_object_del(decision,
                           "applied"); /* belongs to the query's answer, not to the decision */
     int failed = json_object_set_new(decision, "schema", json_string("conclave.decision.v1"));
-    return whole(decision, failed | set_links(decision, matter) | set_early(decision, of));
+    if (matter != NULL && of != NULL) {
+        failed |= set_links(decision, matter) | set_early(decision, of);
+    }
+    return whole(decision, failed);
 }
 
 json_t *readable_cluster(const struct audit *audit)

@@ -32,8 +32,8 @@ bool readable_differs(const json_t *shown, const json_t *derived,
 json_t *readable_entry(const struct audit_entry *entry, const struct audit_summary *summary,
                        bool dated, const char *term, const char *type);
 
-/* Returns the line of a decision with the auditor's own links. Returns NULL if memory runs out or
- * the log has no such decision. */
+/* Returns the line of a decision with the auditor's own links, if it gives a second opinion.
+ * Returns NULL if memory runs out or the log has no such decision. */
 json_t *readable_decision(const struct audit *audit, const char *poll, const char *question);
 
 /* Returns the answer of a node with this log to cluster.get, or NULL if memory runs out. */

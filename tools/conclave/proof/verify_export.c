@@ -7,6 +7,9 @@
  * end line (the file was cut off), and a fault that the auditor finds (reported with the log
  * index).
  *
+ * After a fault the file is read again, without the auditor's second opinion. If it passes then,
+ * the fault is only a dispute between the auditor and the state machine.
+ *
  * This thread reads and replays the log. Signatures are checked on all processors, a little later
  * (verify_signatures.h). */
 #include "proof/verify_export.h"
@@ -15,8 +18,10 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "audit/receipt.h"
+#include "audit/replay.h"
 #include "base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/readable.h"
@@ -28,7 +33,23 @@
 
 #define HINT "compare the file with another node's export, and with receipts of voters"
 
-static int print_fault(struct verify *verify)
+/* Ends this reading with a fault at the entry `index`, or at no entry if that is 0. */
+__attribute__((format(printf, 4, 5))) static int refuse(struct verify *verify,
+                                                        enum conclave_code code, uint64_t index,
+                                                        const char *format, ...)
+{
+    struct audit_summary summary;
+    audit_totals(verify->audit, &summary);
+    verify->fault->code = code;
+    verify->fault->index = index > 0 ? index : summary.last_index;
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(verify->fault->text, sizeof verify->fault->text, format, arguments);
+    va_end(arguments);
+    return conclave_code_exit_status(code);
+}
+
+static int take_fault(struct verify *verify)
 {
     const struct audit_fault *fault = audit_fault(verify->audit);
     char where[64] = "";
@@ -38,7 +59,7 @@ static int print_fault(struct verify *verify)
     } else if (fault->index > 0) {
         snprintf(where, sizeof where, "log %" PRIu64 ": ", fault->index);
     }
-    return cli_error(verify->cli, CONCLAVE_NOT_PROVEN, HINT, "%s%s", where, fault->text);
+    return refuse(verify, CONCLAVE_NOT_PROVEN, fault->index, "%s%s", where, fault->text);
 }
 
 int verify_settle(struct verify *verify)
@@ -47,7 +68,7 @@ int verify_settle(struct verify *verify)
     progress_end(&verify->progress);
     if (wrong != NULL) {
         (void)audit_signature_fault(verify->audit, wrong);
-        return print_fault(verify);
+        return take_fault(verify);
     }
     return verify_scratch_failure(&verify->scratch) == CONCLAVE_OK
                ? 0
@@ -63,11 +84,12 @@ int verify_out_of_memory(struct verify *verify)
 int verify_bad_line(struct verify *verify, const char *what)
 {
     int status = verify_settle(verify);
-    return status != 0
-               ? status
-               : cli_error(verify->cli, CONCLAVE_NOT_PROVEN,
-                           "export the log again: this file can be neither proven nor refuted",
-                           "%s:%" PRIu64 ": %s", verify->path, verify->line, what);
+    if (status != 0) {
+        return status;
+    }
+    verify->fault->of_form = true;
+    return refuse(verify, CONCLAVE_NOT_PROVEN, 0, "%s:%" PRIu64 ": %s", verify->path, verify->line,
+                  what);
 }
 
 int verify_conclude(struct verify *verify, enum conclave_code code)
@@ -76,10 +98,9 @@ int verify_conclude(struct verify *verify, enum conclave_code code)
     if (code == CONCLAVE_OK || status != 0) {
         return status;
     }
-    return code == CONCLAVE_NOT_PROVEN
-               ? print_fault(verify)
-               : cli_error(verify->cli, code, NULL, "%s:%" PRIu64 ": %s", verify->path,
-                           verify->line, conclave_code_text(code));
+    return code == CONCLAVE_NOT_PROVEN ? take_fault(verify)
+                                       : refuse(verify, code, 0, "%s:%" PRIu64 ": %s", verify->path,
+                                                verify->line, conclave_code_text(code));
 }
 
 int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, json_t *derived)
@@ -101,9 +122,9 @@ int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, j
     } else {
         snprintf(where, sizeof where, "the line %s", convert_text(shown, "schema"));
     }
-    return cli_error(verify->cli, CONCLAVE_NOT_PROVEN, HINT,
-                     "%s: \"%s\" shows %s, but the signed bytes give %s", where, difference.where,
-                     difference.shown, difference.derived);
+    return refuse(verify, CONCLAVE_NOT_PROVEN, index,
+                  "%s: \"%s\" shows %s, but the signed bytes give %s", where, difference.where,
+                  difference.shown, difference.derived);
 }
 
 void verify_doubt(struct verify *verify, const char *format, ...)
@@ -192,11 +213,12 @@ static int read_lines(struct verify *verify)
 {
     struct slice line;
     enum conclave_code code = CONCLAVE_OK;
-    verify->progress = (struct progress){.output = &verify->cli->output,
-                                         .clock = &clock_system,
-                                         .action = "verifying",
-                                         .items = "commands",
-                                         .total = verify->input.source.size_bytes};
+    verify->progress = (struct progress){
+        .output = &verify->cli->output,
+        .clock = &clock_system,
+        .action = verify->dispute == NULL ? "verifying" : "verifying without the second opinion",
+        .items = "commands",
+        .total = verify->input.source.size_bytes};
     progress_begin(&verify->progress);
     while (!verify_signatures_failed(verify->signatures) &&
            (code = verify_input_next(&verify->input, &line)) == CONCLAVE_OK) {
@@ -269,8 +291,12 @@ static int run_audit(struct verify *verify)
     const struct verify_wish *wish = verify->wish;
     const struct audit_options options = {.cluster_id = wish->cluster_id,
                                           .store = verify->scratch.store,
-                                          .heap = verify->scratch.heap};
-    int status = verify_conclude(verify, audit_open_with(&options, &verify->audit));
+                                          .heap = verify->scratch.heap,
+                                          .proof_only = verify->dispute != NULL};
+    if (audit_open_with(&options, &verify->audit) != CONCLAVE_OK) {
+        return verify_out_of_memory(verify);
+    }
+    int status = 0;
     for (size_t i = wish->first_receipt; status == 0 && i < cli->args.word_count; i++) {
         status = expect_receipt(verify, args_word(&cli->args, i), wish->cluster_id);
     }
@@ -283,7 +309,7 @@ static int run_audit(struct verify *verify)
     if (status != 0) {
         return status;
     }
-    return wish->proven != NULL ? wish->proven(cli, verify->audit, wish->context)
+    return wish->proven != NULL ? wish->proven(cli, verify->audit, verify->dispute, wish->context)
                                 : verify_print(verify);
 }
 
@@ -306,15 +332,18 @@ static int open_and_run(struct verify *verify)
     return status;
 }
 
-int verify_export(struct cli *cli, const struct verify_wish *wish)
+/* Reads the file once. A fault of the file is returned in `fault`, and not printed. */
+static int read_file(struct cli *cli, const struct verify_wish *wish,
+                     const struct verify_fault *dispute, struct verify_fault *fault)
 {
-    ASSERT(cli != NULL && wish != NULL && cli->args.word_count >= wish->first_receipt);
     struct verify *verify = memory_allocate_zeroed(1, sizeof *verify);
     if (verify == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
     }
     verify->cli = cli;
     verify->wish = wish;
+    verify->dispute = dispute;
+    verify->fault = fault;
     verify->path = wish->path;
     verify->doubts = json_array();
     backup_hash_begin(&verify->hash);
@@ -330,4 +359,49 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     buffer_close(&verify->commands);
     memory_free(verify);
     return status;
+}
+
+static bool can_read_again(const char *path)
+{
+    struct stat status;
+    return strcmp(path, "-") != 0 && stat(path, &status) == 0 &&
+           (S_ISREG(status.st_mode) || S_ISDIR(status.st_mode));
+}
+
+static int print_fault(struct cli *cli, const struct verify_fault *fault, const char *hint)
+{
+    if (fault->of_form) {
+        hint = "export the log again: this file can be neither proven nor refuted";
+    }
+    return cli_error(cli, fault->code, fault->code == CONCLAVE_NOT_PROVEN ? hint : NULL, "%s",
+                     fault->text);
+}
+
+int verify_export(struct cli *cli, const struct verify_wish *wish)
+{
+    ASSERT(cli != NULL && wish != NULL && cli->args.word_count >= wish->first_receipt);
+    struct verify_fault first = {.code = CONCLAVE_OK};
+    struct verify_fault second = {.code = CONCLAVE_OK};
+    int status = read_file(cli, wish, NULL, &first);
+    if (first.code == CONCLAVE_OK) {
+        return status;
+    }
+    if (first.of_form || audit_is_failure(first.code)) {
+        return print_fault(cli, &first, HINT);
+    }
+    if (!can_read_again(wish->path)) {
+        return print_fault(cli, &first,
+                           HINT ". To learn whether only the auditor's second opinion differs, "
+                                "verify a file instead of a pipe");
+    }
+    status = read_file(cli, wish, &first, &second);
+    if (second.code == CONCLAVE_OK) {
+        return status;
+    }
+    if (strcmp(first.text, second.text) == 0) {
+        return print_fault(cli, &first, HINT);
+    }
+    char hint[sizeof second.text + sizeof HINT + 64];
+    snprintf(hint, sizeof hint, HINT ". It also fails without the second opinion: %s", second.text);
+    return print_fault(cli, &first, hint);
 }

@@ -9,13 +9,25 @@
 /* The exit status if nothing is wrong, but not everything is proven. */
 #define VERIFY_IN_PART 8
 
+/* The exit status if the proof holds, but the auditor's second opinion differs (audit/audit.h). */
+#define VERIFY_DISPUTED 9
+
+/* A reason not to accept a file. */
+struct verify_fault {
+    enum conclave_code code; /* OK: there is none */
+    bool of_form;            /* a line is invalid, whatever the auditor thinks */
+    uint64_t index;          /* the log entry; the last one that was read, if none is to blame */
+    char text[CLI_PATH_BYTES + AUDIT_FAULT_BYTES];
+};
+
 struct verify_wish {
     const char *path;          /* "-": standard input */
     const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
     size_t first_receipt;      /* the arguments from this one on are receipts */
-    /* Called instead of printing the result if nothing is wrong. Returns the exit status. May be
-     * NULL. */
-    int (*proven)(struct cli *cli, struct audit *audit, void *context);
+    /* Called instead of printing the result if the proof holds. `dispute` is the objection of the
+     * second opinion, or NULL. Returns the exit status. May be NULL. */
+    int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
+                  void *context);
     void *context;
 };
 

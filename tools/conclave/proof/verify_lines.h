@@ -35,6 +35,8 @@ struct verify {
     struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
+    const struct verify_fault *dispute; /* of the first reading; if set, only the proof is run */
+    struct verify_fault *fault;         /* of this reading; verify_export prints it */
     bool backup;
     json_t *head, *checkpoint; /* the parsed lines; NULL: missing */
     uint64_t last_term, last_stamp_ms;
@@ -52,17 +54,17 @@ struct verify {
     uint8_t internal_bytes[LIMIT_BATCH_NOTICES][LIMIT_NOTICE_BYTES];
 };
 
-/* Each of these returns 0, or prints the error and returns the exit status. */
+/* Each of these returns 0, or reports the error and returns the exit status. */
 
-/* Waits for the checks of signatures so far, and prints a wrong one, or a failure of the temporary
- * file. Either comes before whatever was found after it. So the functions that print errors call
+/* Waits for the checks of signatures so far, and reports a wrong one, or a failure of the temporary
+ * file. Either comes before whatever was found after it. So the functions that report errors call
  * this first. */
 int verify_settle(struct verify *verify) MUST_USE;
 
 int verify_out_of_memory(struct verify *verify) MUST_USE;
 int verify_bad_line(struct verify *verify, const char *what) MUST_USE;
 
-/* Prints the fault that the auditor found, if `code` is not OK. */
+/* Reports the fault that the auditor found, if `code` is not OK. */
 int verify_conclude(struct verify *verify, enum conclave_code code) MUST_USE;
 
 /* Compares a line with the values derived from signed bytes. Takes the reference to `derived`
@@ -82,8 +84,7 @@ int verify_decision(struct verify *verify, const json_t *json) MUST_USE;
 /* Names of the unsigned members of a backup's first line, ended by NULL. */
 extern const char *const verify_unsigned_of_backups[];
 
-/* Prints the result if nothing is wrong. Returns 0, or VERIFY_IN_PART if not everything is
- * proven. */
+/* Prints the result if the proof holds. Returns 0, VERIFY_IN_PART or VERIFY_DISPUTED. */
 int verify_print(const struct verify *verify) MUST_USE;
 
 /* Records a value that is shown but cannot be proven, although nothing contradicts it. */

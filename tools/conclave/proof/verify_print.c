@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/plural.h"
 #include "frame/format.h"
+#include "frame/text.h"
 #include "json/convert.h"
 #include "proof/verify_lines.h"
 
@@ -17,7 +18,8 @@ const char *const verify_unsigned_of_backups[] = {"taken",   "node",     "from_s
 
 static bool is_whole(const struct verify *verify, const struct audit_summary *summary)
 {
-    return summary->final_size == summary->leaves && verify->doubt_count == 0;
+    return summary->final_size == summary->leaves && verify->doubt_count == 0 &&
+           verify->dispute == NULL;
 }
 
 /* Describes which entries a majority of the nodes has signed. */
@@ -44,8 +46,27 @@ static void write_reach(const struct verify *verify, const struct audit_summary 
     }
 }
 
-static void print_counts(const struct output *output, const struct audit_summary *summary)
+static void print_dispute(const struct verify *verify)
 {
+    const struct output *output = &verify->cli->output;
+    output_print(output, OUTPUT_NOTICE,
+                 "  the auditor's second opinion differs at entry %" PRIu64 ": ",
+                 verify->dispute->index);
+    output_safe(output, OUTPUT_NOTICE, verify->dispute->text);
+    output_print(output, OUTPUT_PLAIN,
+                 "\n  the nodes or the auditor have a bug: please report it. The rest has no "
+                 "second opinion\n");
+    if (verify->backup) {
+        output_print(output, OUTPUT_PLAIN,
+                     "  `conclave restore` accepts this backup only with --despite-entry %" PRIu64
+                     "\n",
+                     verify->dispute->index);
+    }
+}
+
+static void print_counts(const struct verify *verify, const struct audit_summary *summary)
+{
+    const struct output *output = &verify->cli->output;
     output_print(output, OUTPUT_PLAIN,
                  "  " PLURAL_FORMAT ", " PLURAL_FORMAT " (%" PRIu64
                  " refused), each decided as the rules say\n",
@@ -53,6 +74,10 @@ static void print_counts(const struct output *output, const struct audit_summary
                  PLURAL(summary->commands, "command", "commands"), summary->refused);
     output_print(output, OUTPUT_PLAIN, "  " PLURAL_FORMAT " checked\n",
                  PLURAL(summary->signatures, "signature", "signatures"));
+    if (verify->dispute != NULL) {
+        print_dispute(verify);
+        return;
+    }
     output_print(
         output, OUTPUT_PLAIN,
         "  " PLURAL_FORMAT " in " PLURAL_FORMAT " recounted, " PLURAL_FORMAT "\n",
@@ -157,6 +182,14 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     }
     (void)json_object_set_new(object, "whole", json_boolean(is_whole(verify, summary)));
     (void)json_object_set_new(object, "reach", json_string(reach));
+    if (verify->dispute != NULL) {
+        char *safe = text_safe_copy(slice_of_text(verify->dispute->text), TEXT_ONE_LINE);
+        (void)json_object_set_new(object, "disputed",
+                                  json_pack("{s:o, s:s?}", "index",
+                                            json_sprintf("%" PRIu64, verify->dispute->index),
+                                            "message", safe));
+        memory_free(safe);
+    }
     (void)json_object_set(object, "not_proven", verify->doubts);
     (void)json_object_set_new(
         object, "unsigned",
@@ -179,13 +212,15 @@ int verify_print(const struct verify *verify)
         print_json(verify, &summary, cluster, reach);
     } else if (!output->quiet) {
         output_print(output, whole ? OUTPUT_GOOD : OUTPUT_NOTICE, "%s",
-                     whole ? "verified" : "verified in part");
+                     whole                     ? "verified"
+                     : verify->dispute != NULL ? "disputed"
+                                               : "verified in part");
         output_print(output, OUTPUT_PLAIN, "  %s, cluster %s\n", verify->path, cluster);
         output_print(output, whole ? OUTPUT_PLAIN : OUTPUT_NOTICE, "  %s\n", reach);
-        print_counts(output, &summary);
+        print_counts(verify, &summary);
         print_tree(verify, &summary);
         print_not_proven(verify);
     }
     memory_free(hex);
-    return whole ? 0 : VERIFY_IN_PART;
+    return whole ? 0 : verify->dispute != NULL ? VERIFY_DISPUTED : VERIFY_IN_PART;
 }

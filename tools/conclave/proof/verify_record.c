@@ -200,21 +200,35 @@ static void read_pair(const json_t *object, const char *key, uint64_t pair[2])
     pair[1] = convert_item_u64(array, 1);
 }
 
+/* Returns the decision with the id POLL/QUESTION, or NULL if the log does not have it. */
+static json_t *linked_decision(const struct verify *verify, const char *link)
+{
+    char poll[LIMIT_ID_BYTES + 1];
+    const char *slash = strchr(link, '/');
+    if (slash == NULL || (size_t)(slash - link) >= sizeof poll) {
+        return NULL;
+    }
+    snprintf(poll, sizeof poll, "%.*s", (int)(slash - link), link);
+    return readable_decision(verify->audit, poll, slash + 1);
+}
+
 /* Removes a link from the derived decision that the export does not have, if it is from another
  * matter. State machine version 3 made such links. Nodes do not show them after the upgrade to
  * version 4, which may be later than the export's last entry. */
 static void drop_taken_link(struct verify *verify, const json_t *json, json_t *derived)
 {
-    const struct audit_matter *matter = audit_matter(verify->audit,
-                                                     slice_of_text(convert_text(json, "poll")),
-                                                     slice_of_text(convert_text(json, "question")));
-    if (derived != NULL && convert_is_null(json, "superseded_by") && matter != NULL &&
-        matter->superseded_by != NULL && matter->replaced_by == NULL &&
-        strcmp(matter->superseded_by->proposal, matter->proposal) != 0) {
+    if (derived == NULL || !convert_is_null(json, "superseded_by") ||
+        !convert_is_null(derived, "replaced_by")) {
+        return;
+    }
+    json_t *later = linked_decision(verify, convert_text(derived, "superseded_by"));
+    if (later != NULL &&
+        strcmp(convert_text(later, "proposal"), convert_text(derived, "proposal")) != 0) {
         verify_doubt(verify, "decision %s: \"superseded_by\" does not name \"%s\"",
-                     convert_text(json, "id"), matter->superseded_by->id);
+                     convert_text(json, "id"), convert_text(later, "id"));
         (void)json_object_del(derived, "superseded_by");
     }
+    json_decref(later);
 }
 
 /* Records a link to a decision that is not in the export. Returns false if the decision is
@@ -222,13 +236,9 @@ static void drop_taken_link(struct verify *verify, const json_t *json, json_t *d
 static bool is_later_link(struct verify *verify, const json_t *json, const char *name,
                           const char *link)
 {
-    const char *slash = strchr(link, '/');
-    if (slash == NULL) {
-        return false;
-    }
-    const struct audit_matter *matter = audit_matter(
-        verify->audit, slice_of(link, (size_t)(slash - link)), slice_of_text(slash + 1));
-    if (matter != NULL && matter->decided) {
+    json_t *linked = linked_decision(verify, link);
+    if (linked != NULL || strchr(link, '/') == NULL) {
+        json_decref(linked);
         return false;
     }
     verify_doubt(verify, "decision %s: \"%s\" names \"%s\", which is not decided in this export",
