@@ -21,7 +21,7 @@ endif()
 set(LONG_TESTS
     test_api_flood test_model_commands test_replica_soak test_sim test_tree_file process/test_alerts process/test_changed_record
     process/test_forgery process/test_kill_leader process/test_operations process/test_sim_seeds process/test_upgrade
-    process/test_upgrade_release web/test_pages)
+    process/test_upgrade_release_3 process/test_upgrade_release_4 web/test_pages)
 # Tests that run alone. test_flood measures how long voters wait, so other tests would change its result.
 set(LONE_TESTS process/test_flood)
 

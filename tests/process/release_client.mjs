@@ -1,6 +1,6 @@
-// Tests that programs written against the release work with new nodes, the new conclave and the new libconclave. support/release_scenario.mjs
+// Tests that programs written against a release work with new nodes, the new conclave and the new libconclave. support/release_scenario.mjs
 // runs with the release's conclave on a cluster of the release, with the release's conclave on new nodes, and with the new conclave. Whatever the
-// first run printed must be in the output of the others. test_release_client.sh sets CONCLAVE_OLD_BIN_DIR, the release's build directory.
+// first run printed must be in the output of the others. support/release-test names the release.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -8,12 +8,14 @@ import path from 'node:path';
 import test from 'node:test';
 import { binaryDirectory, Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 import { differences } from './support/release_compare.mjs';
+import { askAgentServer, askGateway } from './support/release_doors.mjs';
 import { installLibrary, runProgram, runUnitTests, testHeaders } from './support/release_library.mjs';
 import { refuseAll } from './support/release_refusals.mjs';
 import { changeNodes, runScenario, verified } from './support/release_scenario.mjs';
 import { releaseSource, secondClient } from './support/release_second_client.mjs';
 
 const release = process.env.CONCLAVE_OLD_BIN_DIR;
+const version = Number(process.env.CONCLAVE_OLD_VERSION);
 const support = path.join(sourceDirectory, 'tests/process/support');
 
 // Fails if `now` lacks something that `before` has. Both are lists of [step, output]. Ignores steps that `now` left out.
@@ -37,6 +39,17 @@ function plain(value) {
   return value && typeof value === 'object' ? Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, plain(entry)])) : value;
 }
 
+const paramsSince4 = (scenario, index) => {
+  const [plan, member] = [scenario.id('plan'), scenario.id('oli')];
+  const [comment, task, on] = [Number(scenario.numbers.comment), Number(scenario.numbers.task), `proposal/${plan}`];
+  return {
+    'comment.count': { on }, 'comment.get': { comment }, 'comment.list': { on }, 'comment.threads': {}, 'delegation.list': { member },
+    'event.list': { from: index, limit: 1 }, 'meeting.get': { id: scenario.id('weekly') }, 'meeting.list': {}, 'poll.waiting': { member },
+    'record.signers': {}, 'task.get': { task }, 'task.history': { task }, 'task.list': { on }, 'decision.overdue': {}, todo: { member },
+    'proposal.reviews': { id: plan }, 'proposal.steps': { id: plan }, 'track.get': { id: scenario.id('quick') }, 'track.list': {},
+  };
+};
+
 // Returns params for every method that reads. `index` is the entry of a ballot.
 const paramsOf = (scenario, index) => ({
   hello: {}, status: {}, 'cluster.get': {}, 'node.list': {}, watch: {},
@@ -49,12 +62,13 @@ const paramsOf = (scenario, index) => ({
   request: { author: scenario.id('ada'), nonce: Buffer.alloc(16, 1) },
   'log.read': { from: index, limit: 1 },
   'record.checkpoint': {}, 'record.receipt': { index, position: 0 }, 'record.proof': { leaf: 1, to: 5 }, 'record.leaves': { from: 1, limit: 1 },
+  ...(version >= 4 && paramsSince4(scenario, index)),
 });
 
 // Calls each method in the release's PROTOCOL.md that reads. Returns a list of [method, answer].
 async function callAll(cluster, scenario) {
   const page = fs.readFileSync(path.join(releaseSource, 'docs/PROTOCOL.md'), 'utf8');
-  const table = /<!-- roles: printed -->([^]*?)\n\n/.exec(page)[1];
+  const table = /<!-- (?:roles: printed|methods: written by tools\/reference) -->([^]*?)\n\n/.exec(page)[1];
   const methods = [...table.matchAll(/^\| `([a-z.]+)`/gm)].map(([, method]) => method).filter((method) => !['submit', 'prove'].includes(method));
   const params = paramsOf(scenario, Number(scenario.steps.get('vote, again').index));
   assert.deepEqual(Object.keys(params).sort(), methods.sort(), 'methods in the PROTOCOL.md of the release');
@@ -106,7 +120,7 @@ let nodesAdded = 0; // the id of a node is never used again
 
 // Runs scenarios at the same time. Returns a function for each, which returns the scenario or throws its error.
 async function runScenarios(...scenarios) {
-  const ends = await Promise.allSettled(scenarios.map(runScenario));
+  const ends = await Promise.allSettled(scenarios.map((options) => runScenario(version, options)));
   for (const { value: scenario } of ends) {
     if (scenario) await changeNodes(scenario, String(20 + nodesAdded++));
   }
@@ -118,7 +132,7 @@ async function runScenarios(...scenarios) {
 
 test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t) => {
   const started = Date.now();
-  // The release's `conclave init` makes a cluster with state machine version 3.
+  // The release's `conclave init` makes a cluster with the release's state machine version.
   const mixed = fs.mkdtempSync('/tmp/conclave-old-');
   t.after(() => fs.rmSync(mixed, { recursive: true }));
   fs.symlinkSync(path.join(release, 'conclave'), path.join(mixed, 'conclave'));
@@ -134,14 +148,14 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
 
   const verify = (words, programs) => cluster.json(['verify', ...words], { programs, endpoints: '127.0.0.1:1' });
 
-  const [promised, underVersion3] = await runScenarios(
+  const [promised, underOldVersion] = await runScenarios(
     { cluster: former, programs: release, tag: 'tag-a', name: "the release's conclave and nodes" },
-    { cluster, programs: release, tag: 'tag-b', name: "the release's conclave, new nodes, state machine version 3" },
+    { cluster, programs: release, tag: 'tag-b', name: `the release's conclave, new nodes, state machine version ${version}` },
   );
   const model = promised();
 
-  await t.test("the release's conclave works under state machine version 3", () => {
-    assertKept('the JSON output of the release, under state machine version 3', outputsOf(model), outputsOf(underVersion3()));
+  await t.test(`the release's conclave works under state machine version ${version}`, () => {
+    assertKept(`the JSON output of the release, under state machine version ${version}`, outputsOf(model), outputsOf(underOldVersion()));
   });
 
   await t.test("receipts, exports and backups of the release's nodes verify with the new conclave", async () => {
@@ -155,12 +169,12 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   });
 
   const upgraded = await cluster.json(['cluster', 'upgrade'], { programs: release });
-  assert.ok(Number(upgraded.result.rules) >= 4);
+  assert.ok(Number(upgraded.result.rules) > version);
 
   await t.test("the release's second client passes the release's test", async () => {
     const { status, out, error } = await run(process.execPath,
       ['--import', path.join(support, 'release_second_client.mjs'), path.join(releaseSource, 'tests/process/second_client.mjs')],
-      { environment: { CONCLAVE_SOURCE_DIR: releaseSource, CONCLAVE_BIN_DIR: release, CONCLAVE_RUNNING: JSON.stringify(cluster), NODE_TEST_CONTEXT: '' } });
+      { environment: { CONCLAVE_SOURCE_DIR: releaseSource, CONCLAVE_BIN_DIR: binaryDirectory, CONCLAVE_RUNNING: JSON.stringify(cluster), NODE_TEST_CONTEXT: '' } });
     assert.equal(status, 0, `broken promise: clients written from the PROTOCOL.md of the release\n${out}${error}`);
   });
 
@@ -190,6 +204,17 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     const [before, now] = await Promise.all([callAll(former, model), callAll(cluster, underLatest())]);
     assertKept('the answers in the PROTOCOL.md of the release', before, now);
   });
+
+  if (version >= 4) {
+    await t.test('the HTTP routes and MCP tools of the release have the same answers', async () => {
+      for (const ask of [askGateway, askAgentServer]) {
+        const before = neutral(model, await ask(release, model));
+        for (const programs of [release, binaryDirectory]) {
+          assertKept(`${ask.name}, with the programs in ${programs}`, before, neutral(underLatest(), await ask(programs, underLatest())));
+        }
+      }
+    });
+  }
 
   await t.test('the record has the hash of a reply', async () => {
     await testReplyHash(former, model);

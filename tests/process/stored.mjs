@@ -1,4 +1,4 @@
-// Tests that data stored by earlier builds can be read. The data directories in stored/*.tar.gz are
+// Tests that data stored by earlier builds can be read. The data directories in stored/*.tar.* are
 // started as they are. stored/make.mjs describes their history: two of three nodes were killed with
 // kill -9. The .json file beside each archive has the expected content, counted by hand. If the
 // archive has the chair's key, the cluster is upgraded to the latest state machine version, and its
@@ -13,6 +13,7 @@ import { binaryDirectory, Cluster, until } from './support/cluster.mjs';
 import { commandsOf } from './support/recount.mjs';
 
 const stored = fileURLToPath(new URL('stored', import.meta.url));
+const ARCHIVE = /\.tar\.[gx]z$/;
 
 // The nodes of an archive, with their disks.
 class StoredCluster extends Cluster {
@@ -23,7 +24,7 @@ class StoredCluster extends Cluster {
     this.portBase = expected.portBase;
     this.processes = [];
     this.directory = fs.mkdtempSync('/tmp/conclave-test-');
-    this.data = path.join(this.directory, path.basename(archive, '.tar.gz'));
+    this.data = path.join(this.directory, path.basename(archive).replace(ARCHIVE, ''));
     execFileSync('tar', ['--extract', '--file', archive, '--directory', this.directory]);
     // Two nodes were copied after kill -9. From version 4 on, such a copy must be declared as one
     // of a stopped node.
@@ -67,9 +68,26 @@ async function expectTallies(cluster, { tallies }, without = null) {
   }
 }
 
-for (const file of fs.readdirSync(stored).filter((entry) => entry.endsWith('.tar.gz'))) {
+// Returns the parts of `now` that `before` has too, because a later release may add fields.
+function restrict(now, before) {
+  if (now === null || before === null || typeof now !== 'object' || typeof before !== 'object') return now;
+  if (Array.isArray(now)) return now.map((element, i) => restrict(element, before[i]));
+  return Object.fromEntries(Object.keys(before).map((key) => [key, restrict(now[key], before[key])]));
+}
+
+// Checks that commands print what they printed when the archive was made, except for the applied index and a meeting's next time.
+async function expectPrinted(cluster) {
+  const file = path.join(cluster.data, 'printed.json');
+  for (const [words, before] of fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : []) {
+    delete before['applied' in before ? 'applied' : 'index'];
+    if (words[0] === 'meeting') delete before.next;
+    assert.deepEqual(restrict(await cluster.json(words), before), before, `conclave ${words.join(' ')}`);
+  }
+}
+
+for (const file of fs.readdirSync(stored).filter((entry) => ARCHIVE.test(entry))) {
   const archive = path.join(stored, file);
-  const expected = JSON.parse(fs.readFileSync(archive.replace('.tar.gz', '.json'), 'utf8'));
+  const expected = JSON.parse(fs.readFileSync(archive.replace(ARCHIVE, '.json'), 'utf8'));
   test(`the content of ${file} can be read, and the cluster works`, { timeout: 1_500_000 }, async (t) => {
     const cluster = new StoredCluster(t, archive, expected);
     const items = async (...words) => (await cluster.json(words)).items;
@@ -80,6 +98,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => entry.endsWith('.tar
     assert.deepEqual((await items('proposal', 'list')).map(({ id, stage, revision }) => `${id} ${stage} ${revision}`), expected.proposals);
     assert.deepEqual((await items('policy', 'list')).map(({ id, version }) => `${id} ${version}`), expected.policies);
     await expectTallies(cluster, expected);
+    await expectPrinted(cluster);
 
     assert.equal(Number((await cluster.json(['cluster', 'show'])).rules), expected.rules ?? 2);
     const seats = (await cluster.json(['cluster', 'status'])).nodes.map(({ node, seat }) => `${node} ${seat}`);
@@ -92,7 +111,7 @@ for (const file of fs.readdirSync(stored).filter((entry) => entry.endsWith('.tar
     await cluster.json(['export', '--out', whole]);
     const verified = await cluster.json(['verify', '--export', whole, ...receipts], { endpoints: '127.0.0.1:1' });
     assert.deepEqual({ leaves: Number(verified.leaves), receipts: Number(verified.receipts), decisions: Number(verified.decisions), refused: Number(verified.refused) },
-      { leaves: expected.leaves, receipts: expected.receipts, decisions: Object.keys(expected.tallies).length, refused: 0 });
+      { leaves: expected.leaves, receipts: expected.receipts, decisions: Object.keys(expected.tallies).length, refused: expected.refused?.length ?? 0 });
     const backup = path.join(cluster.data, 'hive.backup');
     if (expected.backup) {
       const saved = receipts.filter((file) => path.basename(file).split('.')[0] !== expected.backup.lacksPoll);
@@ -102,11 +121,12 @@ for (const file of fs.readdirSync(stored).filter((entry) => entry.endsWith('.tar
       assert.deepEqual([polls, head.cluster === verified.cluster], [expected.backup.polls, expected.backup.ofThisCluster]);
     }
     const kinds = {};
+    const refused = [];
     for (const { kind, code } of commandsOf(fs.readFileSync(whole, 'utf8'))) {
-      assert.equal(code, 'ok');
+      if (code !== 'ok') refused.push(`${kind} ${code}`);
       kinds[kind] = (kinds[kind] ?? 0) + 1;
     }
-    assert.deepEqual(kinds, expected.commands);
+    assert.deepEqual([kinds, refused], [expected.commands, expected.refused ?? []]);
     assert.equal(new Set(await cluster.digests()).size, 1);
     if (!fs.existsSync(path.join(cluster.data, 'chair.key'))) return;
 
@@ -116,7 +136,9 @@ for (const file of fs.readdirSync(stored).filter((entry) => entry.endsWith('.tar
     await cluster.json(['poll', 'open', 'after', '--title', 'After', '--for', '1h', '--question', 'q,policy=simple-majority,title=Does it go on?']);
     await cluster.json(['vote', 'after', 'q=yes', '--yes']);
     await cluster.json(['poll', 'close', 'after']);
-    await expectTallies(cluster, { tallies: { ...expected.tallies, 'after/q': 'no_quorum: quorum 1/6 >= 1/2 of heads: no; 1 of 6 ballots' } });
+    const roll = expected.members.filter((member) => !member.includes(' ')).length;
+    await expectTallies(cluster, { tallies: { ...expected.tallies, 'after/q': `no_quorum: quorum 1/${roll} >= 1/2 of heads: no; 1 of ${roll} ballots` } });
+    await expectPrinted(cluster);
     assert.equal(new Set(await cluster.digests()).size, 1);
 
     if (!expected.backup) return;

@@ -1,6 +1,6 @@
 // Rolling upgrade, downgrade and upgrade again while people vote: no acknowledged ballot is lost or counted twice, all nodes agree, and the cluster
 // keeps its state machine version until a chair changes it. The old command line works against the new nodes throughout. The old programs are
-// conclaved-rules-2 and conclave-rules-2 (cmake/Tests.cmake), or those in CONCLAVE_OLD_BIN_DIR: test_upgrade_release.sh names the release's.
+// conclaved-rules-2 and conclave-rules-2 (cmake/Tests.cmake), or those in CONCLAVE_OLD_BIN_DIR: support/release-test names those of a release.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -9,12 +9,15 @@ import test from 'node:test';
 import { Connection, keyOf, LostError, makeCommand, RpcError, seedOf } from '../chaos/lib/rpc.mjs';
 import { binaryDirectory, Cluster, inParallel, run, until } from './support/cluster.mjs';
 import { commandsOf } from './support/recount.mjs';
+import { runAssembly } from './support/release_assembly.mjs';
 import { refuseAll } from './support/release_refusals.mjs';
+import { Scenario } from './support/release_scenario.mjs';
 
 const voterCount = Number(process.env.CONCLAVE_UPGRADE_VOTERS ?? 40);
 const oldGiven = process.env.CONCLAVE_OLD_BIN_DIR;
 const nodes = [1, 2, 3];
-const latest = 4; // the latest state machine version of the new programs
+const oldVersion = Number(process.env.CONCLAVE_OLD_VERSION ?? 2);
+const latest = 5; // the latest state machine version of the new programs
 const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down']);
 
 // Casts ballots for all voters, one after the other for each voter, on connections to any node,
@@ -88,7 +91,7 @@ test('one version replaces another and is replaced again, under load', { timeout
   const rulesOf = async () => (await cluster.json(['status'])).rules;
   const rulesInForce = async () => Number((await cluster.json(['cluster', 'show'])).rules ?? 2);
   const before = await rulesInForce(); // a new cluster has the latest version that its programs know
-  assert.equal(before, oldGiven ? 3 : 2);
+  assert.equal(before, oldVersion);
   const isHealthy = () => until('the cluster is well', async () => (await cluster.status()).health === 'healthy')
     .catch((error) => { throw new Error(`${error.message}\n${cluster.logTails()}`); });
 
@@ -170,6 +173,7 @@ test('one version replaces another and is replaced again, under load', { timeout
       if (oldGiven) { // old and new nodes must store the same replies, or one of them is quarantined
         const { secondClient } = await import('./support/release_second_client.mjs');
         await refuseAll(cluster, `mixed-${node}`, secondClient);
+        if (before >= 4) await runAssembly(new Scenario({ cluster, programs: programs.old, tag: `assembly-${node}`, name: 'old and new nodes' }));
         await isHealthy();
       }
       assert.match((await cluster.conclave(['status'])).out, new RegExp(`state machine version ${before}; version ${latest} waits for .*node 3 supports version ${before}`));
@@ -207,9 +211,11 @@ test('one version replaces another and is replaced again, under load', { timeout
       assert.equal(moved.status, 2, `${moved.out}${moved.error}`);
       assert.match(moved.error, /nothing may be archived: a chair records more with conclave cluster upgrade, and then conclave cluster archive --before 5/);
     }
-    const transfer = await cluster.conclave(['proposal', 'transfer', 'P-1', '--to', 'chair']);
-    assert.equal(transfer.status, 2, `${transfer.out}${transfer.error}`);
-    assert.match(transfer.error, /hint: proposal\.transfer needs state machine version 4: a chair can upgrade the cluster with conclave cluster upgrade/);
+    if (before < 4) {
+      const transfer = await cluster.conclave(['proposal', 'transfer', 'P-1', '--to', 'chair']);
+      assert.equal(transfer.status, 2, `${transfer.out}${transfer.error}`);
+      assert.match(transfer.error, /hint: proposal\.transfer needs state machine version 4: a chair can upgrade the cluster with conclave cluster upgrade/);
+    }
     await cluster.local('restart', '2');
     await isHealthy();
   });
@@ -317,7 +323,7 @@ test('one version replaces another and is replaced again, under load', { timeout
 
 // Under versions 2 and 3, a question could supersede any decision, even on another subject. The
 // resulting links must be verifiable after the upgrade.
-test('links between decisions from before the upgrade', { timeout: 1_500_000 }, async (t) => {
+if (oldVersion < 4) test('links between decisions from before the upgrade', { timeout: 1_500_000 }, async (t) => {
   const programs = fs.mkdtempSync('/tmp/conclave-old-');
   t.after(() => fs.rmSync(programs, { recursive: true }));
   fs.symlinkSync(oldGiven ? path.join(oldGiven, 'conclave') : path.join(binaryDirectory, 'conclave-rules-2'), path.join(programs, 'conclave'));

@@ -1,22 +1,27 @@
 #!/usr/bin/env node
 // Makes the data directories of a small cluster with every kind of stored data. Every later build
 // must be able to read them (tests/process/stored.mjs). `node tests/process/stored/make.mjs NAME`
-// writes NAME.tar.gz into this directory. After the name there may be:
+// writes NAME.tar.xz into this directory. After the name there may be:
 //
 // - `restored`: the cluster was backed up, destroyed and restored, and the archive has the backup,
 //   too.
 // - `operated`: a node was added and replaced a failed voter, another node lost its log, and one
 //   node has archived entries.
 //
+// From state machine version 4 on, the archive also has the commands of support/release_assembly.mjs,
+// and in printed.json what the programs printed about them.
+//
 // NAME.json has the expected content, written by hand. When a stored format has changed, make
 // another archive and keep the older ones. An archive with the release's programs is made by:
 //
-//   CONCLAVE_BIN_DIR=$(tests/process/support/release) node tests/process/stored/make.mjs NAME
+//   CONCLAVE_BIN_DIR=$(tests/process/support/release 4) node tests/process/stored/make.mjs NAME
 import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { binaryDirectory, Cluster, until } from '../support/cluster.mjs';
+import { readsOf, runAssembly } from '../support/release_assembly.mjs';
+import { Scenario } from '../support/release_scenario.mjs';
 
 const portBase = 11100; // fixed ports, because the nodes' addresses are in the log
 const here = path.dirname(fileURLToPath(import.meta.url));
@@ -35,6 +40,7 @@ const receipts = path.join(cluster.directory, 'receipts');
 const backup = path.join(cluster.directory, 'hive.backup');
 const nodes = kind === 'operated' ? [1, 2, 3, 5] : [1, 2, 3];
 const conclaved = path.join(binaryDirectory, 'conclaved');
+const printed = []; // [words, output]
 let added = null; // the process of node 5
 
 try {
@@ -97,6 +103,7 @@ async function tell() {
     '--out', path.join(cluster.directory, 'node4.ticket'));
   await chair('cluster', 'remove', '4');
 
+  if (Number((await chair('cluster', 'show')).rules) >= 4) await assemble();
   if (kind === 'operated') await operate();
 
   // This poll is open when the cluster stops, and closes after the next start.
@@ -105,6 +112,12 @@ async function tell() {
   await vote('bob', 'late', 'tea=no');
   await vote('cyd', 'late', 'tea=yes');
   await finish();
+}
+
+async function assemble() {
+  const scenario = new Scenario({ cluster, programs: binaryDirectory, tag: 'a', name: 'the assembly' });
+  await runAssembly(scenario);
+  for (const [words] of readsOf(scenario)) printed.push([words, await cluster.json(words)]);
 }
 
 // Node 5 joins and replaces node 3, which fails and returns as a standby. Node 2 loses its log and
@@ -193,11 +206,12 @@ function keep() {
     if (fs.existsSync(key)) fs.copyFileSync(key, path.join(kept, `node${node}.key`)); // an added node has no key file
   }
   fs.copyFileSync(path.join(cluster.data, 'chair.key'), path.join(kept, 'chair.key'));
+  if (printed.length > 0) fs.writeFileSync(path.join(kept, 'printed.json'), JSON.stringify(printed));
   if (kind !== undefined) fs.copyFileSync(backup, path.join(kept, 'hive.backup'));
   for (const id of fs.readdirSync(receipts)) {
     for (const file of fs.readdirSync(path.join(receipts, id))) {
       if (file.endsWith('.tlog-proof')) fs.copyFileSync(path.join(receipts, id, file), path.join(kept, 'receipts', file));
     }
   }
-  execFileSync('tar', ['--create', '--gzip', '--sparse', '--owner=0', '--group=0', '--file', path.join(here, `${name}.tar.gz`), '--directory', cluster.directory, name]);
+  execFileSync('tar', ['--create', '--xz', '--sparse', '--owner=0', '--group=0', '--file', path.join(here, `${name}.tar.xz`), '--directory', cluster.directory, name]);
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
+import { runAssembly } from './release_assembly.mjs';
 
 const NOBODY = '127.0.0.1:1'; // no node listens here, so a command that succeeds needs no server
 const HEX_32 = /^[0-9a-f]{32}$/;
@@ -42,14 +43,18 @@ export class Scenario {
     return output;
   }
 
-  // Runs a command that must succeed with --json. Keeps and returns its output, an object with this schema.
-  async ask(step, schema, words, options = {}) {
+  // Runs a command that must succeed with --json. Keeps and returns its output.
+  async print(step, words, options = {}) {
     const { status, out, error } = await this.run([...words, '--json', '--timeout', '60s'], options);
-    const where = `${this.name}: conclave ${words.join(' ')}`;
-    assert.equal(status, 0, `${where}: exit status ${status}, expected 0\n${out}${error}`);
-    const output = JSON.parse(out);
-    assert.equal(output.schema, `conclave.${schema}.v1`, `${where}: schema`);
-    return this.keep(step, output);
+    assert.equal(status, 0, `${this.name}: conclave ${words.join(' ')}: exit status ${status}, expected 0\n${out}${error}`);
+    return this.keep(step, JSON.parse(out));
+  }
+
+  // Like print. The output must have this schema.
+  async ask(step, schema, words, options) {
+    const output = await this.print(step, words, options);
+    assert.equal(output.schema, `conclave.${schema}.v1`, `${this.name}: conclave ${words.join(' ')}: schema`);
+    return output;
   }
 
   // Runs a command that changes the log. Returns its reply.
@@ -325,8 +330,8 @@ export async function changeNodes(scenario, node) {
   await scenario.change('cluster remove', ['cluster', 'remove', node]);
 }
 
-// Runs the whole scenario. Returns it with the output of each step.
-export async function runScenario(options) {
+// Runs the whole scenario of the release whose latest state machine version is `version`. Returns it with the output of each step.
+export async function runScenario(version, options) {
   const scenario = new Scenario(options);
   await members(scenario);
   await policies(scenario);
@@ -335,6 +340,7 @@ export async function runScenario(options) {
   await refusals(scenario);
   await decisions(scenario);
   await proofs(scenario, voted);
+  if (version >= 4) await runAssembly(scenario);
   await records(scenario, voted);
   await nodes(scenario);
   await files(scenario);
