@@ -107,7 +107,7 @@ static enum conclave_code take_effect(struct audit_case *command)
         return audit_delegations_end(&audit->polls.delegations, command->author->number,
                                      envelope->body);
     }
-    audit_times_take(&audit->times, envelope);
+    audit_times_take(&audit->times, envelope, audit->links.rules);
     audit_links_take(&audit->links, envelope);
     if (slice_is_text(envelope->kind, "cluster.upgrade")) {
         return audit_policies_upgrade(&audit->policies, audit->links.rules);

@@ -1,11 +1,15 @@
 /* See times.h. */
 #include "audit/times.h"
 
+#include <endian.h>
+
 #include "audit/value.h"
 #include "auth/auth.h"
 #include "base/assert.h"
 
 #define DAY_MS UINT64_C(86400000)
+
+#define RULES_COUNTED_EPOCHS 5u /* first state machine version whose epochs count upwards */
 
 void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
 {
@@ -17,7 +21,29 @@ void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
     times->now_ms = times->next_ms;
 }
 
-void audit_times_take(struct audit_times *times, const struct envelope *envelope)
+/* Computes the next epoch as state machine version 5 does. `hash` is that of the envelope. */
+static void count_epoch(struct audit_times *times, const uint8_t hash[AUTH_SHA256_BYTES])
+{
+    uint8_t *epoch = times->epoch;
+    uint32_t number; /* the last four bytes, big-endian */
+    memcpy(&number, epoch + 2, sizeof number);
+    if (epoch[0] == 0xff && epoch[1] == 0xff && number != UINT32_MAX) {
+        number = htobe32(be32toh(number) + 1);
+    } else {
+        uint64_t stamp = htobe64(times->latest_ms);
+        uint8_t seed[AUTH_SHA256_BYTES + sizeof stamp];
+        uint8_t drawn[AUTH_SHA256_BYTES];
+        memcpy(seed, hash, AUTH_SHA256_BYTES);
+        memcpy(seed + AUTH_SHA256_BYTES, &stamp, sizeof stamp);
+        auth_sha256(slice_of(seed, sizeof seed), drawn);
+        memcpy(&number, drawn, sizeof number);
+        number = htobe32(be32toh(number) >> 1);
+    }
+    memset(epoch, 0xff, 2);
+    memcpy(epoch + 2, &number, sizeof number);
+}
+
+void audit_times_take(struct audit_times *times, const struct envelope *envelope, uint64_t rules)
 {
     ASSERT(times != NULL && envelope != NULL);
     if (!slice_is_text(envelope->kind, "cluster.time")) {
@@ -25,7 +51,11 @@ void audit_times_take(struct audit_times *times, const struct envelope *envelope
     }
     uint8_t hash[AUTH_SHA256_BYTES];
     auth_sha256(envelope->bytes, hash);
-    memcpy(times->epoch, hash, sizeof times->epoch);
+    if (rules >= RULES_COUNTED_EPOCHS) {
+        count_epoch(times, hash);
+    } else {
+        memcpy(times->epoch, hash, sizeof times->epoch);
+    }
     if (!times->was_set || times->next_ms + DAY_MS > times->closed_ms) {
         times->closed_ms = times->next_ms + DAY_MS;
     }

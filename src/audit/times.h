@@ -22,8 +22,9 @@ struct audit_times {
 /* Begins an entry with this timestamp. */
 void audit_times_enter(struct audit_times *times, uint64_t stamp_ms);
 
-/* Handles an accepted command. A cluster.time sets log time back. */
-void audit_times_take(struct audit_times *times, const struct envelope *envelope);
+/* Handles a command that state machine version `rules` accepted. A cluster.time sets log time back.
+ */
+void audit_times_take(struct audit_times *times, const struct envelope *envelope, uint64_t rules);
 
 /* Returns the reason why a command could not have been accepted at this time, or NULL. */
 const char *audit_times_object(const struct audit_times *times, const struct envelope *envelope);

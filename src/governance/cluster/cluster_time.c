@@ -6,12 +6,12 @@
  *
  * When log time goes back, expired commands would become valid again, although their replies have
  * been dropped. So each cluster.time begins an epoch. If the not_after of a command is so early
- * that the command may be older than the epoch, its nonce must end with the epoch. The epoch is
- * taken from the hash of the cluster.time command, so an older command contains it only if its
- * author foresaw that command (docs/FAULT_MODEL.md).
+ * that the command may be older than the epoch, its nonce must end with the epoch. state/epoch.h
+ * deals with older commands whose authors foresaw it.
  */
 #include "base/mutant.h"
 #include "governance/cluster/cluster.h"
+#include "governance/state/epoch.h"
 #include "governance/state/events.h"
 #include "governance/state/head.h"
 
@@ -50,7 +50,7 @@ enum conclave_code cluster_apply_time(struct model_context *context, const struc
     }
     uint64_t until_ms = time_ms + LIMIT_NOT_AFTER_AHEAD_MS;
     head->epoch_until_ms = until_ms > head->epoch_until_ms ? until_ms : head->epoch_until_ms;
-    memcpy(head->epoch, context->envelope_hash, MODEL_EPOCH_BYTES);
+    epoch_begin(context);
     head->offset_ms = head->stamp_ms - body.time_ms;
     codec_write_map(&context->result, 2);
     codec_write_text(&context->result, "back_ms");

@@ -3,6 +3,7 @@
 
 #include "base/mutant.h"
 #include "base/state_version.h"
+#include "governance/state/epoch.h"
 #include "governance/state/sentences_3.h"
 
 #define REPLY_VERSION       1u
@@ -144,7 +145,8 @@ enum conclave_code reply_save(struct model_context *context, const struct comman
     struct stored_reply reply = {.code = reply_code, .packed = buffer_slice(&context->reply)};
     memcpy(reply.hash, hash, sizeof reply.hash);
     stored_reply_encode(record, &reply);
-    if (reply_code != CONCLAVE_NOT_AFTER_TOO_FAR) {
+    if (reply_code != CONCLAVE_NOT_AFTER_TOO_FAR &&
+        !epoch_is_foreseen(&context->head, command->envelope)) {
         encode_bytes(&context->replies, key.bytes + 1, REPLY_KEY_BYTES);
     }
     return store_put(context->transaction, &key, record);

@@ -12,7 +12,7 @@
  *
  * The reply to a command that was refused because it expires too late is never dropped. Such a
  * command could outlive its reply. Then anybody who found it in the log could have it decided a
- * second time.
+ * second time. The same holds for a command whose nonce ends with a future epoch (epoch.h).
  *
  * Replies are kept one hour longer than necessary for the query `request`. It concludes from the
  * time in a nonce whether a missing reply never existed or was dropped, and the clock that made the
