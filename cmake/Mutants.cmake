@@ -134,6 +134,13 @@ set(UNIT_MUTANTS
     "121|tally/contest_decide.c|test_model_methods|carried votes for options are left out"
     "123|tally/stv.c|test_model_methods|surpluses are not moved"
     "125|governance/poll/closing_lines.c|test_model_methods|a carried vote has the weight of the delegate"
+    "220|governance/track/review.c|test_audit_travel|a returned proposal can be reviewed"
+    "221|governance/track/review.c|test_audit_travel|an allowed objection returns the proposal"
+    "222|governance/track/review.c|test_audit_travel|one objection too many is allowed"
+    "223|governance/track/review.c|test_audit_travel|approvals end a review despite its objections"
+    "224|governance/track/travel_step.c|test_audit_travel|a review asks the reviewers of the next step"
+    "225|governance/track/travel_step.c|test_audit_travel|a track's poll ignores the policy of its category"
+    "226|governance/track/travel_step.c|test_audit_travel|a track's poll has no category"
 )
 add_custom_target(unit-mutants)
 foreach(MUTANT IN LISTS UNIT_MUTANTS)

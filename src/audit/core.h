@@ -134,14 +134,15 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
     MUST_USE;
 
 /* Check proposals on tracks (travel.c): an accepted proposal.submit, which may be an application;
- * an accepted proposal.review; and at the end of the log the steps of all proposals. */
+ * and at the end of the log the steps of all proposals. */
 enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,
                                      const struct envelope *envelope, struct codec_error *error)
     MUST_USE;
-enum conclave_code audit_take_review(struct audit *audit, const struct audit_person *author,
-                                     const struct envelope *envelope, struct codec_error *error)
-    MUST_USE;
 enum conclave_code audit_check_travel(struct audit *audit) MUST_USE;
+
+/* Checks and counts an accepted proposal.review, or removes the review of the new author after a
+ * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_take does. */
+enum conclave_code audit_reviews_take(struct audit_case *command) MUST_USE;
 
 /* Check the steps of proposals that an entry ended or began (journey.c). A step can end by a vote
  * about the proposal, by a deadline, for which the leader proposes an internal command, or by an

@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include "audit/core.h"
-#include "audit/travel.h"
 #include "base/memory.h"
 
 /* The internal command [TIMERS, most] (docs/PROTOCOL.md, "Batches"). */
@@ -104,7 +103,7 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
     }
     bool revised = report->end[0] == '\0' || strcmp(report->end, "revised") == 0;
     if (!revised || place != journey->place || !track.all[place].keeps_reviews) {
-        journey->first_review = proposal->review_count;
+        journey->reviews = (struct audit_reviews){.round = journey->reviews.round + 1};
     }
     journey->place = place;
     journey->vote = UINT32_MAX;
@@ -139,7 +138,7 @@ static enum conclave_code follow(struct audit *audit, struct audit_authorship *p
 /* --- Conditions --- */
 
 /* Returns why the present step cannot end as "done" yet, or NULL if it can. */
-static const char *find_obstacle(struct audit_authorship *proposal, uint64_t now_ms)
+static const char *find_obstacle(const struct audit_authorship *proposal, uint64_t now_ms)
 {
     const struct audit_journey *journey = &proposal->journey;
     const struct audit_matter *decision = proposal->accepted_by;
@@ -159,8 +158,9 @@ static const char *find_obstacle(struct audit_authorship *proposal, uint64_t now
     case AUDIT_STEP_VOTE:
         return "ended without a poll that passed";
     case AUDIT_STEP_REVIEW:
-        return audit_travel_approvals(proposal) < journey->step.approvals
-                   ? "ended without its approvals"
+        return journey->reviews.approvals < journey->step.approvals ? "ended without its approvals"
+               : journey->reviews.objections > journey->step.objections
+                   ? "ended despite too many objections"
                    : NULL;
     }
     UNREACHABLE("kind of step");
@@ -368,17 +368,25 @@ static bool can_finish(const struct audit_journey *journey, struct slice kind)
     UNREACHABLE("kind of step");
 }
 
+/* Returns true if the review that was just counted sends the proposal back to its author. */
+static bool is_objected(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const struct audit_journey *journey = &proposal->journey;
+    return journey->state == AUDIT_JOURNEY_ACTIVE && journey->reviews.last_objects &&
+           journey->reviews.objections > journey->step.objections &&
+           can_be_revised(audit, proposal);
+}
+
 /* Returns why a command of this kind cannot have ended the present step as `end`, or NULL if it
  * can. An empty `end` means that no step ended, and one began. */
-static const char *object_to(const struct audit *audit, struct audit_authorship *proposal,
+static const char *object_to(const struct audit *audit, const struct audit_authorship *proposal,
                              const char *end, struct slice kind)
 {
     static const struct {
         const char *end, *kind;
     } causes[] = {{"moved", "proposal.move"},
                   {"withdrawn", "proposal.withdraw"},
-                  {"revised", "proposal.revise"},
-                  {"returned", "proposal.review"}};
+                  {"revised", "proposal.revise"}};
     const struct audit_journey *journey = &proposal->journey;
     if (end[0] == '\0') {
         bool begins_track = journey->state == AUDIT_JOURNEY_NONE &&
@@ -391,6 +399,9 @@ static const char *object_to(const struct audit *audit, struct audit_authorship 
         if (strcmp(end, causes[i].end) == 0 && slice_is_text(kind, causes[i].kind)) {
             return NULL;
         }
+    }
+    if (strcmp(end, "returned") == 0 && slice_is_text(kind, "proposal.review")) {
+        return is_objected(audit, proposal) ? NULL : "was returned without enough objections";
     }
     if (strcmp(end, "done") != 0 || journey->state != AUDIT_JOURNEY_ACTIVE) {
         return "ended without a reason";
@@ -412,6 +423,9 @@ static enum conclave_code check_stays(struct audit *audit, struct audit_authorsh
         if (strcmp(travels->steps[i].proposal, proposal->id) == 0) {
             return CONCLAVE_OK; /* a command ends at most one step */
         }
+    }
+    if (slice_is_text(kind, "proposal.review") && is_objected(audit, proposal)) {
+        return fault(audit, proposal, "should have ended here as \"returned\"");
     }
     return can_finish(&proposal->journey, kind) &&
                    find_obstacle(proposal, audit->times.now_ms) == NULL

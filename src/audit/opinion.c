@@ -133,9 +133,8 @@ static enum conclave_code take_accepted(struct audit_case *command)
         code =
             audit_take_submit(command->audit, command->author, command->envelope, &command->error);
     }
-    if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.review")) {
-        code =
-            audit_take_review(command->audit, command->author, command->envelope, &command->error);
+    if (code == CONCLAVE_OK) {
+        code = audit_reviews_take(command);
     }
     if (code == CONCLAVE_OK) {
         code = take_effect(command);

@@ -2,7 +2,7 @@
  *
  * No command contains such a poll, so the auditor reads it from the replayed state. Then it freezes
  * its own roll and counts the ballots itself, as after a poll.open. It also checks that the
- * proposal's track has such a vote. */
+ * proposal's track has such a vote, with this policy for the proposal's category. */
 #include <stdio.h>
 
 #include "audit/core.h"
@@ -49,12 +49,22 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
     struct buffer answer;
     struct codec_tree tree = {0};
     bool asked = false;
+    const struct audit_authorship *proposal = audit_authorship_find(&audit->rights, id);
+    struct slice category =
+        proposal == NULL ? slice_of("", 0) : slice_of(proposal->category, proposal->category_size);
+    if (!slice_equal(value_bytes(value_get(poll, "category")),
+                     envelope_label_valid(category) ? category : slice_of("", 0))) {
+        return audit_fault_at(audit, index,
+                              "poll \"%.*s\" does not have the category of proposal \"%.*s\"",
+                              SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id));
+    }
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = audit_ask(audit, "proposal.get", id, &answer, &tree);
     if (code == CONCLAVE_OK) {
         const struct audit_asked wanted = {
             .track = value_bytes(value_get(&tree.root, "track")),
             .version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0),
+            .category = category,
             .policy = value_bytes(value_get(question, "policy")),
             .open_for_ms = open_for_ms(poll),
             .classes = value_get(poll, "electorate"),
@@ -69,8 +79,8 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
     }
     return audit_fault_at(audit, index,
                           "poll \"%.*s\" was opened by nobody: the track of proposal \"%.*s\" has "
-                          "no such vote",
-                          SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id));
+                          "no such vote for the category \"%.*s\"",
+                          SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id), SHOWN(category));
 }
 
 /* Writes how delegations count in the poll. */

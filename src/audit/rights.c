@@ -20,7 +20,6 @@ void audit_rights_close(struct audit_rights *rights)
     audit_index_close(&rights->proposals, rights->heap);
     while (rights->first_proposal != NULL) {
         struct audit_authorship *next = rights->first_proposal->next;
-        paged_free(rights->heap, rights->first_proposal->reviews);
         paged_free(rights->heap, rights->first_proposal->former);
         paged_free(rights->heap, rights->first_proposal->title);
         paged_free(rights->heap, rights->first_proposal);

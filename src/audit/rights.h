@@ -10,12 +10,11 @@
 #include "audit/links.h"
 #include "audit/tracks.h"
 
-/* An accepted review of a proposal. */
-struct audit_review {
-    uint32_t member;
-    size_t number; /* in the order of the log */
-    bool approves;
-    bool dropped; /* its member became the author, so it no longer counts */
+/* The reviews that count in a proposal's present step (reviews.c). */
+struct audit_reviews {
+    uint32_t round; /* rises whenever the count begins anew */
+    uint32_t approvals, objections;
+    bool last_objects; /* the latest review is an objection */
 };
 
 enum audit_journey_state {
@@ -34,8 +33,8 @@ struct audit_journey {
     struct audit_step step; /* the present step, or the last one */
     uint32_t place;         /* index of the step in its track */
     uint32_t vote;          /* index of the track's vote; UINT32_MAX: the track has none */
-    size_t first_review;    /* the reviews from this one on count in the step */
-    bool late;              /* the deadline of the step has passed, and this was handled */
+    struct audit_reviews reviews;
+    bool late; /* the deadline of the step has passed, and this was handled */
     uint64_t since_ms;
     uint64_t report_ms; /* when the next report on the work is due; 0: never */
     uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
@@ -51,12 +50,12 @@ struct audit_authorship {
     uint32_t former_count;
     char *title;        /* owned; of the newest revision */
     uint8_t sha256[32]; /* of its text */
+    uint8_t category[LIMIT_NAME_BYTES];
+    size_t category_size;
     bool withdrawn;
     bool admits; /* an application that has not passed a vote */
     struct audit_authorship *next_application;
-    uint64_t moves;               /* how often chairs moved it */
-    struct audit_review *reviews; /* owned */
-    size_t review_count, review_capacity;
+    uint64_t moves; /* how often chairs moved it */
     struct audit_journey journey;
     uint64_t concerns;                      /* number of open concerns about the proposal */
     struct audit_work work;                 /* tasks on the proposal itself */
@@ -113,8 +112,8 @@ struct audit_rights {
     struct audit_authorship *first_application;
     uint32_t proposal_count;
     struct audit_authorship *first_listed; /* journeys that may have a deadline */
-    /* The proposal whose concern was resolved, or whose task was finished, by the last command; or
-     * NULL. */
+    /* The proposal whose concern was resolved, whose task was finished, or whose reviews were
+     * changed by the last command; or NULL. */
     struct audit_authorship *relieved;
     /* The decision on which the last command finished a task, or NULL. */
     const struct audit_matter *carried_out;

@@ -56,12 +56,20 @@ struct audit_subject audit_subject_find(const struct audit_rights *rights, struc
 
 /* --- Commands --- */
 
-/* Records the title and the hash of the text, if the command has them. */
+/* Records the title, the category and the hash of the text, if the command has them. */
 static enum conclave_code note_text(const struct audit_action *action,
                                     struct audit_authorship *proposal)
 {
     const msgpack_object *title = value_get(action->body, "title");
     const msgpack_object *text = value_get(action->body, "body");
+    const msgpack_object *category = value_get(action->body, "category");
+    if (value_bytes(category).size > sizeof proposal->category) {
+        return audit_action_wrong(action, "the category is too long");
+    }
+    if (category != NULL) {
+        proposal->category_size = value_bytes(category).size;
+        memcpy(proposal->category, value_bytes(category).data, proposal->category_size);
+    }
     if (text != NULL) {
         auth_sha256(value_bytes(text), proposal->sha256);
     }
@@ -177,35 +185,17 @@ static enum conclave_code open_poll(const struct audit_action *action)
 }
 
 static enum conclave_code review(const struct audit_action *action,
-                                 struct audit_authorship *proposal)
+                                 const struct audit_authorship *proposal)
 {
     bool own = proposal->author == action->author->number;
     for (uint32_t i = 0; i < proposal->former_count; i++) {
         own = own || proposal->former[i] == action->author->number;
     }
-    if (own) {
-        return audit_action_wrong(action, "the proposal is or was the author's own");
-    }
-    if (proposal->review_count == proposal->review_capacity) {
-        size_t capacity = proposal->review_capacity == 0 ? 4 : 2 * proposal->review_capacity;
-        struct audit_review *reviews =
-            paged_resize(action->rights->heap, proposal->reviews, capacity * sizeof *reviews);
-        if (reviews == NULL) {
-            return CONCLAVE_NO_MEMORY;
-        }
-        proposal->reviews = reviews;
-        proposal->review_capacity = capacity;
-    }
-    proposal->reviews[proposal->review_count] =
-        (struct audit_review){.member = action->author->number,
-                              .number = proposal->review_count,
-                              .approves = value_is(value_get(action->body, "verdict"), "approve")};
-    proposal->review_count++;
-    return CONCLAVE_OK;
+    return own ? audit_action_wrong(action, "the proposal is or was the author's own")
+               : CONCLAVE_OK;
 }
 
-/* Transfers the proposal to the member in the field `to`. Reviews of it by this member no longer
- * count. */
+/* Transfers the proposal to the member in the field `to`. */
 static enum conclave_code transfer(const struct audit_action *action,
                                    struct audit_authorship *proposal)
 {
@@ -228,10 +218,6 @@ static enum conclave_code transfer(const struct audit_action *action,
     former[proposal->former_count++] = proposal->author;
     proposal->former = former;
     proposal->author = to->number;
-    for (size_t i = 0; i < proposal->review_count; i++) {
-        struct audit_review *given = &proposal->reviews[i];
-        given->dropped = given->dropped || given->member == to->number;
-    }
     return CONCLAVE_OK;
 }
 

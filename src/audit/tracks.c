@@ -8,11 +8,16 @@
 /* Version 1 of the presets. Their votes are for all active members, and take seven days. */
 static const struct preset {
     const char *id;
-    const char *policies[4];
+    struct {
+        const char *category, *policy;
+    } policies[4]; /* for other categories it is PRESET_POLICY */
     struct audit_track_steps steps;
 } presets[] = {
     {"charter",
-     {"simple-majority", "super-majority-80", "unanimous", "expert-review"},
+     {{"architecture", "super-majority-80"},
+      {"breaking", "unanimous"},
+      {"security", "unanimous"},
+      {"technical", "expert-review"}},
      {.all = {{.name = "initial-review", .by = "chair", .approvals = 1, .within_ms = DAYS(3)},
               {.name = "technical-review",
                .by = "expert:technical",
@@ -30,7 +35,7 @@ static const struct preset {
                .report_ms = DAYS(7)}},
       .count = 6}},
     {"membership",
-     {"simple-majority"},
+     {{NULL, NULL}},
      {.all = {{.name = "application", .by = "chair", .approvals = 1, .within_ms = DAYS(3)},
               {.name = "assessment",
                .kind = AUDIT_STEP_WORK,
@@ -49,6 +54,7 @@ static const struct preset {
       .admits = true}},
 };
 #define PRESET_OPEN_MS DAYS(7)
+#define PRESET_POLICY  "simple-majority"
 
 static const struct preset *find_preset(struct slice id)
 {
@@ -178,6 +184,7 @@ static enum conclave_code read_steps(const msgpack_object *items, struct audit_t
         const msgpack_object *item = value_item(items, i);
         struct audit_step *step = &steps->all[steps->count++];
         step->approvals = value_u64(value_get(item, "approvals"), 0);
+        step->objections = value_u64(value_get(item, "objections"), 0);
         step->keeps_reviews = value_true(value_get(item, "keep_reviews"));
         read_times(item, step);
         if (!copy(step->name, sizeof step->name, value_get(item, "name")) ||
@@ -217,21 +224,28 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
 
 /* --- Votes --- */
 
-static bool has_policy(const msgpack_object *step, struct slice policy)
+/* Compares two categories. Capital and small ASCII letters are equal. */
+static bool same_category(struct slice one, struct slice other)
+{
+    bool same = one.size == other.size;
+    for (size_t i = 0; same && i < one.size; i++) {
+        same = slice_lower_case(one.data[i]) == slice_lower_case(other.data[i]);
+    }
+    return same;
+}
+
+/* Returns the policy that a vote has for proposals of this category. */
+static struct slice policy_of(const msgpack_object *step, struct slice category)
 {
     const msgpack_object *policies = value_get(step, "policies");
-    if (slice_equal(value_bytes(value_get(step, "policy")), policy)) {
-        return true;
-    }
-    if (policies == NULL || policies->type != MSGPACK_OBJECT_MAP) {
-        return false;
-    }
-    for (uint32_t i = 0; i < policies->via.map.size; i++) {
-        if (slice_equal(value_bytes(&policies->via.map.ptr[i].val), policy)) {
-            return true;
+    bool listed = policies != NULL && policies->type == MSGPACK_OBJECT_MAP;
+    for (uint32_t i = 0; listed && i < policies->via.map.size; i++) {
+        const msgpack_object_kv *pair = &policies->via.map.ptr[i];
+        if (same_category(value_bytes(&pair->key), category)) {
+            return value_bytes(&pair->val);
         }
     }
-    return false;
+    return value_bytes(value_get(step, "policy"));
 }
 
 static bool same_labels(const msgpack_object *one, const msgpack_object *other)
@@ -258,7 +272,7 @@ static bool has_vote(const msgpack_object *track, const struct audit_asked *poll
         const msgpack_object *step = value_item(steps, i);
         if (value_is(value_get(step, "kind"), "vote") &&
             value_u64(value_get(step, "open_for"), 0) == poll->open_for_ms &&
-            has_policy(step, poll->policy) &&
+            slice_equal(policy_of(step, poll->category), poll->policy) &&
             same_labels(value_get(step, "classes"), poll->classes) &&
             same_delegation(value_get(step, "delegation"), poll->delegation)) {
             return true;
@@ -269,13 +283,15 @@ static bool has_vote(const msgpack_object *track, const struct audit_asked *poll
 
 static bool preset_has_vote(const struct preset *preset, const struct audit_asked *poll)
 {
-    bool known = false;
+    const char *policy = PRESET_POLICY;
     for (size_t i = 0; i < sizeof preset->policies / sizeof preset->policies[0]; i++) {
-        known = known ||
-                (preset->policies[i] != NULL && slice_is_text(poll->policy, preset->policies[i]));
+        const char *category = preset->policies[i].category;
+        if (category != NULL && same_category(slice_of_text(category), poll->category)) {
+            policy = preset->policies[i].policy;
+        }
     }
-    return known && poll->open_for_ms == PRESET_OPEN_MS && value_count(poll->classes) == 0 &&
-           same_delegation(NULL, poll->delegation);
+    return slice_is_text(poll->policy, policy) && poll->open_for_ms == PRESET_OPEN_MS &&
+           value_count(poll->classes) == 0 && same_delegation(NULL, poll->delegation);
 }
 
 enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,

@@ -46,7 +46,8 @@ struct audit_step {
     uint64_t report_ms;   /* time between reports on the work; 0: none */
     enum audit_late late;
     char by[LIMIT_LABEL_BYTES + 1]; /* the class or role that reviews; "": the step is no review */
-    uint64_t approvals;
+    uint64_t approvals;             /* needed */
+    uint64_t objections;            /* allowed */
     bool keeps_reviews;
 };
 
@@ -65,14 +66,15 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
 struct audit_asked {
     struct slice track; /* of its proposal */
     uint64_t version;
+    struct slice category; /* of its proposal; empty: none */
     struct slice policy;
     uint64_t open_for_ms;
     const msgpack_object *classes;    /* array of its electorate */
     const msgpack_object *delegation; /* {steps, quorum}; NULL or nil: delegations do not count */
 };
 
-/* Sets `asked` to whether this version of the track has a vote with this policy, time, electorate
- * and delegation. Errors: NO_MEMORY. */
+/* Sets `asked` to whether this version of the track has a vote with this time, electorate and
+ * delegation, and this policy for the category. Errors: NO_MEMORY. */
 enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
                                     const struct audit_asked *poll, bool *asked) MUST_USE;
 

@@ -1,40 +1,12 @@
 /* See travel.h. */
 #include "audit/travel.h"
 
-#include <stdlib.h>
-
 #include "audit/core.h"
 #include "codec/writer.h"
 
 #define RULES_TRACKS 4u /* the first state machine version with tracks */
 
 /* --- One proposal --- */
-
-/* Orders reviews by member, and then as in the log. */
-static int compare_reviews(const void *left, const void *right)
-{
-    const struct audit_review *one = left;
-    const struct audit_review *other = right;
-    return one->member != other->member ? (one->member < other->member ? -1 : 1)
-                                        : (one->number < other->number ? -1 : 1);
-}
-
-uint64_t audit_travel_approvals(struct audit_authorship *proposal)
-{
-    ASSERT(proposal != NULL && proposal->journey.first_review <= proposal->review_count);
-    size_t count = proposal->review_count - proposal->journey.first_review;
-    uint64_t approvals = 0;
-    if (count == 0) {
-        return 0;
-    }
-    struct audit_review *reviews = proposal->reviews + proposal->journey.first_review;
-    qsort(reviews, count, sizeof *reviews, compare_reviews);
-    for (size_t i = 0; i < count; i++) {
-        bool last = i + 1 == count || reviews[i + 1].member != reviews[i].member;
-        approvals += last && reviews[i].approves && !reviews[i].dropped;
-    }
-    return approvals;
-}
 
 static bool ended(const struct audit_travel *travel, const char *end)
 {
@@ -130,28 +102,6 @@ static enum conclave_code find_track(const struct audit *audit, struct slice id,
     codec_tree_close(&tree);
     buffer_close(&answer);
     return code;
-}
-
-enum conclave_code audit_take_review(struct audit *audit, const struct audit_person *author,
-                                     const struct envelope *envelope, struct codec_error *error)
-{
-    struct audit_track_steps track;
-    enum conclave_code code =
-        find_track(audit, value_bytes(value_get(envelope->body, "id")), &track);
-    if (audit_is_failure(code)) {
-        return code;
-    }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track.count; i++) {
-        struct slice by = slice_of_text(track.all[i].by);
-        if (by.size > 0 && (audit_labels_have(&author->classes, "", by) ||
-                            audit_labels_have(&author->roles, "", by))) {
-            return CONCLAVE_OK;
-        }
-    }
-    codec_error_set(error,
-                    "a review by \"%s\" was accepted, whom no step of the track asks for one",
-                    author->id);
-    return CONCLAVE_BAD_REQUEST;
 }
 
 enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,

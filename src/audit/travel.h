@@ -20,8 +20,4 @@ struct audit_travel {
  * steps before it, or NULL. */
 const char *audit_travel_add(struct audit_travel *travel, const msgpack_object *item) MUST_USE;
 
-/* Returns how many members approve the proposal in its present step. Only the last review of each
- * member counts. Sorts these reviews, so call it only when the step has ended. */
-uint64_t audit_travel_approvals(struct audit_authorship *proposal) MUST_USE;
-
 #endif

@@ -28,6 +28,8 @@ static void take(struct audit_tracks *tracks, const char *kind, const char *body
     buffer_close(&command);
 }
 
+static const char *category = ""; /* of the proposal */
+
 static bool asked(const struct audit_tracks *tracks, const char *track, uint64_t version,
                   const char *policy, uint64_t open_for_ms, const char *classes)
 {
@@ -40,6 +42,7 @@ static bool asked(const struct audit_tracks *tracks, const char *track, uint64_t
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     const struct audit_asked poll = {.track = slice_of_text(track),
                                      .version = version,
+                                     .category = slice_of_text(category),
                                      .policy = slice_of_text(policy),
                                      .open_for_ms = open_for_ms,
                                      .classes = &tree.root};
@@ -62,6 +65,9 @@ static void a_poll_needs_a_vote_of_its_track(void **state)
     take(&tracks, "track.put",
          "{'id': 'quick', 'track': {'steps': [{'name': 'a', 'kind': 'work', 'within': 5}]}}");
     assert_true(asked(&tracks, "quick", 1, "simple-majority", 5000, "['team']"));
+    assert_false(asked(&tracks, "quick", 1, "unanimous", 5000, "['team']"));
+    category = "LAW";
+    assert_false(asked(&tracks, "quick", 1, "simple-majority", 5000, "['team']"));
     assert_true(asked(&tracks, "quick", 1, "unanimous", 5000, "['team']"));
     assert_false(asked(&tracks, "quick", 1, "expert-review", 5000, "['team']"));
     assert_false(asked(&tracks, "quick", 1, "unanimous", 4999, "['team']"));
@@ -78,6 +84,17 @@ static void the_presets_have_votes(void **state)
 {
     (void)state;
     struct audit_tracks tracks = {0};
+    static const char *const policies[][2] = {{"", "simple-majority"},
+                                              {"docs", "simple-majority"},
+                                              {"breaking", "unanimous"},
+                                              {"security", "unanimous"},
+                                              {"Technical", "expert-review"}};
+    for (size_t i = 0; i < sizeof policies / sizeof policies[0]; i++) {
+        category = policies[i][0];
+        assert_true(asked(&tracks, "charter", 1, policies[i][1], 7 * DAY_MS, "[]"));
+        assert_false(asked(&tracks, "charter", 1, "super-majority-80", 7 * DAY_MS, "[]"));
+    }
+    category = "architecture";
     assert_true(asked(&tracks, "charter", 1, "super-majority-80", 7 * DAY_MS, "[]"));
     assert_false(asked(&tracks, "charter", 1, "super-majority-80", 6 * DAY_MS, "[]"));
     assert_false(asked(&tracks, "charter", 2, "super-majority-80", 7 * DAY_MS, "[]"));
@@ -87,7 +104,7 @@ static void the_presets_have_votes(void **state)
          "{'id': 'charter', 'track': {'steps': [{'name': 'v', 'kind': 'vote', 'policy': 'own', "
          "'open_for': 9}]}}");
     assert_true(asked(&tracks, "charter", 2, "own", 9, "[]"));
-    assert_true(asked(&tracks, "charter", 1, "unanimous", 7 * DAY_MS, "[]"));
+    assert_true(asked(&tracks, "charter", 1, "super-majority-80", 7 * DAY_MS, "[]"));
     audit_tracks_close(&tracks);
 }
 

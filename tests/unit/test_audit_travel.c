@@ -92,21 +92,41 @@ static void a_step_can_begin_earlier_after_a_set_back(void **state)
     was_set_back = false;
 }
 
-/* Only the last review of each member counts, and none of a member who became the author. */
+static void review(struct model_fixture *cluster, const char *member, const char *verdict)
+{
+    (void)model_submit(cluster, member, "proposal.review",
+                       "{'id': 'a', 'verdict': '%s', 'reason': 'r'}", verdict);
+}
+
+/* Only the last review of each member counts, and none of a member who became the author. A review
+ * that is kept over a revision still objects. */
 static void members_have_one_review_each(void **state)
 {
     (void)state;
-    struct audit_review reviews[] = {{.member = 3, .number = 0, .approves = true},
-                                     {.member = 1, .number = 1, .approves = true},
-                                     {.member = 2, .number = 2, .approves = true},
-                                     {.member = 1, .number = 3, .approves = false},
-                                     {.member = 2, .number = 4, .approves = true},
-                                     {.member = 4, .number = 5, .approves = true, .dropped = true},
-                                     {.member = 5, .number = 6, .approves = true}};
-    struct audit_authorship proposal = {.reviews = reviews, .review_count = 7};
-    assert_int_equal(audit_travel_approvals(&proposal), 3); /* members 2, 3 and 5 */
-    proposal.journey.first_review = 7;
-    assert_int_equal(audit_travel_approvals(&proposal), 0);
+    struct model_fixture cluster;
+    tracks_open_audited(&cluster);
+    model_ok(
+        &cluster, "chair", "track.put",
+        "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
+        "'expert:technical', 'approvals': 1, 'keep_reviews': true, 'within': 99999}, "
+        "{'name': 'last', 'kind': 'review', 'by': 'chair', 'approvals': 1, 'within': 99999}]}}");
+    model_ok(&cluster, "ann", "proposal.submit",
+             "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
+    const struct audit_reviews *counted =
+        &audit_authorship_find(&cluster.auditor->rights, slice_of_text("a"))->journey.reviews;
+    review(&cluster, "chair", "approve"); /* refused, because chairs review the next step */
+    review(&cluster, "eve", "object");
+    review(&cluster, "fay", "approve"); /* refused, because the proposal was returned */
+    model_ok(&cluster, "ann", "proposal.revise", "{'id': 'a', 'body': 'b'}");
+    review(&cluster, "fay", "approve");
+    review(&cluster, "fay", "approve");
+    assert_int_equal(counted->approvals, 1);
+    assert_int_equal(counted->objections, 1);
+    tracks_expect_steps(&cluster, "a", "check returned, check");
+    model_ok(&cluster, "ann", "proposal.transfer", "{'id': 'a', 'to': 'eve'}");
+    tracks_expect_steps(&cluster, "a", "check returned, check done, last");
+    model_audit_finish(&cluster);
+    model_close(&cluster);
 }
 
 /* A node that ends a review after one of two approvals is found. The entry is right, so the wrong
@@ -179,7 +199,7 @@ static const char *const members[] = {"chair", "ann", "eve", "fay", "gus"};
 static unsigned applications; /* number of applications by gus, who is an applicant at first */
 static unsigned polls;        /* number of polls opened by the chair */
 
-static void begin(void)
+static void begin(unsigned rules)
 {
     static const char *const tracks[] = {
         "{'name': 'check', 'kind': 'review', 'by': 'expert:x', 'approvals': 2, 'within': 90, "
@@ -193,7 +213,8 @@ static void begin(void)
         "'keep_reviews': true, 'within': 90}, "
         "{'name': 'again', 'kind': 'review', 'by': 'expert:x', 'approvals': 1, 'within': 90}",
         "{'name': 'talk', 'kind': 'discussion', 'at_least': 10, 'at_most': 90}, "
-        "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'open_for': 40}, "
+        "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'open_for': 40, "
+        "'policies': {'Law': 'unanimous', 'a b': 'super-majority-80'}}, "
         "{'name': 'do', 'kind': 'work', 'within': 90}"};
     model_audit_open_empty(&fixture, NULL);
     fixture.later_batches = true;
@@ -202,8 +223,8 @@ static void begin(void)
     }
     model_ok(&fixture, "chair", "genesis",
              "{'name': 'test', 'nodes': [[1, '127.0.0.1:7101', '127.0.0.1:7001', '%s']], "
-             "'chair': {'id': 'chair', 'key': '%s'}, 'created': 1000000, 'rules': 4}",
-             model_real_key("node"), model_real_key("chair"));
+             "'chair': {'id': 'chair', 'key': '%s'}, 'created': 1000000, 'rules': %u}",
+             model_real_key("node"), model_real_key("chair"), rules);
     for (size_t i = 1; i < 4; i++) {
         model_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'roles': [%s]}",
                  members[i], model_real_key(members[i]), i > 1 ? "'expert:x'" : "");
@@ -336,6 +357,7 @@ static void change_task(const char *member, unsigned at)
 static void step(void)
 {
     static const char *const names[] = {"check", "talk", "vote", "do", "again", "done"};
+    static const char *const categories[] = {"", "law", "LAW", "a b", "other"};
     const char *member = members[random_in(0, 4)];
     unsigned at = random_in(0, TRACKS - 1);
     switch (random_in(0, 11)) {
@@ -367,6 +389,9 @@ static void step(void)
         }
         break;
     case 1:
+        model_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'category': '%s'}", at,
+                     categories[random_in(0, 4)]);
+        break;
     case 2:
         model_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'body': 'b'}", at);
         break;
@@ -383,7 +408,7 @@ static void step(void)
     default:
         model_submit(&fixture, member, "proposal.review",
                      "{'id': 'p%u', 'verdict': '%s', 'reason': 'r'}", at,
-                     random_one_in(6) ? "object" : "approve");
+                     random_one_in(4) ? "object" : "approve");
     }
     fixture.time_ms += random_in(0, 2);
 }
@@ -394,7 +419,7 @@ static void auditor_and_state_machine_agree(void **state)
     unsigned taken = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         random_seed(seed);
-        begin();
+        begin(seed % 2 == 0 ? 4 : 5);
         for (unsigned i = 0; i < STEPS; i++) {
             step();
         }

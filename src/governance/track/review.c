@@ -69,6 +69,10 @@ static enum conclave_code check_reviewer(const struct travel *travel, const stru
     struct model_context *context = travel->context;
     const struct journey *journey = &travel->journey;
     struct member member;
+    if (MUTANT(220) && journey->state == JOURNEY_RETURNED &&
+        !slice_equal(proposal->author, command->envelope->author)) {
+        return CONCLAVE_OK;
+    }
     if (journey->state == JOURNEY_RETURNED) {
         return refuse(context, REFUSAL_REVIEW_RETURNED, .proposal = journey->id);
     }
@@ -190,11 +194,11 @@ static enum conclave_code tell_review(const struct travel *travel, struct slice 
 enum conclave_code review_judge(struct travel *travel, uint8_t verdict)
 {
     struct journey *journey = &travel->journey;
-    bool objected = journey->objections > journey->allowed;
-    if (objected && verdict == REVIEW_OBJECT) {
+    bool objected = journey->objections > journey->allowed + (MUTANT(222) ? 1u : 0u);
+    if ((objected || MUTANT(221)) && verdict == REVIEW_OBJECT) {
         return travel_return(travel, STUCK_OBJECTIONS);
     }
-    if (!objected && journey->approvals >= journey->needed) {
+    if ((!objected || MUTANT(223)) && journey->approvals >= journey->needed) {
         return travel_next(travel, END_DONE);
     }
     if (!objected && journey->stuck == STUCK_OBJECTIONS) {

@@ -201,13 +201,14 @@ static enum conclave_code open_vote(struct travel *travel, const struct track_st
         vote->id_size = proposal.poll.size;
         return CONCLAVE_OK;
     }
-    const struct poll_request request = {.proposal = travel->journey.id,
-                                         .policy = track_policy_for(step, proposal.category),
-                                         .open_for_ms = step->within_ms + (MUTANT(107) ? 1 : 0),
-                                         .classes = &step->classes,
-                                         .category = proposal.category,
-                                         .delegation_steps = step->delegation_steps,
-                                         .delegation_quorum = step->delegation_quorum};
+    const struct poll_request request = {
+        .proposal = travel->journey.id,
+        .policy = MUTANT(225) ? step->policy : track_policy_for(step, proposal.category),
+        .open_for_ms = step->within_ms + (MUTANT(107) ? 1 : 0),
+        .classes = &step->classes,
+        .category = MUTANT(226) ? slice_of("", 0) : proposal.category,
+        .delegation_steps = step->delegation_steps,
+        .delegation_quorum = step->delegation_quorum};
     size_t id_size;
     code = poll_open_requested(travel->context, &request, vote->id, &id_size);
     if (code == CONCLAVE_OK) {
@@ -230,7 +231,7 @@ static enum conclave_code begin_review(struct travel *travel, const struct track
         journey->approvals = 0;
         journey->objections = 0;
     }
-    journey->by = step->by;
+    journey->by = MUTANT(224) && step->keep_reviews ? step[1].by : step->by;
     journey->needed = step->approvals;
     journey->allowed = step->objections;
     enum conclave_code code =
