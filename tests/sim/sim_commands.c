@@ -3,28 +3,18 @@
 
 #include <stdio.h>
 
-#include "codec/writer.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_model.h"
 #include "sim/sim_op.h"
 #include "sim/sim_options.h"
+#include "sim/sim_proposals.h"
+#include "sim/sim_write.h"
 
 #define APPLICANTS_FROM 4u /* the first state machine version with applicants */
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
     return sim_random_below(&sim->client_random, bound);
-}
-
-static void pair(struct buffer *body, const char *name, const char *value)
-{
-    codec_write_text(body, name);
-    codec_write_text(body, value);
-}
-
-static void pair_number(struct buffer *body, const char *name, uint64_t value)
-{
-    codec_write_text(body, name);
-    codec_write_u64(body, value);
 }
 
 static void labels(struct sim *sim, struct buffer *body, const char *name, const char *const all[2])
@@ -170,16 +160,6 @@ const char *sim_command_policy(struct sim *sim, struct buffer *body, unsigned nu
     return "policy.put";
 }
 
-static const struct sim_proposal *newest_submitted(const struct sim *sim)
-{
-    for (unsigned i = sim->model->proposal_count; i > 0; i--) {
-        if (sim->model->proposals[i - 1].stage == SIM_SUBMITTED) {
-            return &sim->model->proposals[i - 1];
-        }
-    }
-    return NULL;
-}
-
 const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned number)
 {
     static const char *const presets[] = {"simple-majority", "super-majority-80", "unanimous"};
@@ -188,19 +168,22 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
     bool some = draw(sim, 4) == 0;
     bool early = draw(sim, 2) == 0;
     uint32_t questions = 1 + (uint32_t)draw(sim, SIM_QUESTIONS);
+    bool delegates = sim->model->rules >= SIM_DELEGATION_FROM && draw(sim, 3) != 0;
+    bool has_category = delegates && draw(sim, 3) != 0;
+    struct sim_agenda agenda = {.count = 0};
     buffer_clear(body);
-    codec_write_map(body, some ? 5 : 4);
+    codec_write_map(body, 4u + some + delegates + has_category);
     pair(body, "id", name);
     pair(body, "title", "What shall we do?");
     codec_write_text(body, "questions");
     codec_write_array(body, questions);
     for (uint32_t i = 0; i < questions; i++) {
         (void)snprintf(name, sizeof name, "q%u", i);
-        if ((i > 0 || questions == 1) && sim_command_options(sim, body, name, early)) {
+        if ((i > 0 || questions == 1) && sim_command_options(sim, body, name, early, &agenda)) {
             continue;
         }
-        /* one question about a proposal that can be put to the vote, so that most polls open */
-        const struct sim_proposal *proposal = i == 0 ? newest_submitted(sim) : NULL;
+        const struct sim_proposal *proposal =
+            i == 0 && draw(sim, 4) != 0 ? sim_agenda_add(sim, &agenda) : NULL;
         codec_write_map(body, proposal != NULL ? 4 : 3);
         if (proposal != NULL) {
             pair(body, "proposal", proposal->id);
@@ -220,9 +203,13 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
     pair_number(body, "open_for_ms",
                 draw(sim, 3) == 0 ? 600 + draw(sim, 2000) : 2000 + draw(sim, 8000));
     if (some) {
-        codec_write_text(body, "classes");
-        codec_write_array(body, 1);
-        codec_write_text(body, classes[draw(sim, 2)]);
+        pair_list(body, "classes", classes[draw(sim, 2)]);
+    }
+    if (delegates) {
+        sim_delegation_write(sim, body);
+    }
+    if (has_category) {
+        pair(body, "category", sim_delegation_category(sim));
     }
     return "poll.open";
 }
@@ -323,10 +310,7 @@ const char *sim_command_ballot(struct sim *sim, struct buffer *body, unsigned me
 {
     const struct sim_poll *poll = sim_model_poll(sim, id);
     ASSERT(poll != NULL);
-    const struct sim_voter *voter = NULL;
-    for (unsigned i = 0; i < poll->voter_count; i++) {
-        voter = poll->voters[i].member == member ? &poll->voters[i] : voter;
-    }
+    const struct sim_voter *voter = sim_model_voter(poll, member);
     bool included[SIM_QUESTIONS] = {false};
     uint32_t count = 0;
     for (unsigned q = 0; q < poll->question_count; q++) {

@@ -191,18 +191,18 @@ static void find_leaders(const struct sim_poll *poll, unsigned question,
         return;
     }
     for (unsigned i = 0; i < options; i++) {
-        result->passes[i] =
-            !rule->ranked
-                ? votes_pass(rule, result->votes[i], sums->scored[1], sums->abstain[1], roll)
-                : result->votes[i] > 0 &&
-                      (!rule->none ||
-                       beats_none(rule, result->pairs[i][options], result->pairs[options][i]));
+        result->passes[i] = !rule->ranked
+                                ? votes_pass(rule, result->votes[i], sums->all.scored[1],
+                                             sums->all.abstain[1], roll)
+                                : result->votes[i] > 0 &&
+                                      (!rule->none || beats_none(rule, result->pairs[i][options],
+                                                                 result->pairs[options][i]));
     }
     if (rule->ranked) {
         put_in_order(result);
         seat(rule, poll->seats[question], result->order, result);
     } else {
-        result->of = whole_of(rule, sums->scored[1], sums->abstain[1], roll);
+        result->of = whole_of(rule, sums->all.scored[1], sums->all.abstain[1], roll);
         seat_by_votes(rule, poll->seats[question], result);
     }
 }
@@ -229,12 +229,12 @@ void sim_contest_count(const struct sim_poll *poll, unsigned question, const str
     for (unsigned i = 0; i < poll->voter_count; i++) {
         const struct sim_voter *voter = &poll->voters[i];
         const struct sim_answer *given = &voter->answers[question];
-        if (voter->ballots > 0 && given->choice == SIM_CHOSEN) {
+        if (sim_recount_counts(voter) && given->choice == SIM_CHOSEN) {
             add_answer(rule, options, voter, given, result);
         }
     }
     find_leaders(poll, question, sums, figures->weight, result);
-    bool passes = rule->stv && sums->scored[1] > 0;
+    bool passes = rule->stv && sums->all.scored[1] > 0;
     for (unsigned i = 0; i < options; i++) {
         passes = passes || result->passes[i];
     }
@@ -272,8 +272,8 @@ static struct rest find_rest(const struct sim_poll *poll, unsigned question)
 static struct sim_gates complete(const struct sim_rule *rule, struct sim_sums sums,
                                  const struct rest *rest, struct sim_figures figures, bool favour)
 {
-    sums.scored[0] += rest->heads;
-    sums.scored[1] += rest->weight;
+    sums.all.scored[0] += rest->heads;
+    sums.all.scored[1] += rest->weight;
     sums.veto_answered += rest->vetoers;
     sums.vetoes += favour ? 0 : rest->vetoers;
     sums.approvals += favour ? rest->experts : 0;
@@ -304,14 +304,14 @@ static bool votes_settled(const struct sim_poll *poll, unsigned question,
 {
     const struct sim_rule *rule = &poll->rules[question];
     const struct sim_contest *result = &figures->result;
-    uint64_t answered = sums->scored[1] + rest->weight;
+    uint64_t answered = sums->all.scored[1] + rest->weight;
     uint64_t least = rule->score ? rule->min * rest->weight : 0;
     uint64_t most = rule->score ? rule->max * rest->weight : rest->weight;
     bool full = result->leader_count == poll->seats[question];
     for (unsigned i = 0; i < count_options(poll, question); i++) {
         bool leads = is_leader(result, i);
         uint64_t votes = result->votes[i] + (leads ? least : most);
-        if (votes_pass(rule, votes, answered, sums->abstain[1], figures->weight) != leads) {
+        if (votes_pass(rule, votes, answered, sums->all.abstain[1], figures->weight) != leads) {
             if (leads || !full) {
                 return false;
             }

@@ -3,6 +3,8 @@
 
 #include "codec/writer.h"
 #include "sim/sim_subjects.h"
+#include "sim/sim_proposals.h"
+#include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
 #define TEXTS_MAX 100u /* of one comment */
@@ -14,6 +16,17 @@ static uint64_t draw(struct sim *sim, uint64_t bound)
 
 /* --- Commands --- */
 
+/* Returns true if concerns or tasks decide when the proposal's step ends. */
+static bool is_discussed_or_worked_on(const struct sim_proposal *proposal)
+{
+    const struct sim_journey *journey = &proposal->journey;
+    if (journey->track == NULL || journey->state != SIM_ACTIVE) {
+        return false;
+    }
+    enum sim_step_kind kind = journey->track->steps[journey->step].kind;
+    return kind == SIM_DISCUSSION || kind == SIM_WORK;
+}
+
 void sim_discussion_subject(struct sim *sim, char on[SIM_REFERENCE])
 {
     const struct sim_model *model = sim->model;
@@ -23,6 +36,11 @@ void sim_discussion_subject(struct sim *sim, char on[SIM_REFERENCE])
     uint64_t at = draw(sim, model->poll_count + 1u);
     const char *poll = at < model->poll_count ? model->polls[at]->id : "lunch";
     const struct sim_subjects *subjects = sim->subjects;
+    const struct sim_proposal *busy = sim_proposal_choose(sim, is_discussed_or_worked_on);
+    if (busy != NULL && draw(sim, 2) == 0) {
+        (void)snprintf(on, SIM_REFERENCE, "proposal/%s", busy->id);
+        return;
+    }
     if (subjects->count > 0 && draw(sim, 2) == 0) {
         memcpy(on, subjects->all[draw(sim, subjects->count)].on, SIM_REFERENCE);
         return;
@@ -34,7 +52,8 @@ void sim_discussion_subject(struct sim *sim, char on[SIM_REFERENCE])
     } else if (choice == 8) {
         (void)snprintf(on, SIM_REFERENCE, "meeting/meeting-%u", (unsigned)meeting);
     } else {
-        (void)snprintf(on, SIM_REFERENCE, "decision/%s/q0", poll);
+        (void)snprintf(on, SIM_REFERENCE, "decision/%s/%s", poll,
+                       at < model->poll_count ? model->polls[at]->questions[0] : "q0");
     }
 }
 
@@ -123,6 +142,19 @@ static void count(struct sim *sim, const struct sim_comment *comment, int by)
     numbers[SIM_CONCERNS_OPEN] += open && comment->concern ? (uint64_t)by : 0;
 }
 
+/* Tells the track of a proposal if a change has left a concern about it closed. */
+static void tell_track(struct sim *sim, const struct sim_comment *comment)
+{
+    struct sim_model *model = sim->model;
+    bool ended = comment->concern && (comment->hidden || comment->resolved) &&
+                 strncmp(comment->subject->on, "proposal/", 9) == 0;
+    for (unsigned i = 0; ended && i < model->proposal_count; i++) {
+        if (sim_subject_is_about(comment->subject, &model->proposals[i])) {
+            sim_tracks_concern_ended(sim, &model->proposals[i]);
+        }
+    }
+}
+
 static const char *add(struct sim *sim, unsigned author, const msgpack_object *body)
 {
     struct sim_subjects *subjects = sim->subjects;
@@ -182,6 +214,7 @@ static const char *resolve(struct sim *sim, struct sim_comment *comment, unsigne
     count(sim, comment, -1);
     comment->resolved = resolved;
     count(sim, comment, 1);
+    tell_track(sim, comment);
     sim_count(sim, SIM_comment_resolved);
     return "ok";
 }
@@ -194,6 +227,7 @@ static const char *hide(struct sim *sim, struct sim_comment *comment, bool hidde
     count(sim, comment, -1);
     comment->hidden = hidden;
     count(sim, comment, 1);
+    tell_track(sim, comment);
     sim_count(sim, SIM_comment_hidden);
     return "ok";
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "codec/writer.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_op.h"
 #include "sim/sim_unpack.h"
 
@@ -96,7 +97,7 @@ static const char *remove_key(struct sim *sim, unsigned author, const msgpack_ob
     }
     struct sim_key *key = find_key(owner, unpack_bytes(unpack_get(body, "key")));
     if (key == NULL || !key->in_force || count_in_force(owner) == 1) {
-        return "bad_value";
+        return owner->revoked ? "key_revoked" : "bad_value";
     }
     key->in_force = false;
     sim_count(sim, SIM_key_removed);
@@ -134,6 +135,24 @@ const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_obje
     return "ok";
 }
 
+const char *sim_keys_revoke(struct sim *sim, const msgpack_object *body)
+{
+    unsigned number = sim_model_member(sim->model, unpack_get(body, "id"));
+    ASSERT(number != SIM_NOBODY);
+    struct sim_member *member = &sim->model->members[number];
+    if (member->revoked) {
+        return "?";
+    }
+    member->revoked = true;
+    member->active = member->applies = member->historic = false;
+    for (unsigned i = 0; i < member->key_count; i++) {
+        member->keys[i].in_force = false;
+    }
+    sim_delegation_end_all(sim->model, number);
+    sim_count(sim, SIM_member_revoked);
+    return "ok";
+}
+
 /* --- Commands --- */
 
 bool sim_keys_allowed(const struct sim *sim)
@@ -153,7 +172,10 @@ struct auth_key sim_keys_of(const struct sim *sim, const struct actor *actor)
     }
     const struct sim_member *member = &model->members[number];
     unsigned in_force = count_in_force(member);
-    ASSERT(in_force > 0);
+    if (in_force == 0) {
+        ASSERT(member->revoked);
+        return make_key(actor->id, member->key_count - 1);
+    }
     uint64_t skipped = sim->now_ms % in_force;
     unsigned place = 0;
     while (!member->keys[place].in_force || skipped-- > 0) {

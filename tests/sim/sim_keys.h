@@ -22,6 +22,9 @@ bool sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *comm
 const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                             const msgpack_object *body);
 
+/* Decides a member.revoke by the chair. */
+const char *sim_keys_revoke(struct sim *sim, const msgpack_object *body);
+
 /* Writes a command that changes the member's own keys. Returns its kind. */
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned member);
 
@@ -32,7 +35,7 @@ const char *sim_keys_command_of_chair(struct sim *sim, struct buffer *body, unsi
 bool sim_keys_allowed(const struct sim *sim);
 
 /* Returns a key of the actor that is in force. If there are several, the choice depends on the
- * time. */
+ * time. A member whose keys are revoked goes on signing with the latest one. */
 struct auth_key sim_keys_of(const struct sim *sim, const struct actor *actor);
 
 #endif

@@ -7,6 +7,7 @@
 #include <xxhash.h>
 
 #include "sim/sim_ballot.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_membership.h"
 #include "sim/sim_op.h"
@@ -54,6 +55,7 @@ void sim_model_close(struct sim *sim)
         free(model->polls[i]->moments);
         free(model->polls[i]);
     }
+    free(model->delegations);
     free(model->decisions);
     free(model->kept);
     free(model);
@@ -64,6 +66,26 @@ static struct sim_member *member_of(struct sim_model *model, struct slice id)
     for (unsigned i = 0; i < model->member_count; i++) {
         if (slice_is_text(id, model->members[i].id)) {
             return &model->members[i];
+        }
+    }
+    return NULL;
+}
+
+unsigned sim_model_member(const struct sim_model *model, const msgpack_object *id)
+{
+    for (unsigned i = 0; i < model->member_count; i++) {
+        if (unpack_is(id, model->members[i].id)) {
+            return i;
+        }
+    }
+    return SIM_NOBODY;
+}
+
+const struct sim_voter *sim_model_voter(const struct sim_poll *poll, unsigned member)
+{
+    for (unsigned i = 0; i < poll->voter_count; i++) {
+        if (poll->voters[i].member == member) {
+            return &poll->voters[i];
         }
     }
     return NULL;
@@ -94,6 +116,12 @@ static bool has_label(char labels[SIM_LABELS][SIM_NAME], unsigned count, const c
         }
     }
     return false;
+}
+
+bool sim_model_has_label(struct sim_member *member, const char *label)
+{
+    return has_label(member->classes, member->class_count, "", label) ||
+           has_label(member->roles, member->role_count, "", label);
 }
 
 static void set_labels(char labels[SIM_LABELS][SIM_NAME], unsigned *count,
@@ -144,6 +172,9 @@ static const char *update_member(struct sim *sim, const msgpack_object *body)
     if (member == NULL) {
         return "unknown_member";
     }
+    if (member->revoked) {
+        return "?";
+    }
     update(member, body);
     sim_count(sim, SIM_member_changed);
     return "ok";
@@ -151,19 +182,14 @@ static const char *update_member(struct sim *sim, const msgpack_object *body)
 
 /* --- Polls --- */
 
-static void freeze_roll(struct sim_model *model, struct sim_poll *poll,
-                        const msgpack_object *classes)
+static void freeze_roll(struct sim_model *model, struct sim_poll *poll)
 {
     for (unsigned m = 0; m < model->member_count; m++) {
         struct sim_member *member = &model->members[m];
         struct sim_voter voter = {.member = m, .weight = member->weight};
-        bool on_roll = voter.elector = unpack_size(classes) == 0;
-        for (uint32_t i = 0; i < unpack_size(classes); i++) {
-            char label[SIM_NAME];
-            sim_model_name(label, unpack_item(classes, i));
-            on_roll = voter.elector = voter.elector ||
-                                      has_label(member->classes, member->class_count, "", label);
-        }
+        bool on_roll = voter.elector =
+            poll->electorate[0] == '\0' ||
+            has_label(member->classes, member->class_count, "", poll->electorate);
         for (unsigned q = 0; q < poll->question_count; q++) {
             const struct sim_rule *rule = &poll->rules[q];
             voter.vetoer[q] = rule->veto && voter.elector &&
@@ -180,15 +206,15 @@ static void freeze_roll(struct sim_model *model, struct sim_poll *poll,
 
 /* Freezes the roll of a new poll and adds the poll to the model. If the poll cannot be opened,
  * frees it and returns false. */
-static bool begin_poll(struct sim_model *model, struct sim_poll *poll,
-                       const msgpack_object *classes)
+static bool begin_poll(struct sim *sim, struct sim_poll *poll)
 {
+    struct sim_model *model = sim->model;
     bool has_elector = false;
-    freeze_roll(model, poll, classes);
+    freeze_roll(model, poll);
     for (unsigned i = 0; i < poll->voter_count; i++) {
         has_elector = has_elector || poll->voters[i].elector;
     }
-    if (!has_elector || !sim_policy_can_open(model, poll) || !sim_proposals_open(model, poll)) {
+    if (!has_elector || !sim_policy_can_open(model, poll) || !sim_proposals_open(sim, poll)) {
         free(poll);
         return false;
     }
@@ -199,35 +225,40 @@ static bool begin_poll(struct sim_model *model, struct sim_poll *poll,
     return true;
 }
 
-struct sim_poll *sim_model_ask(struct sim *sim, const char *proposal, unsigned number,
-                               const char *policy, uint64_t open_for_ms)
+const struct sim_poll *sim_model_ask(struct sim *sim, struct sim_proposal *proposal,
+                                     const struct sim_step *step, const char *policy)
 {
     struct sim_model *model = sim->model;
     const struct sim_policy *asked = sim_policy_of(model, slice_of_text(policy));
-    struct sim_poll *poll = sim_checked(calloc(1, sizeof *poll));
     ASSERT(asked != NULL);
-    (void)snprintf(poll->id, sizeof poll->id, "%s-vote", proposal);
-    for (unsigned i = 2; sim_model_poll(sim, poll->id) != NULL; i++) {
-        (void)snprintf(poll->id, sizeof poll->id, "%s-vote-%u", proposal, i);
+    if (sim_options_needed(&asked->rule)) {
+        return NULL;
     }
-    (void)snprintf(poll->questions[0], sizeof poll->questions[0], "%s", proposal);
+    struct sim_poll *poll = sim_checked(calloc(1, sizeof *poll));
+    for (unsigned i = 1; i == 1 || sim_model_poll(sim, poll->id) != NULL; i++) {
+        int size = i == 1 ? snprintf(poll->id, sizeof poll->id, "%s-vote", proposal->id)
+                          : snprintf(poll->id, sizeof poll->id, "%s-vote-%u", proposal->id, i);
+        ASSERT(size > 0 && (size_t)size < sizeof poll->id);
+    }
+    if (strchr(proposal->category, ' ') == NULL) { /* it is a label */
+        memcpy(poll->category, proposal->category, SIM_NAME);
+    }
+    memcpy(poll->electorate, step->electorate, SIM_NAME);
+    memcpy(poll->questions[0], proposal->id, SIM_NAME);
+    memcpy(poll->policies[0], asked->id, SIM_NAME);
+    poll->by_cluster = true;
+    poll->carrying = step->carrying;
     poll->opened_ms = model->time_ms;
-    poll->closes_ms = model->time_ms + open_for_ms;
+    poll->closes_ms = model->time_ms + step->within_ms;
     poll->question_count = 1;
     poll->rules[0] = asked->rule;
-    poll->proposals[0] = number;
-    bool opened = false;
-    if (sim_options_open(poll, 0, NULL)) {
-        opened = begin_poll(model, poll, NULL);
-    } else { /* the policy is for questions with options only */
-        free(poll);
-    }
-    sim_count(sim, opened ? SIM_track_poll_opened : SIM_track_poll_impossible);
-    return opened ? poll : NULL;
+    poll->proposals[0][0] = proposal;
+    return begin_poll(sim, poll) ? poll : NULL;
 }
 
-static const char *open_poll(struct sim_model *model, const msgpack_object *body)
+static const char *open_poll(struct sim *sim, const msgpack_object *body)
 {
+    struct sim_model *model = sim->model;
     if (poll_of(model, unpack_bytes(unpack_get(body, "id"))) != NULL) {
         return "duplicate_id";
     }
@@ -235,30 +266,29 @@ static const char *open_poll(struct sim_model *model, const msgpack_object *body
     ASSERT(unpack_size(questions) <= SIM_QUESTIONS);
     struct sim_poll *poll = sim_checked(calloc(1, sizeof *poll));
     sim_model_name(poll->id, unpack_get(body, "id"));
+    sim_model_name(poll->category, unpack_get(body, "category"));
+    sim_model_name(poll->electorate, unpack_item(unpack_get(body, "classes"), 0));
+    poll->carrying = sim_delegation_read(unpack_get(body, "delegation"));
     poll->opened_ms = model->time_ms;
     poll->closes_ms = model->time_ms + unpack_u64(unpack_get(body, "open_for_ms"), 0);
     poll->question_count = unpack_size(questions);
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const msgpack_object *question = unpack_item(questions, i);
         sim_model_name(poll->questions[i], unpack_get(question, "id"));
-        if (!sim_proposal_take(model, poll, i, question)) {
-            free(poll);
-            return "duplicate_id";
-        }
+        sim_model_name(poll->policies[i], unpack_get(question, "policy"));
         struct sim_policy *policy =
             sim_policy_of(model, unpack_bytes(unpack_get(question, "policy")));
         if (policy == NULL) {
             free(poll);
-            return "unknown_policy";
+            return i == 0 && unpack_get(question, "proposal") == NULL ? "unknown_policy" : "?";
         }
         poll->rules[i] = policy->rule;
-        if (!sim_options_open(poll, i, question) ||
-            !sim_proposal_may_be_asked(model, poll, i, question)) {
+        if (!sim_options_open(poll, i, question) || !sim_proposals_take(model, poll, i, question)) {
             free(poll);
             return "?";
         }
     }
-    return begin_poll(model, poll, unpack_get(body, "classes")) ? "ok" : "?";
+    return begin_poll(sim, poll) ? "ok" : "?";
 }
 
 static bool settled(const struct sim_poll *poll, uint64_t time_ms)
@@ -273,12 +303,14 @@ static bool settled(const struct sim_poll *poll, uint64_t time_ms)
     return true;
 }
 
-static void end_poll(struct sim *sim, struct sim_poll *poll, const char *state)
+static void end_poll(struct sim *sim, struct sim_poll *poll, const char *state, bool early)
 {
     poll->state = state;
     poll->changed = true;
+    if (strcmp(state, "closed") == 0) {
+        sim_delegation_carry(sim, poll, early);
+    }
     sim_proposals_end(sim, poll);
-    sim_tracks_end(sim, poll);
 }
 
 static void close_due(struct sim *sim, struct sim_poll *poll)
@@ -288,11 +320,11 @@ static void close_due(struct sim *sim, struct sim_poll *poll)
     }
     if (sim->model->time_ms > poll->closes_ms) {
         sim_count(sim, SIM_poll_closed_by_deadline);
-        end_poll(sim, poll, "closed");
+        end_poll(sim, poll, "closed", false);
     } else if (settled(poll, sim->model->time_ms)) {
         sim_count(sim, SIM_poll_closed_settled);
         sim->report.counts[SIM_options_settled] += poll->options[0][0] != '\0';
-        end_poll(sim, poll, "closed");
+        end_poll(sim, poll, "closed", true);
     }
 }
 
@@ -306,7 +338,7 @@ static const char *close_poll(struct sim *sim, const msgpack_object *body, bool 
         return "poll_closed";
     }
     sim_count(sim, cancel ? SIM_poll_cancelled : SIM_poll_closed_by_chair);
-    end_poll(sim, poll, cancel ? "cancelled" : "closed");
+    end_poll(sim, poll, cancel ? "cancelled" : "closed", false);
     return "ok";
 }
 
@@ -332,8 +364,12 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
     if (!member->active && !(member->applies && sim_proposals_for_applicants(kind))) {
         return "not_active";
     }
-    if (sim_subjects_decide_kind(kind, body)) {
+    if (sim_subjects_decide_kind(kind)) {
         return sim_subjects_decide(sim, author, kind, body);
+    }
+    const char *delegated = sim_delegation_decide(sim, author, kind, body);
+    if (delegated != NULL) {
+        return delegated;
     }
     if (!has_label(member->roles, member->role_count, "", "chair")) {
         sim_count(sim, SIM_not_chair);
@@ -345,11 +381,14 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
     if (unpack_is(kind, "member.update")) {
         return update_member(sim, body);
     }
+    if (unpack_is(kind, "member.revoke")) {
+        return sim_keys_revoke(sim, body);
+    }
     if (unpack_is(kind, "policy.put")) {
         return sim_policy_put(model, body);
     }
     if (unpack_is(kind, "poll.open")) {
-        return open_poll(model, body);
+        return open_poll(sim, body);
     }
     if (unpack_is(kind, "node.add") || unpack_is(kind, "node.update") ||
         unpack_is(kind, "node.remove") || unpack_is(kind, "node.lead") ||
@@ -359,9 +398,8 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
     if (unpack_is(kind, "cluster.upgrade") || unpack_is(kind, "cluster.archive")) {
         return sim_rules_decide(sim, kind, body);
     }
-    const char *travel = sim_tracks_decide(sim, kind, body);
-    if (travel != NULL) {
-        return travel;
+    if (unpack_is(kind, "track.put")) {
+        return sim_tracks_put(sim, body);
     }
     ASSERT(unpack_is(kind, "poll.close") || unpack_is(kind, "poll.cancel"));
     return close_poll(sim, body, unpack_is(kind, "poll.cancel"));
@@ -497,46 +535,7 @@ static void command(struct sim *sim, uint32_t position, struct slice bytes)
     msgpack_unpacked_destroy(&outer);
 }
 
-/* --- History --- */
-
-static void note_outcome(struct sim *sim, const struct sim_figures *figures)
-{
-    static const struct {
-        const char *outcome;
-        enum sim_count mark;
-    } marks[] = {{"passed", SIM_outcome_passed},
-                 {"failed", SIM_outcome_failed},
-                 {"no_quorum", SIM_outcome_no_quorum},
-                 {"rejected_by_veto", SIM_outcome_veto},
-                 {"to_revision", SIM_outcome_revision},
-                 {"experts_missing", SIM_outcome_experts},
-                 {"tied", SIM_outcome_tied}};
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
-        sim->report.counts[marks[i].mark] += strcmp(figures->outcome, marks[i].outcome) == 0;
-    }
-    sim->report.counts[SIM_outcome_tie] += figures->yes[1] == figures->no[1] && figures->yes[1] > 0;
-}
-
-static void note_moment(struct sim *sim, struct sim_poll *poll)
-{
-    if (poll->moment_count == poll->moment_capacity) {
-        poll->moment_capacity = poll->moment_capacity * 2 + 16;
-        poll->moments =
-            sim_checked(realloc(poll->moments, poll->moment_capacity * sizeof *poll->moments));
-    }
-    struct sim_moment *moment = &poll->moments[poll->moment_count++];
-    *moment = (struct sim_moment){.index = sim->model->index, .state = poll->state};
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        sim_recount(poll, q, &moment->figures[q]);
-        if (strcmp(poll->state, "cancelled") == 0) {
-            moment->figures[q].outcome = "cancelled";
-        } else if (strcmp(poll->state, "closed") == 0) {
-            note_outcome(sim, &moment->figures[q]);
-            sim_options_note(sim, poll, q, &moment->figures[q].result);
-        }
-    }
-    poll->changed = false;
-}
+/* --- Entries --- */
 
 void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *entry)
 {
@@ -577,7 +576,7 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
     sim->report.counts[SIM_batch_of_many] += unpack_size(commands) >= 5;
     for (unsigned i = 0; i < model->poll_count; i++) {
         if (model->polls[i]->changed) {
-            note_moment(sim, model->polls[i]);
+            sim_model_note_moment(sim, model->polls[i]);
         }
     }
     msgpack_unpacked_destroy(&batch);
@@ -613,13 +612,4 @@ uint64_t sim_model_has(const struct sim *sim, uint64_t hash)
         }
     }
     return 0;
-}
-
-const struct sim_moment *sim_model_moment(const struct sim_poll *poll, uint64_t index)
-{
-    const struct sim_moment *moment = NULL;
-    for (size_t i = 0; i < poll->moment_count && poll->moments[i].index <= index; i++) {
-        moment = &poll->moments[i];
-    }
-    return moment;
 }

@@ -6,13 +6,15 @@
 #ifndef TESTS_SIM_MODEL_H
 #define TESTS_SIM_MODEL_H
 
+#include <msgpack.h>
+
 #include "log/log.h"
 #include "sim/sim.h"
 
 #define SIM_MEMBERS   40u
 #define SIM_KEYS      40u  /* limit for all keys that a member ever has */
 #define SIM_POLLS     24u  /* limit for polls opened by the chair */
-#define SIM_VOTES     120u /* limit for polls opened by tracks */
+#define SIM_VOTES     400u /* limit for polls opened by tracks */
 #define SIM_ALL_POLLS (SIM_POLLS + SIM_VOTES)
 #define SIM_QUESTIONS 3u
 #define SIM_PROPOSALS 200u
@@ -21,6 +23,12 @@
 #define SIM_OPTIONS   4u                /* limit for the options of a question */
 #define SIM_PLACES    (SIM_OPTIONS + 1) /* the options, and `none` */
 #define SIM_STAGES    (SIM_OPTIONS + 1) /* limit for the stages of an stv count */
+
+#define SIM_NOBODY SIM_MEMBERS /* instead of the number of a member */
+
+struct sim_proposal;
+struct sim_step;
+struct sim_track;
 
 enum sim_choice {
     SIM_LEFT_OUT,
@@ -81,6 +89,8 @@ struct sim_voter {
     bool vetoer[SIM_QUESTIONS]; /* is in the class that may veto the question */
     bool expert[SIM_QUESTIONS];
     uint64_t ballots; /* number of accepted ballots */
+    bool carried;     /* has no ballot, and the answers are those of the member `carrier` */
+    unsigned carrier;
     struct sim_answer answers[SIM_QUESTIONS];
 };
 
@@ -106,11 +116,16 @@ struct sim_contest {
     unsigned stage_count;
 };
 
+/* The answers to one question. */
+struct sim_answer_sums {
+    uint64_t yes[2], no[2], abstain[2], scored[2]; /* heads, weight */
+    uint64_t score_sum;
+};
+
 /* One question's figures, as in the answer to `tally`. */
 struct sim_figures {
-    uint64_t ballots;
-    uint64_t yes[2], no[2], abstain[2], scored[2]; /* heads, weight */
-    uint64_t score_sum, left_out;
+    uint64_t ballots, left_out;
+    struct sim_answer_sums direct, carried;
     uint64_t heads, weight, veto_class, experts; /* totals of the roll */
     uint64_t support[2], quorum[2], veto[2];
     uint64_t approvals, objections;
@@ -124,14 +139,43 @@ struct sim_moment {
     struct sim_figures figures[SIM_QUESTIONS];
 };
 
+/* How a poll counts delegations. */
+struct sim_carrying {
+    uint64_t steps; /* 0: it does not */
+    bool quorum;    /* carried votes count for the quorum */
+};
+
+/* Why a delegated vote is lost. */
+enum sim_loss {
+    SIM_NO_BALLOT,
+    SIM_NOT_ON_ROLL,
+    SIM_CIRCLE,
+    SIM_TOO_FAR,
+    SIM_REVOKED,
+    SIM_LOSSES
+};
+
+struct sim_delegation {
+    unsigned member, to;                     /* `to` may be SIM_NOBODY */
+    char poll[SIM_NAME], category[SIM_NAME]; /* both are empty if it is for all polls */
+    uint64_t until_ms;                       /* 0: it does not expire */
+};
+
 struct sim_poll {
     char id[SIM_NAME];
     const char *state; /* "open", "closed", "cancelled" */
     uint64_t opened_ms, closes_ms;
+    bool by_cluster;           /* it is the vote of a track */
+    char category[SIM_NAME];   /* empty: none */
+    char electorate[SIM_NAME]; /* the class that votes; empty: all members */
+    struct sim_carrying carrying;
+    uint64_t lost[SIM_LOSSES];
     unsigned question_count;
     char questions[SIM_QUESTIONS][SIM_NAME];
     struct sim_rule rules[SIM_QUESTIONS];
-    unsigned proposals[SIM_QUESTIONS]; /* their numbers from 1; 0: none */
+    char policies[SIM_QUESTIONS][SIM_NAME];
+    /* by the place of the option, or at place 0 for a question without options; NULL: none */
+    struct sim_proposal *proposals[SIM_QUESTIONS][SIM_OPTIONS];
     /* the ids of the options, each one letter, in the listed order; empty: no options */
     char options[SIM_QUESTIONS][SIM_OPTIONS + 1];
     unsigned seats[SIM_QUESTIONS]; /* only for questions with options */
@@ -159,6 +203,7 @@ struct sim_member {
     bool active;
     bool applies; /* is an applicant */
     bool historic;
+    bool revoked;
 };
 
 struct sim_policy {
@@ -167,23 +212,46 @@ struct sim_policy {
 };
 
 enum sim_stage {
-    SIM_SUBMITTED, /* or in revision */
+    SIM_SUBMITTED,
+    SIM_REVISION,
     SIM_VOTING,
     SIM_ACCEPTED,
     SIM_REJECTED,
     SIM_WITHDRAWN
 };
 
+enum sim_journey_state {
+    SIM_ACTIVE,
+    SIM_RETURNED,
+    SIM_DONE,
+    SIM_ENDED_REJECTED,
+    SIM_ENDED_WITHDRAWN
+};
+
+/* Where a proposal is on its track. */
+struct sim_journey {
+    const struct sim_track *track; /* NULL: `direct`, which has no steps */
+    unsigned step;
+    enum sim_journey_state state;
+    const char *stuck; /* why it waits for a chair; empty: it does not */
+    bool late;
+    uint64_t since_ms;
+    uint64_t due_ms, timer_ms;   /* 0: none */
+    uint64_t approved, objected; /* bit m stands for the review of member m */
+};
+
 struct sim_proposal {
-    char id[SIM_NAME];
+    char id[SIM_NAME], category[SIM_NAME];
     unsigned author;
-    enum sim_stage stage;
-    unsigned replaces; /* the number of another proposal from 1; 0: none */
-    bool replaced;
-    bool asked;    /* an open poll decides whether it is replaced */
-    bool admits;   /* is an application, and has not passed a vote yet */
-    bool votes;    /* its track has a vote, whose poll the cluster opens */
-    bool returned; /* that vote returned it for a revision */
+    uint64_t authors;                   /* bit m is set if member m is or was its author */
+    enum sim_stage stage, stage_before; /* now, and before its latest vote */
+    const struct sim_poll *poll;        /* of its latest vote, or NULL */
+    unsigned question;
+    bool rejected_alone;                         /* not as one of several options */
+    struct sim_proposal *replaces, *replaced_by; /* or NULL */
+    unsigned upheld;                             /* number of failed attempts to replace it */
+    bool admits; /* is an application, and has not passed a vote yet */
+    struct sim_journey journey;
 };
 
 /* The decision about a command at a position in the log. */
@@ -216,6 +284,8 @@ struct sim_model {
     unsigned proposal_count;
     struct sim_poll *polls[SIM_ALL_POLLS];
     unsigned poll_count;
+    struct sim_delegation *delegations;
+    size_t delegation_count, delegation_capacity;
     struct sim_decision *decisions;
     size_t decision_count, decision_capacity;
     struct sim_kept *kept;
@@ -242,11 +312,23 @@ uint64_t sim_model_has(const struct sim *sim, uint64_t hash);
 
 struct sim_poll *sim_model_poll(const struct sim *sim, const char *id);
 
-/* Opens the poll for the vote of a proposal's track. `number` is the proposal's place in
- * model->proposals, counted from 1, or 0 if it is not there. Returns NULL if the poll cannot be
- * opened. */
-struct sim_poll *sim_model_ask(struct sim *sim, const char *proposal, unsigned number,
-                               const char *policy, uint64_t open_for_ms);
+/* Returns the number of the member with this id, or SIM_NOBODY. */
+unsigned sim_model_member(const struct sim_model *model, const msgpack_object *id);
+
+/* Returns true if the member has this class or role. */
+bool sim_model_has_label(struct sim_member *member, const char *label);
+
+/* Returns the member's place on the roll of the poll, or NULL. */
+const struct sim_voter *sim_model_voter(const struct sim_poll *poll, unsigned member);
+
+/* Opens the poll for the vote step of a proposal's track. Returns NULL if it cannot be opened. */
+const struct sim_poll *sim_model_ask(struct sim *sim, struct sim_proposal *proposal,
+                                     const struct sim_step *step, const char *policy);
+
+/* --- sim_moments.c: figures over time --- */
+
+/* Counts a poll that the current entry has changed, and stores its figures. */
+void sim_model_note_moment(struct sim *sim, struct sim_poll *poll);
 
 /* Returns the poll's figures after the entry `index`, or NULL if the poll did not exist then. */
 const struct sim_moment *sim_model_moment(const struct sim_poll *poll, uint64_t index);

@@ -1,26 +1,15 @@
 /* Random policies, questions and answers with options, written from docs/SEMANTICS.md. */
 #include <stdio.h>
 
-#include "codec/writer.h"
 #include "sim/sim_commands.h"
 #include "sim/sim_options.h"
 #include "sim/sim_policy.h"
+#include "sim/sim_proposals.h"
+#include "sim/sim_write.h"
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
 {
     return sim_random_below(&sim->client_random, bound);
-}
-
-static void pair(struct buffer *body, const char *name, const char *value)
-{
-    codec_write_text(body, name);
-    codec_write_text(body, value);
-}
-
-static void pair_number(struct buffer *body, const char *name, uint64_t value)
-{
-    codec_write_text(body, name);
-    codec_write_u64(body, value);
 }
 
 /* --- Policies --- */
@@ -104,7 +93,8 @@ const char *sim_command_options_policy(struct sim *sim, struct buffer *body, uns
 
 /* --- Questions --- */
 
-bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, bool early)
+bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, bool early,
+                         struct sim_agenda *agenda)
 {
     static const char letters[] = "abcd";
     static const char *const policies[] = {"approval",  "ranked",    "ranked-election",
@@ -122,6 +112,7 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     uint32_t first = (uint32_t)draw(sim, SIM_OPTIONS); /* so that the listed order varies */
     bool has_gates = known->rule.veto || known->rule.experts;
     bool several = draw(sim, 4) < (known->rule.stv ? 3 : 1) && (!has_gates || draw(sim, 10) == 0);
+    bool of_proposals = draw(sim, 4) != 0;
     codec_write_map(body, several ? 5 : 4);
     pair(body, "id", id);
     pair(body, "title", "Which?");
@@ -129,10 +120,15 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     codec_write_text(body, "options");
     codec_write_array(body, count);
     for (uint32_t i = 0; i < count; i++) {
+        const struct sim_proposal *proposal = of_proposals ? sim_agenda_add(sim, agenda) : NULL;
         codec_write_map(body, 2);
         codec_write_text(body, "id");
         codec_write_string(body, slice_of(&letters[(first + i) % SIM_OPTIONS], 1));
-        pair(body, "title", "An option");
+        if (proposal != NULL) {
+            pair(body, "proposal", proposal->id);
+        } else {
+            pair(body, "title", "An option");
+        }
     }
     if (several) {
         pair_number(body, "winners", 2);

@@ -5,6 +5,7 @@
 #define TESTS_SIM_OPTIONS_H
 
 #include "sim/sim_model.h"
+#include "sim/sim_proposals.h"
 
 #define SIM_OPTIONS_FROM 4u /* the first state machine version with such questions */
 /* Number of the chair's policies for such questions. Only policy 0 permits an early close. */
@@ -15,9 +16,10 @@
 /* Replaces `body` with a policy.put for the policy with this number, from 0 to SIM_CONTESTS - 1. */
 const char *sim_command_options_policy(struct sim *sim, struct buffer *body, unsigned number);
 
-/* Sometimes writes a question with options, for a poll that closes early or not. Returns false if
- * it wrote nothing. */
-bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, bool early);
+/* Sometimes writes a question with options, for a poll that closes early or not. Its options are
+ * often proposals, which it adds to the agenda. Returns false if it wrote nothing. */
+bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, bool early,
+                         struct sim_agenda *agenda);
 
 /* Writes the answer to a question with options. `voter` is NULL if the author is not on the roll.
  */

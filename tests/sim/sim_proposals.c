@@ -1,71 +1,40 @@
-/* See sim_proposals.h. */
+/* An independent implementation of the stages of proposals. See sim_proposals.h. */
 #include "sim/sim_proposals.h"
 
-#include <stdio.h>
-
-#include "codec/writer.h"
 #include "sim/sim_policy.h"
+#include "sim/sim_subjects.h"
 #include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
 #define REPLACING_FROM 4u /* the first state machine version in which proposals replace others */
-#define APPLYING_FROM  4u /* the first state machine version with applicants */
+#define PLACES         (SIM_QUESTIONS * SIM_OPTIONS) /* for the proposals of a poll */
 
-/* Returns the number of a proposal from 1, or 0 if there is none with this id. */
-static unsigned find(const struct sim_model *model, const msgpack_object *id)
+static struct sim_proposal *find(struct sim_model *model, const msgpack_object *id)
 {
     for (unsigned i = 0; i < model->proposal_count; i++) {
         if (unpack_is(id, model->proposals[i].id)) {
-            return i + 1;
-        }
-    }
-    return 0;
-}
-
-static bool in_force(const struct sim_proposal *proposal)
-{
-    return proposal->stage == SIM_ACCEPTED && !proposal->replaced;
-}
-
-/* Returns a proposal to replace: mostly one in force, because few are accepted. */
-static const struct sim_proposal *choose_old(struct sim *sim)
-{
-    const struct sim_model *model = sim->model;
-    for (unsigned i = 0; i < model->proposal_count; i++) {
-        if (in_force(&model->proposals[i]) && sim_random_below(&sim->client_random, 4) != 0) {
             return &model->proposals[i];
         }
     }
-    return &model->proposals[sim_random_below(&sim->client_random, model->proposal_count)];
+    return NULL;
 }
 
-const char *sim_command_propose(struct sim *sim, struct buffer *body, unsigned member)
+static bool is_editable(const struct sim_proposal *proposal)
 {
-    const struct sim_model *model = sim->model;
-    char id[SIM_NAME];
-    bool replaces = model->proposal_count > 0 && sim_random_below(&sim->client_random, 4) != 0;
-    bool applies = sim_random_below(&sim->client_random, 12) == 0 || model->members[member].applies;
-    applies = applies && model->rules >= APPLYING_FROM;
-    (void)snprintf(id, sizeof id, "proposal-%u", model->proposal_count);
-    buffer_clear(body);
-    codec_write_map(body, 3u + replaces + applies);
-    codec_write_text(body, "id");
-    codec_write_text(body, id);
-    codec_write_text(body, "title");
-    codec_write_text(body, "Shall we?");
-    codec_write_text(body, "body");
-    codec_write_text(body, "We shall.");
-    if (replaces) {
-        codec_write_text(body, "replaces");
-        codec_write_array(body, 1);
-        codec_write_text(body, choose_old(sim)->id);
-    }
-    if (applies) {
-        codec_write_text(body, "track");
-        codec_write_text(body, sim_tracks_join(sim) != NULL ? SIM_JOIN : SIM_MEMBERSHIP);
-    }
-    return "proposal.submit";
+    return proposal->stage == SIM_SUBMITTED || proposal->stage == SIM_REVISION;
 }
+
+bool sim_proposal_in_force(const struct sim_proposal *proposal)
+{
+    return proposal->stage == SIM_ACCEPTED && proposal->replaced_by == NULL;
+}
+
+bool sim_proposal_may_be_asked(const struct sim_proposal *proposal)
+{
+    return is_editable(proposal) || (proposal->stage == SIM_REJECTED && !proposal->rejected_alone);
+}
+
+/* --- Commands --- */
 
 bool sim_proposals_for_applicants(const msgpack_object *kind)
 {
@@ -89,144 +58,251 @@ static const char *apply_for_membership(const struct sim_model *model, unsigned 
     }
     for (unsigned i = 0; i < model->proposal_count; i++) {
         const struct sim_proposal *proposal = &model->proposals[i];
+        enum sim_journey_state state = proposal->journey.state;
         if (proposal->admits && proposal->author == author &&
-            (proposal->stage == SIM_SUBMITTED || proposal->stage == SIM_VOTING)) {
+            (state == SIM_ACTIVE || state == SIM_RETURNED)) {
             return "limit_reached";
         }
     }
     return "ok";
 }
 
-/* Opens the poll for the vote of an application's track. */
-static void ask(struct sim *sim, const struct sim_proposal *proposal)
-{
-    const struct sim_join *join = sim_tracks_join(sim);
-    ASSERT(join != NULL);
-    unsigned number = 1 + (unsigned)(proposal - sim->model->proposals);
-    (void)sim_model_ask(sim, proposal->id, number, join->policy, join->open_for_ms);
-}
-
-void sim_proposal_revised(struct sim *sim, struct sim_proposal *proposal)
-{
-    if (proposal->returned) {
-        proposal->returned = false;
-        ask(sim, proposal);
-    }
-}
-
-const char *sim_proposal_submit(struct sim *sim, unsigned author, const msgpack_object *body)
+static const char *submit(struct sim *sim, unsigned author, const msgpack_object *body)
 {
     struct sim_model *model = sim->model;
     const msgpack_object *replaces = unpack_get(body, "replaces");
-    unsigned old = find(model, unpack_item(replaces, 0));
+    struct sim_proposal proposal = {.author = author,
+                                    .authors = UINT64_C(1) << author,
+                                    .replaces = find(model, unpack_item(replaces, 0))};
+    char track[SIM_NAME];
     if (replaces != NULL && model->rules < REPLACING_FROM) {
         return "bad_request";
     }
-    if (find(model, unpack_get(body, "id")) != 0) {
+    if (find(model, unpack_get(body, "id")) != NULL) {
         return "duplicate_id";
     }
-    if (replaces != NULL && (old == 0 || !in_force(&model->proposals[old - 1]))) {
+    if (proposal.replaces != NULL && !sim_proposal_in_force(proposal.replaces)) {
         sim_count(sim, SIM_replacing_refused);
         return "wrong_stage";
     }
-    bool applies = unpack_get(body, "track") != NULL;
-    const char *code = applies ? apply_for_membership(model, author) : "ok";
+    sim_model_name(proposal.id, unpack_get(body, "id"));
+    sim_model_name(proposal.category, unpack_get(body, "category"));
+    sim_model_name(track, unpack_get(body, "track"));
+    proposal.journey.track = sim_tracks_find(sim, track, proposal.category);
+    proposal.admits = proposal.journey.track != NULL && proposal.journey.track->admits;
+    const char *code = proposal.admits ? apply_for_membership(model, author) : "ok";
     if (strcmp(code, "ok") != 0) {
         sim_count(sim, SIM_application_refused);
         return code;
     }
     ASSERT(model->proposal_count < SIM_PROPOSALS);
-    struct sim_proposal *proposal = &model->proposals[model->proposal_count++];
-    *proposal = (struct sim_proposal){.author = author, .replaces = old, .admits = applies};
-    sim_model_name(proposal->id, unpack_get(body, "id"));
-    if (unpack_is(unpack_get(body, "track"), SIM_JOIN)) {
-        proposal->votes = true;
-        ask(sim, proposal);
+    model->proposals[model->proposal_count++] = proposal;
+    sim_tracks_submitted(sim, &model->proposals[model->proposal_count - 1]);
+    return "ok";
+}
+
+static const char *transfer(struct sim *sim, struct sim_proposal *proposal,
+                            const msgpack_object *body)
+{
+    unsigned to = sim_model_member(sim->model, unpack_get(body, "to"));
+    if (proposal->admits || to == SIM_NOBODY || !sim->model->members[to].active) {
+        return "?";
+    }
+    if (to != proposal->author) {
+        proposal->author = to;
+        proposal->authors |= UINT64_C(1) << to;
+        sim_tracks_transferred(sim, proposal);
+        sim_count(sim, SIM_author_changed);
     }
     return "ok";
 }
 
-bool sim_proposal_take(const struct sim_model *model, struct sim_poll *poll, unsigned question,
-                       const msgpack_object *map)
+const char *sim_proposal_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
+                                const msgpack_object *body)
 {
-    unsigned number = poll->proposals[question] = find(model, unpack_get(map, "proposal"));
-    for (unsigned i = 0; i < question; i++) {
-        if (number != 0 && poll->proposals[i] == number) {
+    struct sim_proposal *proposal = find(sim->model, unpack_get(body, "id"));
+    if (unpack_is(kind, "proposal.submit")) {
+        return submit(sim, author, body);
+    }
+    if (proposal == NULL) {
+        return "unknown_proposal";
+    }
+    if (unpack_is(kind, "proposal.review")) {
+        return sim_tracks_decide_review(sim, proposal, author, body);
+    }
+    if (unpack_is(kind, "proposal.move")) {
+        return sim_tracks_decide_move(sim, proposal, body);
+    }
+    if (proposal->author != author && !sim_subjects_is_chair(sim, author)) {
+        sim_count(sim, SIM_not_author);
+        return is_editable(proposal) ? "not_author" : "?";
+    }
+    if (!is_editable(proposal)) {
+        return "wrong_stage";
+    }
+    if (unpack_is(kind, "proposal.transfer")) {
+        return transfer(sim, proposal, body);
+    }
+    if (unpack_is(kind, "proposal.withdraw")) {
+        proposal->stage = SIM_WITHDRAWN;
+        sim_tracks_withdrawn(sim, proposal);
+    } else {
+        sim_tracks_revised(sim, proposal);
+    }
+    return "ok";
+}
+
+/* --- Opening a poll --- */
+
+bool sim_proposals_take(struct sim_model *model, struct sim_poll *poll, unsigned question,
+                        const msgpack_object *map)
+{
+    const msgpack_object *options = unpack_get(map, "options");
+    bool exist = true;
+    for (uint32_t i = 0; i < (options == NULL ? 1 : unpack_size(options)); i++) {
+        const msgpack_object *id =
+            unpack_get(options == NULL ? map : unpack_item(options, i), "proposal");
+        poll->proposals[question][i] = find(model, id);
+        exist = exist && (id == NULL || poll->proposals[question][i] != NULL);
+    }
+    return exist;
+}
+
+static struct sim_proposal *proposal_at(const struct sim_poll *poll, unsigned place)
+{
+    return poll->proposals[place / SIM_OPTIONS][place % SIM_OPTIONS];
+}
+
+/* Returns true if an open poll may replace the accepted proposal, or another one that the same
+ * decision accepted. */
+static bool is_challenged(const struct sim_model *model, const struct sim_proposal *old)
+{
+    for (unsigned i = 0; i < model->proposal_count; i++) {
+        const struct sim_proposal *other = model->proposals[i].replaces;
+        if (model->proposals[i].stage == SIM_VOTING && other != NULL && other->poll == old->poll &&
+            other->question == old->question) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool may_open(const struct sim_model *model, const struct sim_poll *poll, unsigned place)
+{
+    const struct sim_proposal *proposal = proposal_at(poll, place);
+    const struct sim_proposal *old = proposal->replaces;
+    if (!sim_proposal_may_be_asked(proposal) ||
+        (old != NULL && (!sim_proposal_in_force(old) || is_challenged(model, old)))) {
+        return false;
+    }
+    for (unsigned i = 0; i < place; i++) {
+        const struct sim_proposal *other = proposal_at(poll, i);
+        /* Options can replace the same proposal if only one of them can win. */
+        bool rival = i / SIM_OPTIONS == place / SIM_OPTIONS && poll->seats[i / SIM_OPTIONS] == 1;
+        if (other == proposal ||
+            (other != NULL && old != NULL && other->replaces == old && !rival)) {
             return false;
         }
     }
     return true;
 }
 
-bool sim_proposal_may_be_asked(const struct sim_model *model, const struct sim_poll *poll,
-                               unsigned question, const msgpack_object *map)
+bool sim_proposals_open(struct sim *sim, const struct sim_poll *poll)
 {
-    unsigned number = poll->proposals[question];
-    return number == 0 ? unpack_get(map, "proposal") == NULL
-                       : model->proposals[number - 1].stage == SIM_SUBMITTED;
-}
-
-bool sim_proposals_open(struct sim_model *model, const struct sim_poll *poll)
-{
-    for (unsigned i = 0; i < poll->question_count; i++) {
-        unsigned number = poll->proposals[i];
-        unsigned old = number == 0 ? 0 : model->proposals[number - 1].replaces;
-        if (old != 0 &&
-            (!in_force(&model->proposals[old - 1]) || model->proposals[old - 1].asked)) {
+    for (unsigned place = 0; place < PLACES; place++) {
+        if (proposal_at(poll, place) != NULL && !may_open(sim->model, poll, place)) {
             return false;
         }
-        for (unsigned j = 0; old != 0 && j < i; j++) {
-            if (poll->proposals[j] != 0 &&
-                model->proposals[poll->proposals[j] - 1].replaces == old) {
-                return false;
-            }
-        }
     }
-    for (unsigned i = 0; i < poll->question_count; i++) {
-        unsigned number = poll->proposals[i];
-        if (number != 0) {
-            struct sim_proposal *proposal = &model->proposals[number - 1];
+    for (unsigned place = 0; place < PLACES; place++) {
+        struct sim_proposal *proposal = proposal_at(poll, place);
+        if (proposal != NULL) {
+            SOMETIMES(sim, poll->options[place / SIM_OPTIONS][0] != '\0', option_proposal_asked);
+            SOMETIMES(sim, proposal->stage == SIM_REJECTED, rejected_asked_again);
+            proposal->stage_before = proposal->stage;
             proposal->stage = SIM_VOTING;
-            if (proposal->replaces != 0) {
-                model->proposals[proposal->replaces - 1].asked = true;
-            }
+            proposal->poll = poll;
+            proposal->question = place / SIM_OPTIONS;
         }
     }
     return true;
+}
+
+/* --- The end of a poll --- */
+
+/* Returns the stage that an outcome sets, or SIM_VOTING if it decides nothing. */
+static enum sim_stage stage_of(const char *outcome)
+{
+    if (strcmp(outcome, "passed") == 0) {
+        return SIM_ACCEPTED;
+    }
+    if (strcmp(outcome, "failed") == 0 || strcmp(outcome, "rejected_by_veto") == 0) {
+        return SIM_REJECTED;
+    }
+    bool returns = strcmp(outcome, "to_revision") == 0 || strcmp(outcome, "experts_missing") == 0;
+    return returns ? SIM_REVISION : SIM_VOTING;
+}
+
+/* Returns the outcome for the proposal of an option. Nobody has decided against an option that did
+ * not win, unless the whole question failed. So it is treated as after a tie. */
+static const char *outcome_of_option(const struct sim_figures *figures, unsigned option)
+{
+    bool wins = false;
+    for (unsigned i = 0; i < figures->result.leader_count; i++) {
+        wins = wins || figures->result.leaders[i] == option;
+    }
+    bool for_all = strcmp(figures->outcome, "failed") == 0 ||
+                   stage_of(figures->outcome) == SIM_VOTING;
+    return wins || for_all ? figures->outcome : "tied";
+}
+
+static void admit(struct sim *sim, struct sim_proposal *proposal)
+{
+    struct sim_member *author = &sim->model->members[proposal->author];
+    SOMETIMES(sim, author->applies, applicant_admitted);
+    author->active = author->active || author->applies;
+    author->applies = false;
+    proposal->admits = false;
+}
+
+static void settle(struct sim *sim, struct sim_proposal *proposal, const char *outcome,
+                   bool is_option)
+{
+    enum sim_stage stage = stage_of(outcome);
+    bool passed = stage == SIM_ACCEPTED;
+    /* If the proposal was decided before, only `passed` changes its stage. */
+    bool stays = stage == SIM_VOTING || (proposal->stage_before == SIM_REJECTED && !passed);
+    proposal->stage = stays ? proposal->stage_before : stage;
+    proposal->rejected_alone = stage == SIM_REJECTED && !is_option;
+    if (passed && proposal->admits) {
+        admit(sim, proposal);
+    }
+    if (proposal->replaces != NULL && stage != SIM_VOTING) {
+        proposal->replaces->replaced_by = passed ? proposal : NULL;
+        proposal->replaces->upheld += !passed;
+        sim_count(sim, passed ? SIM_proposal_replaced : SIM_proposal_not_replaced);
+        SOMETIMES(sim, passed && is_option, option_proposal_replaces);
+    }
+    SOMETIMES(sim, is_option && passed, option_proposal_accepted);
+    SOMETIMES(sim, is_option && stage == SIM_REJECTED, option_proposal_rejected);
+    SOMETIMES(sim, is_option && stage == SIM_REVISION, option_proposal_returned);
+    SOMETIMES(sim, strcmp(outcome, "tied") == 0, option_proposal_unchosen);
+    sim_tracks_decided(sim, proposal, outcome);
 }
 
 void sim_proposals_end(struct sim *sim, const struct sim_poll *poll)
 {
-    struct sim_model *model = sim->model;
-    for (unsigned i = 0; i < poll->question_count; i++) {
+    for (unsigned q = 0; q < poll->question_count; q++) {
         struct sim_figures figures = {.outcome = "cancelled"};
-        if (poll->proposals[i] == 0) {
-            continue;
-        }
+        bool has_options = poll->options[q][0] != '\0';
         if (strcmp(poll->state, "cancelled") != 0) {
-            sim_recount(poll, i, &figures);
+            sim_recount(poll, q, &figures);
         }
-        struct sim_proposal *proposal = &model->proposals[poll->proposals[i] - 1];
-        bool passed = strcmp(figures.outcome, "passed") == 0;
-        bool rejected = strcmp(figures.outcome, "failed") == 0 ||
-                        strcmp(figures.outcome, "rejected_by_veto") == 0;
-        /* A proposal in revision can be put to the vote again, like a submitted one. */
-        proposal->stage = passed ? SIM_ACCEPTED : rejected ? SIM_REJECTED : SIM_SUBMITTED;
-        proposal->returned = proposal->votes && proposal->stage == SIM_SUBMITTED &&
-                             (proposal->returned || strcmp(figures.outcome, "to_revision") == 0 ||
-                              strcmp(figures.outcome, "experts_missing") == 0);
-        if (passed && proposal->admits) {
-            struct sim_member *author = &model->members[proposal->author];
-            sim->report.counts[SIM_applicant_admitted] += author->applies;
-            author->active = author->active || author->applies;
-            author->applies = false;
-            proposal->admits = false;
-        }
-        if (proposal->replaces != 0) {
-            struct sim_proposal *old = &model->proposals[proposal->replaces - 1];
-            old->asked = false;
-            old->replaced = passed;
-            sim_count(sim, passed ? SIM_proposal_replaced : SIM_proposal_not_replaced);
+        for (unsigned i = 0; i < SIM_OPTIONS; i++) {
+            if (poll->proposals[q][i] != NULL) {
+                settle(sim, poll->proposals[q][i],
+                       has_options ? outcome_of_option(&figures, i) : figures.outcome, has_options);
+            }
         }
     }
 }

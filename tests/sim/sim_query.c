@@ -5,6 +5,7 @@
 
 #include "codec/reader.h"
 #include "codec/writer.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_model.h"
 #include "sim/sim_unpack.h"
@@ -31,6 +32,32 @@ enum conclave_code sim_query_ask(struct sim *sim, unsigned node, const char *met
     msgpack_unpacked_destroy(&unpacked);
     buffer_close(&params);
     return rv;
+}
+
+bool sim_query_open(struct sim *sim, unsigned node, const char *method, const char *name,
+                    const char *value, struct sim_answered *answer)
+{
+    const char *const pairs[1][2] = {{name, value}};
+    buffer_init(&answer->bytes, LIMIT_ANSWER_BYTES);
+    msgpack_unpacked_init(&answer->unpacked);
+    enum conclave_code code = sim_query_ask(sim, node, method, pairs, 1, &answer->bytes);
+    if (code != CONCLAVE_OK) {
+        if (!sim_query_excused(sim, node, code)) {
+            sim_break(sim, "I9: node %u says %s to %s of %s", node, conclave_code_name(code),
+                      method, value);
+        }
+        sim_query_close(answer);
+        return false;
+    }
+    ASSERT(msgpack_unpack_next(&answer->unpacked, (const char *)answer->bytes.data,
+                               answer->bytes.size, NULL) == MSGPACK_UNPACK_SUCCESS);
+    return true;
+}
+
+void sim_query_close(struct sim_answered *answer)
+{
+    msgpack_unpacked_destroy(&answer->unpacked);
+    buffer_close(&answer->bytes);
 }
 
 struct comparing {
@@ -60,6 +87,18 @@ static void compare_two(const struct comparing *comparing, const char *what,
     compare(comparing, what, unpack_u64(unpack_item(have, 1), UINT64_MAX), expected[1]);
 }
 
+/* Compares the direct answers in a tally, or those in its map `carried`. */
+static void compare_answers(const struct comparing *comparing, const msgpack_object *map,
+                            const struct sim_answer_sums *sums)
+{
+    compare(comparing, "score_sum", unpack_u64(unpack_get(map, "score_sum"), UINT64_MAX),
+            sums->score_sum);
+    compare_two(comparing, "yes", unpack_get(map, "yes"), sums->yes);
+    compare_two(comparing, "no", unpack_get(map, "no"), sums->no);
+    compare_two(comparing, "abstain", unpack_get(map, "abstain"), sums->abstain);
+    compare_two(comparing, "scored", unpack_get(map, "scored"), sums->scored);
+}
+
 static void compare_figures(const struct comparing *comparing, const msgpack_object *tally,
                             const struct sim_figures *figures)
 {
@@ -67,12 +106,7 @@ static void compare_figures(const struct comparing *comparing, const msgpack_obj
             figures->ballots);
     compare(comparing, "left_out", unpack_u64(unpack_get(tally, "left_out"), UINT64_MAX),
             figures->left_out);
-    compare(comparing, "score_sum", unpack_u64(unpack_get(tally, "score_sum"), UINT64_MAX),
-            figures->score_sum);
-    compare_two(comparing, "yes", unpack_get(tally, "yes"), figures->yes);
-    compare_two(comparing, "no", unpack_get(tally, "no"), figures->no);
-    compare_two(comparing, "abstain", unpack_get(tally, "abstain"), figures->abstain);
-    compare_two(comparing, "scored", unpack_get(tally, "scored"), figures->scored);
+    compare_answers(comparing, tally, &figures->direct);
     const msgpack_object *roll = unpack_get(tally, "roll");
     compare(comparing, "roll heads", unpack_u64(unpack_get(roll, "heads"), UINT64_MAX),
             figures->heads);
@@ -223,6 +257,11 @@ static void compare_tally(struct comparing *comparing, const msgpack_object *roo
         comparing->question = q;
         const msgpack_object *tally = unpack_item(questions, q);
         compare_figures(comparing, tally, &moment->figures[q]);
+        if (poll->carrying.steps > 0 && strcmp(moment->state, "closed") == 0) {
+            compare_answers(comparing, unpack_get(tally, "carried"), &moment->figures[q].carried);
+        }
+        compare(comparing, "the right policy",
+                unpack_is(unpack_get(tally, "policy"), poll->policies[q]), 1);
         compare_verdict(comparing, unpack_get(tally, "verdict"), &moment->figures[q]);
         if (poll->options[q][0] != '\0') {
             compare_result(comparing, poll, unpack_get(tally, "result"), &moment->figures[q]);
@@ -338,51 +377,20 @@ void sim_query_ballots(struct sim *sim, unsigned node, const char *id)
     buffer_close(&reply);
 }
 
-void sim_query_times(struct sim *sim, unsigned node, const char *id)
+void sim_query_poll(struct sim *sim, unsigned node, const char *id)
 {
     const struct sim_poll *poll = sim_model_poll(sim, id);
-    const char *const pairs[1][2] = {{"id", id}};
-    struct buffer reply;
-    buffer_init(&reply, LIMIT_ANSWER_BYTES);
-    if (sim_query_ask(sim, node, "poll.get", pairs, 1, &reply) == CONCLAVE_OK) {
-        msgpack_unpacked unpacked;
-        msgpack_unpacked_init(&unpacked);
-        ASSERT(msgpack_unpack_next(&unpacked, (const char *)reply.data, reply.size, NULL) ==
-               MSGPACK_UNPACK_SUCCESS);
-        uint64_t opened_ms = unpack_u64(unpack_get(&unpacked.data, "opened_at"), 0);
-        uint64_t closes_ms = unpack_u64(unpack_get(&unpacked.data, "closes_at"), 0);
-        if (opened_ms != poll->opened_ms || closes_ms != poll->closes_ms) {
-            sim_break(sim,
-                      "I2: node %u has poll %s open from %" PRIu64 " to %" PRIu64
-                      ", by the log from %" PRIu64 " to %" PRIu64,
-                      node, id, opened_ms, closes_ms, poll->opened_ms, poll->closes_ms);
-        }
-        msgpack_unpacked_destroy(&unpacked);
+    const struct comparing comparing = {sim, node, id, sim_query_applied(sim, node), 0};
+    struct sim_answered answer;
+    if (!sim_query_open(sim, node, "poll.get", "id", id, &answer)) {
+        return;
     }
-    buffer_close(&reply);
-}
-
-bool sim_query_step(struct sim *sim, unsigned node, const char *proposal, struct sim_where *where)
-{
-    const char *const pairs[1][2] = {{"id", proposal}};
-    struct buffer reply;
-    *where = (struct sim_where){.number = 0};
-    buffer_init(&reply, LIMIT_ANSWER_BYTES);
-    bool answered = sim_query_ask(sim, node, "proposal.get", pairs, 1, &reply) == CONCLAVE_OK;
-    if (answered) {
-        msgpack_unpacked unpacked;
-        msgpack_unpacked_init(&unpacked);
-        ASSERT(msgpack_unpack_next(&unpacked, (const char *)reply.data, reply.size, NULL) ==
-               MSGPACK_UNPACK_SUCCESS);
-        const msgpack_object *step = unpack_get(&unpacked.data, "step");
-        struct slice state = unpack_bytes(unpack_get(step, "state"));
-        ASSERT(state.size < sizeof where->state);
-        *where = (struct sim_where){.number = unpack_u64(unpack_get(step, "number"), 0),
-                                    .since_ms = unpack_u64(unpack_get(step, "since"), 0),
-                                    .due_ms = unpack_u64(unpack_get(step, "due"), 0)};
-        memcpy(where->state, state.data, state.size);
-        msgpack_unpacked_destroy(&unpacked);
-    }
-    buffer_close(&reply);
-    return answered;
+    const msgpack_object *map = &answer.unpacked.data;
+    compare(&comparing, "opened_at", unpack_u64(unpack_get(map, "opened_at"), 0), poll->opened_ms);
+    compare(&comparing, "closes_at", unpack_u64(unpack_get(map, "closes_at"), 0), poll->closes_ms);
+    compare(&comparing, "no author", unpack_is(unpack_get(map, "author"), ""), poll->by_cluster);
+    compare(&comparing, "the right category",
+            slice_is_text(unpack_bytes(unpack_get(map, "category")), poll->category), 1);
+    sim_delegation_compare_poll(sim, node, poll, unpack_get(map, "delegation"));
+    sim_query_close(&answer);
 }

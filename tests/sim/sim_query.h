@@ -2,6 +2,8 @@
 #ifndef TESTS_SIM_QUERY_H
 #define TESTS_SIM_QUERY_H
 
+#include <msgpack.h>
+
 #include "sim/sim.h"
 
 /* Queries a node's current tallies of a poll and compares them with the model (I9). Returns the
@@ -16,17 +18,8 @@ void sim_query_counts(struct sim *sim, unsigned node);
  * condition. */
 void sim_query_ballots(struct sim *sim, unsigned node, const char *poll);
 
-/* Compares the opening time and the deadline of a poll with the model. */
-void sim_query_times(struct sim *sim, unsigned node, const char *id);
-
-/* Where a node has a proposal on its track. */
-struct sim_where {
-    char state[16]; /* "active", "returned", "done" or "rejected" */
-    uint64_t number, since_ms, due_ms;
-};
-
-/* Queries the step of a proposal. Returns false if the node does not answer. */
-bool sim_query_step(struct sim *sim, unsigned node, const char *proposal, struct sim_where *where);
+/* Compares how a poll was opened, and its delegated votes. The node has applied all entries. */
+void sim_query_poll(struct sim *sim, unsigned node, const char *id);
 
 /* --- For files that compare answers to other methods --- */
 
@@ -34,6 +27,18 @@ bool sim_query_step(struct sim *sim, unsigned node, const char *proposal, struct
 enum conclave_code sim_query_ask(struct sim *sim, unsigned node, const char *method,
                                  const char *const pairs[][2], uint32_t pair_count,
                                  struct buffer *reply) MUST_USE;
+
+/* An answer, and the bytes into which it points. */
+struct sim_answered {
+    struct buffer bytes;
+    msgpack_unpacked unpacked;
+};
+
+/* Sends a query with one parameter, which the node must be able to answer. If it returns true, call
+ * sim_query_close. Otherwise the node's state is damaged, or the run is broken. */
+bool sim_query_open(struct sim *sim, unsigned node, const char *method, const char *name,
+                    const char *value, struct sim_answered *answer) MUST_USE;
+void sim_query_close(struct sim_answered *answer);
 
 /* Returns the index that the node has applied, for which it answers. */
 uint64_t sim_query_applied(struct sim *sim, unsigned node);

@@ -7,22 +7,26 @@ static void raise(uint64_t sum[2], uint64_t weight)
     sum[1] += weight;
 }
 
+static void add_answer(struct sim_answer_sums *sums, const struct sim_answer *given,
+                       uint64_t weight)
+{
+    if (given->choice == SIM_YES) {
+        raise(sums->yes, weight);
+    } else if (given->choice == SIM_NO) {
+        raise(sums->no, weight);
+    } else if (given->choice == SIM_ABSTAIN) {
+        raise(sums->abstain, weight);
+    } else if (given->choice != SIM_LEFT_OUT) {
+        raise(sums->scored, weight);
+        sums->score_sum += given->score * weight;
+    }
+}
+
 static void add(struct sim_sums *sums, const struct sim_voter *voter, unsigned question,
                 const struct sim_answer *given)
 {
-    if (given->choice == SIM_YES) {
-        raise(sums->yes, voter->weight);
-    } else if (given->choice == SIM_NO) {
-        raise(sums->no, voter->weight);
-    } else if (given->choice == SIM_ABSTAIN) {
-        raise(sums->abstain, voter->weight);
-    } else if (given->choice == SIM_SCORE) {
-        raise(sums->scored, voter->weight);
-        sums->score_sum += given->score * voter->weight;
-    } else if (given->choice == SIM_CHOSEN) {
-        raise(sums->scored, voter->weight);
-    }
-    if (given->choice != SIM_LEFT_OUT && voter->vetoer[question]) {
+    add_answer(&sums->all, given, voter->weight);
+    if (given->choice != SIM_LEFT_OUT && voter->vetoer[question] && !voter->carried) {
         sums->veto_answered++;
         sums->vetoes += given->veto;
     }
@@ -60,14 +64,14 @@ static bool supports(const struct sim_rule *rule, const struct sim_sums *sums,
                      struct sim_figures *figures)
 {
     uint64_t of = 0;
-    uint64_t have = sums->yes[1];
+    uint64_t have = sums->all.yes[1];
     if (rule->score) {
-        have = sums->score_sum;
-        of = rule->max * sums->scored[1];
+        have = sums->all.score_sum;
+        of = rule->max * sums->all.scored[1];
     } else if (rule->base == 'd') {
-        of = sums->yes[1] + sums->no[1];
+        of = sums->all.yes[1] + sums->all.no[1];
     } else if (rule->base == 'c') {
-        of = sums->yes[1] + sums->no[1] + sums->abstain[1];
+        of = sums->all.yes[1] + sums->all.no[1] + sums->all.abstain[1];
     } else {
         of = figures->weight;
     }
@@ -77,7 +81,7 @@ static bool supports(const struct sim_rule *rule, const struct sim_sums *sums,
         return false; /* zero support never passes */
     }
     bool half = 2 * rule->pass.numerator >= rule->pass.denominator;
-    if (!rule->score && half && sums->yes[1] <= sums->no[1]) {
+    if (!rule->score && half && sums->all.yes[1] <= sums->all.no[1]) {
         return false; /* a tie does not pass */
     }
     int side = sim_recount_compare(have, of, rule->pass);
@@ -88,7 +92,8 @@ struct sim_gates sim_recount_gates(const struct sim_rule *rule, const struct sim
                                    struct sim_figures *figures)
 {
     unsigned by = rule->quorum == 'w' ? 1 : 0;
-    figures->quorum[0] = sums->yes[by] + sums->no[by] + sums->abstain[by] + sums->scored[by];
+    figures->quorum[0] = sums->all.yes[by] + sums->all.no[by] + sums->all.abstain[by] +
+                         sums->all.scored[by] - sums->outside_quorum[by];
     figures->quorum[1] = by == 1 ? figures->weight : figures->heads;
     if (rule->veto) {
         figures->veto[0] = sums->vetoes;
@@ -122,8 +127,12 @@ static void sum_up(const struct sim_poll *poll, unsigned question, struct sim_su
 {
     for (unsigned i = 0; i < poll->voter_count; i++) {
         const struct sim_voter *voter = &poll->voters[i];
-        if (voter->ballots > 0) {
-            add(sums, voter, question, &voter->answers[question]);
+        const struct sim_answer *given = &voter->answers[question];
+        if (sim_recount_counts(voter)) {
+            add(sums, voter, question, given);
+        }
+        if (voter->carried && given->choice != SIM_LEFT_OUT && !poll->carrying.quorum) {
+            raise(sums->outside_quorum, voter->weight);
         }
     }
 }
@@ -139,14 +148,9 @@ void sim_recount(const struct sim_poll *poll, unsigned question, struct sim_figu
         figures->ballots += voter->ballots > 0;
         figures->left_out += voter->ballots > 0 && voter->elector &&
                              voter->answers[question].choice == SIM_LEFT_OUT;
+        add_answer(voter->carried ? &figures->carried : &figures->direct, &voter->answers[question],
+                   voter->weight);
     }
-    for (unsigned i = 0; i < 2; i++) {
-        figures->yes[i] = sums.yes[i];
-        figures->no[i] = sums.no[i];
-        figures->abstain[i] = sums.abstain[i];
-        figures->scored[i] = sums.scored[i];
-    }
-    figures->score_sum = sums.score_sum;
     if (poll->options[question][0] != '\0') {
         sim_contest_count(poll, question, &sums, figures);
     } else {

@@ -7,8 +7,8 @@
 
 /* Sums that the conditions of a policy use. */
 struct sim_sums {
-    uint64_t yes[2], no[2], abstain[2], scored[2]; /* heads, weight */
-    uint64_t score_sum;
+    struct sim_answer_sums all; /* direct and carried */
+    uint64_t outside_quorum[2]; /* the carried votes among these, unless they count for it */
     uint64_t vetoes, veto_answered;
     uint64_t approvals, objections;
 };
@@ -19,6 +19,12 @@ struct sim_gates {
     bool rejects, revises; /* there are enough vetoes */
     bool experts;
 };
+
+/* Returns true if the voter has a ballot, or a delegate's ballot counts for the voter. */
+static inline bool sim_recount_counts(const struct sim_voter *voter)
+{
+    return voter->ballots > 0 || voter->carried;
+}
 
 /* Compares share/of with a fraction. Returns -1, 0 or 1. */
 int sim_recount_compare(uint64_t share, uint64_t of, struct sim_share fraction);

@@ -5,6 +5,7 @@
 
 #include "base/state_version.h"
 #include "codec/writer.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"
 #include "sim/sim_subjects.h"
@@ -139,6 +140,9 @@ bool sim_rules_known(const struct sim *sim, const msgpack_object *kind)
 {
     if (unpack_is(kind, "cluster.archive")) {
         return sim->model->rules >= INTERNAL_COMMANDS_FROM;
+    }
+    if (unpack_is(kind, "delegation.set") || unpack_is(kind, "delegation.end")) {
+        return sim->model->rules >= SIM_DELEGATION_FROM;
     }
     if (!sim_subjects_known(sim, kind)) {
         return false;

@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
-#include "sim/sim_policy.h"
 #include "sim/sim_proposals.h"
 #include "sim/sim_query.h"
 #include "sim/sim_tracks.h"
@@ -138,72 +136,53 @@ const struct sim_subject_moment *sim_subject_moment(const struct sim_subject *su
     return moment;
 }
 
-const struct sim_proposal *sim_proposal_on(const struct sim *sim, const struct sim_subject *subject)
+bool sim_subject_is_about(const struct sim_subject *subject, const struct sim_proposal *proposal)
 {
-    const struct sim_model *model = sim->model;
+    char on[SIM_REFERENCE];
     if (strncmp(subject->on, "proposal/", 9) == 0) {
-        return proposal_of(sim, subject->on + 9);
+        return strcmp(subject->on + 9, proposal->id) == 0;
     }
-    for (unsigned i = 0; i < model->poll_count; i++) {
-        const struct sim_poll *poll = model->polls[i];
-        for (unsigned q = 0; q < poll->question_count; q++) {
-            char on[SIM_REFERENCE];
-            (void)snprintf(on, sizeof on, "decision/%s/%s", poll->id, poll->questions[q]);
-            if (poll->proposals[q] != 0 && strcmp(on, subject->on) == 0) {
-                return &model->proposals[poll->proposals[q] - 1];
-            }
+    if (proposal->stage != SIM_ACCEPTED) {
+        return false;
+    }
+    (void)snprintf(on, sizeof on, "decision/%s/%s", proposal->poll->id,
+                   proposal->poll->questions[proposal->question]);
+    return strcmp(on, subject->on) == 0;
+}
+
+uint64_t sim_subjects_count(const struct sim *sim, const struct sim_proposal *proposal,
+                            enum sim_number number)
+{
+    uint64_t sum = 0;
+    for (unsigned i = 0; i < sim->subjects->count; i++) {
+        const struct sim_subject *subject = &sim->subjects->all[i];
+        bool counts = number == SIM_TASKS_UNFINISHED || strncmp(subject->on, "proposal/", 9) == 0;
+        if (counts && subject->moment_count > 0 && sim_subject_is_about(subject, proposal)) {
+            sum += subject->moments[subject->moment_count - 1].numbers[number];
         }
     }
-    return NULL;
+    return sum;
 }
 
 /* --- Commands --- */
 
-/* Writes a proposal, or mostly a change of one. */
-static const char *proposal_command(struct sim *sim, struct buffer *body, unsigned member)
-{
-    static const char *const kinds[] = {"proposal.revise", "proposal.transfer",
-                                        "proposal.withdraw"};
-    const struct sim_model *model = sim->model;
-    char id[SIM_NAME];
-    uint64_t number = sim_random_below(&sim->client_random, model->proposal_count + 1u);
-    uint64_t choice = sim_random_below(&sim->client_random, 24);
-    uint64_t to = sim_random_below(&sim->client_random, 10);
-    if (choice > 15 && model->proposal_count < SIM_PROPOSALS / 2) {
-        return sim_command_propose(sim, body, member);
-    }
-    (void)snprintf(id, sizeof id, "proposal-%u", (unsigned)number);
-    buffer_clear(body);
-    codec_write_map(body, choice == 1 ? 1 : 2);
-    codec_write_text(body, "id");
-    codec_write_text(body, id);
-    if (choice == 1) {
-        return kinds[2];
-    }
-    codec_write_text(body, choice % 4 != 0 ? "body" : "to");
-    (void)snprintf(id, sizeof id, "member-%u", (unsigned)to);
-    codec_write_text(body, id);
-    return kinds[choice % 4 != 0 ? 0 : 1];
-}
-
 const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned member)
 {
     bool early = !sim_subjects_can_discuss(sim) && sim_random_below(&sim->client_random, 8) != 0;
-    uint64_t choice = sim_random_below(&sim->client_random, 9);
-    const struct sim_model *model = sim->model;
-    if (model->members[member].applies && choice < 4 && model->proposal_count < SIM_PROPOSALS / 2) {
+    uint64_t choice = sim_random_below(&sim->client_random, 13);
+    if (sim->model->members[member].applies && choice < 5 && sim_proposals_have_room(sim)) {
         return sim_command_propose(sim, body, member);
     }
-    if (early || choice == 0) {
-        return proposal_command(sim, body, member);
+    if (early || choice < 4) {
+        return sim_proposal_command(sim, body, member);
     }
-    const char *review = choice == 1 ? sim_tracks_review(sim, body, member) : NULL;
+    const char *review = choice < 7 ? sim_tracks_review(sim, body) : NULL;
     if (review != NULL) {
         return review;
     }
-    return choice < 6   ? sim_discussion_command(sim, body, member)
-           : choice < 8 ? sim_task_command(sim, body, member)
-                        : sim_meeting_command(sim, body);
+    return choice < 10   ? sim_discussion_command(sim, body, member)
+           : choice < 12 ? sim_task_command(sim, body, member)
+                         : sim_meeting_command(sim, body);
 }
 
 static bool begins(const msgpack_object *kind, const char *area)
@@ -217,60 +196,17 @@ bool sim_subjects_can_discuss(const struct sim *sim)
     return sim->model->rules >= DISCUSSION_FROM;
 }
 
-bool sim_subjects_decide_kind(const msgpack_object *kind, const msgpack_object *body)
+bool sim_subjects_decide_kind(const msgpack_object *kind)
 {
     return begins(kind, "comment.") || begins(kind, "task.") || begins(kind, "meeting.") ||
-           (begins(kind, "proposal.") && (unpack_get(body, "track") == NULL ||
-                                          unpack_is(unpack_get(body, "track"), SIM_MEMBERSHIP) ||
-                                          unpack_is(unpack_get(body, "track"), SIM_JOIN)));
+           begins(kind, "proposal.");
 }
 
 bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind)
 {
     return sim_subjects_can_discuss(sim) ||
            (!begins(kind, "comment.") && !begins(kind, "task.") && !begins(kind, "meeting.") &&
-            !unpack_is(kind, "proposal.transfer"));
-}
-
-static const char *change(struct sim *sim, unsigned author, const msgpack_object *kind,
-                          const msgpack_object *body)
-{
-    const struct sim_model *model = sim->model;
-    char id[SIM_NAME];
-    sim_model_name(id, unpack_get(body, "id"));
-    struct sim_proposal *proposal = proposal_of(sim, id);
-    if (proposal == NULL && unpack_is(kind, "proposal.transfer")) {
-        return sim_tracks_decide_transfer(sim, author, body);
-    }
-    if (proposal == NULL) {
-        return "unknown_proposal";
-    }
-    bool open = proposal->stage == SIM_SUBMITTED;
-    if (proposal->author != author && !sim_subjects_is_chair(sim, author)) {
-        sim_count(sim, SIM_not_author);
-        return open ? "not_author" : "?";
-    }
-    if (unpack_is(kind, "proposal.transfer")) {
-        unsigned to = 0;
-        while (to < model->member_count &&
-               !unpack_is(unpack_get(body, "to"), model->members[to].id)) {
-            to++;
-        }
-        if (!open || proposal->admits || to == model->member_count || !model->members[to].active) {
-            return "?";
-        }
-        proposal->author = to;
-        return "ok";
-    }
-    if (!open) {
-        return "wrong_stage";
-    }
-    if (unpack_is(kind, "proposal.withdraw")) {
-        proposal->stage = SIM_WITHDRAWN;
-    } else {
-        sim_proposal_revised(sim, proposal);
-    }
-    return "ok";
+            !unpack_is(kind, "proposal.transfer") && !unpack_is(kind, "proposal.review"));
 }
 
 const char *sim_subjects_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
@@ -285,14 +221,7 @@ const char *sim_subjects_decide(struct sim *sim, unsigned author, const msgpack_
     if (begins(kind, "meeting.")) {
         return sim_meeting_decide(sim, author, kind, body);
     }
-    if (unpack_is(kind, "proposal.review")) {
-        return sim_tracks_decide_review(sim, author, body);
-    }
-    if (unpack_is(kind, "proposal.move")) {
-        return sim_tracks_decide_move(sim, body);
-    }
-    return unpack_is(kind, "proposal.submit") ? sim_proposal_submit(sim, author, body)
-                                              : change(sim, author, kind, body);
+    return sim_proposal_decide(sim, author, kind, body);
 }
 
 /* --- Comparing --- */

@@ -84,9 +84,8 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
 /* Returns true if the model's state machine version has comments. */
 bool sim_subjects_can_discuss(const struct sim *sim);
 
-/* Returns true if these files decide this command. sim_tracks.c decides those of proposals with a
- * track. */
-bool sim_subjects_decide_kind(const msgpack_object *kind, const msgpack_object *body);
+/* Returns true if these files decide commands of this kind. */
+bool sim_subjects_decide_kind(const msgpack_object *kind);
 
 /* Returns true if the kind exists under the model's state machine version. */
 bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind);
@@ -116,9 +115,12 @@ uint64_t *sim_subject_numbers(struct sim *sim, struct sim_subject *subject);
 const struct sim_subject_moment *sim_subject_moment(const struct sim_subject *subject,
                                                     uint64_t index);
 
-/* Returns the proposal that the subject is, or that its decision is about, or NULL. */
-const struct sim_proposal *sim_proposal_on(const struct sim *sim,
-                                           const struct sim_subject *subject);
+/* Returns true if the subject is the proposal, or the decision that accepted it. */
+bool sim_subject_is_about(const struct sim_subject *subject, const struct sim_proposal *proposal);
+
+/* Returns the present number on the proposal. Tasks also count on the decision that accepted it. */
+uint64_t sim_subjects_count(const struct sim *sim, const struct sim_proposal *proposal,
+                            enum sim_number number);
 
 bool sim_subjects_is_chair(const struct sim *sim, unsigned member);
 

@@ -5,6 +5,7 @@
 #include "codec/writer.h"
 #include "sim/sim_query.h"
 #include "sim/sim_subjects.h"
+#include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
 static uint64_t draw(struct sim *sim, uint64_t bound)
@@ -91,12 +92,19 @@ static bool can_own(const struct sim *sim, unsigned member)
     return sim->model->members[member].active || sim->model->members[member].applies;
 }
 
-/* Returns true if the member is a chair or the author of the subject's proposal. */
+/* Returns true if the member is a chair, or the author of the subject's only proposal. */
 static bool manages(const struct sim *sim, unsigned member, const struct sim_subject *subject)
 {
-    const struct sim_proposal *proposal = sim_proposal_on(sim, subject);
+    const struct sim_model *model = sim->model;
+    unsigned proposals = 0;
+    unsigned own = 0;
+    for (unsigned i = 0; i < model->proposal_count; i++) {
+        bool about = sim_subject_is_about(subject, &model->proposals[i]);
+        proposals += about;
+        own += about && model->proposals[i].author == member;
+    }
     return sim_subjects_is_chair(sim, member) ||
-           (proposal != NULL && proposal->author == member && sim->model->members[member].active);
+           (proposals == 1 && own == 1 && model->members[member].active);
 }
 
 static bool is_past(const struct sim *sim, const msgpack_object *body)
@@ -197,6 +205,11 @@ static const char *update(struct sim *sim, unsigned author, const msgpack_object
         task->finished = status == NULL ? task->finished : !opens;
         numbers[SIM_TASKS_UNFINISHED] += !task->finished;
         SOMETIMES(sim, task->finished, task_finished);
+        for (unsigned i = 0; task->finished && i < sim->model->proposal_count; i++) {
+            if (sim_subject_is_about(task->subject, &sim->model->proposals[i])) {
+                sim_tracks_task_finished(sim, &sim->model->proposals[i]);
+            }
+        }
     }
     return code;
 }

@@ -1,65 +1,48 @@
-/* See sim_tracks.h. */
+/* An independent implementation of docs/TRACKS.md. See sim_tracks.h. */
 #include "sim/sim_tracks.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
+#include <strings.h>
 
-#include "codec/writer.h"
-#include "sim/sim_model.h"
+#include "sim/sim_delegation.h"
 #include "sim/sim_options.h"
 #include "sim/sim_policy.h"
-#include "sim/sim_proposals.h"
-#include "sim/sim_query.h"
+#include "sim/sim_subjects.h"
 #include "sim/sim_unpack.h"
 
-#define TRACKS_FROM 4u /* the first state machine version with tracks */
-#define TIMERS      5u /* type of the internal command */
-#define VERSIONS    8u
-#define STEPS       4u
-#define PROPOSALS   40u
-#define TRACK       "trip"
-#define REVIEWER    "expert:technical"
-#define MOVES       20u /* limit for proposal.move commands in a run */
-#define WELCOME     "welcome"
+#define TIMERS 5u /* type of the internal command */
+#define DAY_MS (UINT64_C(24) * 3600u * 1000u)
 
-struct version {
-    unsigned steps;
-    uint64_t within_ms[STEPS];
-    uint64_t approvals[STEPS]; /* that end the step; 0: it is no review */
-    unsigned vote;             /* number of the vote step; `steps` if there is none */
-    char policy[SIM_NAME];     /* of the vote step */
-};
-
-struct traveller {
-    char id[SIM_NAME];
-    const struct version *version;
-    unsigned step;     /* version->steps at the end of the track */
-    const char *state; /* "active", "returned", "rejected" or "done" */
-    enum sim_stage stage;
-    const struct sim_poll *poll; /* the open poll of the vote step, or NULL */
-    uint64_t since_ms, due_ms;   /* due_ms is UINT64_MAX if no timer ends the step */
-    uint64_t approved;           /* bit m is set if member m has approved it in this step */
-    unsigned author;
-    uint64_t authors; /* bit m is set if member m is or was an author, who may not review */
-};
-
-struct sim_tracks {
-    struct version versions[VERSIONS];
-    unsigned version_count;
-    struct traveller travellers[PROPOSALS];
-    unsigned traveller_count;
-    struct sim_join join; /* open_for_ms is 0 until the track exists */
-    unsigned asked_versions, asked_proposals, asked_moves; /* how many the chair has sent */
-    /* The earliest deadline of the steps that a review or the chair has ended since the last
-     * command that runs timers; UINT64_MAX: none. */
-    uint64_t overtaken_ms;
-};
+/* --- Tracks --- */
 
 void sim_tracks_open(struct sim *sim)
 {
-    sim->tracks = sim_checked(calloc(1, sizeof *sim->tracks));
-    sim->tracks->overtaken_ms = UINT64_MAX;
+    static const struct sim_track membership = {
+        .id = SIM_MEMBERSHIP,
+        .admits = true,
+        .step_count = 5,
+        .steps = {
+            {.name = "application",
+             .kind = SIM_REVIEW,
+             .late = SIM_ESCALATE,
+             .within_ms = 3 * DAY_MS,
+             .by = "chair",
+             .approvals = 1},
+            {.name = "assessment", .kind = SIM_WORK, .late = SIM_NEXT, .within_ms = 7 * DAY_MS},
+            {.name = "interview",
+             .kind = SIM_DISCUSSION,
+             .late = SIM_ESCALATE,
+             .within_ms = 14 * DAY_MS,
+             .at_least_ms = 3 * DAY_MS},
+            {.name = "vote",
+             .kind = SIM_VOTE,
+             .within_ms = 7 * DAY_MS,
+             .policy = "simple-majority"},
+            {.name = "onboarding", .kind = SIM_WORK, .late = SIM_NEXT, .within_ms = 14 * DAY_MS}}};
+    struct sim_tracks *tracks = sim->tracks = sim_checked(calloc(1, sizeof *tracks));
+    tracks->versions[tracks->version_count++] = membership;
+    tracks->overtaken_ms = UINT64_MAX;
 }
 
 void sim_tracks_close(struct sim *sim)
@@ -67,433 +50,417 @@ void sim_tracks_close(struct sim *sim)
     free(sim->tracks);
 }
 
-/* --- Commands --- */
-
-static void pair(struct buffer *body, const char *name, const char *value)
+/* Returns the place of a text among four names, or 0 if it is none of them. */
+static unsigned place_of(const msgpack_object *text, const char *const names[4])
 {
-    codec_write_text(body, name);
-    codec_write_text(body, value);
-}
-
-static uint64_t draw(struct sim *sim, uint64_t bound)
-{
-    return sim_random_below(&sim->track_random, bound);
-}
-
-static void pair_number(struct buffer *body, const char *name, uint64_t value)
-{
-    codec_write_text(body, name);
-    codec_write_u64(body, value);
-}
-
-/* Writes a vote step. Its policy can get a new version before the poll opens. */
-static void write_vote(struct buffer *body, const char *name, const char *policy,
-                       uint64_t open_for_ms)
-{
-    codec_write_map(body, 4);
-    pair(body, "name", name);
-    pair(body, "kind", "vote");
-    pair(body, "policy", policy);
-    pair_number(body, "open_for", open_for_ms);
-}
-
-static const char *write_track(struct sim *sim, struct buffer *body)
-{
-    const struct sim_model *model = sim->model;
-    uint32_t steps = 1 + (uint32_t)draw(sim, STEPS);
-    /* The number of the vote step, or `steps` if there is none. */
-    uint64_t vote = steps == 1 ? 0 : 1 + draw(sim, steps);
-    codec_write_map(body, 2);
-    pair(body, "id", TRACK);
-    codec_write_text(body, "track");
-    codec_write_map(body, 1);
-    codec_write_text(body, "steps");
-    codec_write_array(body, steps);
-    for (uint32_t i = 0; i < steps; i++) {
-        char name[SIM_NAME];
-        (void)snprintf(name, sizeof name, "step-%u", i);
-        if (i == vote) {
-            const struct sim_policy *policy = &model->policies[draw(sim, model->policy_count)];
-            if (sim_options_needed(&policy->rule)) {
-                policy = &model->policies[0]; /* a track's question has no options */
-            }
-            write_vote(body, name, policy->id, 1000 + draw(sim, 3000));
-            continue;
-        }
-        uint64_t approvals = draw(sim, 4);
-        codec_write_map(body, approvals == 0 ? 4 : 7);
-        pair(body, "name", name);
-        pair(body, "kind", approvals == 0 ? "work" : "review");
-        if (approvals != 0) {
-            pair(body, "by", REVIEWER);
-            pair_number(body, "approvals", approvals);
-            /* one for each member, so that objections never return the proposal */
-            pair_number(body, "objections", SIM_MEMBERS);
-        }
-        pair(body, "late", "next");
-        pair_number(body, "within", 1 + draw(sim, 2000));
+    unsigned place = 3;
+    while (place > 0 && !unpack_is(text, names[place])) {
+        place--;
     }
-    return "track.put";
+    return place;
 }
 
-/* Writes a policy by which one third of the votes is enough. */
-static const char *write_welcome(struct buffer *body)
+static void read_step(const msgpack_object *map, struct sim_step *step)
 {
-    codec_write_map(body, 2);
-    pair(body, "id", WELCOME);
-    codec_write_text(body, "policy");
-    codec_write_map(body, 2);
-    pair(body, "method", "yesno");
-    codec_write_text(body, "pass");
-    codec_write_array(body, 3);
-    codec_write_u64(body, 1);
-    codec_write_u64(body, 3);
-    codec_write_text(body, ">=");
-    return "policy.put";
-}
-
-/* Writes the track for applications. */
-static const char *write_join(struct sim *sim, struct buffer *body)
-{
-    codec_write_map(body, 2);
-    pair(body, "id", SIM_JOIN);
-    codec_write_text(body, "track");
-    codec_write_map(body, 2);
-    codec_write_text(body, "admits");
-    codec_write_bool(body, true);
-    codec_write_text(body, "steps");
-    codec_write_array(body, 1);
-    write_vote(body, "vote", WELCOME, 2000 + draw(sim, 4000));
-    return "track.put";
-}
-
-/* Writes a proposal.move to a random step, which may not exist, or to the end of the track. */
-static const char *write_move(struct sim *sim, struct buffer *body)
-{
-    const struct sim_tracks *tracks = sim->tracks;
-    char to[SIM_NAME] = "done";
-    uint64_t at = draw(sim, tracks->traveller_count);
-    uint64_t step = draw(sim, STEPS + 1);
-    if (step < STEPS) {
-        (void)snprintf(to, sizeof to, "step-%u", (unsigned)step);
-    }
-    codec_write_map(body, 3);
-    pair(body, "id", tracks->travellers[at].id);
-    pair(body, "to", to);
-    pair(body, "why", "Nobody was there.");
-    return "proposal.move";
-}
-
-const char *sim_tracks_command(struct sim *sim, struct buffer *body)
-{
-    struct sim_tracks *tracks = sim->tracks;
-    if (sim->model->rules < TRACKS_FROM || draw(sim, 3) != 0) {
-        return NULL;
-    }
-    bool again = draw(sim, 10) == 0;
-    buffer_clear(body);
-    if ((tracks->version_count == 0 || again) && tracks->asked_versions < VERSIONS) {
-        tracks->asked_versions++;
-        return write_track(sim, body);
-    }
-    if (tracks->join.open_for_ms == 0) {
-        return sim_policy_of(sim->model, slice_of_text(WELCOME)) == NULL ? write_welcome(body)
-                                                                         : write_join(sim, body);
-    }
-    if (tracks->traveller_count > 0 && tracks->asked_moves < MOVES && draw(sim, 6) == 0) {
-        tracks->asked_moves++;
-        return write_move(sim, body);
-    }
-    if (tracks->version_count == 0 || tracks->asked_proposals == PROPOSALS) {
-        return NULL;
-    }
-    char id[SIM_NAME];
-    (void)snprintf(id, sizeof id, "trip-%u", tracks->asked_proposals++);
-    codec_write_map(body, 4);
-    pair(body, "id", id);
-    pair(body, "title", "A trip");
-    pair(body, "body", "We go.");
-    pair(body, "track", TRACK);
-    return "proposal.submit";
-}
-
-const struct sim_join *sim_tracks_join(const struct sim *sim)
-{
-    return sim->tracks->join.open_for_ms == 0 ? NULL : &sim->tracks->join;
-}
-
-/* --- The model --- */
-
-/* Opens the poll for the vote step of a proposal. Returns NULL if that is impossible, for example
- * because the proposal was already decided. */
-static const struct sim_poll *open_vote(struct sim *sim, const struct traveller *traveller)
-{
-    const struct version *version = traveller->version;
-    return traveller->stage == SIM_SUBMITTED ? sim_model_ask(sim, traveller->id, 0, version->policy,
-                                                             version->within_ms[version->vote])
-                                             : NULL;
-}
-
-/* Begins a step. `poll` is the open poll if the step is a vote, and otherwise NULL. */
-static void begin(struct sim *sim, struct traveller *traveller, unsigned step,
-                  const struct sim_poll *poll)
-{
-    const struct version *version = traveller->version;
-    uint64_t now_ms = sim->model->time_ms;
-    bool has_deadline = step < version->steps && step != version->vote;
-    traveller->step = step;
-    traveller->state = step == version->steps ? "done" : "active";
-    traveller->since_ms = now_ms;
-    traveller->approved = 0;
-    traveller->due_ms = has_deadline ? now_ms + version->within_ms[step] : UINT64_MAX;
-    traveller->poll = poll;
-    traveller->stage = poll != NULL ? SIM_VOTING : traveller->stage;
-}
-
-static void enter(struct sim *sim, struct traveller *traveller, unsigned step)
-{
-    bool votes = step < traveller->version->steps && step == traveller->version->vote;
-    begin(sim, traveller, step, votes ? open_vote(sim, traveller) : NULL);
-}
-
-/* Notes that a command ends the present step, perhaps before its deadline. */
-static void overtake(struct sim_tracks *tracks, const struct traveller *traveller)
-{
-    if (traveller->due_ms < tracks->overtaken_ms) {
-        tracks->overtaken_ms = traveller->due_ms;
+    static const char *const kinds[] = {"review", "discussion", "vote", "work"};
+    static const char *const times[] = {"within", "at_most", "open_for", "within"};
+    static const char *const lates[] = {"remind", "escalate", "return", "next"};
+    const msgpack_object *policies = unpack_get(map, "policies");
+    sim_model_name(step->name, unpack_get(map, "name"));
+    step->kind = (enum sim_step_kind)place_of(unpack_get(map, "kind"), kinds);
+    step->late = (enum sim_late)place_of(unpack_get(map, "late"), lates);
+    step->within_ms = unpack_u64(unpack_get(map, times[step->kind]), 0);
+    step->at_least_ms = unpack_u64(unpack_get(map, "at_least"), 0);
+    sim_model_name(step->by, unpack_get(map, "by"));
+    step->approvals = unpack_u64(unpack_get(map, "approvals"), 0);
+    step->objections = unpack_u64(unpack_get(map, "objections"), 0);
+    step->keep_reviews = unpack_true(unpack_get(map, "keep_reviews"));
+    sim_model_name(step->policy, unpack_get(map, "policy"));
+    sim_model_name(step->electorate, unpack_item(unpack_get(map, "classes"), 0));
+    step->carrying = sim_delegation_read(unpack_get(map, "delegation"));
+    if (policies != NULL) {
+        ASSERT(policies->via.map.size == 1);
+        sim_model_name(step->category, &policies->via.map.ptr[0].key);
+        sim_model_name(step->category_policy, &policies->via.map.ptr[0].val);
     }
 }
 
-static void stop(struct traveller *traveller, const char *state, enum sim_stage stage)
+/* Returns true if there is a policy with this id, and it is for questions with options only. */
+static bool needs_options(struct sim_model *model, const char *id)
 {
-    traveller->state = state;
-    traveller->stage = stage;
-    traveller->due_ms = UINT64_MAX;
+    const struct sim_policy *policy = sim_policy_of(model, slice_of_text(id));
+    return policy != NULL && sim_options_needed(&policy->rule);
 }
 
-void sim_tracks_end(struct sim *sim, const struct sim_poll *poll)
+const char *sim_tracks_put(struct sim *sim, const msgpack_object *body)
 {
-    struct sim_tracks *tracks = sim->tracks;
-    struct sim_figures figures = {.outcome = "cancelled"};
-    struct traveller *traveller = NULL;
-    for (unsigned i = 0; i < tracks->traveller_count; i++) {
-        traveller = tracks->travellers[i].poll == poll ? &tracks->travellers[i] : traveller;
-    }
-    if (traveller == NULL) {
-        return;
-    }
-    if (strcmp(poll->state, "cancelled") != 0) {
-        sim_recount(poll, 0, &figures);
-    }
-    const char *outcome = figures.outcome;
-    bool passed = strcmp(outcome, "passed") == 0;
-    traveller->poll = NULL;
-    traveller->stage = SIM_SUBMITTED;
-    sim_count(sim, passed ? SIM_track_poll_passed : SIM_track_poll_not_passed);
-    if (passed) {
-        traveller->stage = SIM_ACCEPTED;
-        enter(sim, traveller, traveller->step + 1);
-    } else if (strcmp(outcome, "failed") == 0 || strcmp(outcome, "rejected_by_veto") == 0) {
-        stop(traveller, "rejected", SIM_REJECTED);
-    } else if (strcmp(outcome, "to_revision") == 0 || strcmp(outcome, "experts_missing") == 0) {
-        stop(traveller, "returned", SIM_SUBMITTED);
-    }
-}
-
-static void put_track(struct sim_tracks *tracks, const msgpack_object *body)
-{
-    const msgpack_object *steps = unpack_get(unpack_get(body, "track"), "steps");
-    if (unpack_is(unpack_get(body, "id"), SIM_JOIN)) {
-        const msgpack_object *vote = unpack_item(steps, 0);
-        sim_model_name(tracks->join.policy, unpack_get(vote, "policy"));
-        tracks->join.open_for_ms = unpack_u64(unpack_get(vote, "open_for"), 0);
-        return;
-    }
-    struct version *version = &tracks->versions[tracks->version_count++];
-    version->steps = version->vote = unpack_size(steps);
-    for (uint32_t i = 0; i < version->steps; i++) {
-        const msgpack_object *step = unpack_item(steps, i);
-        version->within_ms[i] = unpack_u64(unpack_get(step, "within"), 0);
-        version->approvals[i] = unpack_u64(unpack_get(step, "approvals"), 0);
-        if (unpack_is(unpack_get(step, "kind"), "vote")) {
-            version->vote = i;
-            version->within_ms[i] = unpack_u64(unpack_get(step, "open_for"), 0);
-            sim_model_name(version->policy, unpack_get(step, "policy"));
+    const msgpack_object *map = unpack_get(body, "track");
+    const msgpack_object *steps = unpack_get(map, "steps");
+    struct sim_track track = {.admits = unpack_true(unpack_get(map, "admits")),
+                              .step_count = unpack_size(steps)};
+    ASSERT(track.step_count <= SIM_STEPS && sim->tracks->version_count < SIM_VERSIONS);
+    sim_model_name(track.id, unpack_get(body, "id"));
+    sim_model_name(track.category, unpack_item(unpack_get(map, "categories"), 0));
+    for (uint32_t i = 0; i < track.step_count; i++) {
+        read_step(unpack_item(steps, i), &track.steps[i]);
+        if (needs_options(sim->model, track.steps[i].policy) ||
+            needs_options(sim->model, track.steps[i].category_policy)) {
+            return "?";
         }
     }
-}
-
-const char *sim_tracks_decide(struct sim *sim, const msgpack_object *kind,
-                              const msgpack_object *body)
-{
-    struct sim_tracks *tracks = sim->tracks;
-    if (unpack_is(kind, "track.put")) {
-        put_track(tracks, body);
-        return "ok";
-    }
-    if (!unpack_is(kind, "proposal.submit")) {
-        return NULL;
-    }
-    struct traveller *traveller = &tracks->travellers[tracks->traveller_count++];
-    sim_model_name(traveller->id, unpack_get(body, "id"));
-    traveller->version = &tracks->versions[tracks->version_count - 1];
-    traveller->authors = 1; /* bit 0 is the chair */
-    enter(sim, traveller, 0);
+    sim->tracks->versions[sim->tracks->version_count++] = track;
     return "ok";
 }
 
-const char *sim_tracks_review(struct sim *sim, struct buffer *body, unsigned member)
+static bool same_category(const char *listed, const char *category)
 {
-    const struct sim_tracks *tracks = sim->tracks;
-    if (tracks->traveller_count == 0) {
-        return NULL;
-    }
-    /* Mostly one of the latest, because the others have arrived. */
-    uint64_t back = sim_random_below(&sim->client_random, 8);
-    uint64_t at = back < tracks->traveller_count ? tracks->traveller_count - 1 - back : 0;
-    bool objects = sim_random_below(&sim->client_random, 5) == 0;
-    buffer_clear(body);
-    /* Transfer proposals more often as the chair (member 0), because only chairs and authors
-     * may. */
-    if (sim_random_below(&sim->client_random, member == 0 ? 2 : 12) == 0) {
-        uint64_t to = sim_random_below(&sim->client_random, sim->model->member_count);
-        codec_write_map(body, 2);
-        pair(body, "id", tracks->travellers[at].id);
-        pair(body, "to", sim->model->members[to].id);
-        return "proposal.transfer";
-    }
-    codec_write_map(body, 3);
-    pair(body, "id", tracks->travellers[at].id);
-    pair(body, "verdict", objects ? "object" : "approve");
-    pair(body, "reason", "It is late.");
-    return "proposal.review";
+    return category[0] != '\0' && strcasecmp(listed, category) == 0;
 }
 
-static bool is_reviewer(const struct sim_member *member)
+const struct sim_track *sim_tracks_find(const struct sim *sim, const char *id, const char *category)
 {
-    bool found = false;
-    for (unsigned i = 0; i < member->role_count; i++) {
-        found = found || strcmp(member->roles[i], REVIEWER) == 0;
-    }
-    return found;
-}
-
-/* Returns the proposal that a command is about, or NULL. */
-static struct traveller *find(struct sim_tracks *tracks, const msgpack_object *body)
-{
-    for (unsigned i = 0; i < tracks->traveller_count; i++) {
-        if (unpack_is(unpack_get(body, "id"), tracks->travellers[i].id)) {
-            return &tracks->travellers[i];
+    for (unsigned i = sim->tracks->version_count; i > 0; i--) {
+        const struct sim_track *track = &sim->tracks->versions[i - 1];
+        if (id[0] != '\0' ? strcmp(track->id, id) == 0 : same_category(track->category, category)) {
+            return track;
         }
     }
     return NULL;
 }
 
-const char *sim_tracks_decide_transfer(struct sim *sim, unsigned author, const msgpack_object *body)
+/* --- From step to step --- */
+
+static const struct sim_step *step_of(const struct sim_proposal *proposal)
 {
-    const struct sim_model *model = sim->model;
-    struct traveller *traveller = find(sim->tracks, body);
-    unsigned to = 0;
-    if (traveller == NULL) {
-        return "unknown_proposal";
-    }
-    bool open = traveller->stage == SIM_SUBMITTED;
-    if (author != 0 && author != traveller->author) {
-        return open ? "not_author" : "?"; /* member 0 is the only chair */
-    }
-    while (to < model->member_count && !unpack_is(unpack_get(body, "to"), model->members[to].id)) {
-        to++;
-    }
-    if (!open || to == model->member_count || !model->members[to].active) {
-        return "?";
-    }
-    traveller->author = to;
-    traveller->authors |= UINT64_C(1) << to;
-    traveller->approved &= ~(UINT64_C(1) << to);
-    sim_count(sim, SIM_author_changed);
-    return "ok";
+    return &proposal->journey.track->steps[proposal->journey.step];
 }
 
-const char *sim_tracks_decide_move(struct sim *sim, const msgpack_object *body)
+static bool is_in(const struct sim_proposal *proposal, enum sim_step_kind kind)
 {
-    struct traveller *traveller = find(sim->tracks, body);
-    ASSERT(traveller != NULL);
-    const struct version *version = traveller->version;
-    const struct sim_poll *poll = NULL;
-    const msgpack_object *to = unpack_get(body, "to");
-    char name[SIM_NAME] = "step-0";
-    unsigned step = unpack_is(to, "done") ? version->steps : 0;
-    while (step < version->steps && !unpack_is(to, name)) {
-        (void)snprintf(name, sizeof name, "step-%u", ++step);
+    return proposal->journey.track != NULL && proposal->journey.state == SIM_ACTIVE &&
+           step_of(proposal)->kind == kind;
+}
+
+static void remove_timer(struct sim *sim, struct sim_journey *journey)
+{
+    if (journey->timer_ms != 0 && journey->timer_ms < sim->tracks->overtaken_ms) {
+        sim->tracks->overtaken_ms = journey->timer_ms;
     }
-    if (traveller->stage == SIM_VOTING || (step == version->steps && !unpack_is(to, "done"))) {
+    journey->timer_ms = 0;
+}
+
+static void stop(struct sim *sim, struct sim_proposal *proposal, enum sim_journey_state state)
+{
+    remove_timer(sim, &proposal->journey);
+    proposal->journey.state = state;
+    proposal->journey.due_ms = 0;
+    proposal->journey.stuck = "";
+}
+
+/* Opens the poll of a vote step, with the policy for the proposal's category. */
+static const struct sim_poll *open_vote(struct sim *sim, struct sim_proposal *proposal,
+                                        const struct sim_step *step)
+{
+    bool by_category = same_category(step->category, proposal->category);
+    const struct sim_poll *poll =
+        sim_model_ask(sim, proposal, step, by_category ? step->category_policy : step->policy);
+    sim_count(sim, poll != NULL ? SIM_track_poll_opened : SIM_track_poll_impossible);
+    if (poll != NULL) {
+        SOMETIMES(sim, by_category, track_poll_by_category);
+        SOMETIMES(sim, step->electorate[0] != '\0', track_poll_of_classes);
+        SOMETIMES(sim, strstr(poll->id, "-vote-") != NULL, track_poll_again);
+    }
+    return poll;
+}
+
+/* Begins a step. `poll` is the poll that the cluster has opened for it, or NULL. */
+static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
+                  const struct sim_poll *poll)
+{
+    const struct sim_track *track = proposal->journey.track;
+    const struct sim_step *step = &track->steps[to];
+    struct sim_journey *journey = &proposal->journey;
+    uint64_t now_ms = sim->model->time_ms;
+    remove_timer(sim, journey);
+    *journey = (struct sim_journey){.track = track,
+                                    .step = to,
+                                    .state = SIM_ACTIVE,
+                                    .stuck = "",
+                                    .since_ms = now_ms,
+                                    .due_ms = now_ms + step->within_ms};
+    if (step->kind == SIM_VOTE) {
+        bool waits = poll == NULL && proposal->stage == SIM_VOTING; /* for a chair's poll */
+        journey->due_ms = poll != NULL ? poll->closes_ms : 0;
+        journey->stuck = poll != NULL || waits ? "" : "no_poll";
+        SOMETIMES(sim, waits, track_waits_for_chair);
+    } else {
+        journey->timer_ms = step->kind == SIM_DISCUSSION ? now_ms + step->at_least_ms
+                                                         : journey->due_ms;
+    }
+    proposal->stage = proposal->stage == SIM_REVISION ? SIM_SUBMITTED : proposal->stage;
+}
+
+static void enter(struct sim *sim, struct sim_proposal *proposal, unsigned to)
+{
+    const struct sim_track *track = proposal->journey.track;
+    if (to == track->step_count) {
+        stop(sim, proposal, SIM_DONE);
+        return;
+    }
+    bool opens = track->steps[to].kind == SIM_VOTE && proposal->stage != SIM_VOTING;
+    begin(sim, proposal, to, opens ? open_vote(sim, proposal, &track->steps[to]) : NULL);
+}
+
+static void go_on(struct sim *sim, struct sim_proposal *proposal)
+{
+    enter(sim, proposal, proposal->journey.step + 1);
+}
+
+/* Returns the proposal to its author. If it cannot be revised any more, it is `stuck` instead. */
+static void send_back(struct sim *sim, struct sim_proposal *proposal, const char *stuck)
+{
+    if (proposal->stage == SIM_SUBMITTED) {
+        proposal->stage = SIM_REVISION;
+        stop(sim, proposal, SIM_RETURNED);
+        sim_count(sim, SIM_step_returned);
+    } else {
+        proposal->journey.stuck = stuck;
+    }
+}
+
+const char *sim_tracks_decide_move(struct sim *sim, struct sim_proposal *proposal,
+                                   const msgpack_object *body)
+{
+    const struct sim_track *track = proposal->journey.track;
+    const msgpack_object *name = unpack_get(body, "to");
+    if (track == NULL || proposal->stage == SIM_VOTING || proposal->stage == SIM_WITHDRAWN) {
         return "?";
     }
-    if (step < version->steps && step == version->vote) {
-        poll = open_vote(sim, traveller);
+    unsigned to = 0;
+    while (to < track->step_count && !unpack_is(name, track->steps[to].name)) {
+        to++;
+    }
+    if (to == track->step_count && !unpack_is(name, "done")) {
+        return "?";
+    }
+    if (to < track->step_count && track->steps[to].kind == SIM_VOTE) {
+        const struct sim_poll *poll = open_vote(sim, proposal, &track->steps[to]);
         if (poll == NULL) {
             return "?";
         }
+        begin(sim, proposal, to, poll);
+    } else {
+        enter(sim, proposal, to);
     }
-    overtake(sim->tracks, traveller);
-    begin(sim, traveller, step, poll);
     sim_count(sim, SIM_proposal_moved);
     return "ok";
 }
 
-const char *sim_tracks_decide_review(struct sim *sim, unsigned author, const msgpack_object *body)
+/* --- Reviews --- */
+
+/* Ends a review that has enough approvals, and not too many objections. Returns false if it has too
+ * many. */
+static bool judge(struct sim *sim, struct sim_proposal *proposal)
 {
-    struct sim_tracks *tracks = sim->tracks;
-    struct traveller *traveller = find(tracks, body);
-    ASSERT(traveller != NULL);
-    const struct version *version = traveller->version;
-    if (strcmp(traveller->state, "active") != 0 || version->approvals[traveller->step] == 0 ||
-        (traveller->authors >> author & 1) != 0 || !is_reviewer(&sim->model->members[author])) {
+    struct sim_journey *journey = &proposal->journey;
+    const struct sim_step *step = step_of(proposal);
+    if ((uint64_t)__builtin_popcountll(journey->objected) > step->objections) {
+        return false;
+    }
+    journey->stuck = strcmp(journey->stuck, "objections") == 0 ? "" : journey->stuck;
+    if ((uint64_t)__builtin_popcountll(journey->approved) >= step->approvals) {
+        go_on(sim, proposal);
+        sim_count(sim, SIM_review_passed);
+    }
+    return true;
+}
+
+const char *sim_tracks_decide_review(struct sim *sim, struct sim_proposal *proposal,
+                                     unsigned author, const msgpack_object *body)
+{
+    struct sim_journey *journey = &proposal->journey;
+    uint64_t bit = UINT64_C(1) << author;
+    if (!is_in(proposal, SIM_REVIEW) || (proposal->authors & bit) != 0 ||
+        !sim_model_has_label(&sim->model->members[author], step_of(proposal)->by)) {
         sim_count(sim, SIM_review_refused);
         return "?";
     }
-    uint64_t bit = UINT64_C(1) << author;
     bool approves = unpack_is(unpack_get(body, "verdict"), "approve");
-    traveller->approved = approves ? traveller->approved | bit : traveller->approved & ~bit;
-    if ((uint64_t)__builtin_popcountll(traveller->approved) >=
-        version->approvals[traveller->step]) {
-        overtake(tracks, traveller);
-        enter(sim, traveller, traveller->step + 1);
-        sim_count(sim, SIM_review_passed);
+    journey->approved = approves ? journey->approved | bit : journey->approved & ~bit;
+    journey->objected = approves ? journey->objected & ~bit : journey->objected | bit;
+    if (!judge(sim, proposal) && !approves) {
+        send_back(sim, proposal, "objections");
     }
     return "ok";
 }
 
-/* Returns the proposal with the earliest deadline, the first submitted of several; NULL: none. */
-static struct traveller *next(const struct sim_tracks *tracks)
+/* --- What happens to a proposal --- */
+
+void sim_tracks_submitted(struct sim *sim, struct sim_proposal *proposal)
 {
-    const struct traveller *found = NULL;
-    for (unsigned i = 0; i < tracks->traveller_count; i++) {
-        const struct traveller *traveller = &tracks->travellers[i];
-        if (traveller->due_ms != UINT64_MAX &&
-            (found == NULL || traveller->due_ms < found->due_ms)) {
-            found = traveller;
+    if (proposal->journey.track != NULL) {
+        enter(sim, proposal, 0);
+    }
+}
+
+void sim_tracks_revised(struct sim *sim, struct sim_proposal *proposal)
+{
+    const struct sim_journey before = proposal->journey;
+    if (before.track == NULL) {
+        return;
+    }
+    const struct sim_step *step = step_of(proposal);
+    if (before.state == SIM_RETURNED) {
+        bool discusses = step->kind == SIM_VOTE && before.step > 0 &&
+                         step[-1].kind == SIM_DISCUSSION;
+        enter(sim, proposal, before.step - (discusses ? 1 : 0));
+        if (step->keep_reviews) {
+            proposal->journey.approved = before.approved;
+            proposal->journey.objected = before.objected;
+        }
+        sim_count(sim, SIM_step_after_revision);
+    } else if (is_in(proposal, SIM_REVIEW) && !step->keep_reviews &&
+               (before.approved | before.objected) != 0) {
+        enter(sim, proposal, before.step);
+    }
+}
+
+void sim_tracks_withdrawn(struct sim *sim, struct sim_proposal *proposal)
+{
+    if (proposal->journey.track != NULL) {
+        stop(sim, proposal, SIM_ENDED_WITHDRAWN);
+    }
+}
+
+void sim_tracks_transferred(struct sim *sim, struct sim_proposal *proposal)
+{
+    struct sim_journey *journey = &proposal->journey;
+    journey->approved &= ~(UINT64_C(1) << proposal->author);
+    journey->objected &= ~(UINT64_C(1) << proposal->author);
+    if (is_in(proposal, SIM_REVIEW)) {
+        (void)judge(sim, proposal);
+    }
+}
+
+/* Ends a discussion if its least time is over and no concern is open. Returns true if it did. */
+static bool end_discussion(struct sim *sim, struct sim_proposal *proposal)
+{
+    bool ends = is_in(proposal, SIM_DISCUSSION) &&
+                sim->model->time_ms >=
+                    proposal->journey.since_ms + step_of(proposal)->at_least_ms &&
+                sim_subjects_count(sim, proposal, SIM_CONCERNS_OPEN) == 0;
+    if (ends) {
+        go_on(sim, proposal);
+        sim_count(sim, SIM_step_discussed);
+    }
+    return ends;
+}
+
+void sim_tracks_concern_ended(struct sim *sim, struct sim_proposal *proposal)
+{
+    (void)end_discussion(sim, proposal);
+}
+
+void sim_tracks_task_finished(struct sim *sim, struct sim_proposal *proposal)
+{
+    if (is_in(proposal, SIM_WORK) && sim_subjects_count(sim, proposal, SIM_TASKS_UNFINISHED) == 0) {
+        go_on(sim, proposal);
+        sim_count(sim, SIM_step_worked);
+    }
+}
+
+/* Begins the step after the vote, whoever opened the poll. On a track without a vote, a returned or
+ * rejected proposal repeats its last step. */
+static void pass(struct sim *sim, struct sim_proposal *proposal)
+{
+    const struct sim_journey *journey = &proposal->journey;
+    unsigned next = journey->step;
+    for (unsigned i = 0; i < journey->track->step_count; i++) {
+        next = journey->track->steps[i].kind == SIM_VOTE ? i + 1 : next;
+    }
+    if (journey->state != SIM_ACTIVE || journey->step < next) {
+        enter(sim, proposal, next);
+    }
+}
+
+void sim_tracks_decided(struct sim *sim, struct sim_proposal *proposal, const char *outcome)
+{
+    struct sim_journey *journey = &proposal->journey;
+    if (journey->track == NULL || journey->state == SIM_DONE) {
+        return;
+    }
+    bool passed = strcmp(outcome, "passed") == 0;
+    bool unheard = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "cancelled") == 0;
+    sim_count(sim, !proposal->poll->by_cluster ? SIM_track_decided_beside
+                   : passed                    ? SIM_track_poll_passed
+                                               : SIM_track_poll_not_passed);
+    if (passed) {
+        pass(sim, proposal);
+    } else if (!unheard && strcmp(outcome, "tied") != 0) {
+        stop(sim, proposal, proposal->stage == SIM_REJECTED ? SIM_ENDED_REJECTED : SIM_RETURNED);
+    } else if (is_in(proposal, SIM_VOTE)) { /* nothing was decided, so it waits for a chair */
+        journey->due_ms = 0;
+        journey->stuck = unheard ? outcome : "no_poll";
+        proposal->stage = proposal->stage == SIM_REVISION ? SIM_SUBMITTED : proposal->stage;
+    }
+}
+
+/* --- Timers --- */
+
+/* Returns the proposal with the earliest timer, the first submitted of several; NULL: none. */
+static struct sim_proposal *next_due(const struct sim *sim)
+{
+    struct sim_proposal *found = NULL;
+    for (unsigned i = 0; i < sim->model->proposal_count; i++) {
+        struct sim_proposal *proposal = &sim->model->proposals[i];
+        if (proposal->journey.timer_ms != 0 &&
+            (found == NULL || proposal->journey.timer_ms < found->journey.timer_ms)) {
+            found = proposal;
         }
     }
-    return (struct traveller *)(uintptr_t)found;
+    return found;
 }
 
 uint64_t sim_tracks_next(const struct sim *sim)
 {
-    const struct traveller *traveller = next(sim->tracks);
-    return traveller == NULL ? UINT64_MAX : traveller->due_ms;
+    const struct sim_proposal *proposal = next_due(sim);
+    return proposal == NULL ? UINT64_MAX : proposal->journey.timer_ms;
 }
 
 uint64_t sim_tracks_next_vote(const struct sim *sim)
 {
     uint64_t next_ms = UINT64_MAX;
-    for (unsigned i = 0; i < sim->tracks->traveller_count; i++) {
-        const struct traveller *traveller = &sim->tracks->travellers[i];
-        if (traveller->step + 1 == traveller->version->vote && traveller->due_ms < next_ms) {
-            next_ms = traveller->due_ms;
+    for (unsigned i = 0; i < sim->model->proposal_count; i++) {
+        const struct sim_journey *journey = &sim->model->proposals[i].journey;
+        if (journey->timer_ms != 0 && journey->timer_ms < next_ms &&
+            journey->step + 1 < journey->track->step_count &&
+            journey->track->steps[journey->step + 1].kind == SIM_VOTE) {
+            next_ms = journey->timer_ms;
         }
     }
     return next_ms;
+}
+
+static void run_timer(struct sim *sim, struct sim_proposal *proposal)
+{
+    struct sim_journey *journey = &proposal->journey;
+    enum sim_late late = step_of(proposal)->late;
+    journey->timer_ms = 0;
+    if (end_discussion(sim, proposal)) {
+        return;
+    }
+    if (sim->model->time_ms <= journey->due_ms) { /* a concern keeps the discussion open */
+        journey->timer_ms = journey->due_ms;
+        return;
+    }
+    journey->late = true;
+    if (late == SIM_ESCALATE) {
+        journey->stuck = "late";
+    } else if (late == SIM_RETURN) {
+        send_back(sim, proposal, "late");
+    } else if (late == SIM_NEXT) {
+        go_on(sim, proposal);
+    }
 }
 
 /* Runs timers that are due, at most `most` of them. */
@@ -502,8 +469,7 @@ static void run_timers(struct sim *sim, uint64_t most)
     uint64_t now_ms = sim->model->time_ms;
     uint64_t ran = 0;
     while (ran < most && sim_tracks_next(sim) < now_ms) {
-        struct traveller *traveller = next(sim->tracks);
-        enter(sim, traveller, traveller->step + 1);
+        run_timer(sim, next_due(sim));
         ran++;
     }
     sim->report.counts[SIM_timer_ran] += ran;
@@ -527,28 +493,4 @@ void sim_tracks_internal_command(struct sim *sim, struct slice bytes)
         run_timers(sim, unpack_u64(unpack_item(&internal_command.data, 1), 0));
     }
     msgpack_unpacked_destroy(&internal_command);
-}
-
-/* --- The end --- */
-
-void sim_tracks_check_end(struct sim *sim, unsigned node)
-{
-    for (unsigned i = 0; i < sim->tracks->traveller_count && sim->broken[0] == 0; i++) {
-        const struct traveller *traveller = &sim->tracks->travellers[i];
-        bool done = strcmp(traveller->state, "done") == 0;
-        uint64_t due_ms = traveller->poll != NULL           ? traveller->poll->closes_ms
-                          : traveller->due_ms == UINT64_MAX ? 0
-                                                            : traveller->due_ms;
-        struct sim_where where;
-        if (!sim_query_step(sim, node, traveller->id, &where) ||
-            strcmp(where.state, traveller->state) != 0 ||
-            (!done && (where.number != traveller->step + 1 || where.due_ms != due_ms ||
-                       where.since_ms != traveller->since_ms))) {
-            sim_break(sim,
-                      "node %u has proposal %s %s in step %" PRIu64 " since %" PRIu64 " until "
-                      "%" PRIu64 ", not %s in step %u since %" PRIu64 " until %" PRIu64,
-                      node, traveller->id, where.state, where.number, where.since_ms, where.due_ms,
-                      traveller->state, traveller->step + 1, traveller->since_ms, due_ms);
-        }
-    }
 }

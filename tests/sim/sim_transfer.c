@@ -136,7 +136,7 @@ void sim_transfer_count(const struct sim_poll *poll, unsigned question, struct s
     for (unsigned i = 0; i < poll->voter_count; i++) {
         const struct sim_voter *voter = &poll->voters[i];
         const struct sim_answer *given = &voter->answers[question];
-        if (voter->ballots == 0 || given->choice != SIM_CHOSEN) {
+        if (!sim_recount_counts(voter) || given->choice != SIM_CHOSEN) {
             continue;
         }
         count.papers[count.paper_count++] =
