@@ -18,6 +18,7 @@ static const struct api_replica_operations replica_operations = {
     .await_receipt = replica_await_receipt,
     .author = replica_author,
     .reply = replica_reply,
+    .screen = replica_screen,
     .reads_public = replica_reads_public,
 };
 

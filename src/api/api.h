@@ -101,6 +101,7 @@ struct api_limits {
     struct rate_limit
         connection;           /* requests on one connection; rate_limit.h has the higher costs */
     struct rate_limit member; /* commands of one member; chairs are exempt */
+    struct rate_limit disk;   /* bytes that the commands of one member need; chairs are exempt */
     uint64_t idle_ms;         /* after this time without a request, a connection may be closed */
     uint64_t silent_ms;       /* the same for a connection that never sent a request */
     uint64_t message_ms;      /* longest time from a message's first byte to its last */
@@ -111,6 +112,11 @@ struct api_limits {
 
 /* Returns the limits of limits.h, with these rates (0: no limit) and this idle time. */
 struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms);
+
+/* Returns the value of api_limits.disk for this many MiB a day (0: no limit), which a member may
+ * also use at once. */
+#define API_DISK_MIB_MOST 4000u
+struct rate_limit api_disk_share(uint32_t mib_a_day);
 
 struct api_config {
     struct replica *replica; /* not owned */

@@ -156,6 +156,13 @@ void author_check(struct api_request *request)
     look_up(request);
 }
 
+void author_check_again(struct api_request *request)
+{
+    ASSERT(request != NULL && request->stage == REQUEST_VERIFY && !request->author_read);
+    request->keys_found = false;
+    read_again(request);
+}
+
 void author_readable(struct api_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_AUTHOR);

@@ -19,6 +19,9 @@
  * be set. Calls the method's `checked` or `failed` at the end. */
 void author_check(struct api_request *request);
 
+/* Makes a linearizable read, and then repeats the check. Needs !request->author_read. */
+void author_check_again(struct api_request *request);
+
 /* Continue after the linearizable read, and after the signature check. */
 void author_readable(struct api_request *request);
 void author_verified(struct api_request *request);

@@ -20,6 +20,8 @@ struct api_replica_operations {
                                  struct model_author *out);
     enum conclave_code (*reply)(struct replica *replica, struct slice author, struct slice nonce,
                                 struct slice envelope, struct buffer *reply);
+    enum conclave_code (*screen)(struct replica *replica, struct slice command,
+                                 struct buffer *reply);
     enum conclave_code (*reads_public)(struct replica *replica, bool *reads_public);
 };
 

@@ -8,8 +8,8 @@
 #include "base/memory.h"
 
 /* The token buckets of members: a set-associative table with a fixed size. If a set is full, the
- * fullest bucket is dropped, because that forgives its member the least. The key is the start of
- * the member's public key. */
+ * fullest bucket is dropped, because that forgives its member the least. The key is the member's
+ * number, so a new public key gets no new buckets. */
 #define MEMBER_SETS 4096u
 #define MEMBER_WAYS 4u
 
@@ -23,13 +23,21 @@
 #define HOLD_LEAST_US 100000u
 
 struct member_rate {
-    uint64_t key;
-    struct rate_bucket bucket;
+    uint32_t member; /* 0: unused */
+    struct rate_bucket commands;
+    struct rate_bucket bytes;
 };
 
 struct rate_limit_members {
     struct member_rate rates[MEMBER_SETS][MEMBER_WAYS];
 };
+
+struct rate_limit api_disk_share(uint32_t mib_a_day)
+{
+    ASSERT(mib_a_day <= API_DISK_MIB_MOST);
+    uint32_t bytes = mib_a_day * 1024u * 1024u;
+    return (struct rate_limit){.per_second = bytes / (24u * 3600u), .burst = bytes};
+}
 
 struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms)
 {
@@ -37,6 +45,7 @@ struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, 
     return (struct api_limits){
         .connection = {connection_rate, connection_rate * BURST_CONNECTION_S},
         .member = {member_rate, member_rate * BURST_MEMBER_S},
+        .disk = api_disk_share(LIMIT_MEMBER_MIB_A_DAY),
         .idle_ms = idle_ms,
         .silent_ms = LIMIT_SILENT_MS,
         .message_ms = LIMIT_MESSAGE_MS,
@@ -52,7 +61,7 @@ enum conclave_code rate_limit_open(struct api *api, const struct api_limits *lim
     if (limits->connections == 0) {
         api->limits.connections = LIMIT_CONNECTIONS;
     }
-    if (limits->member.per_second == 0) {
+    if (limits->member.per_second == 0 && limits->disk.per_second == 0) {
         return CONCLAVE_OK;
     }
     api->members = memory_allocate_zeroed(1, sizeof *api->members);
@@ -148,45 +157,77 @@ void rate_limit_charge_answer(struct api_request *request, size_t answer_bytes, 
     }
 }
 
-static struct rate_bucket *member_bucket(struct rate_limit_members *members,
-                                         const uint8_t *public_key)
+static uint64_t full_at(const struct member_rate *rate)
 {
-    uint64_t key;
-    uint32_t set;
-    memcpy(&key, public_key, sizeof key);
-    memcpy(&set, public_key + sizeof key, sizeof set);
-    struct member_rate *rates = members->rates[set % MEMBER_SETS], *spare = &rates[0];
+    return rate->commands.full_at > rate->bytes.full_at ? rate->commands.full_at
+                                                        : rate->bytes.full_at;
+}
+
+/* Returns the buckets of the command's author, or NULL if no limit applies. */
+static struct member_rate *member_rate_of(const struct api_request *request)
+{
+    struct rate_limit_members *members = request->api->members;
+    uint32_t member = request->keys.number;
+    if (members == NULL || (request->keys.roles & ROLES_CHAIRS) != 0) {
+        return NULL;
+    }
+    struct member_rate *rates = members->rates[member % MEMBER_SETS], *spare = &rates[0];
     for (unsigned i = 0; i < MEMBER_WAYS; i++) {
-        if (rates[i].key == key) {
-            return &rates[i].bucket;
+        if (rates[i].member == member) {
+            return &rates[i];
         }
-        if (rates[i].bucket.full_at < spare->bucket.full_at) {
+        if (full_at(&rates[i]) < full_at(spare)) {
             spare = &rates[i];
         }
     }
-    *spare = (struct member_rate){.key = key};
-    return &spare->bucket;
+    *spare = (struct member_rate){.member = member};
+    return spare;
+}
+
+bool rate_limit_writes_much(const struct api_request *request)
+{
+    ASSERT(request != NULL);
+    const struct member_rate *rate = member_rate_of(request);
+    struct rate_limit eighth = request->api->limits.disk;
+    eighth.burst /= 8;
+    return rate != NULL && rate_owes(&rate->bytes, &eighth, api_now_us(request->api));
+}
+
+/* Historic members pay the normal price, because they can only send imported ballots. */
+static uint32_t disk_cost(const struct api_request *request)
+{
+    uint32_t bytes = (uint32_t)request->command.size + RATE_LIMIT_STATE_BYTES;
+    bool normal = (request->keys.roles & (ROLES_MEMBERS | ROLE_SET(ROLE_HISTORIC))) != 0;
+    return normal ? bytes : bytes * RATE_LIMIT_INACTIVE_FACTOR;
+}
+
+static bool charge_member(struct api_request *request, struct member_rate *rate)
+{
+    const struct api_limits *limits = &request->api->limits;
+    uint64_t now_us = api_now_us(request->api);
+    uint64_t commands_us = rate_wait_us(&rate->commands, &limits->member, now_us);
+    uint64_t bytes_us = rate_wait_us(&rate->bytes, &limits->disk, now_us);
+    if (commands_us > 0 || bytes_us > 0) {
+        rate_limit_charge(request, RATE_LIMIT_COST_MEMBER_OVER_RATE);
+        refuse(request, bytes_us > commands_us ? bytes_us : commands_us,
+               bytes_us > commands_us ? "the author's share of the disk" : "the author's commands");
+        return false;
+    }
+    rate_charge(&rate->commands, &limits->member, now_us,
+                1 + request->checks_more / RATE_LIMIT_CHECKS_OF_MEMBER);
+    rate_charge(&rate->bytes, &limits->disk, now_us, disk_cost(request));
+    return true;
 }
 
 bool rate_limit_admit_member(struct api_request *request)
 {
     ASSERT(request != NULL);
-    struct api *api = request->api;
-    const struct api_limits *limits = &api->limits;
-    if (limits->member.per_second > 0 && (request->keys.roles & ROLE_SET(ROLE_CHAIR)) == 0) {
-        uint64_t now_us = api_now_us(api);
-        struct rate_bucket *bucket = member_bucket(api->members, request->keys.public_key);
-        uint64_t wait_us = rate_wait_us(bucket, &limits->member, now_us);
-        if (wait_us > 0) {
-            rate_limit_charge(request, RATE_LIMIT_COST_MEMBER_OVER_RATE);
-            refuse(request, wait_us, "the author's commands");
-            return false;
-        }
-        rate_charge(bucket, &limits->member, now_us,
-                    1 + request->checks_more / RATE_LIMIT_CHECKS_OF_MEMBER);
+    struct member_rate *rate = member_rate_of(request);
+    if (rate != NULL && !charge_member(request, rate)) {
+        return false;
     }
     if (request->connection != NULL) {
-        rate_refund(&request->connection->rate, &limits->connection, 1);
+        rate_refund(&request->connection->rate, &request->api->limits.connection, 1);
     }
     return true;
 }

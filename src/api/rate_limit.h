@@ -13,6 +13,10 @@
  * read until that time has passed. TCP's flow control stops the client meanwhile, at no cost for
  * the node.
  *
+ * Disk. Each author except chairs has a second bucket, of bytes. A command costs its size and
+ * RATE_LIMIT_STATE_BYTES, whether it is accepted or refused. Applicants and suspended and retired
+ * members pay RATE_LIMIT_INACTIVE_FACTOR times as much. The buckets are in the memory of each node.
+ *
  * Turns. In an iteration of the event loop, at most RATE_LIMIT_SHARE messages of each connection
  * are processed, and all connections together get `turn_us` of time. The others wait in a queue. So
  * the node can serve its peers and all clients, whatever a single client sends. No further requests
@@ -34,7 +38,9 @@
 #define RATE_LIMIT_COST_BAD_SIGNATURE    20u
 #define RATE_LIMIT_COST_UNKNOWN_AUTHOR   10u
 #define RATE_LIMIT_COST_MEMBER_OVER_RATE 10u
-#define RATE_LIMIT_CHECKS_OF_MEMBER      4u /* signature checks that a member's token pays for */
+#define RATE_LIMIT_CHECKS_OF_MEMBER      4u   /* signature checks that a member's token pays for */
+#define RATE_LIMIT_STATE_BYTES           512u /* estimate for a command's reply, leaf and records */
+#define RATE_LIMIT_INACTIVE_FACTOR       8u
 
 struct rate_limit_members;
 
@@ -57,6 +63,9 @@ void rate_limit_charge_answer(struct api_request *request, size_t answer_bytes, 
 /* Charges the author of a command with a valid signature, and returns the connection's token. If
  * the author has no token left, answers the request and returns false. */
 bool rate_limit_admit_member(struct api_request *request) MUST_USE;
+
+/* Returns true if the author of the command has used an eighth of their share of the disk. */
+bool rate_limit_writes_much(const struct api_request *request);
 
 /* --- Turns --- */
 

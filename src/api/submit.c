@@ -3,6 +3,11 @@
  *
  * The state machine decides whether the author is authorised and whether `not_after` has passed, at
  * the command's place in the log. A command refused here is not in the log.
+ *
+ * The commands of two kinds of author are screened first (model_screen): authors who are not active
+ * members, and authors who have used much of their share of the disk. So the former cannot store
+ * what their status rules out. And nobody can use up the share of another member by sending copies
+ * of that member's commands, which everybody can read in the log.
  */
 #include "api/submit.h"
 
@@ -119,6 +124,30 @@ void submit_handle(struct api_request *request)
     author_check(request);
 }
 
+static void refuse_unknown_outcome(struct api_request *request, const char *why)
+{
+    struct answer_error error;
+    answer_error_set(&error, CONCLAVE_UNKNOWN_OUTCOME,
+                     "%s: the command may or may not be decided; ask `request` with its author and "
+                     "nonce, or send the same command again, which is safe",
+                     why);
+    answer_error_add_text(&error, "author", request->author);
+    answer_error_add_bytes(&error, "nonce", request->nonce);
+    answer_refuse(request, &error);
+}
+
+/* Answers with a packed reply. */
+static void answer_reply(struct api_request *request, struct slice reply)
+{
+    struct buffer *answer = answer_start(request);
+    enum conclave_code code = reply_write_answer(answer, reply);
+    if (answer->status == CONCLAVE_OK) {
+        answer_finish_decided(request, code);
+        return;
+    }
+    refuse_unknown_outcome(request, "the node had no memory for the reply");
+}
+
 /* Answers a command signed with an expired key. New commands are refused, but a repeated command
  * gets its stored reply. This node has it, because it has already applied the key's end. */
 static void answer_old_key(struct api_request *request)
@@ -129,18 +158,36 @@ static void answer_old_key(struct api_request *request)
     enum conclave_code rv = api->operations->reply(api->replica, request->author, request->nonce,
                                                    request->envelope, &reply);
     if (rv == CONCLAVE_OK) {
-        struct buffer *answer = answer_start(request);
-        (void)reply_write_answer(answer, buffer_slice(&reply));
-        rv = answer->status;
-    }
-    buffer_close(&reply);
-    if (rv == CONCLAVE_OK) {
-        answer_finish(request);
+        answer_reply(request, buffer_slice(&reply));
     } else if (rv == CONCLAVE_NOT_FOUND) {
         author_refuse_old_key(request);
     } else {
         submit_failed(request, rv);
     }
+    buffer_close(&reply);
+}
+
+/* Returns true if the command is to be submitted. Otherwise answers it, or checks it again after a
+ * linearizable read, because this node may lag behind a change of the author's status. */
+static bool passes_screen(struct api_request *request)
+{
+    struct api *api = request->api;
+    if ((request->keys.roles & ROLES_MEMBERS) != 0 && !rate_limit_writes_much(request)) {
+        return true;
+    }
+    struct buffer reply;
+    buffer_init(&reply, LIMIT_FRAME_BYTES);
+    enum conclave_code rv = api->operations->screen(api->replica, request->command, &reply);
+    bool passes = rv == CONCLAVE_OK && reply.size == 0;
+    if (rv != CONCLAVE_OK) {
+        submit_failed(request, rv);
+    } else if (!passes && !request->author_read) {
+        author_check_again(request);
+    } else if (!passes) {
+        answer_reply(request, buffer_slice(&reply));
+    }
+    buffer_close(&reply);
+    return passes;
 }
 
 void submit_checked(struct api_request *request, enum author_key key)
@@ -156,7 +203,7 @@ void submit_checked(struct api_request *request, enum author_key key)
         answer_old_key(request);
         return;
     }
-    if (!rate_limit_admit_member(request)) {
+    if (!passes_screen(request) || !rate_limit_admit_member(request)) {
         return;
     }
     uint64_t left_ms = api_time_left_ms(request);
@@ -170,18 +217,6 @@ void submit_checked(struct api_request *request, enum author_key key)
     if (rv != CONCLAVE_OK) {
         submit_failed(request, rv);
     }
-}
-
-static void refuse_unknown_outcome(struct api_request *request, const char *why)
-{
-    struct answer_error error;
-    answer_error_set(&error, CONCLAVE_UNKNOWN_OUTCOME,
-                     "%s: the command may or may not be decided; ask `request` with its author and "
-                     "nonce, or send the same command again, which is safe",
-                     why);
-    answer_error_add_text(&error, "author", request->author);
-    answer_error_add_bytes(&error, "nonce", request->nonce);
-    answer_refuse(request, &error);
 }
 
 void submit_decided(struct api_request *request)
@@ -206,12 +241,5 @@ void submit_decided(struct api_request *request)
         refuse_unknown_outcome(request, "the node had no memory for the reply");
         return;
     }
-    struct buffer *answer = answer_start(request);
-    enum conclave_code code =
-        reply_write_answer(answer, slice_of(request->reply, request->reply_size));
-    if (answer->status != CONCLAVE_OK) {
-        refuse_unknown_outcome(request, "the node had no memory for the reply");
-        return;
-    }
-    answer_finish_decided(request, code);
+    answer_reply(request, slice_of(request->reply, request->reply_size));
 }

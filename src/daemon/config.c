@@ -127,6 +127,7 @@ enum conclave_code config_load(struct config *config, int argc, char **argv,
     config->node_id = settings_number(settings, SETTING_NODE_ID);
     config->connection_rate = (unsigned)settings_number(settings, SETTING_CONNECTION_RATE);
     config->member_rate = (unsigned)settings_number(settings, SETTING_MEMBER_RATE);
+    config->member_mib = (unsigned)settings_number(settings, SETTING_MEMBER_MIB);
     config->catch_up_entries = settings_number(settings, SETTING_CATCH_UP_ENTRIES);
     config->catch_up_bytes_a_second = settings_number(settings, SETTING_CATCH_UP_KIB) * 1024u;
     config->idle_ms = 1000 * settings_number(settings, SETTING_IDLE_S);

@@ -20,6 +20,7 @@ struct config {
     struct settings settings;
     uint64_t node_id;
     unsigned connection_rate, member_rate; /* per second; 0: no limit */
+    unsigned member_mib;                   /* per day; 0: no limit */
     uint64_t idle_ms;                      /* 0: no limit */
     unsigned workers, heartbeat_ms, election_ms;
     uint64_t catch_up_entries, catch_up_bytes_a_second;

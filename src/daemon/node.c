@@ -424,6 +424,7 @@ static enum conclave_code open_replica(struct node *node)
     if (code == CONCLAVE_OK) {
         struct api_limits limits = api_limits_of(node->config->connection_rate,
                                                  node->config->member_rate, node->config->idle_ms);
+        limits.disk = api_disk_share(node->config->member_mib);
         limits.connections = node->descriptors.clients;
         const struct api_config api_config = {
             .replica = node->replica,

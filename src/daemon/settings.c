@@ -1,6 +1,7 @@
 /* Defines the settings of conclaved. */
 #include "daemon/settings.h"
 
+#include "api/api.h"
 #include "base/rate.h"
 #include "net/address.h"
 
@@ -68,6 +69,10 @@ const struct setting_info settings_table[SETTING_COUNT] = {
                              "member-commands", SETTING_NUMBER, .max = RATE_MOST, .standard = "200",
                              .value_name = "N",
                              .help = "commands a second by one member, except chairs; 0: no limit"},
+    [SETTING_MEMBER_MIB] =
+        {"limits", "member_mib", "CONCLAVE_MEMBER_MIB", "member-mib", SETTING_NUMBER,
+         .max = API_DISK_MIB_MOST, .standard = "64", .value_name = "MIB",
+         .help = "disk space a day for the commands of one member, except chairs; 0: no limit"},
     [SETTING_IDLE_S] =
         {"limits", "idle_s", "CONCLAVE_IDLE_S", "idle-s", SETTING_NUMBER, .max = 86400,
          .standard = "600", .value_name = "SECONDS",

@@ -244,6 +244,7 @@ static const struct api_replica_operations operations = {
     .query = replica_query,
     .author = replica_author,
     .reply = replica_reply,
+    .screen = replica_screen,
     .reads_public = replica_reads_public,
 };
 

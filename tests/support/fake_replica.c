@@ -97,6 +97,7 @@ static enum conclave_code fake_author(struct replica *replica, struct slice auth
     for (unsigned i = 0; i < fake->author_count; i++) {
         if (slice_is_text(author, fake->authors[i].id)) {
             *out = fake->authors[i].author;
+            out->number = i + 1;
             return CONCLAVE_OK;
         }
     }
@@ -113,6 +114,17 @@ static enum conclave_code fake_reply(struct replica *replica, struct slice autho
         return CONCLAVE_NOT_FOUND;
     }
     buffer_append(reply, fake->reply.data, fake->reply.size);
+    return reply->status;
+}
+
+static enum conclave_code fake_screen(struct replica *replica, struct slice command,
+                                      struct buffer *reply)
+{
+    struct fake_replica *fake = fake_of(replica);
+    ASSERT(command.size > 0);
+    if (fake->screened.size > 0) {
+        buffer_append(reply, fake->screened.data, fake->screened.size);
+    }
     return reply->status;
 }
 
@@ -139,5 +151,6 @@ const struct api_replica_operations fake_replica_operations = {
     .await_receipt = fake_await_receipt,
     .author = fake_author,
     .reply = fake_reply,
+    .screen = fake_screen,
     .reads_public = fake_reads_public,
 };

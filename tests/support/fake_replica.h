@@ -28,8 +28,9 @@ struct fake_replica {
     } authors[FAKE_AUTHORS];
     unsigned author_count;
     unsigned author_calls;
-    struct slice reply; /* stored reply to every command; empty: no stored replies */
-    bool reads_members; /* reads are for members only */
+    struct slice reply;    /* stored reply to every command; empty: no stored replies */
+    struct slice screened; /* the answer of `screen`; empty: commands pass */
+    bool reads_members;    /* reads are for members only */
 
     /* Results of the functions; OK by default. */
     enum conclave_code author_code, submit_code, read_code, query_code;

@@ -98,6 +98,7 @@ static void test_defaults(void **state)
     assert_int_equal(config->heartbeat_ms, 50);
     assert_int_equal(config->connection_rate, LIMIT_CONNECTION_RATE);
     assert_int_equal(config->member_rate, LIMIT_MEMBER_RATE);
+    assert_int_equal(config->member_mib, LIMIT_MEMBER_MIB_A_DAY);
     assert_int_equal(config->idle_ms, LIMIT_IDLE_MS);
     assert_int_equal(config->election_ms, 300);
     assert_int_equal(config->workers, 2);

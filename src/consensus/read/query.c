@@ -342,6 +342,20 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
     return rv;
 }
 
+enum conclave_code replica_screen(struct replica *replica, struct slice command,
+                                  struct buffer *reply)
+{
+    ASSERT(replica != NULL && reply != NULL);
+    struct kv_transaction *transaction;
+    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = model_screen(transaction, command, reply);
+    kv_abort(transaction);
+    return rv;
+}
+
 enum conclave_code replica_reads_public(struct replica *replica, bool *reads_public)
 {
     ASSERT(replica != NULL && reads_public != NULL);

@@ -1,0 +1,132 @@
+/* Finds commands that need no log entry, because the present state already determines their answer.
+ * See model_screen.
+ *
+ * These are copies of decided commands, commands that the checks before the handler refuse without
+ * a stored reply (command.c), and from state machine version 5 on those that the author's status
+ * rules out. Nothing is written. A command that passes is still decided at its place in the log. */
+#include "base/sha256.h"
+#include "base/state_version.h"
+#include "governance/cluster/cluster.h"
+#include "governance/member/member.h"
+#include "governance/poll/poll.h"
+#include "governance/poll/roll.h"
+#include "governance/state/head.h"
+#include "governance/state/replies.h"
+#include "schema/schema.h"
+
+/* Refuses a ballot unless its author is on the roll of an open poll. */
+static enum conclave_code check_roll(struct model_context *context, const struct command *command)
+{
+    static const struct codec_field field = {"poll", CODEC_STRING, true, 0, 0, 0};
+    struct slice id;
+    struct poll *poll;
+    struct roll_voter voter;
+    enum conclave_code code =
+        codec_decode_map(command->envelope->body, &field, 1, false, &id, &context->error);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    context->poll = poll_new();
+    code = context->poll == NULL ? CONCLAVE_NO_MEMORY : poll_hold(context, id, &poll);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (poll->state != POLL_STATE_OPEN) {
+        return refuse(context, REFUSAL_POLL_NOT_OPEN, .poll = id,
+                      .state = slice_of_text(poll_state_name(poll->state)));
+    }
+    code = roll_find(context->transaction, poll->roll, command->author, &voter);
+    return code == CONCLAVE_NOT_FOUND ? refuse(context, REFUSAL_MEMBER_NOT_ON_ROLL,
+                                               .member = command->envelope->author, .poll = id)
+                                      : code;
+}
+
+/* Refuses what an author who is not an active member may not send. */
+static enum conclave_code check_status(struct model_context *context, const struct command *command)
+{
+    struct member author;
+    enum conclave_code code = member_load(context->transaction, command->author, &author);
+    if (code != CONCLAVE_OK || author.status == MEMBER_ACTIVE) {
+        return code;
+    }
+    const struct envelope *envelope = command->envelope;
+    const struct schema_command *schema = schema_find_command(envelope->kind);
+    if (schema == NULL || schema->since > context->head.state_version) {
+        return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
+    }
+    if ((schema->rule.allowed & ROLES_VOTERS) != 0) {
+        return check_roll(context, command);
+    }
+    /* An applicant may be the author of a proposal or comment, which only the handler finds out. */
+    bool applies = author.status == MEMBER_APPLICANT;
+    role_set roles = (role_set)(member_roles(&author) | (applies ? ROLE_SET(ROLE_AUTHOR) : 0u));
+    if (role_allows(&schema->rule, roles, false)) {
+        return CONCLAVE_OK;
+    }
+    return refuse(context, applies ? REFUSAL_AUTHOR_APPLICANT : REFUSAL_AUTHOR_NOT_ACTIVE,
+                  .kind = envelope->kind, .member = envelope->author);
+}
+
+/* Returns a refusal, or OK. If the command is a copy, `first` then has its reply. */
+static enum conclave_code check(struct model_context *context, const struct envelope *envelope,
+                                struct stored_reply *first)
+{
+    struct command command = {.envelope = envelope};
+    enum conclave_code code = member_find(context->transaction, envelope->author, &command.author,
+                                          &command.author_key_ended);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND
+                   ? refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = envelope->author)
+                   : code;
+    }
+    if (envelope->not_after_ms < context->head.time_ms) {
+        return refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
+                      .now = context->head.time_ms);
+    }
+    code = reply_load(context->transaction, envelope->nonce, command.author, first);
+    if (code == CONCLAVE_OK) {
+        sha256(envelope->bytes, context->envelope_hash);
+        return memcmp(first->hash, context->envelope_hash, REPLY_HASH_BYTES) == 0
+                   ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_NONCE_REUSED, .member = envelope->author);
+    }
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    if (cluster_time_is_old(&context->head, envelope)) {
+        return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
+    }
+    return context->head.state_version < STATE_VERSION_5 ? CONCLAVE_OK
+                                                         : check_status(context, &command);
+}
+
+enum conclave_code model_screen(struct kv_transaction *transaction, struct slice command,
+                                struct buffer *reply)
+{
+    ASSERT(reply != NULL);
+    struct model_context context = {.transaction = transaction};
+    struct stored_reply first = {.packed = slice_of("", 0)};
+    struct envelope envelope;
+    enum conclave_code code = head_load(transaction, &context.head);
+    if (code == CONCLAVE_OK) {
+        code = envelope_decode(&envelope, command, &context.error);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    buffer_init(&context.reply, LIMIT_FRAME_BYTES);
+    code = check(&context, &envelope, &first);
+    struct slice answer = first.packed;
+    if (code != CONCLAVE_OK && !store_failed(code)) {
+        code = reply_pack(&context, code);
+        answer = buffer_slice(&context.reply);
+    }
+    if (code == CONCLAVE_OK) {
+        buffer_append(reply, answer.data, answer.size);
+        code = reply->status;
+    }
+    buffer_close(&context.reply);
+    poll_free(context.poll);
+    envelope_close(&envelope);
+    return code;
+}
