@@ -105,5 +105,6 @@ enum conclave_code thread_save(struct model_context *context, const struct subje
 #define OPEN_KIND      0xffu
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
+#define OPEN_UNLISTED  0x400u /* beyond the share of its author: it does not wait for the owner */
 
 #endif

@@ -139,7 +139,7 @@ static enum conclave_code add_open(struct source *source, struct slice subject)
             code = CONCLAVE_CORRUPT;
         }
         if (code == CONCLAVE_OK &&
-            (load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED)) != 0) {
+            (load_be32(value.data) & (OPEN_ADDRESSED | OPEN_ANSWERED | OPEN_UNLISTED)) != 0) {
             continue;
         }
         code = code == CONCLAVE_OK ? load(source, rest, &comment) : code;

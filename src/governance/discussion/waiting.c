@@ -1,10 +1,12 @@
 /* See waiting.h. */
 #include "governance/discussion/waiting.h"
 
+#include "base/state_version.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/proposal/proposal.h"
+#include "governance/state/share.h"
 
 /* Loads only the frozen part of a poll. The other part may not exist yet, because the batch that
  * opens the poll writes it at the end. */
@@ -73,6 +75,53 @@ static void waiting_key(struct key *key, uint32_t member, const struct subject *
     thread_key_number(key, number);
 }
 
+/* --- Shares --- */
+
+static enum conclave_code find_number(struct model_context *context, struct slice id,
+                                      uint32_t *number)
+{
+    bool key_ended;
+    enum conclave_code code = member_find(context->transaction, id, number, &key_ended);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* Counts the item in the share that the comment's author has of the member's to-do list. If this
+ * share is full, sets `full` instead. */
+static enum conclave_code take_share(struct model_context *context, const struct comment *comment,
+                                     uint32_t member, const struct share_item *item, bool *full)
+{
+    struct key share;
+    uint32_t author;
+    *full = false;
+    if (context->head.state_version < STATE_VERSION_5) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = find_number(context, comment->author, &author);
+    if (code == CONCLAVE_OK) {
+        share_key(&share, item->kind, author);
+        key_u32(&share, member);
+        code = share_is_full(context->transaction, &share, LIMIT_SHARE_WAITING, full);
+    }
+    return code == CONCLAVE_OK && !*full ? share_hold(context, &share, item) : code;
+}
+
+static enum conclave_code release_open(struct model_context *context, uint64_t number)
+{
+    return share_release(context, &(struct share_item){SHARE_OPEN_COMMENTS, number, 0});
+}
+
+/* Makes a comment stop waiting for a member, if it does. */
+static enum conclave_code remove_waiting(struct model_context *context, uint32_t member,
+                                         const struct subject *subject, uint64_t number)
+{
+    struct key key;
+    waiting_key(&key, member, subject, number);
+    enum conclave_code code = store_remove_if_present(context->transaction, &key);
+    return code == CONCLAVE_OK
+               ? share_release(context, &(struct share_item){SHARE_MENTIONS, number, member})
+               : code;
+}
+
 /* --- Owners --- */
 
 /* Writes or removes the key by which the owner of the subject finds its open comments. A poll that
@@ -136,6 +185,7 @@ static enum conclave_code owner_answered(struct model_context *context,
     code = thread_about(context->transaction, subject, &about);
     if (code == CONCLAVE_OK && slice_equal(about.owner, member)) {
         code = store_put_u32(context->transaction, &key, COMMENT_QUESTION | OPEN_ANSWERED);
+        code = code == CONCLAVE_OK ? release_open(context, number) : code;
     }
     poll_free(about.poll);
     return code;
@@ -153,6 +203,19 @@ static bool has_mention(struct slice mentions, uint32_t member)
     return false;
 }
 
+static enum conclave_code add_mention(struct model_context *context, const struct comment *comment,
+                                      uint32_t member)
+{
+    const struct subject subject = comment_subject(comment);
+    const struct share_item item = {SHARE_MENTIONS, comment->number, member};
+    struct key key;
+    bool full;
+    enum conclave_code code = take_share(context, comment, member, &item, &full);
+    waiting_key(&key, member, &subject, comment->number);
+    return code == CONCLAVE_OK && !full ? store_put_u32(context->transaction, &key, comment->kind)
+                                        : code;
+}
+
 /* Adds the comment to the indexes of all members in `mentions` who are not in `but`, or removes
  * it. */
 static enum conclave_code set_mentions(struct model_context *context, const struct comment *comment,
@@ -162,11 +225,9 @@ static enum conclave_code set_mentions(struct model_context *context, const stru
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; i < mentions.size && code == CONCLAVE_OK; i += 4) {
         uint32_t member = load_be32(mentions.data + i);
-        struct key key;
         if (!has_mention(but, member)) {
-            waiting_key(&key, member, &subject, comment->number);
-            code = waits ? store_put_u32(context->transaction, &key, comment->kind)
-                         : store_remove_if_present(context->transaction, &key);
+            code = waits ? add_mention(context, comment, member)
+                         : remove_waiting(context, member, &subject, comment->number);
         }
     }
     return code;
@@ -186,14 +247,13 @@ static enum conclave_code author_answered(struct model_context *context,
     struct comment comment;
     struct key key;
     uint32_t author;
-    bool key_ended;
     enum conclave_code code = comment_load(context->transaction, number, &comment);
     if (code != CONCLAVE_OK || !comment_is_open(&comment) || slice_equal(comment.author, replier)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = member_find(context->transaction, comment.author, &author, &key_ended);
+    code = find_number(context, comment.author, &author);
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        return code;
     }
     waiting_key(&key, author, subject, number);
     return store_put_u32(context->transaction, &key, WAITING_ANSWERED);
@@ -205,11 +265,9 @@ static enum conclave_code remove_author(struct model_context *context,
     const struct subject subject = comment_subject(comment);
     struct key key;
     uint32_t author;
-    bool key_ended;
-    enum conclave_code code =
-        member_find(context->transaction, comment->author, &author, &key_ended);
+    enum conclave_code code = find_number(context, comment->author, &author);
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        return code;
     }
     waiting_key(&key, author, &subject, comment->number);
     return store_remove_if_present(context->transaction, &key);
@@ -242,6 +300,35 @@ static uint32_t open_value(const struct comment *comment, struct slice mentions)
     return comment->kind | (addressed ? OPEN_ADDRESSED : 0);
 }
 
+/* Writes the THREAD_OPEN key. A comment that waits for the owner of its subject needs a place in
+ * the share of its author. */
+static enum conclave_code put_open(struct model_context *context, const struct comment *comment,
+                                   uint32_t value)
+{
+    const struct subject subject = comment_subject(comment);
+    const struct share_item item = {SHARE_OPEN_COMMENTS, comment->number, 0};
+    struct thread_about about = {.poll = NULL};
+    struct key key;
+    uint32_t owner = 0;
+    bool full = false;
+    enum conclave_code code = release_open(context, comment->number);
+    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_5 &&
+        (value & OPEN_ADDRESSED) == 0) {
+        code = thread_about(context->transaction, &subject, &about);
+    }
+    if (code == CONCLAVE_OK && about.owner.size > 0) {
+        code = find_number(context, about.owner, &owner);
+    }
+    poll_free(about.poll);
+    if (code == CONCLAVE_OK && owner != 0) {
+        code = take_share(context, comment, owner, &item, &full);
+    }
+    open_key(&key, &subject, comment->number);
+    return code == CONCLAVE_OK
+               ? store_put_u32(context->transaction, &key, value | (full ? OPEN_UNLISTED : 0))
+               : code;
+}
+
 enum conclave_code waiting_begin(struct model_context *context, const struct comment *comment,
                                  struct discussion_counts *counts)
 {
@@ -250,10 +337,7 @@ enum conclave_code waiting_begin(struct model_context *context, const struct com
     }
     enum conclave_code code = CONCLAVE_OK;
     if (comment_can_be_open(comment)) {
-        struct key key;
-        const struct subject subject = comment_subject(comment);
-        open_key(&key, &subject, comment->number);
-        code = store_put_u32(context->transaction, &key, open_value(comment, comment->mentions));
+        code = put_open(context, comment, open_value(comment, comment->mentions));
         if (code == CONCLAVE_OK) {
             code = count_open(context, comment, counts, true);
         }
@@ -276,6 +360,9 @@ enum conclave_code waiting_end(struct model_context *context, const struct comme
         open_key(&key, &subject, comment->number);
         code = store_remove(context->transaction, &key);
         if (code == CONCLAVE_OK) {
+            code = release_open(context, comment->number);
+        }
+        if (code == CONCLAVE_OK) {
             code = remove_author(context, comment);
         }
         if (code == CONCLAVE_OK) {
@@ -296,10 +383,7 @@ enum conclave_code waiting_change(struct model_context *context, const struct co
     enum conclave_code code = CONCLAVE_OK;
     uint32_t value = open_value(comment, mentions);
     if (comment_can_be_open(comment) && value != open_value(comment, comment->mentions)) {
-        struct key key;
-        const struct subject subject = comment_subject(comment);
-        open_key(&key, &subject, comment->number);
-        code = store_put_u32(context->transaction, &key, value);
+        code = put_open(context, comment, value);
     }
     if (code == CONCLAVE_OK) {
         code = set_mentions(context, comment, comment->mentions, mentions, false);
@@ -317,9 +401,7 @@ enum conclave_code waiting_answered(struct model_context *context, const struct 
     struct scan scan;
     struct slice rest;
     struct slice value;
-    struct key key;
-    waiting_key(&key, member, subject, reply_to);
-    enum conclave_code code = store_remove_if_present(context->transaction, &key);
+    enum conclave_code code = remove_waiting(context, member, subject, reply_to);
     thread_member_key(&prefix, KEY_COMMENT_WAITING, member, subject);
     key_u8(&prefix, 0);
     scan_begin(&scan, &prefix);
@@ -331,8 +413,7 @@ enum conclave_code waiting_answered(struct model_context *context, const struct 
         uint64_t number;
         code = value.size == 4 ? thread_number(rest, &number) : CONCLAVE_CORRUPT;
         if (code == CONCLAVE_OK && load_be32(value.data) != COMMENT_QUESTION) {
-            waiting_key(&key, member, subject, number);
-            code = store_remove(context->transaction, &key);
+            code = remove_waiting(context, member, subject, number);
         }
     }
     code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -347,9 +428,7 @@ enum conclave_code waiting_acknowledged(struct model_context *context,
                                         const struct comment *comment, uint32_t member,
                                         struct slice id)
 {
-    struct key key;
     const struct subject subject = comment_subject(comment);
-    waiting_key(&key, member, &subject, comment->number);
-    enum conclave_code code = store_remove_if_present(context->transaction, &key);
+    enum conclave_code code = remove_waiting(context, member, &subject, comment->number);
     return code == CONCLAVE_OK ? owner_answered(context, &subject, id, comment->number) : code;
 }

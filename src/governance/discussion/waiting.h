@@ -9,6 +9,10 @@
  *   THREAD_OPEN lists them, and THREAD_OWNED has the subjects for each owner, so that a proposal
  *   can get another author at the cost of one key.
  *
+ * From state machine version 5 on, at most LIMIT_SHARE_WAITING comments of one author wait for a
+ * member whom they mention, and as many for the owner of their subjects (state/share.h). Further
+ * ones are accepted and shown in their threads, but wait for nobody.
+ *
  * A hidden comment waits for nobody, and neither does a resolved question or concern. The to-do
  * list leaves out concerns about proposals that were rejected or withdrawn. */
 #ifndef GOVERNANCE_WAITING_H

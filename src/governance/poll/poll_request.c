@@ -84,6 +84,10 @@ enum conclave_code poll_open_requested(struct model_context *context,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
     ASSERT(context->head.state_version >= STATE_VERSION_4);
+    if (context->head.state_version >= STATE_VERSION_5 && !request->by_chair &&
+        context->head.open_polls >= LIMIT_OPEN_POLLS - LIMIT_CHAIRS_OPEN_POLLS) {
+        return refuse(context, REFUSAL_SHARE_POLLS, .limit = context->head.open_polls);
+    }
     enum conclave_code code = choose_id(context, request->proposal, id, id_size);
     if (code != CONCLAVE_OK) {
         return code;

@@ -16,6 +16,7 @@ struct poll_request {
     struct slice category;        /* the poll's; left out unless it is a valid label */
     uint32_t delegation_steps;    /* 0: delegations do not count */
     bool delegation_quorum;
+    bool by_chair; /* a chair asks for it, so it may take a place that is reserved for chairs */
 };
 
 /* Opens the poll. Sets `id` to the poll's id, which is made from the proposal's id.

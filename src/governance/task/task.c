@@ -281,17 +281,14 @@ static enum conclave_code save_subject(struct model_context *context, const stru
 
 /* --- Writing --- */
 
-enum conclave_code task_next_number(struct model_context *context, uint32_t *number)
+enum conclave_code task_next_number(struct kv_transaction *transaction, uint32_t *number)
 {
     struct key key;
     uint32_t last = 0;
     key_begin(&key, KEY_TASK);
-    enum conclave_code code = store_get_u32(context->transaction, &key, &last);
-    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
-        return code;
-    }
+    enum conclave_code code = store_get_u32(transaction, &key, &last);
     *number = last + 1;
-    return store_put_u32(context->transaction, &key, *number);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 static enum conclave_code save_change(struct model_context *context, const struct task *task,
@@ -325,10 +322,15 @@ enum conclave_code task_save(struct model_context *context, uint32_t author, con
 {
     struct key key;
     ASSERT(task->number > 0 && task->changes > 0 && (was == NULL || was->number == task->number));
-    struct buffer *record = record_begin(context, TASK_VERSION);
-    task_encode(record, task);
-    key_of_u32(&key, KEY_TASK, task->number);
-    enum conclave_code code = store_put(context->transaction, &key, record);
+    key_begin(&key, KEY_TASK);
+    enum conclave_code code = was == NULL ? store_put_u32(context->transaction, &key, task->number)
+                                          : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        struct buffer *record = record_begin(context, TASK_VERSION);
+        task_encode(record, task);
+        key_of_u32(&key, KEY_TASK, task->number);
+        code = store_put(context->transaction, &key, record);
+    }
     if (code == CONCLAVE_OK) {
         code = save_change(context, task, author);
     }

@@ -7,6 +7,7 @@
  * task.c           records, indexes and counts
  * task_apply.c     the commands, and who may send them
  * task_subject.c   what a task is about
+ * task_share.c     how much of the limits one author may use
  * task_abandoned.c unfinished tasks of members who can no longer change them
  * query_task.c     the queries about tasks
  * query_overdue.c  decisions with overdue tasks

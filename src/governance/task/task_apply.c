@@ -1,10 +1,12 @@
 /* The commands about tasks: add and update. */
 #include "base/mutant.h"
+#include "base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/task/task_record.h"
+#include "governance/task/task_share.h"
 #include "governance/task/task_subject.h"
 #include "governance/track/travel.h"
 #include "schema/task.h"
@@ -91,7 +93,10 @@ static enum conclave_code insert(struct model_context *context, const struct com
                         .changes = 1,
                         .time_ms = context->head.time_ms,
                         .changed_ms = context->head.time_ms};
-    enum conclave_code code = task_next_number(context, &task.number);
+    enum conclave_code code = task_next_number(context->transaction, &task.number);
+    if (code == CONCLAVE_OK) {
+        code = task_share_take(context, command, NULL, &task, false);
+    }
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, NULL, &task);
     }
@@ -154,6 +159,15 @@ static enum conclave_code check_author(struct model_context *context, const stru
                : code;
 }
 
+/* Returns whether the command finishes the task and changes nothing else. From version 5 on no
+ * limit prevents this, so that a task can always leave the to-do list. */
+static bool only_finishes(const struct model_context *context, const struct task_update_body *body)
+{
+    return context->head.state_version >= STATE_VERSION_5 && body->status.data != NULL &&
+           task_is_finished(task_status_from_name(body->status)) && body->title.data == NULL &&
+           body->owner.data == NULL && body->due == SCHEMA_ABSENT;
+}
+
 /* Sets the fields of `task` that the command changes. */
 static enum conclave_code change(struct model_context *context, const struct command *command,
                                  const struct task_update_body *body, bool manages,
@@ -171,7 +185,7 @@ static enum conclave_code change(struct model_context *context, const struct com
         return refuse(context, REFUSAL_TASK_FINISHED, .task = task->number,
                       .state = slice_of_text(task_status_name(task->status)));
     }
-    if (task->changes >= LIMIT_TASK_CHANGES) {
+    if (task->changes >= LIMIT_TASK_CHANGES && !only_finishes(context, body)) {
         return refuse(context, REFUSAL_TASK_CHANGES_FULL, .task = task->number,
                       .limit = LIMIT_TASK_CHANGES);
     }
@@ -239,6 +253,9 @@ static enum conclave_code update(struct model_context *context, const struct com
     struct task task = was;
     if (code == CONCLAVE_OK) {
         code = change(context, command, body, manages, &task);
+    }
+    if (code == CONCLAVE_OK) {
+        code = task_share_take(context, command, &was, &task, only_finishes(context, body));
     }
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, &was, &task);

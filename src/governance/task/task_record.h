@@ -64,8 +64,8 @@ enum conclave_code task_load_copy(struct kv_transaction *transaction, uint32_t n
 enum conclave_code task_subject_load(struct kv_transaction *transaction, struct slice on,
                                      struct task_subject *subject) MUST_USE;
 
-/* Sets the number of the next new task. */
-enum conclave_code task_next_number(struct model_context *context, uint32_t *number) MUST_USE;
+/* Reads the number that the next new task gets. */
+enum conclave_code task_next_number(struct kv_transaction *transaction, uint32_t *number) MUST_USE;
 
 /* Writes a task, its latest change, its places in the indexes and the state of its subject.
  * `author` made the change. `was` is the task before it, or NULL if the task is new. No slice may

@@ -1,6 +1,7 @@
 /* Applications: proposals on a track that admits their authors. Only applicants submit them. If a
  * poll about an application passes, its author becomes an active member. */
 #include "governance/member/member.h"
+#include "governance/state/share.h"
 #include "governance/track/travel.h"
 #include "governance/track/travel_step.h"
 
@@ -21,6 +22,24 @@ static enum conclave_code check_application(struct model_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Refuses a proposal on a track if its author has too many there. Each one can cause an open poll,
+ * a timer, and an item in the to-do lists of others. */
+static enum conclave_code check_share(struct model_context *context, const struct command *command)
+{
+    struct key share;
+    bool full = false;
+    uint32_t limit = (command->author_roles & ROLES_MEMBERS) != 0 ? LIMIT_SHARE_PROPOSALS
+                                                                  : LIMIT_SHARE_APPLICANT_PROPOSALS;
+    if (!share_limits(context, command)) {
+        return CONCLAVE_OK;
+    }
+    share_key(&share, SHARE_PROPOSALS, command->author);
+    enum conclave_code code = share_is_full(context->transaction, &share, limit, &full);
+    return full ? refuse(context, REFUSAL_SHARE_PROPOSALS, .member = command->envelope->author,
+                         .limit = limit)
+                : code;
+}
+
 enum conclave_code travel_check_submit(struct model_context *context, const struct command *command,
                                        struct slice category, struct slice track)
 {
@@ -36,8 +55,12 @@ enum conclave_code travel_check_submit(struct model_context *context, const stru
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_TRACK_UNKNOWN, .track = track);
     }
-    return code == CONCLAVE_OK && version.track.admits ? check_application(context, command, track)
-                                                       : code;
+    if (code != CONCLAVE_OK || version.track.step_count == 0) {
+        return code;
+    }
+    /* An applicant has only one open application, so no share prevents it. */
+    return version.track.admits ? check_application(context, command, track)
+                                : check_share(context, command);
 }
 
 enum conclave_code travel_admit(struct travel *travel)

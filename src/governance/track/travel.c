@@ -3,7 +3,18 @@
 
 #include "base/mutant.h"
 #include "base/state_version.h"
+#include "governance/state/share.h"
 #include "governance/track/travel_step.h"
+
+/* Counts a new journey for the member who submitted the proposal. A transfer does not move it to
+ * the new author's share, because the new author is not asked. */
+static enum conclave_code hold_share(struct model_context *context, const struct journey *journey)
+{
+    struct key share;
+    share_key(&share, SHARE_PROPOSALS, journey->author);
+    return share_hold(context, &share,
+                      &(struct share_item){.kind = SHARE_PROPOSALS, .number = journey->number});
+}
 
 enum conclave_code travel_begin(struct model_context *context, const struct proposal *proposal,
                                 uint32_t author, struct slice track)
@@ -36,7 +47,10 @@ enum conclave_code travel_begin(struct model_context *context, const struct prop
         journey->version = travel.version.version;
         journey->of = (uint8_t)travel.version.track.step_count;
         journey->admits = travel.version.track.admits ? 1 : 0;
-        code = travel_to(&travel, 0, &(struct departure){.end = END_NONE});
+        code = hold_share(context, journey);
+        if (code == CONCLAVE_OK) {
+            code = travel_to(&travel, 0, &(struct departure){.end = END_NONE});
+        }
     }
     travel_close(&travel);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

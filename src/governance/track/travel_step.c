@@ -4,6 +4,7 @@
 #include "base/mutant.h"
 #include "governance/poll/poll_request.h"
 #include "governance/state/events.h"
+#include "governance/state/share.h"
 #include "governance/state/timer.h"
 #include "governance/track/step_counts.h"
 #include "schema/track.h"
@@ -134,6 +135,10 @@ enum conclave_code travel_stop(struct travel *travel, const struct departure *de
 {
     struct journey *journey = &travel->journey;
     enum conclave_code code = end_step(travel, departure);
+    if (code == CONCLAVE_OK && state != JOURNEY_RETURNED) {
+        const struct share_item item = {.kind = SHARE_PROPOSALS, .number = journey->number};
+        code = share_release(travel->context, &item);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -188,7 +193,8 @@ enum conclave_code travel_return(struct travel *travel, enum journey_stuck stuck
 
 /* Opens the poll of a vote, or finds the one that a chair has opened. If the poll is refused,
  * returns the refusal and writes nothing. */
-static enum conclave_code open_vote(struct travel *travel, const struct track_step *step)
+static enum conclave_code open_vote(struct travel *travel, const struct track_step *step,
+                                    bool by_chair)
 {
     struct travel_vote *vote = &travel->vote;
     struct proposal proposal;
@@ -208,7 +214,8 @@ static enum conclave_code open_vote(struct travel *travel, const struct track_st
         .classes = &step->classes,
         .category = MUTANT(226) ? slice_of("", 0) : proposal.category,
         .delegation_steps = step->delegation_steps,
-        .delegation_quorum = step->delegation_quorum};
+        .delegation_quorum = step->delegation_quorum,
+        .by_chair = by_chair};
     size_t id_size;
     code = poll_open_requested(travel->context, &request, vote->id, &id_size);
     if (code == CONCLAVE_OK) {
@@ -291,7 +298,8 @@ enum conclave_code travel_to(struct travel *travel, uint32_t to, const struct de
     }
     travel->vote = (struct travel_vote){.id_size = 0};
     if (track->steps[to].kind == STEP_VOTE) {
-        enum conclave_code refusal = open_vote(travel, &track->steps[to]);
+        enum conclave_code refusal =
+            open_vote(travel, &track->steps[to], departure->end == END_MOVED);
         if (store_failed(refusal) || (refusal != CONCLAVE_OK && departure->end == END_MOVED)) {
             return refusal;
         }

@@ -1,0 +1,52 @@
+/* Shares: how much of a common limit each author uses (docs/SECURITY.md, "Shares"). They exist from
+ * state machine version 5 on. Under earlier versions these functions write nothing, so all counts
+ * are 0.
+ *
+ * A share is a counter. Its key is SHARE, the kind u8, the author u32, and then the scope of the
+ * kind. An item that can end, such as an unfinished task, has a key of its own whose value is the
+ * key of its share: SHARE_ITEM, the kind u8, the item's number u64, and a member u32 or 0. So an
+ * item is released correctly after it has changed hands, and items from before version 5 count for
+ * nobody.
+ */
+#ifndef GOVERNANCE_SHARE_H
+#define GOVERNANCE_SHARE_H
+
+#include "governance/state/context.h"
+
+enum share_kind {
+    SHARE_PROPOSALS = 1, /* submitted proposals that are on their tracks; no scope */
+    SHARE_GIVEN_TASKS,   /* unfinished tasks; scope: their owner u32 */
+    SHARE_SUBJECT_TASKS, /* added tasks; scope: their subject */
+    SHARE_TASK_CHANGES,  /* changes; scope: the task u32 */
+    SHARE_MENTIONS,      /* comments that wait for a mentioned member; scope: this member u32 */
+    SHARE_OPEN_COMMENTS  /* questions and concerns that wait for an owner; scope: this owner u32 */
+};
+
+struct share_item {
+    enum share_kind kind;
+    uint64_t number; /* of the proposal, task or comment */
+    uint32_t member; /* the mentioned member for SHARE_MENTIONS, otherwise 0 */
+};
+
+/* Starts the key of a share. The caller appends the scope. */
+void share_key(struct key *share, enum share_kind kind, uint32_t author);
+
+/* Sets `full` to whether the share has at least `limit` items. */
+enum conclave_code share_is_full(struct kv_transaction *transaction, const struct key *share,
+                                 uint32_t limit, bool *full) MUST_USE;
+
+/* Counts an item that never ends. */
+enum conclave_code share_add(struct model_context *context, const struct key *share) MUST_USE;
+
+/* Counts an item until it is released. No share may have the item yet. */
+enum conclave_code share_hold(struct model_context *context, const struct key *share,
+                              const struct share_item *item) MUST_USE;
+
+/* Removes the item from its share. Does nothing if no share has it. */
+enum conclave_code share_release(struct model_context *context, const struct share_item *item)
+    MUST_USE;
+
+/* Returns whether shares limit the author of the command. They do not limit chairs. */
+bool share_limits(const struct model_context *context, const struct command *command);
+
+#endif

@@ -1,0 +1,87 @@
+/* See task_share.h. */
+#include "governance/task/task_share.h"
+
+#include "governance/member/member.h"
+#include "governance/state/share.h"
+
+/* Sets `share` to the author's share of the subject's tasks, and refuses a task beyond it. */
+static enum conclave_code check_added(struct model_context *context, const struct command *command,
+                                      const struct task *task, struct key *share)
+{
+    const uint32_t unreserved = LIMIT_SUBJECT_TASKS - LIMIT_CHAIRS_SUBJECT_TASKS;
+    struct task_counts counts;
+    bool full = false;
+    share_key(share, SHARE_SUBJECT_TASKS, command->author);
+    key_bytes(share, task->on);
+    enum conclave_code code = task_count(context->transaction, task->on, &counts);
+    if (code == CONCLAVE_OK && counts.tasks >= unreserved) {
+        return refuse(context, REFUSAL_TASKS_FULL, .limit = unreserved);
+    }
+    if (code == CONCLAVE_OK) {
+        code = share_is_full(context->transaction, share, LIMIT_SHARE_SUBJECT_TASKS, &full);
+    }
+    return full ? refuse(context, REFUSAL_SHARE_SUBJECT_TASKS, .member = command->envelope->author,
+                         .limit = LIMIT_SHARE_SUBJECT_TASKS)
+                : code;
+}
+
+/* Sets `share` to the author's share of the task's changes, and refuses a change beyond it. */
+static enum conclave_code check_changed(struct model_context *context,
+                                        const struct command *command, const struct task *task,
+                                        struct key *share)
+{
+    bool full;
+    share_key(share, SHARE_TASK_CHANGES, command->author);
+    key_u32(share, task->number);
+    enum conclave_code code =
+        share_is_full(context->transaction, share, LIMIT_SHARE_TASK_CHANGES, &full);
+    return full ? refuse(context, REFUSAL_SHARE_TASK_CHANGES, .member = command->envelope->author,
+                         .task = task->number, .limit = LIMIT_SHARE_TASK_CHANGES)
+                : code;
+}
+
+/* Sets `share` to the author's share of the owner's tasks, and refuses a task beyond it. */
+static enum conclave_code check_given(struct model_context *context, const struct command *command,
+                                      const struct task *task, struct key *share)
+{
+    struct member owner;
+    bool full;
+    share_key(share, SHARE_GIVEN_TASKS, command->author);
+    key_u32(share, task->owner);
+    enum conclave_code code =
+        share_is_full(context->transaction, share, LIMIT_SHARE_GIVEN_TASKS, &full);
+    if (!full) {
+        return code;
+    }
+    code = member_load(context->transaction, task->owner, &owner);
+    return code == CONCLAVE_OK ? refuse(context, REFUSAL_SHARE_GIVEN_TASKS, .member = owner.id,
+                                        .limit = LIMIT_SHARE_GIVEN_TASKS)
+                               : code;
+}
+
+enum conclave_code task_share_take(struct model_context *context, const struct command *command,
+                                   const struct task *was, const struct task *task,
+                                   bool only_finishes)
+{
+    const struct share_item item = {.kind = SHARE_GIVEN_TASKS, .number = task->number};
+    struct key used;
+    struct key given;
+    bool finished = task_is_finished(task->status);
+    bool gives = !finished &&
+                 (was == NULL || was->owner != task->owner || task_is_finished(was->status));
+    bool limited = share_limits(context, command) && !only_finishes;
+    enum conclave_code code = CONCLAVE_OK;
+    if (limited) {
+        code = (was == NULL ? check_added : check_changed)(context, command, task, &used);
+    }
+    if (code == CONCLAVE_OK && limited && gives) {
+        code = check_given(context, command, task, &given);
+    }
+    if (code == CONCLAVE_OK && was != NULL && (finished || gives)) {
+        code = share_release(context, &item);
+    }
+    if (code == CONCLAVE_OK && limited && gives) {
+        code = share_hold(context, &given, &item);
+    }
+    return code == CONCLAVE_OK && limited ? share_add(context, &used) : code;
+}
