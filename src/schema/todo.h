@@ -25,7 +25,9 @@
       .details = \
           "The soonest deadline comes first. `vote` is an open poll without the member's " \
           "ballot. `quorum` is for chairs: a poll in the last quarter of its time in which " \
-          "too few have answered a question.", \
+          "too few have answered a question. If there are too many items, the list keeps the " \
+          "votes first, and then the soonest items from each member. Without `limit`, or with " \
+          "1000, all votes are listed in addition to that many other items.", \
       .items = fields_of_todo_item, .example = "{'member': 'bob'}")
 
 #define TODO_ITEMS(I) I(todo, TODO_ITEM)

@@ -78,6 +78,32 @@ static void a_message_is_a_cloud_event(void **state)
     json_decref(other);
 }
 
+static void expect_text(const json_t *message, size_t items_max, const char *expected)
+{
+    struct buffer text;
+    buffer_init(&text, 4096);
+    message_text(message, items_max, &text);
+    buffer_append(&text, "", 1);
+    assert_string_equal((const char *)text.data, expected);
+    buffer_close(&text);
+}
+
+static void a_short_text_names_every_vote(void **state)
+{
+    (void)state;
+    json_t *items = json_pack("[{s:s, s:s, s:s}, {s:s, s:s, s:s}, {s:s, s:s, s:s}]", "kind", "task",
+                              "id", "1", "title", "Cups", "kind", "vote", "id", "tea", "title",
+                              "Tea", "kind", "vote", "id", "budget", "title", "Budget");
+    json_t *message = message_make("00ff", "ada", items, MONDAY_MS);
+    expect_text(message, 2,
+                "vote: Tea\n  conclave vote tea\nvote: Budget\n  conclave vote budget\n"
+                "and 1 more: conclave todo\n");
+    expect_text(message, 1,
+                "vote: Tea\n  conclave vote tea\nand 2 more: conclave todo\nmore votes: budget\n");
+    json_decref(message);
+    json_decref(items);
+}
+
 static void titles_stay_on_their_line(void **state)
 {
     (void)state;
@@ -201,6 +227,7 @@ int main(void)
         cmocka_unit_test(webhooks_are_signed_by_the_standard),
         cmocka_unit_test(bad_secrets_are_refused),
         cmocka_unit_test(a_message_is_a_cloud_event),
+        cmocka_unit_test(a_short_text_names_every_vote),
         cmocka_unit_test(titles_stay_on_their_line),
         cmocka_unit_test(titles_cannot_control_a_terminal),
         cmocka_unit_test(a_mail_has_our_headers_only),

@@ -215,7 +215,7 @@ static void lists_have_columns(void **state)
                 "UNTIL (CET)     WHAT            TITLE\n"
                 "in 1 h (16:00)  quorum at risk  A \\x1b title (2 answers are missing)\n"
                 "-               later           A \\x1b title\n"
-                "(there is more: these are the 2 soonest)\n");
+                "(there is more, but every vote is shown)\n");
     json_decref(answer);
 }
 

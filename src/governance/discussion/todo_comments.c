@@ -36,7 +36,14 @@ static enum conclave_code add(struct source *source, const char *kind,
 {
     char id[24];
     char detail[LIMIT_ID_BYTES + sizeof "by "];
-    enum conclave_code code = load_title(source, comment);
+    uint32_t author;
+    bool key_ended;
+    enum conclave_code code =
+        member_find(source->todo->query->transaction, comment->author, &author, &key_ended);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = load_title(source, comment);
     if (code != CONCLAVE_OK || (source->about.is_dropped && comment->kind == COMMENT_CONCERN)) {
         return code;
     }
@@ -52,6 +59,7 @@ static enum conclave_code add(struct source *source, const char *kind,
                                                          .on = comment->on,
                                                          .title = source->about.title,
                                                          .detail = detail,
+                                                         .from = author,
                                                          .since_ms = comment->time_ms});
 }
 
@@ -178,9 +186,6 @@ enum conclave_code todo_comments(const struct todo *todo)
     struct source source = {.todo = todo};
     if (!member_contributes(todo->member)) {
         return CONCLAVE_OK; /* the member may not comment */
-    }
-    if (!todo_has_room(todo, 0, 0)) {
-        return CONCLAVE_OK; /* comments have no deadline, so they come after all items with one */
     }
     enum conclave_code code = add_mentions(&source);
     if (code == CONCLAVE_OK) {

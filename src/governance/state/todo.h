@@ -42,16 +42,18 @@ struct todo_waiting {
     struct slice on;    /* its subject, such as "proposal/P-001" (state/subject.h); empty: none */
     struct slice title; /* one line for people; cut to LIMIT_TITLE_BYTES */
     const char *detail; /* a few more words, such as "2 answers are missing"; NULL: none */
+    uint32_t from;      /* number of the member who caused it; 0: the cluster or a chair */
     uint64_t since_ms;  /* since when it waits */
     uint64_t due_ms;    /* its deadline; 0: none */
 };
 
-/* Adds an item. Copies its texts. Of many items only the soonest are kept. */
+/* Adds an item. Copies its texts. Of too many items, the list keeps the votes, and the soonest
+ * ones from each member. */
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item) MUST_USE;
 
-/* Returns false if the list is full of sooner items, so that it would drop an item with these
- * times. A source can then save the reads for the item. `due_ms` is 0 for no deadline. */
-bool todo_has_room(const struct todo *todo, uint64_t due_ms, uint64_t since_ms);
+/* Returns false if the list is full, so that it would drop an item from this member with
+ * these times. A source can then save the reads for the item. `due_ms` is 0 for no deadline. */
+bool todo_has_room(const struct todo *todo, uint32_t from, uint64_t due_ms, uint64_t since_ms);
 
 #define DECLARE_SOURCE(function_) enum conclave_code function_(const struct todo *todo) MUST_USE;
 TODO_SOURCES(DECLARE_SOURCE)

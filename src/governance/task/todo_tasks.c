@@ -18,6 +18,7 @@ static enum conclave_code add(const struct todo *todo, const char *kind, const s
                                                  .on = task->on,
                                                  .title = task->title,
                                                  .detail = detail,
+                                                 .from = task->author,
                                                  .since_ms = task->time_ms,
                                                  .due_ms = task->due_ms});
 }

@@ -1,8 +1,12 @@
 /* The query `todo`. See state/todo.h.
  *
- * Sources add items in any order. The list has memory for twice as many items as the query asks
- * for. When it is full, it is sorted by deadline, and its later half is dropped. */
+ * Sources add items in any order. When the list has twice as many as the answer can have, it drops
+ * those with the lowest priority. Votes have the highest. The other items form groups, one for each
+ * source and each member who caused them. The groups take turns: first the TURN_ITEMS soonest items
+ * of each group, then the next ones. So a flood of one member displaces only its own later items.
+ */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/memory.h"
 #include "governance/member/member.h"
@@ -10,8 +14,13 @@
 #include "governance/state/todo.h"
 #include "schema/todo.h"
 
+#define TURN_ITEMS  10u
+#define GROUP_VOTES 0u
+
 /* An item, packed in the list's buffer. */
 struct entry {
+    uint64_t group;
+    size_t turn;     /* 0 for votes; set by keep_first */
     uint64_t due_ms; /* UINT64_MAX: none */
     uint64_t since_ms;
     size_t offset, size;
@@ -19,9 +28,13 @@ struct entry {
 
 struct todo_list {
     struct buffer items;
-    struct entry *entries; /* room for twice `limit` */
+    struct entry *entries; /* room for twice `limit`, and LIMIT_OPEN_POLLS */
     size_t count, limit;
-    bool dropped; /* there were more */
+    bool all_votes;    /* votes do not count towards `limit` */
+    size_t extra;      /* number of these votes */
+    uint32_t source;   /* the one that is adding items, from 1 */
+    size_t sorted;     /* 0, or entries were dropped and this many are in the order by_group */
+    struct entry last; /* of the sorted ones, by priority */
 };
 
 static enum conclave_code (*const sources[])(const struct todo *todo) = {
@@ -31,7 +44,7 @@ static enum conclave_code (*const sources[])(const struct todo *todo) = {
 };
 
 /* Orders entries by deadline, then by age, then in the order in which they were added. */
-static int compare(const void *left, const void *right)
+static int by_deadline(const void *left, const void *right)
 {
     const struct entry *a = left;
     const struct entry *b = right;
@@ -44,24 +57,68 @@ static int compare(const void *left, const void *right)
     return (a->offset > b->offset) - (a->offset < b->offset);
 }
 
-/* Sorts the entries and drops those beyond the limit, with their bytes. */
-static enum conclave_code keep_soonest(struct todo_list *list)
+static int by_group(const void *left, const void *right)
+{
+    const struct entry *a = left;
+    const struct entry *b = right;
+    return a->group == b->group ? by_deadline(a, b) : a->group < b->group ? -1 : 1;
+}
+
+static int by_priority(const void *left, const void *right)
+{
+    const struct entry *a = left;
+    const struct entry *b = right;
+    return a->turn == b->turn ? by_deadline(a, b) : a->turn < b->turn ? -1 : 1;
+}
+
+static void sort(struct todo_list *list, int (*order)(const void *, const void *))
+{
+    qsort(list->entries, list->count, sizeof *list->entries, order);
+}
+
+/* Returns the turn of an entry that has `place` sooner ones in its group. */
+static size_t turn_of(const struct entry *entry, size_t place)
+{
+    return entry->group == GROUP_VOTES ? 0 : 1 + place / TURN_ITEMS;
+}
+
+/* Drops the entries with the lowest priority, until the others fit into an answer. Needs at least
+ * one entry. */
+static void keep_first(struct todo_list *list)
+{
+    struct entry *entries = list->entries;
+    size_t kept = 0;
+    size_t bytes = 0;
+    sort(list, by_group);
+    for (size_t i = 0, first = 0; i < list->count; i++) {
+        first = entries[i].group == entries[first].group ? first : i;
+        entries[i].turn = turn_of(&entries[i], i - first);
+    }
+    sort(list, by_priority);
+    while (kept < list->count && kept < list->limit + list->extra &&
+           bytes + entries[kept].size <= LIMIT_PAGE_BYTES) {
+        bytes += entries[kept++].size;
+    }
+    ASSERT(kept > 0);
+    list->count = list->sorted = kept;
+    list->last = entries[kept - 1];
+}
+
+/* Drops entries with their bytes, and prepares the others for has_room. */
+static enum conclave_code make_room(struct todo_list *list)
 {
     struct buffer kept;
     buffer_init(&kept, list->items.limit);
-    if (list->count > 0) {
-        qsort(list->entries, list->count, sizeof *list->entries, compare);
-    }
-    if (list->count > list->limit) {
-        list->count = list->limit;
-        list->dropped = true;
-    }
+    keep_first(list);
+    sort(list, by_deadline);
     for (size_t i = 0; i < list->count; i++) {
         struct entry *entry = &list->entries[i];
         size_t offset = kept.size;
         buffer_append(&kept, list->items.data + entry->offset, entry->size);
         entry->offset = offset;
     }
+    list->last.offset = 0; /* a new entry with the same times comes after it */
+    sort(list, by_group);
     buffer_close(&list->items);
     list->items = kept;
     return kept.status;
@@ -80,29 +137,57 @@ static struct slice cut_title(struct slice text)
     return slice_of(text.data, size);
 }
 
-static struct entry entry_of(const struct todo_list *list, uint64_t due_ms, uint64_t since_ms)
+static struct entry entry_of(const struct todo_list *list, uint32_t from, uint64_t due_ms,
+                             uint64_t since_ms)
 {
-    return (struct entry){.due_ms = due_ms == 0 ? UINT64_MAX : due_ms,
+    return (struct entry){.group = (uint64_t)list->source << 32 | from,
+                          .due_ms = due_ms == 0 ? UINT64_MAX : due_ms,
                           .since_ms = since_ms,
                           .offset = list->items.size};
 }
 
-bool todo_has_room(const struct todo *todo, uint64_t due_ms, uint64_t since_ms)
+/* Returns the number of sorted entries that come before this one. */
+static size_t count_before(const struct todo_list *list, const struct entry *entry)
 {
-    const struct todo_list *list = todo->list;
-    const struct entry entry = entry_of(list, due_ms, since_ms);
-    /* After entries were dropped, the first `limit` entries are sorted. */
-    return !list->dropped || compare(&entry, &list->entries[list->limit - 1]) < 0;
+    size_t low = 0;
+    for (size_t high = list->sorted; low < high;) {
+        size_t middle = low + (high - low) / 2;
+        if (by_group(&list->entries[middle], entry) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static bool has_room(const struct todo_list *list, struct entry entry)
+{
+    if (list->sorted == 0) {
+        return true;
+    }
+    const struct entry group_start = {.group = entry.group};
+    entry.turn = turn_of(&entry, count_before(list, &entry) - count_before(list, &group_start));
+    return by_priority(&entry, &list->last) < 0;
+}
+
+bool todo_has_room(const struct todo *todo, uint32_t from, uint64_t due_ms, uint64_t since_ms)
+{
+    return has_room(todo->list, entry_of(todo->list, from, due_ms, since_ms));
 }
 
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item)
 {
     struct todo_list *list = todo->list;
-    if (!todo_has_room(todo, item->due_ms, item->since_ms)) {
-        return CONCLAVE_OK;
+    enum conclave_code code = list->count == 2 * list->limit + list->extra ? make_room(list)
+                                                                           : CONCLAVE_OK;
+    struct entry entry = entry_of(list, item->from, item->due_ms, item->since_ms);
+    if (strcmp(item->kind, "vote") == 0) {
+        entry.group = GROUP_VOTES;
+        list->extra += list->all_votes ? 1 : 0;
+        ASSERT(list->extra <= LIMIT_OPEN_POLLS);
     }
-    enum conclave_code code = list->count == 2 * list->limit ? keep_soonest(list) : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
+    if (code != CONCLAVE_OK || !has_room(list, entry)) {
         return code;
     }
     const struct todo_item packed = {
@@ -113,7 +198,6 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
         .detail = slice_of_text(item->detail == NULL ? "" : item->detail),
         .since = item->since_ms,
         .due = item->due_ms};
-    struct entry entry = entry_of(list, item->due_ms, item->since_ms);
     query_put_item(todo->query, &packed, &list->items);
     entry.size = list->items.size - entry.offset;
     list->entries[list->count++] = entry;
@@ -123,11 +207,12 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
 static enum conclave_code answer(const struct query *query, struct todo_list *list,
                                  struct page *page)
 {
-    enum conclave_code code = keep_soonest(list);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (list->count > list->limit + list->extra || list->items.size > LIMIT_PAGE_BYTES) {
+        keep_first(list);
     }
-    page->more = list->dropped;
+    sort(list, by_deadline);
+    page->limit += (uint32_t)list->extra;
+    page->more = list->sorted > 0;
     for (size_t i = 0; i < list->count && !page_full(page); i++) {
         const struct entry *entry = &list->entries[i];
         codec_write_raw(&page->item, slice_of(list->items.data + entry->offset, entry->size));
@@ -149,6 +234,7 @@ static enum conclave_code collect(const struct query *query, uint32_t number,
     }
     todo.is_chair = code == CONCLAVE_OK && member_is_active_chair(&member);
     for (size_t i = 0; code == CONCLAVE_OK && i < sizeof sources / sizeof sources[0]; i++) {
+        list->source++;
         code = sources[i](&todo);
     }
     return code;
@@ -169,7 +255,8 @@ enum conclave_code query_todo(const struct query *query)
     }
     page_open(&page, params.limit);
     list.limit = page.limit;
-    list.entries = memory_allocate(2 * list.limit * sizeof *list.entries);
+    list.all_votes = params.limit == 0 || params.limit == LIMIT_PAGE_ITEMS;
+    list.entries = memory_allocate((2 * list.limit + LIMIT_OPEN_POLLS) * sizeof *list.entries);
     buffer_init(&list.items, LIMIT_ANSWER_BYTES);
     code = list.entries == NULL ? CONCLAVE_NO_MEMORY : collect(query, number, &list);
     if (code == CONCLAVE_OK) {

@@ -31,6 +31,7 @@ static enum conclave_code add_due(const struct todo *todo, const char *kind,
                                                  .on = slice_of(on, (size_t)size),
                                                  .title = title,
                                                  .detail = detail,
+                                                 .from = journey->author,
                                                  .since_ms = since_ms,
                                                  .due_ms = due_ms});
 }
@@ -51,7 +52,7 @@ static enum conclave_code add_review(const struct todo *todo, const struct journ
     bool reviewed;
     bool was_author = false;
     if (!reviewer_is(todo->member, journey->by) || journey->author == todo->member->number ||
-        !todo_has_room(todo, journey->due_ms, journey->since_ms)) {
+        !todo_has_room(todo, journey->author, journey->due_ms, journey->since_ms)) {
         return CONCLAVE_OK;
     }
     review_key(&key, journey->number, journey->round, todo->member->number);

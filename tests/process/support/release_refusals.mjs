@@ -93,6 +93,11 @@ export async function refuseAll(cluster, tag, { Client, newKey, newNonce, signCo
     const reply = await submit(author, kind, body, nonce);
     assert.equal(reply.code, code, `broken promise: the code of a refused ${kind} (${reply.message})`);
     assert.match(reply.message ?? '', /\w \w/, `broken promise: the message of ${code} for a refused ${kind}`);
+    if (reply.index === 0) { // from state machine version 5 on, a command that the author's status rules out is not stored
+      assert.equal(code, 'not_active', `broken promise: a refused ${kind} (${code}) is in the log`);
+      await assert.rejects(client.call('request', { author: idOf(author), nonce }), { code: 'not_found' });
+      continue;
+    }
     const found = await client.call('request', { author: idOf(author), nonce });
     assert.deepEqual(found.reply, reply, `broken promise: \`request\` returns the reply of a refused ${kind} (${code})`);
   }

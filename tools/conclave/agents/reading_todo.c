@@ -5,8 +5,9 @@
 #include "agents/reading.h"
 #include "frame/own_clock.h"
 #include "json/convert.h"
+#include "voting/todo_item.h"
 
-#define TODO_ITEMS_MAX 20u
+#define TODO_ITEMS_MAX 20u /* besides votes, which are all shown */
 
 /* Tells the agent how to settle an item, by the item's kind (schema/todo.h): what to do, which tool
  * to read with first, and which tool settles the item. Arguments are pairs of a name and a value.
@@ -149,8 +150,8 @@ static const struct todo_way *find_visible_way(const struct agent *agent, const 
     const struct todo_way *way = find_way(item);
     char poll[sizeof "poll/" + LIMIT_ID_BYTES];
     (void)snprintf(poll, sizeof poll, "poll/%s", convert_text(item, "id"));
-    bool is_poll = strcmp(convert_text(item, "kind"), "vote") == 0;
-    return reading_sees_subject(agent, is_poll ? poll : convert_text(item, "on")) ? way : NULL;
+    return reading_sees_subject(agent, todo_is_vote(item) ? poll : convert_text(item, "on")) ? way
+                                                                                             : NULL;
 }
 
 static json_t *show_item(struct agent *agent, const struct todo_way *way, const json_t *item,
@@ -171,35 +172,76 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, const 
     return shown;
 }
 
-void reading_todo(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
-                  struct mcp_result *result)
+/* Reads the member's list. `limit` 0 is the default, with which it has all votes. */
+static json_t *ask(struct agent *agent, const char *member, uint64_t limit,
+                   struct mcp_result *result)
 {
-    (void)tool;
-    (void)call;
-    const char *member = agent_member(agent, result);
     struct body params;
-    if (member == NULL) {
-        return;
-    }
     body_init(&params);
     body_text(&params, "member", member);
-    json_t *todo = agent_ask(agent, "todo", &params, result);
-    if (todo == NULL) {
-        return;
+    if (limit > 0) {
+        body_u64(&params, "limit", limit);
     }
+    return agent_ask(agent, "todo", &params, result);
+}
+
+static bool has_item(const json_t *items, const json_t *item)
+{
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        if (json_equal(json_array_get(items, i), item) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Appends the items that the agent sees to `list`: all votes, the items in `preferred`, and the
+ * soonest others up to TODO_ITEMS_MAX. Returns how many it left out. */
+static json_int_t show_items(struct agent *agent, const json_t *todo, const json_t *preferred,
+                             json_t *list)
+{
     const json_t *items = json_object_get(todo, "items");
-    json_t *list = json_array();
+    json_int_t room = TODO_ITEMS_MAX;
     json_int_t left_out = 0;
+    for (size_t i = 0; i < json_array_size(preferred); i++) {
+        const json_t *item = json_array_get(preferred, i);
+        room -= !todo_is_vote(item) && find_visible_way(agent, item) != NULL ? 1 : 0;
+    }
     for (size_t i = 0; i < json_array_size(items); i++) {
         const json_t *item = json_array_get(items, i);
         const struct todo_way *way = find_visible_way(agent, item);
-        if (way != NULL && json_array_size(list) < TODO_ITEMS_MAX) {
+        if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
             (void)json_array_append_new(list,
                                         show_item(agent, way, item, convert_u64(todo, "index")));
         } else if (way != NULL) {
             left_out++;
         }
     }
+    return left_out;
+}
+
+void reading_todo(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
+                  struct mcp_result *result)
+{
+    (void)tool;
+    (void)call;
+    const char *member = agent_member(agent, result);
+    json_t *todo = member == NULL ? NULL : ask(agent, member, 0, result);
+    if (todo == NULL) {
+        return;
+    }
+    /* Only the node knows who caused each item. So it chooses a fair part of a long list. */
+    const json_t *items = json_object_get(todo, "items");
+    size_t limit = todo_count_votes(items) + TODO_ITEMS_MAX;
+    bool is_long = json_array_size(items) > limit && limit < LIMIT_PAGE_ITEMS;
+    json_t *fair = is_long ? ask(agent, member, limit, result) : NULL;
+    if (is_long && fair == NULL) {
+        json_decref(todo);
+        return;
+    }
+    json_t *list = json_array();
+    json_int_t left_out = show_items(agent, todo, json_object_get(fair, "items"), list);
+    json_decref(fair);
     json_t *clock = json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli));
     result->value = json_pack("{s:s, s:o}", "you_are", member, "items", list);
     quote_times(result->value, clock, "now");

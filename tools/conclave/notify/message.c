@@ -107,18 +107,44 @@ static void append_item(const json_t *item, struct buffer *text)
     append(text, "\n");
 }
 
+/* Appends a line with the polls of the votes after the first `shown` ones. */
+static void append_other_votes(const json_t *items, size_t shown, struct buffer *text)
+{
+    size_t votes = 0;
+    append(text, "more votes:");
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const json_t *item = json_array_get(items, i);
+        if (todo_is_vote(item) && votes++ >= shown) {
+            append(text, " ");
+            append_line(text, convert_text(item, "id"));
+        }
+    }
+    append(text, "\n");
+}
+
 void message_text(const json_t *message, size_t items_max, struct buffer *text)
 {
     ASSERT(message != NULL && text != NULL);
     const json_t *items = message_items(message);
     size_t count = json_array_size(items);
-    for (size_t i = 0; i < count && i < items_max; i++) {
-        append_item(json_array_get(items, i), text);
+    size_t votes = todo_count_votes(items);
+    size_t votes_left = items_max;
+    size_t others_left = items_max > votes ? items_max - votes : 0;
+    for (size_t i = 0; i < count; i++) {
+        const json_t *item = json_array_get(items, i);
+        size_t *left = todo_is_vote(item) ? &votes_left : &others_left;
+        if (*left > 0) {
+            (*left)--;
+            append_item(item, text);
+        }
     }
     if (count > items_max) {
         char more[64];
         (void)snprintf(more, sizeof more, "and %zu more: conclave todo\n", count - items_max);
         append(text, more);
+    }
+    if (votes > items_max) {
+        append_other_votes(items, items_max, text);
     }
 }
 

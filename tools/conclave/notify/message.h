@@ -21,7 +21,8 @@ const char *message_id(const json_t *message);
 const char *message_member(const json_t *message);
 const json_t *message_items(const json_t *message);
 
-/* Appends at most `items_max` items as text for people, with up to three lines for each. Deadlines
+/* Appends at most `items_max` items as text for people, with up to three lines for each. Votes get
+ * these places first, and a last line names the polls of those that got none. Deadlines
  * are in the time zone of hours_use_zone. text_safe (codec/text.h) removes what could
  * control a terminal, and line breaks in titles become spaces. */
 void message_text(const json_t *message, size_t items_max, struct buffer *text);

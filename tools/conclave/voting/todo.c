@@ -107,8 +107,7 @@ void todo_print_list(const struct cli *cli, const char *member, const json_t *an
         todo_print(cli, item, own, now_ms, 0, due_width, what_width);
     }
     if (convert_bool(answer, "more")) {
-        output_print(output, OUTPUT_NOTICE, "(there is more: these are the %zu soonest)\n",
-                     json_array_size(items));
+        output_print(output, OUTPUT_NOTICE, "(there is more, but every vote is shown)\n");
     }
 }
 

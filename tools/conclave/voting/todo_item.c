@@ -241,3 +241,17 @@ void todo_print(const struct cli *cli, const json_t *item, bool own, uint64_t no
     buffer_close(&text);
     buffer_close(&command);
 }
+
+bool todo_is_vote(const json_t *item)
+{
+    return strcmp(convert_text(item, "kind"), "vote") == 0;
+}
+
+size_t todo_count_votes(const json_t *items)
+{
+    size_t votes = 0;
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        votes += todo_is_vote(json_array_get(items, i)) ? 1 : 0;
+    }
+    return votes;
+}

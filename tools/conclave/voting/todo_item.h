@@ -50,4 +50,9 @@ void todo_add_options(const struct cli *cli, struct buffer *command);
 void todo_print(const struct cli *cli, const json_t *item, bool own, uint64_t now_ms, size_t column,
                 size_t due_width, size_t what_width);
 
+/* Returns whether the item is an open poll without the member's ballot, and counts such items in an
+ * array. Whoever shortens a list keeps these. */
+bool todo_is_vote(const json_t *item);
+size_t todo_count_votes(const json_t *items);
+
 #endif
