@@ -77,7 +77,7 @@ set(MUTANTS
     "95|governance/meeting/meeting_apply.c|a meeting that is over can be changed"
     "106|governance/track/travel.c|a proposal goes on after a vote that failed"
     "107|governance/track/travel_step.c|the poll of a track's vote closes too late"
-    "108|governance/member/member_key.c|commands that are signed with a removed key have their effect"
+    "108|governance/member/member_signature.c|commands that are signed with a removed key have their effect"
     "120|tally/contest.c|a revote on options is added to the first ballot"
     "122|tally/contest_settled.c|a question closes early while the rest could still turn the lead"
     "123|tally/stv.c|surpluses are not moved"

@@ -322,6 +322,7 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
     for (uint32_t i = 0; i < entry->command_count; i++) {
         audit->items[i] = entry->commands[i].bytes;
         audit->key_checks[i].accepted = entry->commands[i].code == CONCLAVE_OK;
+        audit->key_checks[i].disputed = entry->commands[i].code == CONCLAVE_BAD_SIGNATURE;
         audit->key_checks[i].key_count = 0;
     }
     buffer_clear(&audit->batch);

@@ -100,6 +100,7 @@ static void on_reply(void *context, const struct model_decided *decided)
     replaying->decided++;
     if (replaying->replay->key_checks != NULL) {
         replaying->replay->key_checks[decided->position].repeated = decided->repeated;
+        replaying->replay->key_checks[decided->position].forged = decided->forged;
     }
     struct buffer *buffer = &replaying->replay->leaf;
     uint8_t envelope[LEAF_DIGEST_BYTES];
@@ -207,17 +208,24 @@ static void on_event(void *context, struct slice event)
 
 /* --- Entries --- */
 
-static bool take_key_check(void *context, uint32_t position, struct slice keys)
+/* Takes over the checks that must pass if the export is right (struct audit_key_check). */
+static bool vouch(void *context, const struct model_signature *signature)
 {
     const struct replaying *replaying = context;
-    struct audit_key_check *checks = replaying->replay->key_checks;
-    if (checks == NULL || !checks[position].accepted) {
+    if (replaying->replay->key_checks == NULL) {
         return false;
     }
-    ASSERT(keys.size > 0 && keys.size <= sizeof checks->keys);
-    memcpy(checks[position].keys, keys.data, keys.size);
-    checks[position].key_count = (uint32_t)(keys.size / sizeof checks->keys[0]);
-    return true;
+    struct audit_key_check *check = &replaying->replay->key_checks[signature->position];
+    if (!signature->in_force) {
+        return !check->disputed;
+    }
+    if (check->accepted) {
+        struct slice keys = signature->keys;
+        ASSERT(keys.size > 0 && keys.size <= sizeof check->keys);
+        memcpy(check->keys, keys.data, keys.size);
+        check->key_count = (uint32_t)(keys.size / sizeof check->keys[0]);
+    }
+    return check->accepted;
 }
 
 static enum conclave_code apply(struct audit_replay *replay, struct kv_transaction *transaction,
@@ -228,7 +236,7 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
                                     .begin = on_begin,
                                     .reply = on_reply,
                                     .event = on_event,
-                                    .take_key_check = take_key_check};
+                                    .vouch = vouch};
     struct kv_digest digest;
     memcpy(replay->digest_before, replay->digest, sizeof replay->digest);
     replay->tree_before = replay->tree;

@@ -44,11 +44,14 @@ struct audit_travels {
     size_t taken; /* number of changes that the auditor has handled */
 };
 
-/* The state machine checks the signature of a command if a key of its author has ended. The auditor
- * checks all signatures anyway, and on all processors. So for a command that the export shows as
- * accepted, the state machine only names the keys that it would try. */
+/* The auditor checks all signatures itself, and on all processors. So it takes over the checks of
+ * the state machine (governance/member/member_signature.h), which looks for a forgery only where
+ * the export says `bad_signature`. If a key of the author has ended and the export shows the
+ * command as accepted, the state machine only names the keys that it would try. */
 struct audit_key_check {
     bool accepted;      /* by the export; set before the replay */
+    bool disputed;      /* the export says `bad_signature`; set before the replay */
+    bool forged;        /* by the replay: no key of the author signed the command */
     bool repeated;      /* by the replay: the command is a copy of an earlier one */
     uint32_t key_count; /* 0: the state machine has left no check to the auditor */
     uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];

@@ -54,6 +54,20 @@ static bool copy_keys(struct audit_signature *signature, const struct audit_pers
     return true;
 }
 
+/* Confirms a refusal as a forgery: no key that the author has or had may have signed. */
+static enum conclave_code confirm_forgery(struct audit *audit,
+                                          const struct audit_signature *signature,
+                                          const struct audit_person *person)
+{
+    if (audit_people_signer(person, signature->envelope, signature->signature, true) == NULL) {
+        return CONCLAVE_OK;
+    }
+    audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
+    return audit_fault_at(audit, signature->index,
+                          "this %.*s was refused as a forgery, but its author \"%.*s\" signed it",
+                          SHOWN(signature->kind), SHOWN(signature->author));
+}
+
 enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                          const struct envelope *envelope,
                                          const struct audit_person *person, bool ended,
@@ -68,6 +82,9 @@ enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
     memcpy(signature.signature, envelope->signature.data, AUTH_SIGNATURE_BYTES);
     audit->summary.signatures++;
     struct audit_key_check *check = &audit->key_checks[position];
+    if (check->forged) {
+        return confirm_forgery(audit, &signature, person);
+    }
     bool valid = true;
     if (audit->checker.defer != NULL && signer == NULL &&
         copy_keys(&signature, person, ended, check)) {

@@ -30,6 +30,7 @@
  *    - the events of each entry are stored (governance/state/event_record.h)
  * 5  no single command, node or member harms everybody:
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
+ *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
  *
  * A command that is new in a version says so in its description (src/schema).

@@ -141,6 +141,8 @@
       "the command is signed for another cluster")                                                 \
     X(AUTHOR_UNKNOWN, "author_unknown", UNKNOWN_AUTHOR, WITH_MEMBER,                               \
       "there is no member \"{member}\"")                                                           \
+    X(COMMAND_FORGED, "command_forged", BAD_SIGNATURE, WITH_MEMBER,                                \
+      "no key that \"{member}\" has or had signed the command")                                    \
     X(COMMAND_EXPIRED, "command_expired", EXPIRED, WITH_TIME | WITH_NOW,                           \
       "the command was valid until {time}, and it is {now}: sign it again")                        \
     X(COMMAND_BEFORE_TIME_SET, "command_before_time_set", EXPIRED, WITH_NOTHING,                   \
@@ -244,6 +246,8 @@
       "entry {got} is not in the log yet: this is entry {entry}")                                  \
     X(ARCHIVE_BEHIND, "archive_behind", BAD_VALUE, WITH_ENTRY,                                     \
       "entries before {entry} may be archived already")                                            \
+    X(BALLOT_CHECKS_UNKNOWN, "ballot_checks_unknown", BAD_VALUE, WITH_VALUE,                       \
+      "ballot_checks \"{value}\" is not every_node or receiver")                                   \
     X(SETTING_MISSING, "setting_missing", BAD_REQUEST, WITH_NOTHING,                               \
       "nothing is to be set: neither reads nor auto_replace_s")                                    \
     X(TIME_NOT_BEFORE, "time_not_before", BAD_VALUE, WITH_TIME | WITH_NOW,                         \

@@ -4,13 +4,14 @@
  *
  * 1. The command can be decoded.
  * 2. It was signed for this cluster.
- * 3. Its author is a member.
+ * 3. Its author is a member, and from version 5 on a key that the author has or had signed it
+ *    (member/member_signature.h).
  * 4. It has not expired.
  * 5. The table of replies has no command with this author and nonce. If it has, the same command
  *    gets its first reply again, and a different command is refused (`nonce_reused`).
  * 6. It was signed after log time was last set back (cluster/cluster_time.c).
  * 7. A key in force of its author signed it. This is checked here only if a key of the author has
- *    ended (member/member_key.h).
+ *    ended.
  * 8. It expires within 24 hours, its kind exists, and its author may send this kind.
  * 9. Its body does not have the number 2^64-1 (from version 5 on), and the handler of its kind
  *    accepts it.
@@ -26,6 +27,9 @@
  * whose name it carries. After check 8 or 9 the reply is stored, whether the command was accepted
  * or refused.
  *
+ * Check 3 comes before check 5, because otherwise a copy with a forged signature would get a leaf
+ * that says `ok`.
+ *
  * Check 4 comes before check 5, because otherwise the result would depend on when the table of
  * replies is cleaned.
  *
@@ -40,8 +44,9 @@
 #include "base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
-#include "governance/member/member_key.h"
 #include "governance/state/body.h"
+#include "governance/member/member.h"
+#include "governance/member/member_signature.h"
 #include "governance/state/replies.h"
 #include "schema/schema.h"
 
@@ -80,6 +85,7 @@ static void send_reply(struct model_context *context, const struct envelope *env
         .position = context->position,
         .code = decided,
         .repeated = repeated,
+        .forged = context->error.refusal.reason == REFUSAL_COMMAND_FORGED,
         .author = envelope->author,
         .nonce = envelope->nonce,
         .envelope_hash = slice_of(context->envelope_hash, decodable ? REPLY_HASH_BYTES : 0),
@@ -266,6 +272,10 @@ static enum conclave_code apply_envelope(struct model_context *context,
     if (code != CONCLAVE_OK) {
         return code;
     }
+    code = member_signature_check(context, &command);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : conclude(context, envelope, code);
+    }
     if (!MUTANT(12) && envelope->not_after_ms < context->head.time_ms) {
         return conclude(context, envelope,
                         refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
@@ -284,7 +294,7 @@ static enum conclave_code apply_envelope(struct model_context *context,
         return conclude(context, envelope, refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET));
     }
     if (command.author_key_ended) {
-        code = member_key_check(context, &command);
+        code = member_signature_check_in_force(context, &command);
         if (code != CONCLAVE_OK) {
             return store_failed(code) ? code : conclude(context, envelope, code);
         }

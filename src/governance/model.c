@@ -250,7 +250,8 @@ enum conclave_code model_times(struct kv_transaction *transaction, struct model_
                                   .offset_ms = head.offset_ms,
                                   .epoch_until_ms = head.epoch_until_ms,
                                   .open_polls = head.open_polls,
-                                  .members = head.members};
+                                  .members = head.members,
+                                  .checks_ballots = head.checks_ballots};
     memcpy(times->epoch, head.epoch, sizeof times->epoch);
     return code;
 }

@@ -45,11 +45,21 @@ struct model_decided {
     uint32_t position;
     enum conclave_code code;
     bool repeated; /* sent again: `code` and `reply` are those of the first decision */
+    bool forged;   /* refused because no key that its author has or had signed it */
     struct slice author;
     struct slice nonce;
     struct slice envelope_hash; /* SHA-256 of the envelope */
     struct slice signature;
     struct slice reply; /* a packed map (docs/PROTOCOL.md, "Reply") */
+};
+
+/* A signature that the state machine is about to check (member/member_signature.h). */
+struct model_signature {
+    uint32_t position;
+    struct slice envelope_hash; /* SHA-256 of the envelope */
+    struct slice signature;
+    struct slice keys; /* the author's keys in force, 32 bytes each; none if it is revoked */
+    bool in_force;     /* one of `keys` must have signed; false: a key that has ended also passes */
 };
 
 /* Receives the effects of a batch other than writes, in the order of the commands. Slices are valid
@@ -62,10 +72,9 @@ struct model_sink {
     void (*reply)(void *context, const struct model_decided *decided);
     /* Called for each event that subscribers receive: a packed map (docs/PROTOCOL.md, "Events"). */
     void (*event)(void *context, struct slice event);
-    /* Called if a command's signature must be checked again (member/member_key.h), with the
-     * author's keys in force, 32 bytes each. Returns true to take over the check: the command is
-     * then decided as if one of them had signed it. NULL on nodes. */
-    bool (*take_key_check)(void *context, uint32_t position, struct slice keys);
+    /* Returns true if the signature passes the check, because the caller knows that or takes the
+     * check over. After false the state machine checks by itself. May be NULL. */
+    bool (*vouch)(void *context, const struct model_signature *signature);
     /* The latest state machine version that the node may use. 0 means STATE_VERSION_MAX. */
     uint32_t state_version_max;
 };
@@ -121,6 +130,16 @@ struct model_author {
 enum conclave_code model_author(struct kv_transaction *transaction, struct slice author,
                                 struct model_author *out) MUST_USE;
 
+/* Finds out which key of its author signed a command, by trying all that the author ever had. An
+ * author who is no member has none. */
+enum model_signer {
+    MODEL_SIGNER_NONE,
+    MODEL_SIGNER_ENDED,
+    MODEL_SIGNER_IN_FORCE
+};
+enum conclave_code model_signer(struct kv_transaction *transaction, const struct envelope *envelope,
+                                enum model_signer *signer) MUST_USE;
+
 /* Appends the stored reply to this command to `reply`. NOT_FOUND if the table of replies has none,
  * or if the nonce belongs to a different command. */
 enum conclave_code model_reply(struct kv_transaction *transaction, struct slice author,
@@ -172,6 +191,7 @@ struct model_times {
     uint8_t epoch[MODEL_EPOCH_BYTES];
     uint32_t open_polls; /* polls that are not closed yet */
     uint32_t members;    /* members that were ever admitted */
+    bool checks_ballots; /* every node checks the signatures of ballots (`ballot_checks`) */
 };
 enum conclave_code model_times(struct kv_transaction *transaction, struct model_times *times)
     MUST_USE;

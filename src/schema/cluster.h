@@ -10,7 +10,8 @@
 #define CLUSTER_SET(F) \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, OPTIONAL, 0, LIMIT_AUTO_REPLACE_MOST_S, \
-      "Seconds without contact until a voter is replaced; 0: never")
+      "Seconds without contact until a voter is replaced; 0: never") \
+    F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver")
 
 #define CLUSTER_SIGNERS(F) \
     F(number, NUMBER, REQUIRED, 0, 0, "The number of the signer set") \
@@ -38,11 +39,14 @@
           "later than the former value (`bad_value`). This cannot be revoked.", \
       .result = "{before}", .example = "{'before': 3}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \
-      .summary = "Change read access and automatic replacement", \
+      .summary = "Change read access, automatic replacement and the checks of ballots", \
       .details = "At least one field is needed. `auto_replace_s` is at least 10, or 0 (the " \
                  "default). After this number of seconds without contact to a voter, the leader " \
                  "replaces it by a standby ([batches](#batches), type 2). With 0 it never does. " \
-                 "Version 2 has only `reads`.", \
+                 "`ballot_checks` says which nodes check the signature of a ballot: " \
+                 "`every_node`, or only its `receiver`. A cluster that is founded under " \
+                 "version 5 begins with `every_node`, an upgraded one with `receiver`. " \
+                 "Version 2 has only `reads`, and `ballot_checks` needs version 5.", \
       .example = "{'reads': 'members'}") \
     C(cluster_signers, CLUSTER_SIGNERS, "cluster.signers", STATE_VERSION_4, CHAIRS, \
       .summary = "Put a signer set in force", \
@@ -69,7 +73,8 @@
 
 #define CLUSTER_QUERIES(Q) \
     Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", \
-      .result = "{name, cluster, created, chair, reads, auto_replace_s, archive_before: entries " \
+      .result = "{name, cluster, created, chair, reads, auto_replace_s, ballot_checks, " \
+                "archive_before: entries " \
                 "before it may be archived (0: none), nodes: [[id, peer address, client address, " \
                 "key: bin 32 or nil], ...], digest: bin 16, time, rules: in force, notices: " \
                 "{found, ignored}, counts: {members, proposals, polls, ballots, commands, " \
@@ -85,6 +90,8 @@
     F(reads, WORD, REQUIRED, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, REQUIRED, 0, 0, "Seconds; 0: never")
 
+#define CHECKS_CHANGED(F) F(ballot_checks, WORD, REQUIRED, 0, 0, "every_node or receiver")
+
 #define CLUSTER_UPGRADED(F) F(rules, NUMBER, REQUIRED, 0, 0, "The state machine version in force")
 
 #define ARCHIVE_ALLOWED(F) \
@@ -94,6 +101,7 @@
 
 #define CLUSTER_EVENTS(E) \
     E(archive_allowed, ARCHIVE_ALLOWED, "archive.allowed", "entries may be archived") \
+    E(checks_changed, CHECKS_CHANGED, "checks.changed", "`ballot_checks` was set") \
     E(cluster_changed, CLUSTER_CHANGED, "cluster.changed", "settings were changed") \
     E(cluster_upgraded, CLUSTER_UPGRADED, "cluster.upgraded", \
       "a later state machine version is in force") \

@@ -108,7 +108,7 @@ _conclave() {
     cluster/signers) options+=" --renew" ;;
     cluster/time) options+=" --yes" ;;
     cluster/archive) options+=" --before" ;;
-    cluster/set) options+=" --reads --auto-replace" ;;
+    cluster/set) options+=" --reads --auto-replace --ballot-checks" ;;
     init) options+=" --name --chair --chair-name --node --tls --out --reads --passphrase" ;;
     certs) words="ca node client renew rotate retire list show" ;;
     certs/ca) options+=" --dir --cluster --name --days --algorithm" ;;

@@ -266,6 +266,7 @@ enum conclave_code cluster_apply_genesis(struct model_context *context, struct c
     if (code == CONCLAVE_OK) {
         code = write_cluster(context, command, &body, buffer_slice(&nodes), reads, &chair);
         command->author = chair.number;
+        context->head.checks_ballots = body.rules >= STATE_VERSION_5;
         code = code == CONCLAVE_OK ? enter_version(context, chair.id, (uint32_t)body.rules) : code;
     }
     buffer_close(&nodes);

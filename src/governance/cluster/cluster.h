@@ -21,7 +21,10 @@ struct cluster_record {
 /* Returns "public" or "members". */
 const char *cluster_reads_name(enum cluster_reads reads);
 
-/* Refuses any other text with BAD_VALUE. */
+/* Returns the setting `ballot_checks`: "every_node" or "receiver". */
+const char *cluster_ballot_checks_name(const struct model_head *head);
+
+/* Parses "public" or "members". Refuses any other text with BAD_VALUE. */
 enum conclave_code cluster_parse_reads(struct model_context *context, struct slice text,
                                        enum cluster_reads *reads) MUST_USE;
 

@@ -3,13 +3,20 @@
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/replacement.h"
 #include "governance/state/events.h"
+#include "schema/cluster.h"
 
 #define NOT_GIVEN UINT64_MAX
 
 struct set_body {
     struct slice reads;
     uint64_t auto_replace_s;
+    struct slice ballot_checks;
 };
+
+const char *cluster_ballot_checks_name(const struct model_head *head)
+{
+    return head->checks_ballots ? "every_node" : "receiver";
+}
 
 static enum conclave_code parse(struct model_context *context, const struct command *command,
                                 struct set_body *body)
@@ -21,17 +28,26 @@ static enum conclave_code parse(struct model_context *context, const struct comm
         {"reads", CODEC_STRING, false, offsetof(struct set_body, reads), 0, 0},
         {"auto_replace_s", CODEC_U64, false, offsetof(struct set_body, auto_replace_s), 0,
          UINT32_MAX},
+        {"ballot_checks", CODEC_STRING, false, offsetof(struct set_body, ballot_checks), 0, 0},
     };
     *body = (struct set_body){.auto_replace_s = NOT_GIVEN};
     if (context->head.state_version < STATE_VERSION_3) {
         return codec_decode_map(command->envelope->body, first_fields, 1, true, body,
                                 &context->error);
     }
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields,
-                                               sizeof fields / sizeof fields[0], true, body,
-                                               &context->error);
-    if (code == CONCLAVE_OK && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN) {
+    /* `ballot_checks`, the last field, exists from version 5 on. */
+    size_t count = sizeof fields / sizeof fields[0] -
+                   (context->head.state_version < STATE_VERSION_5);
+    enum conclave_code code =
+        codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
+    if (code == CONCLAVE_OK && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN &&
+        body->ballot_checks.data == NULL) {
         return refuse(context, REFUSAL_SETTING_MISSING);
+    }
+    if (code == CONCLAVE_OK && body->ballot_checks.data != NULL &&
+        !slice_is_text(body->ballot_checks, "every_node") &&
+        !slice_is_text(body->ballot_checks, "receiver")) {
+        return refuse(context, REFUSAL_BALLOT_CHECKS_UNKNOWN, .value = body->ballot_checks);
     }
     return code;
 }
@@ -47,6 +63,14 @@ static enum conclave_code send_event(struct model_context *context)
     return code == CONCLAVE_OK ? event_cluster_changed(context, cluster_reads_name(cluster.reads),
                                                        replacement.auto_replace_s)
                                : code;
+}
+
+/* The setting has an event of its own, because version 4 has frozen that of the others. */
+static enum conclave_code set_ballot_checks(struct model_context *context, struct slice name)
+{
+    const struct checks_changed_event event = {.ballot_checks = name};
+    context->head.checks_ballots = slice_is_text(name, "every_node");
+    return event_emit(context, "checks.changed", &event);
 }
 
 enum conclave_code cluster_apply_set(struct model_context *context, const struct command *command)
@@ -70,5 +94,8 @@ enum conclave_code cluster_apply_set(struct model_context *context, const struct
     if (code == CONCLAVE_OK && sets_replacement) {
         code = replacement_set(context, (uint32_t)body.auto_replace_s);
     }
-    return code == CONCLAVE_OK ? send_event(context) : code;
+    if (code == CONCLAVE_OK && body.ballot_checks.data != NULL) {
+        code = set_ballot_checks(context, body.ballot_checks);
+    }
+    return code == CONCLAVE_OK && (sets_reads || sets_replacement) ? send_event(context) : code;
 }

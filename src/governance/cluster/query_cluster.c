@@ -94,13 +94,14 @@ enum conclave_code query_cluster_get(const struct query *query)
         return code;
     }
     struct buffer *answer = query->answer;
-    query_begin(query, 14);
+    query_begin(query, 15);
     pair_string(answer, "name", cluster.name);
     pair_bytes(answer, "cluster", slice_of(cluster.id, ENVELOPE_CLUSTER_BYTES));
     pair_u64(answer, "created", cluster.created_ms);
     pair_string(answer, "chair", cluster.chair);
     pair_text(answer, "reads", cluster_reads_name(cluster.reads));
     pair_u64(answer, "auto_replace_s", replacement.auto_replace_s);
+    pair_text(answer, "ballot_checks", cluster_ballot_checks_name(&head));
     pair_u64(answer, "archive_before", archive_before);
     write_nodes(answer, &nodes);
     write_restored(answer, &restored);

@@ -3,7 +3,6 @@
 #include "governance/member/member_key.h"
 
 #include "auth/auth.h"
-#include "base/mutant.h"
 
 #define KEYS_VERSION          1u
 #define OLD_KEY_VERSION       1u
@@ -218,44 +217,6 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-/* Offers the check of the present command's signature to the sink. Returns true if it is taken. */
-static bool sink_takes_check(const struct model_context *context, const struct member_keys *keys)
-{
-    const struct model_sink *sink = context->sink;
-    uint8_t public_keys[LIMIT_KEYS_IN_FORCE][MEMBER_KEY_BYTES];
-    for (uint32_t i = 0; i < keys->count; i++) {
-        memcpy(public_keys[i], keys->items[i].public_key, MEMBER_KEY_BYTES);
-    }
-    return sink->take_key_check != NULL &&
-           sink->take_key_check(sink->context, context->position,
-                                slice_of(public_keys, keys->count * sizeof public_keys[0]));
-}
-
-enum conclave_code member_key_check(struct model_context *context, const struct command *command)
-{
-    const struct envelope *envelope = command->envelope;
-    struct member author;
-    enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (author.status == MEMBER_REVOKED) {
-        return refuse(context, REFUSAL_KEY_WAS_REVOKED, .member = envelope->author);
-    }
-    struct member_keys keys;
-    code = member_keys_load(context->transaction, &author, &keys);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (MUTANT(108) || sink_takes_check(context, &keys) ||
-        member_keys_signer(&keys, envelope) < keys.count) {
-        return CONCLAVE_OK;
-    }
-    return keys.count > 1 ? refuse(context, REFUSAL_KEY_ENDED, .member = envelope->author)
-                          : refuse(context, REFUSAL_KEY_IS_OLD, .member = envelope->author,
-                                   .entry = author.key_index);
 }
 
 enum conclave_code member_check_key_free(struct model_context *context,

@@ -2,17 +2,7 @@
  *
  * A member is admitted with one key, and can have several from state machine version 4 on, one for
  * each device. A command is valid if it was signed with any key that is in force at the command's
- * place in the log.
- *
- * The node that receives a command checks its signature with the author's keys as that node knows
- * them. If no key of the author has ended, this result is final, because all keys that the node
- * knows are still in force. If a key has ended, the node may have accepted that key by mistake: it
- * may lag behind, or the command and the end of the key may have arrived at the same time.
- *
- * So the state machine checks the signature of such an author again, with the keys that are in
- * force at that place in the log. All nodes get the same result, and the end of a key takes effect
- * between two commands, even in the same batch. Commands of other authors are not checked again,
- * even if they have several keys. The auditor can take over the check (struct model_sink).
+ * place in the log (member_signature.h).
  */
 #ifndef GOVERNANCE_MEMBER_KEY_H
 #define GOVERNANCE_MEMBER_KEY_H
@@ -90,10 +80,6 @@ enum conclave_code member_old_key_load(struct kv_transaction *transaction, uint3
 /* Fills the keys of `author`, with which nodes check signatures. */
 enum conclave_code member_keys_author(struct kv_transaction *transaction,
                                       const struct member *member, struct model_author *author)
-    MUST_USE;
-
-/* Checks that a key in force signed the command. Refuses it with KEY_REVOKED otherwise. */
-enum conclave_code member_key_check(struct model_context *context, const struct command *command)
     MUST_USE;
 
 /* Refuses a key that any member has or has had, with DUPLICATE_KEY. */

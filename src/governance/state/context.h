@@ -48,6 +48,8 @@ struct model_head {
     uint8_t epoch[MODEL_EPOCH_BYTES]; /* end of every nonce that needs it (epoch_until_ms) */
     uint64_t epoch_until_ms; /* latest not_after for which the nonce needs the epoch; 0: none */
     uint64_t member_changes; /* changes of members that can affect a roll */
+    /* From STATE_VERSION_5 on: */
+    bool checks_ballots; /* `ballot_checks` is `every_node`, not `receiver` */
 };
 
 struct poll;
@@ -83,6 +85,7 @@ struct command {
     const struct envelope *envelope;
     uint32_t author;       /* member number */
     bool author_key_ended; /* a key of the author was replaced, removed or revoked */
+    bool signed_in_force;  /* a key in force is known to have signed */
     role_set author_roles; /* own roles; the poll's roll or the proposal may add others */
     const struct schema_command *schema; /* the description of its kind */
     const struct role_rule *rule;        /* who may send the command; part of `schema` */

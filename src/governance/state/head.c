@@ -49,6 +49,9 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct model_he
         head->member_changes = decode_u64(&decoder);
         head->stamp_ms += head->offset_ms;
     }
+    if (head->state_version >= STATE_VERSION_5) {
+        head->checks_ballots = decode_u8(&decoder) != 0;
+    }
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -77,6 +80,9 @@ enum conclave_code head_save(struct model_context *context)
         encode_u64(record, head->epoch_until_ms);
         encode_bytes(record, head->epoch, sizeof head->epoch);
         encode_u64(record, head->member_changes);
+    }
+    if (head->state_version >= STATE_VERSION_5) {
+        encode_u8(record, head->checks_ballots ? 1 : 0);
     }
     struct key key;
     key_begin(&key, KEY_HEAD);

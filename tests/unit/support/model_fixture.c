@@ -219,6 +219,15 @@ static void capture_event(void *context, struct slice event)
     buffer_append(&capture->raw_events, event.data, event.size);
 }
 
+/* Takes a signature of zeros for genuine, so that tests need real keys only if they are about
+ * keys. */
+static bool vouch_for_zeros(void *context, const struct model_signature *signature)
+{
+    static const uint8_t zeros[ENVELOPE_SIGNATURE_BYTES];
+    (void)context;
+    return !signature->in_force && slice_equal(signature->signature, slice_of(zeros, sizeof zeros));
+}
+
 /* Applies a batch to one store and commits the transaction. */
 static void apply_to(struct model_fixture *fixture, size_t store, struct slice batch,
                      struct capture *capture)
@@ -227,8 +236,10 @@ static void apply_to(struct model_fixture *fixture, size_t store, struct slice b
         (struct capture){.fixture = fixture, .replies = json_array(), .events = json_array()};
     buffer_init(&capture->raw, BATCH_BYTES);
     buffer_init(&capture->raw_events, BATCH_BYTES);
-    const struct model_sink sink = {
-        .context = capture, .reply = capture_reply, .event = capture_event};
+    const struct model_sink sink = {.context = capture,
+                                    .reply = capture_reply,
+                                    .event = capture_event,
+                                    .vouch = vouch_for_zeros};
     struct kv_transaction *transaction;
     struct kv_digest digest;
     assert_int_equal(kv_begin(fixture->stores[store], true, &transaction), CONCLAVE_OK);

@@ -3,7 +3,7 @@
  *
  * The replies, events and digests of both stores must be the same, so that each test also tests
  * determinism. The stored events of a batch must be those that it emitted. Signatures are zeros,
- * which the state machine does not check, unless model_sign_with sets a key.
+ * which pass as genuine, unless model_sign_with sets a key.
  *
  * JSON texts are printf formats in which ' stands for ". A text "hex:..." stands for bytes, in both
  * directions.

@@ -47,6 +47,10 @@ static int run_show(struct cli *cli)
     output_field(output, "state machine", version);
     cluster_auto_replace_text(cluster, auto_replace, sizeof auto_replace);
     output_field(output, "auto-replace", auto_replace);
+    output_field(output, "ballot checks",
+                 strcmp(convert_text(cluster, "ballot_checks"), "every_node") == 0
+                     ? "every node"
+                     : "receiver only");
     cluster_archive_text(cluster, archive, sizeof archive);
     output_field(output, "archive", archive);
     for (size_t i = 0; i < sizeof counted / sizeof counted[0]; i++) {
@@ -68,9 +72,10 @@ static int take_auto_replace(struct cli *cli, const char *text, uint64_t *second
     return 0;
 }
 
-static int set_done(struct cli *cli, json_t *reply, const char *reads, const char *auto_replace)
+static int set_done(struct cli *cli, json_t *reply, const char *reads, const char *auto_replace,
+                    const char *ballot_checks)
 {
-    char said[160] = "";
+    char said[256] = "";
     if (reads != NULL) {
         snprintf(said, sizeof said, "reads are %s now",
                  strcmp(reads, "members") == 0 ? "for members only" : "public");
@@ -83,39 +88,20 @@ static int set_done(struct cli *cli, json_t *reply, const char *reads, const cha
                      : "a standby replaces a voter that has been unreachable for ",
                  off ? "" : auto_replace, off ? " any more" : "");
     }
+    if (ballot_checks != NULL) {
+        size_t size = strlen(said);
+        snprintf(said + size, sizeof said - size, "%s%s", size > 0 ? "; " : "",
+                 strcmp(ballot_checks, "receiver") == 0
+                     ? "only the node that receives a ballot checks its signature now, so a single "
+                       "node can forge ballots"
+                     : "every node checks the signatures of ballots now");
+    }
     return session_done(cli, reply, "%s", said);
 }
 
-static int run_set(struct cli *cli)
-{
-    const char *reads = args_text(&cli->args, "reads");
-    const char *auto_replace = args_text(&cli->args, "auto-replace");
-    uint64_t seconds = 0;
-    struct body body;
-    if (reads == NULL && auto_replace == NULL) {
-        return cli_usage(cli, "nothing to change: give --reads or --auto-replace");
-    }
-    if (auto_replace != NULL) {
-        int status = take_auto_replace(cli, auto_replace, &seconds);
-        if (status != 0) {
-            return status;
-        }
-    }
-    body_init(&body);
-    if (reads != NULL) {
-        body_text(&body, "reads", reads);
-    }
-    if (auto_replace != NULL) {
-        body_u64(&body, "auto_replace_s", seconds);
-    }
-    json_t *reply;
-    int status = session_submit(cli, "cluster.set", &body, &reply);
-    return status != 0 ? status : set_done(cli, reply, reads, auto_replace);
-}
-
-/* Checks that the state machine's version has the command. Otherwise tells the user to upgrade.
- * Returns 0, or the exit status. */
-static int check_rules(struct cli *cli)
+/* Checks that the state machine has the version that `feature` needs. Otherwise tells the user to
+ * upgrade. Returns 0, or the exit status. */
+static int check_rules(struct cli *cli, const char *feature, uint32_t needed)
 {
     int status;
     json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
@@ -124,13 +110,52 @@ static int check_rules(struct cli *cli)
     }
     uint64_t rules = convert_u64(cluster, "rules");
     json_decref(cluster);
-    return rules >= STATE_VERSION_3
+    return rules >= needed
                ? 0
                : cli_error(cli, CONCLAVE_NOT_SUPPORTED,
                            "upgrade the state machine first: conclave cluster upgrade",
-                           "archiving needs state machine version %u, and the cluster runs version "
+                           "%s needs state machine version %u, and the cluster runs version "
                            "%" PRIu64,
-                           STATE_VERSION_3, rules == 0 ? STATE_VERSION_2 : rules);
+                           feature, needed, rules == 0 ? STATE_VERSION_2 : rules);
+}
+
+static int check_ballot_checks(struct cli *cli, const char *text)
+{
+    return strcmp(text, "every_node") == 0 || strcmp(text, "receiver") == 0
+               ? check_rules(cli, "--ballot-checks", STATE_VERSION_5)
+               : cli_usage(cli, "--ballot-checks %s: not every_node or receiver", text);
+}
+
+static int run_set(struct cli *cli)
+{
+    const char *reads = args_text(&cli->args, "reads");
+    const char *auto_replace = args_text(&cli->args, "auto-replace");
+    const char *ballot_checks = args_text(&cli->args, "ballot-checks");
+    uint64_t seconds = 0;
+    struct body body;
+    if (reads == NULL && auto_replace == NULL && ballot_checks == NULL) {
+        return cli_usage(cli, "nothing to change: give --reads, --auto-replace or --ballot-checks");
+    }
+    int status = auto_replace == NULL ? 0 : take_auto_replace(cli, auto_replace, &seconds);
+    if (status == 0 && ballot_checks != NULL) {
+        status = check_ballot_checks(cli, ballot_checks);
+    }
+    if (status != 0) {
+        return status;
+    }
+    body_init(&body);
+    if (reads != NULL) {
+        body_text(&body, "reads", reads);
+    }
+    if (auto_replace != NULL) {
+        body_u64(&body, "auto_replace_s", seconds);
+    }
+    if (ballot_checks != NULL) {
+        body_text(&body, "ballot_checks", ballot_checks);
+    }
+    json_t *reply;
+    status = session_submit(cli, "cluster.set", &body, &reply);
+    return status != 0 ? status : set_done(cli, reply, reads, auto_replace, ballot_checks);
 }
 
 static int run_archive(struct cli *cli)
@@ -144,7 +169,7 @@ static int run_archive(struct cli *cli)
             : cli_usage(cli,
                         "--before INDEX is needed: `conclave log` shows the indexes of entries");
     if (status == 0) {
-        status = check_rules(cli);
+        status = check_rules(cli, "archiving", STATE_VERSION_3);
     }
     if (status != 0) {
         return status;
@@ -178,6 +203,9 @@ static const struct args_option set_options[] = {
      .argument = "TIME",
      .help = "Replace a voter automatically after it has been unreachable for this long (10s to "
              "30d), or off"},
+    {.name = "ballot-checks",
+     .argument = "WHO",
+     .help = "Which nodes check the signature of a ballot: every_node, or only its receiver"},
     ARGS_END};
 
 static const struct command cluster_commands[] = {
@@ -318,16 +346,19 @@ static const struct command cluster_commands[] = {
      .options = archive_options,
      .run = run_archive},
     {.verb = "set",
-     .summary = "Change who may read, and the automatic replacement of failed voters (chairs only)",
-     .usage = "[--reads WHO] [--auto-replace TIME]",
+     .summary = "Change who may read, who checks ballots, and automatic replacement (chairs only)",
+     .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO]",
      .details = "Commands need a signature in any case. If only members may read, the command line "
                 "proves your identity with your key. With --auto-replace, a standby that has "
                 "caught up replaces a voter that the leader could not reach for that long. If the "
                 "old voter returns, it is a standby. A standby that was demoted does not replace "
-                "voters, unless it was demoted with --spare.",
+                "voters, unless it was demoted with --spare. With --ballot-checks receiver the "
+                "cluster takes more ballots a second, but a single node can forge them. Every node "
+                "checks all other commands in any case.",
      .examples = "conclave cluster set --reads members\n"
                  "conclave cluster set --auto-replace 5m\n"
-                 "conclave cluster set --auto-replace off\n",
+                 "conclave cluster set --auto-replace off\n"
+                 "conclave cluster set --ballot-checks every_node\n",
      .options = set_options,
      .run = run_set},
 };

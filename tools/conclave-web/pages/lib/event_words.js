@@ -57,6 +57,9 @@ const SENTENCES = {
   'seat.taken': (event) => `Node ${event.by} has replaced node ${event.node}`,
   'cluster.changed': () => 'Settings of the cluster were changed',
   'cluster.upgraded': (event) => `State machine version ${event.rules} is in force`,
+  'checks.changed': (event) => (event.ballot_checks === 'receiver'
+    ? 'Only the receiving node checks the signature of a ballot'
+    : 'Every node checks the signature of a ballot'),
   'archive.allowed': (event) => `Entries before ${event.before} may be archived`,
   'time.set': () => 'The cluster\'s time was set back',
 };

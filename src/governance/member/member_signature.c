@@ -1,0 +1,130 @@
+/* See member_signature.h. */
+#include "governance/member/member_signature.h"
+
+#include "auth/auth.h"
+#include "base/mutant.h"
+#include "base/state_version.h"
+#include "governance/member/member_key.h"
+
+/* A member and its keys in force. */
+struct signatory {
+    struct member member;
+    struct member_keys keys;
+};
+
+static enum conclave_code load(struct kv_transaction *transaction, uint32_t number,
+                               struct signatory *author)
+{
+    enum conclave_code code = member_load(transaction, number, &author->member);
+    return code == CONCLAVE_OK ? member_keys_load(transaction, &author->member, &author->keys)
+                               : code;
+}
+
+/* Tries the keys in force, then the keys that have ended, the newest first. */
+static enum conclave_code find_signer(struct kv_transaction *transaction,
+                                      const struct signatory *author,
+                                      const struct envelope *envelope, enum model_signer *signer)
+{
+    if (member_keys_signer(&author->keys, envelope) < author->keys.count) {
+        *signer = MODEL_SIGNER_IN_FORCE;
+        return CONCLAVE_OK;
+    }
+    for (uint32_t number = author->member.keys; number > 0; number--) {
+        struct member_old_key old;
+        enum conclave_code code =
+            member_old_key_load(transaction, author->member.number, number, &old);
+        if (code == CONCLAVE_NOT_FOUND) {
+            continue; /* this key is in force */
+        }
+        if (code != CONCLAVE_OK ||
+            auth_verify(old.public_key, envelope->bytes, envelope->signature.data)) {
+            *signer = MODEL_SIGNER_ENDED;
+            return code;
+        }
+    }
+    *signer = MODEL_SIGNER_NONE;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code model_signer(struct kv_transaction *transaction, const struct envelope *envelope,
+                                enum model_signer *signer)
+{
+    ASSERT(envelope != NULL && signer != NULL);
+    uint32_t number;
+    bool key_ended;
+    struct signatory author;
+    *signer = MODEL_SIGNER_NONE;
+    enum conclave_code code = member_find(transaction, envelope->author, &number, &key_ended);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = load(transaction, number, &author);
+    return code == CONCLAVE_OK ? find_signer(transaction, &author, envelope, signer) : code;
+}
+
+static bool sink_vouches(const struct model_context *context, const struct command *command,
+                         const struct member_keys *keys, bool in_force)
+{
+    const struct model_sink *sink = context->sink;
+    uint8_t public_keys[LIMIT_KEYS_IN_FORCE][MEMBER_KEY_BYTES];
+    for (uint32_t i = 0; i < keys->count; i++) {
+        memcpy(public_keys[i], keys->items[i].public_key, MEMBER_KEY_BYTES);
+    }
+    const struct model_signature signature = {
+        .position = context->position,
+        .envelope_hash = slice_of(context->envelope_hash, REPLY_HASH_BYTES),
+        .signature = command->envelope->signature,
+        .keys = slice_of(public_keys, keys->count * sizeof public_keys[0]),
+        .in_force = in_force,
+    };
+    return sink->vouch != NULL && sink->vouch(sink->context, &signature);
+}
+
+static bool is_covered(const struct model_head *head, const struct envelope *envelope)
+{
+    return head->state_version >= STATE_VERSION_5 && !MUTANT(140) &&
+           (head->checks_ballots || !slice_is_text(envelope->kind, "ballot.cast"));
+}
+
+enum conclave_code member_signature_check(struct model_context *context, struct command *command)
+{
+    if (!is_covered(&context->head, command->envelope)) {
+        return CONCLAVE_OK;
+    }
+    struct signatory author;
+    enum conclave_code code = load(context->transaction, command->author, &author);
+    if (code != CONCLAVE_OK || sink_vouches(context, command, &author.keys, false)) {
+        return code;
+    }
+    enum model_signer signer;
+    code = find_signer(context->transaction, &author, command->envelope, &signer);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    command->signed_in_force = signer == MODEL_SIGNER_IN_FORCE;
+    return signer == MODEL_SIGNER_NONE
+               ? refuse(context, REFUSAL_COMMAND_FORGED, .member = command->envelope->author)
+               : CONCLAVE_OK;
+}
+
+enum conclave_code member_signature_check_in_force(struct model_context *context,
+                                                   const struct command *command)
+{
+    const struct envelope *envelope = command->envelope;
+    struct signatory author;
+    enum conclave_code code = load(context->transaction, command->author, &author);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct member_keys *keys = &author.keys;
+    if (author.member.status == MEMBER_REVOKED) {
+        return refuse(context, REFUSAL_KEY_WAS_REVOKED, .member = envelope->author);
+    }
+    if (MUTANT(108) || command->signed_in_force || sink_vouches(context, command, keys, true) ||
+        member_keys_signer(keys, envelope) < keys->count) {
+        return CONCLAVE_OK;
+    }
+    return keys->count > 1 ? refuse(context, REFUSAL_KEY_ENDED, .member = envelope->author)
+                           : refuse(context, REFUSAL_KEY_IS_OLD, .member = envelope->author,
+                                    .entry = author.member.key_index);
+}

@@ -1,0 +1,28 @@
+/* Checks the signature of a command with the keys of its author, at the command's place in the log.
+ *
+ * There are two checks (governance/command.c has their places among the others):
+ *
+ * - From state machine version 5 on, a key that the author has or ever had must have signed. Any
+ *   other command is a forgery, which a node has let into the log. Ballots are exempt if the
+ *   cluster leaves them to the node that receives them (`ballot_checks`).
+ * - If a key of the author has ended, a key in force must have signed. An honest node can accept
+ *   such a key by mistake: it may lag behind, or the command and the end of the key may arrive at
+ *   the same time. So the end of a key takes effect between two commands, even in the same batch.
+ *
+ * Each check first asks the sink, which may know the result (struct model_sink). Otherwise it runs
+ * here. So what a node has checked ahead changes the time that this takes, but never a result.
+ */
+#ifndef GOVERNANCE_MEMBER_SIGNATURE_H
+#define GOVERNANCE_MEMBER_SIGNATURE_H
+
+#include "governance/state/context.h"
+
+/* Refuses a forgery with BAD_SIGNATURE. Accepts every command that the rule does not cover. */
+enum conclave_code member_signature_check(struct model_context *context, struct command *command)
+    MUST_USE;
+
+/* Checks that a key in force signed the command. Refuses it with KEY_REVOKED otherwise. */
+enum conclave_code member_signature_check_in_force(struct model_context *context,
+                                                   const struct command *command) MUST_USE;
+
+#endif
