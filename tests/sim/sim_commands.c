@@ -179,11 +179,11 @@ const char *sim_command_open(struct sim *sim, struct buffer *body, unsigned numb
     codec_write_array(body, questions);
     for (uint32_t i = 0; i < questions; i++) {
         (void)snprintf(name, sizeof name, "q%u", i);
-        if ((i > 0 || questions == 1) && sim_command_options(sim, body, name, early, &agenda)) {
+        if (sim_command_options(sim, body, name, early, &agenda)) {
             continue;
         }
         const struct sim_proposal *proposal =
-            i == 0 && draw(sim, 4) != 0 ? sim_agenda_add(sim, &agenda) : NULL;
+            draw(sim, i == 0 ? 4 : 2) != 0 ? sim_agenda_add(sim, &agenda) : NULL;
         codec_write_map(body, proposal != NULL ? 4 : 3);
         if (proposal != NULL) {
             pair(body, "proposal", proposal->id);

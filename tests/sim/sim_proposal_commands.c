@@ -26,7 +26,7 @@ const struct sim_proposal *sim_proposal_choose(struct sim *sim,
         return NULL;
     }
     uint64_t first = draw(sim, model->proposal_count);
-    bool any = draw(sim, 25) == 0;
+    bool any = draw(sim, 40) == 0;
     for (unsigned i = 0; i < model->proposal_count; i++) {
         const struct sim_proposal *proposal =
             &model->proposals[(first + i) % model->proposal_count];
@@ -37,11 +37,32 @@ const struct sim_proposal *sim_proposal_choose(struct sim *sim,
     return NULL;
 }
 
+/* Returns true if the proposal can be put to the vote, and an earlier vote matters to that. */
+static bool has_history(const struct sim_proposal *proposal)
+{
+    return sim_proposal_may_be_asked(proposal) &&
+           (proposal->stage == SIM_REJECTED ||
+            (proposal->replaces != NULL && sim_proposal_in_force(proposal->replaces)));
+}
+
+static bool is_on(const struct sim_agenda *agenda, const struct sim_proposal *proposal)
+{
+    bool found = false;
+    for (unsigned i = 0; i < agenda->count; i++) {
+        found = found || agenda->items[i] == proposal;
+    }
+    return found;
+}
+
 const struct sim_proposal *sim_agenda_add(struct sim *sim, struct sim_agenda *agenda)
 {
-    const struct sim_proposal *proposal = sim_proposal_choose(sim, sim_proposal_may_be_asked);
-    for (unsigned i = 0; i < agenda->count && proposal != NULL; i++) {
-        proposal = agenda->items[i] == proposal && draw(sim, 25) != 0 ? NULL : proposal;
+    /* Few proposals have a history within a run, so they come first. */
+    const struct sim_proposal *proposal = sim_proposal_choose(sim, has_history);
+    if (proposal == NULL || is_on(agenda, proposal)) {
+        proposal = sim_proposal_choose(sim, sim_proposal_may_be_asked);
+    }
+    if (is_on(agenda, proposal) && draw(sim, 25) != 0) {
+        return NULL;
     }
     if (proposal != NULL) {
         agenda->items[agenda->count++] = proposal;
