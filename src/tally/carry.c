@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 
 #include "base/assert.h"
+#include "base/mutant.h"
 
 static bool has_visited(const uint32_t *line, uint32_t count, uint32_t voter)
 {
@@ -29,7 +30,7 @@ enum carry_result carry_follow(const struct carry_voter *voters, uint32_t from, 
         if (to == CARRY_TO_NOBODY) {
             return CARRY_NO_BALLOT;
         }
-        if (count > steps) {
+        if (count > (MUTANT(242) ? 1 : steps)) {
             return CARRY_TOO_FAR;
         }
         if (to == CARRY_TO_OUTSIDE) {

@@ -257,7 +257,8 @@ void tally_decide_gates(const struct tally_parts *parts, const struct tally_rule
     ASSERT(roll->heads <= LIMIT_MEMBERS && roll->weight <= ROLL_WEIGHT_MAX);
     *verdict = (struct tally_verdict){0};
     struct tally whole = whole_of(parts);
-    decide_quorum(parts->carried_in_quorum ? &whole : parts->cast, rule, roll, verdict);
+    decide_quorum(parts->carried_in_quorum || MUTANT(244) ? &whole : parts->cast, rule, roll,
+                  verdict);
     decide_veto(parts->cast, rule, roll, verdict);
     decide_experts(parts->cast, rule, roll, verdict);
 }

@@ -1,4 +1,5 @@
 /* The commands delegation.set and delegation.end. */
+#include "base/mutant.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
@@ -81,7 +82,8 @@ static enum conclave_code check_closing(struct model_context *context)
         if (code != CONCLAVE_OK) {
             return code;
         }
-        if (now_ms > poll->closes_at_ms) { /* otherwise it is due because it is settled */
+        /* Otherwise the poll is due because it is settled. */
+        if (now_ms > poll->closes_at_ms && !MUTANT(245)) {
             return refuse(context, REFUSAL_DELEGATION_LATE, .poll = poll->id);
         }
     }

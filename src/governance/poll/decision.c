@@ -1,6 +1,7 @@
 /* See decision.h. */
 #include "governance/poll/decision.h"
 
+#include "base/mutant.h"
 #include "base/state_version.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
@@ -123,7 +124,8 @@ static enum tally_outcome outcome_of_option(const struct contest_result *result,
     for (uint32_t i = 0; i < result->leader_count; i++) {
         leads = leads || result->leaders[i] == option;
     }
-    return leads || outcome == TALLY_FAILED || !tally_decides(outcome) ? outcome : TALLY_TIED;
+    bool for_all = (outcome == TALLY_FAILED && !MUTANT(247)) || !tally_decides(outcome);
+    return leads || for_all || MUTANT(246) ? outcome : TALLY_TIED;
 }
 
 /* Updates the proposal of a question or an option, and the proposals that it replaces. */
@@ -138,7 +140,8 @@ static enum conclave_code settle_proposal(struct model_context *context, const s
     if (code == CONCLAVE_OK) {
         code = in_force_decided(context, poll, question, outcome);
     }
-    return code == CONCLAVE_OK ? replace_settle(context, poll, question, outcome) : code;
+    bool settles = !MUTANT(249) || question->option_count == 0;
+    return code == CONCLAVE_OK && settles ? replace_settle(context, poll, question, outcome) : code;
 }
 
 static enum conclave_code decide(struct model_context *context, const struct poll *poll, uint32_t i,

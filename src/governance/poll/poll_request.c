@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "base/mutant.h"
 #include "base/state_version.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_possible.h"
@@ -51,14 +52,14 @@ static enum conclave_code draft(struct model_context *context, const struct poll
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (request->classes != NULL) {
+    if (request->classes != NULL && !MUTANT(250)) {
         poll->electorate = *request->classes;
     }
     if (envelope_label_valid(request->category)) {
         poll->category = request->category;
     }
     poll->delegation_steps = request->delegation_steps;
-    poll->delegation_quorum = request->delegation_quorum;
+    poll->delegation_quorum = request->delegation_quorum && !MUTANT(251);
     poll->id = id;
     poll->title = poll->questions[0].title;
     code = poll_draft_roll(context, poll, roll);

@@ -1,6 +1,7 @@
 /* See poll_subjects.h. */
 #include "governance/poll/poll_subjects.h"
 
+#include "base/mutant.h"
 #include "governance/poll/decision.h"
 
 bool poll_next_option(const struct poll *poll, const struct poll_question *asked, uint32_t *option,
@@ -111,7 +112,7 @@ enum conclave_code poll_may_ask_again(struct kv_transaction *transaction,
 {
     uint32_t number;
     *may = false;
-    if (proposal->stage != PROPOSAL_REJECTED) {
+    if (proposal->stage != PROPOSAL_REJECTED || MUTANT(248)) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = poll_find(transaction, proposal->poll, &number);

@@ -134,7 +134,7 @@ static enum conclave_code passed(struct travel *travel)
     bool over = journey->state == JOURNEY_DONE || journey->state == JOURNEY_WITHDRAWN;
     bool is_there = journey->state == JOURNEY_ACTIVE && journey->step >= next;
     enum conclave_code code = travel_admit(travel);
-    if (code != CONCLAVE_OK || over || is_there) {
+    if (code != CONCLAVE_OK || over || is_there || (MUTANT(252) && journey->kind != STEP_VOTE)) {
         return code;
     }
     enum step_end end = journey->kind == STEP_VOTE ? END_DONE : END_DECIDED;
