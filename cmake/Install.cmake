@@ -68,10 +68,12 @@ install(CODE "
     set(DIRECTORY conclave/%i)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclaved.service\"
         \"${PROJECT_BINARY_DIR}/conclaved@.service\" @ONLY)
+    configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-backup.service\"
+        \"${PROJECT_BINARY_DIR}/conclave-backup.service\" @ONLY)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-web.service\"
         \"${PROJECT_BINARY_DIR}/conclave-web.service\" @ONLY)" COMPONENT runtime)
 install(FILES "${PROJECT_BINARY_DIR}/conclaved.service" "${PROJECT_BINARY_DIR}/conclaved@.service"
-    "${PROJECT_BINARY_DIR}/conclave-web.service"
+    "${PROJECT_BINARY_DIR}/conclave-web.service" "${PROJECT_BINARY_DIR}/conclave-backup.service" cluster/conclave-backup.timer
     DESTINATION lib/systemd/system COMPONENT runtime)
 install(FILES cluster/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
     COMPONENT runtime)

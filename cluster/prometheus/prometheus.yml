@@ -11,3 +11,7 @@ scrape_configs:
   # - job_name: conclave-web
   #   static_configs:
   #     - targets: ['127.0.0.1:8081']
+  # The node exporter of the machine that runs conclave-backup.timer:
+  # - job_name: conclave-backup
+  #   static_configs:
+  #     - targets: ['127.0.0.1:9100']

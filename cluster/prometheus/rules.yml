@@ -4,10 +4,11 @@
 #   warning   latency 50 % above the usual one; any resource more than 85 % used
 #   info      a poll is closed too late
 #
-# Certificates are not in the charter. Their alerts are a warning 30 days before the expiry, and critical 7 days before.
+# Certificates and backups are not in the charter. For a certificate there is a warning 30 days before the expiry, and a critical alert 7
+# days before. A backup that cannot be restored is critical, and one that is missing or two days old is a warning.
 #
 # Nodes are scraped under one job for each cluster, with the label job="conclave" (prometheus.yml here). docs/OPERATIONS.md has what to do
-# about each alert, under its name. `promtool check rules` and `promtool test rules rules_test.yml rules_slow_test.yml` check this file.
+# about each alert, under its name. `promtool check rules` and `promtool test rules rules_*test.yml` check this file.
 groups:
   - name: conclave-records
     rules:
@@ -119,6 +120,29 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations: *certificate
+
+      # These metrics come from `conclave backup verify --metrics`. A backup with the status 8 can be restored.
+      - alert: ConclaveBackupBad
+        expr: conclave_backup_verify_status != 0 != 8
+        labels: { severity: critical }
+        annotations:
+          summary: 'The backup on {{ $labels.instance }} fails its verification with status {{ $value }}'
+          description: '`conclave restore` would refuse it. `journalctl -u conclave-backup` says why.'
+
+      - alert: ConclaveBackupOld
+        expr: time() - (conclave_backup_saved_timestamp_seconds > 0) > 2 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: 'The verified backup on {{ $labels.instance }} is {{ $value | humanizeDuration }} old'
+          description: The nightly backup fails, or does not run. `journalctl -u conclave-backup` says why.
+
+      - alert: ConclaveBackupMissing
+        expr: count by (job) (up{job="conclave"}) unless on () conclave_backup_verify_status
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: No backup is being verified
+          description: Enable conclave-backup.timer, and let Prometheus scrape its metrics.
 
       - alert: ConclaveSeatTaken
         expr: max by (job) (increase(conclave_seats_taken_total[15m])) > 0

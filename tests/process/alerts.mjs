@@ -11,7 +11,7 @@ import { Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 
 const directory = path.join(sourceDirectory, 'cluster/prometheus');
 const rules = fs.readFileSync(path.join(directory, 'rules.yml'), 'utf8');
-const invented = ['rules_test.yml', 'rules_slow_test.yml']; // the quick one first
+const invented = ['rules_test.yml', 'rules_backup_test.yml', 'rules_slow_test.yml']; // the slow one last
 
 function freePort() {
   return new Promise((resolve) => {
@@ -43,6 +43,7 @@ test('promtool accepts the syntax, and thresholds hold on both sides', { timeout
     ['offset_seconds) > 0.5', 'offset_seconds) > 0.7'], ['offset_seconds) > 0.5', 'offset_seconds) > 0.3'],
     ['offset_seconds) > 0.5\n        for: 5m', 'offset_seconds) > 0.5\n        for: 6m'],
     ['< 30 * 86400', '< 31 * 86400'], ['< 30 * 86400', '< 29 * 86400'], ['< 7 * 86400', '< 8 * 86400'], ['< 7 * 86400', '< 6 * 86400'],
+    ['> 2 * 86400', '> 3 * 86400'], ['> 2 * 86400', '> 1 * 86400'],
   ];
   for (const [from, to] of changes) {
     assert.ok(rules.includes(from), from);

@@ -121,7 +121,7 @@ _conclave() {
     certs/show) options+=" --days" ;;
     backup) words="save inspect verify" ;;
     backup/save) options+=" --incremental --fast --force" ;;
-    backup/verify) options+=" --cluster" ;;
+    backup/verify) options+=" --cluster --metrics" ;;
     restore) options+=" --node --out --name --tls --cluster --despite-entry" ;;
     receipt) options+=" --index --position --request --pending --out --cluster" ;;
     verify) options+=" --export --cluster --public-key --chair-key" ;;

@@ -420,6 +420,7 @@ complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_sub
 complete -c conclave -n '__fish_seen_subcommand_from backup' -a inspect -d 'Show the contents of a backup: the last entry, its time, and the number of commands'
 complete -c conclave -n '__fish_seen_subcommand_from backup' -a verify -d 'Verify a backup without a server: every byte, signature, decision and root'
 complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_subcommand_from verify' -l cluster -x -d 'The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER)'
+complete -c conclave -n '__fish_seen_subcommand_from backup; and __fish_seen_subcommand_from verify' -l metrics -rF -d 'Write the result to FILE as metrics for Prometheus, also if it is bad'
 complete -c conclave -n __fish_use_subcommand -a restore -d 'Create a cluster from a backup'
 complete -c conclave -n '__fish_seen_subcommand_from restore' -l node -x -d 'A node\'s id, its address for other nodes and its address for clients; repeat for each node'
 complete -c conclave -n '__fish_seen_subcommand_from restore' -l out -x -d 'The directory for the files; created if it does not exist'

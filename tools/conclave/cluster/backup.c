@@ -1,8 +1,11 @@
 /* conclave backup: saves the whole log to a file, and inspects and verifies such files. */
 #include "cluster/backup.h"
 
+#include <inttypes.h>
+
 #include "backup/backup_source.h"
 #include "frame/commands.h"
+#include "frame/out_file.h"
 #include "frame/progress.h"
 #include "proof/record_ask.h"
 #include "proof/verify_export.h"
@@ -29,23 +32,52 @@ int backup_check(struct cli *cli, const char *path)
     return code == CONCLAVE_OK ? 0 : cli_error(cli, code, hint, "%s: %s", path, error.text);
 }
 
+/* Writes the result of a verification in the text format of Prometheus. `taken_ms` is 0 if the
+ * backup was not proven. */
+static int write_metrics(struct cli *cli, const char *path, int verify_status, uint64_t taken_ms)
+{
+    char text[512];
+    int size =
+        snprintf(text, sizeof text,
+                 "# HELP conclave_backup_verify_status The exit status of conclave backup verify.\n"
+                 "# TYPE conclave_backup_verify_status gauge\n"
+                 "conclave_backup_verify_status %d\n"
+                 "# HELP conclave_backup_saved_timestamp_seconds When the verified backup was "
+                 "saved; 0 if it is not proven.\n"
+                 "# TYPE conclave_backup_saved_timestamp_seconds gauge\n"
+                 "conclave_backup_saved_timestamp_seconds %" PRIu64 "\n",
+                 verify_status, taken_ms / 1000);
+    ASSERT(size > 0 && (size_t)size < sizeof text);
+    return out_file_write(cli, path, slice_of(text, (size_t)size), NULL);
+}
+
 static int run_verify(struct cli *cli)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    struct verify_wish wish = {.path = args_word(&cli->args, 0), .first_receipt = 1};
+    uint64_t taken_ms = 0;
+    const char *metrics = args_text(&cli->args, "metrics");
+    struct verify_wish wish = {
+        .path = args_word(&cli->args, 0), .first_receipt = 1, .taken_ms = &taken_ms};
     int status = record_named_cluster(cli, cluster_id, &named);
     if (status == 0) {
         status = backup_check(cli, wish.path);
     }
     wish.cluster_id = named ? cluster_id : NULL;
-    return status == 0 ? verify_export(cli, &wish) : status;
+    if (status == 0) {
+        status = verify_export(cli, &wish);
+    }
+    int written = metrics == NULL ? 0 : write_metrics(cli, metrics, status, taken_ms);
+    return written != 0 && (status == 0 || status == VERIFY_IN_PART) ? written : status;
 }
 
 static const struct args_option verify_options[] = {
     {.name = "cluster",
      .argument = "ID",
      .help = "The id of the expected cluster, 32 hex digits (CONCLAVE_CLUSTER)"},
+    {.name = "metrics",
+     .argument = "FILE",
+     .help = "Write the result to FILE as metrics for Prometheus, also if it is bad"},
     ARGS_END};
 
 static const struct command backup_commands[] = {
@@ -86,7 +118,7 @@ static const struct command backup_commands[] = {
      .run = backup_run_inspect},
     {.verb = "verify",
      .summary = "Verify a backup without a server: every byte, signature, decision and root",
-     .usage = "FILE|DIR [RECEIPT ...] [--cluster ID]",
+     .usage = "FILE|DIR [RECEIPT ...] [--cluster ID] [--metrics FILE]",
      .details =
          "Checks the checksum, and then everything that `conclave verify --export` checks: the "
          "signature and decision of every command, a recount of every poll, and the Merkle tree "

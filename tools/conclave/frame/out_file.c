@@ -28,7 +28,7 @@ int out_file_write(struct cli *cli, const char *path, struct slice text, bool *c
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be read: %s", path, strerror(errno));
     }
     if (exists && !S_ISREG(file.st_mode)) {
-        return cli_usage(cli, "--out %s: not a regular file", path);
+        return cli_usage(cli, "%s: not a regular file", path);
     }
     if (changed != NULL) {
         *changed = !exists || !has_contents(path, text);

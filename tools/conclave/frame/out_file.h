@@ -1,4 +1,4 @@
-/* Writes the files that users name with --out. */
+/* Writes the files that users name with --out or --metrics. */
 #ifndef CONCLAVE_OUT_FILE_H
 #define CONCLAVE_OUT_FILE_H
 

@@ -29,6 +29,7 @@ struct verify_wish {
     int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,
                   void *context);
     void *context;
+    uint64_t *taken_ms; /* if the proof holds, gets the time at which a backup was saved; or NULL */
 };
 
 /* Verifies an export or a backup, and compares it with the receipts. Prints the result. Returns the
