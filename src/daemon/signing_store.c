@@ -12,6 +12,7 @@
 #include "base/file_owner.h"
 #include "base/log_repeat.h"
 #include "daemon/mirrored_file.h"
+#include "daemon/start_note.h"
 
 #define KEPT_BYTES_MAX (64u * 1024u)
 #define KEPT_NAME      "checkpoint"
@@ -69,16 +70,15 @@ enum conclave_code signing_store_check_key(const struct config *config,
                                                              : refuse_unread_key(error, path, code);
 }
 
-/* Finds the key file: the file that node_key names, else the file beside the data directory, where
- * `conclave init` writes it, else the file in the data directory. */
-static void find_key(const struct signing_store *signing_store, const struct config *config,
-                     char path[SIGNING_STORE_PATH_BYTES])
+void signing_store_find_key(const struct config *config, char path[SIGNING_STORE_PATH_BYTES])
 {
+    ASSERT(config != NULL && path != NULL);
+    const char *data_dir = settings_text(&config->settings, SETTING_DATA_DIR);
     const char *set = settings_text(&config->settings, SETTING_NODE_KEY);
-    (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s%s",
-                   set[0] != '\0' ? set : signing_store->directory, set[0] != '\0' ? "" : ".key");
+    (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s%s", set[0] != '\0' ? set : data_dir,
+                   set[0] != '\0' ? "" : ".key");
     if (set[0] == '\0' && access(path, F_OK) != 0) {
-        (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s/" KEY_NAME, signing_store->directory);
+        (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s/" KEY_NAME, data_dir);
     }
 }
 
@@ -119,7 +119,7 @@ static enum conclave_code load_key(struct signing_store *signing_store, const st
      * later. A node whose log was lost may have a ticket too. */
     bool joins = config->join != NULL && storage->identity.votes_after == 0;
     bool later = node == NULL && (genesis->node_count > 0 || joins);
-    find_key(signing_store, config, path);
+    signing_store_find_key(config, path);
     enum conclave_code code = auth_key_load(path, owner, &signing_store->key);
     if (code == CONCLAVE_NOT_FOUND && later) {
         code = make_key(signing_store, config, path);
@@ -229,7 +229,13 @@ enum conclave_code signing_store_open(struct signing_store *signing_store, uv_lo
         return CONCLAVE_NO_MEMORY;
     }
     enum conclave_code code = load_key(signing_store, config, storage, error);
-    return code == CONCLAVE_OK ? read_file(signing_store, error) : code;
+    if (code == CONCLAVE_OK) {
+        code = read_file(signing_store, error);
+    }
+    if (code == CONCLAVE_OK && genesis_file_find(&storage->genesis, config->node_id) != NULL) {
+        start_note_keep(config, storage->identity.cluster_id);
+    }
+    return code;
 }
 
 void signing_store_close(struct signing_store *signing_store)

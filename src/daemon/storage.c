@@ -13,6 +13,7 @@
 #include "daemon/join_file.h"
 #include "daemon/log_replace.h"
 #include "daemon/restore_log.h"
+#include "daemon/start_note.h"
 #include "daemon/state_trust.h"
 #include "kv/kv_lmdb.h"
 #include "log/log_journal.h"
@@ -97,7 +98,10 @@ static enum conclave_code bootstrap(const struct config *config, struct storage 
 {
     struct codec_error why = {.text = ""};
     struct slice command = buffer_slice(&genesis->command);
-    enum conclave_code code = CONCLAVE_OK;
+    enum conclave_code code = start_note_check(config, genesis->cluster_id, error);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     if (genesis->restores) {
         code = restore_log(config, storage, genesis, error);
         return code == CONCLAVE_OK ? replica_identity(storage->log, &storage->identity) : code;

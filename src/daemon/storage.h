@@ -26,9 +26,9 @@ struct storage {
  * the same genesis is used unchanged. With config->join, initialises an empty directory for a node
  * that joins.
  *
- * Errors, with `error` set for users: CONFIG (no data and no bootstrap, or the data of another
- * cluster or node), BUSY (in use), IO, CORRUPT, DISK_FULL, NO_MEMORY. After CORRUPT with a lost log
- * in storage->node_file, call lost_log_wait and then this function again. */
+ * Errors, with `error` set for users: CONFIG (no data and no bootstrap, a second bootstrap, or the
+ * data of another cluster or node), BUSY (in use), IO, CORRUPT, DISK_FULL, NO_MEMORY. After CORRUPT
+ * with a lost log in storage->node_file, call lost_log_wait and then this function again. */
 enum conclave_code storage_open(const struct config *config, struct storage *storage,
                                 struct settings_error *error) MUST_USE;
 

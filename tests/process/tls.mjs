@@ -240,6 +240,7 @@ test('three nodes with TLS', { timeout: 1_500_000 }, async (t) => {
   await t.test('a wiped disk is refused', async () => {
     await cluster.local('stop', '3');
     fs.renameSync(disk, kept);
+    fs.rmSync(path.join(cluster.data, 'started'), { recursive: true }); // with its start note, the node would not even start
     startNode(cluster, 3, '--bootstrap', path.join(cluster.data, 'genesis'));
     await refused(/node 3 had another disk: one that was wiped or replaced has forgotten its votes/);
     await putBack();
