@@ -47,6 +47,9 @@ conclave_layer(audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
+conclave_layer(history
+    DEPENDS conclave_audit conclave_record conclave_json conclave_client conclave_codec conclave_base
+            PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(mcp DEPENDS conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(fetch DEPENDS conclave_base ${CMAKE_DL_LIBS})
 conclave_layer(calendar DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})

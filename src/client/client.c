@@ -114,6 +114,9 @@ void conclave_close(struct conclave_client *client)
     for (size_t i = 0; i < client->endpoint_count; i++) {
         client_connection_close(&client->endpoints[i].connection);
     }
+    if (client->guard.close != NULL) {
+        client->guard.close(client->guard.context);
+    }
     client_connection_close(&client->watch);
     buffer_close(&client->command);
     buffer_close(&client->ballot);

@@ -12,6 +12,7 @@
 #include <conclave/client.h>
 #include <conclave/limits.h>
 
+#include "client/guard.h"
 #include "client/rpc.h"
 #include "client/time.h"
 
@@ -65,14 +66,16 @@ struct conclave_client {
     size_t watch_endpoint;
     struct client_connection watch;
     struct client_follow follow;
+    struct client_guard guard;
     int interrupt; /* an eventfd; readable after conclave_interrupt */
 };
 
 /* One request that may be tried at several endpoints. */
 struct client_call {
-    const char *method;
+    const char *method;  /* NULL: only the guard runs */
     struct slice params; /* packed map */
     bool command;        /* a command, which a node may have decided even if no answer came */
+    bool guarded;        /* sent only to a node that has passed the client's guard */
     uint64_t deadline_ms;
 };
 
@@ -86,6 +89,10 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
 void client_try(struct conclave_client *client, struct client_endpoint *endpoint,
                 struct client_connection *connection, const struct client_call *call,
                 uint64_t wait_ms, struct client_rpc_outcome *outcome);
+
+/* Runs the client's guard on the connection of an endpoint, for at most `wait_ms`. */
+void client_guard_try(struct conclave_client *client, struct client_endpoint *endpoint,
+                      uint64_t wait_ms, struct client_rpc_outcome *outcome);
 
 /* Returns true if the client has an identity to prove. Asks the caller of the library (`identify`)
  * once. */

@@ -44,6 +44,7 @@ void client_connection_close(struct client_connection *connection)
     tls_close(connection->tls);
     connection->tls = NULL;
     connection->answered = false;
+    connection->checked = false;
     buffer_close(&connection->output);
     buffer_init(&connection->output, OUTPUT_BYTES_MAX);
     connection->consumed = 0;

@@ -27,6 +27,7 @@ struct client_connection {
     struct tls *tls;      /* NULL: no TLS */
     struct buffer output; /* encrypted bytes to send */
     bool answered;        /* the node has answered at least once */
+    bool checked;         /* the node has passed the guard (guard.h) */
     bool distrusted;      /* a certificate of the node or of the client was refused */
     bool unread;          /* the last failure was before the node read any request */
     struct buffer input;

@@ -32,6 +32,9 @@ struct seen {
     size_t distrusted;          /* refused certificates in a row */
     uint64_t backoff_ms;
     uint64_t retry_after_ms; /* delay that a rate-limited answer asked for */
+    /* the first node that the guard refused, and why; NULL: none */
+    const struct client_endpoint *forked;
+    struct client_rpc_outcome fork;
 };
 
 bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes)
@@ -161,6 +164,14 @@ static bool judge(const struct conclave_client *client, const struct client_call
         seen->taken = seen->taken || outcome->sent_any;
         return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
     }
+    if (outcome->code == CONCLAVE_FORK) {
+        /* Try the other nodes, so that a single one cannot stop the client. */
+        if (seen->forked == NULL) {
+            seen->forked = &client->endpoints[client->current];
+            seen->fork = *outcome;
+        }
+        return false;
+    }
     if (means_not_taken(outcome->code)) {
         seen->refused = outcome->code;
         seen->retry_after_ms = outcome->retry_after_ms;
@@ -229,6 +240,11 @@ static bool is_hopeless(const struct conclave_client *client, const struct seen 
 static enum conclave_code give_up(struct conclave_client *client, const struct client_call *call,
                                   const struct seen *seen)
 {
+    if (seen->forked != NULL) {
+        return client_fail(client,
+                           seen->taken && call->command ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_FORK,
+                           seen->forked->address.text, seen->fork.message);
+    }
     enum conclave_code code = CONCLAVE_UNREACHABLE;
     const char *what = "no node could be reached";
     if (is_hopeless(client, seen)) {
@@ -288,6 +304,25 @@ static uint64_t try_ms(const struct conclave_client *client, const struct client
     return (share_ms < TRY_LEAST_MS ? TRY_LEAST_MS : share_ms) + ANSWER_GRACE_MS;
 }
 
+/* Tries the current endpoint, after the guard if the call needs it. */
+static void try_current(struct conclave_client *client, const struct client_call *call,
+                        uint64_t wait_ms, struct client_rpc_outcome *outcome)
+{
+    struct client_endpoint *endpoint = &client->endpoints[client->current];
+    if (call->guarded) {
+        client_connection_check(&endpoint->connection);
+    }
+    if (call->guarded && (call->method == NULL || !endpoint->connection.checked)) {
+        client_guard_try(client, endpoint, wait_ms, outcome);
+        if (outcome->code != CONCLAVE_OK || call->method == NULL) {
+            return;
+        }
+        uint64_t now_ms = client_now_ms();
+        wait_ms = least(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
+    }
+    client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
+}
+
 enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,
                               struct slice *result)
 {
@@ -310,9 +345,9 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         }
         struct client_endpoint *endpoint = &client->endpoints[client->current];
         struct client_rpc_outcome outcome;
-        client_try(client, endpoint, &endpoint->connection, call,
-                   least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms),
-                   &outcome);
+        try_current(client, call,
+                    least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms),
+                    &outcome);
         if (judge(client, call, &outcome, &seen)) {
             if (outcome.code != CONCLAVE_OK) {
                 return final_answer(client, call, &seen, endpoint, &outcome);
@@ -329,6 +364,9 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         client->current = (client->current + 1) % client->endpoint_count;
         seen.failures++;
         if (seen.failures % client->endpoint_count == 0) {
+            if (seen.forked != NULL) {
+                return give_up(client, call, &seen);
+            }
             back_off(client, &seen, call->deadline_ms);
         }
     }

@@ -99,6 +99,12 @@ done:
     return rv;
 }
 
+static bool is_guarded(const struct conclave_client *client, struct slice command)
+{
+    return client->guard.check != NULL &&
+           !slice_is_text(envelope_kind(command), "cluster.set-aside");
+}
+
 /* Sends a signed command until a node answers or the deadline passes. */
 static enum conclave_code submit_until(struct conclave_client *client, struct slice command,
                                        uint64_t deadline_ms, struct conclave_bytes *reply)
@@ -116,6 +122,7 @@ static enum conclave_code submit_until(struct conclave_client *client, struct sl
     const struct client_call call = {.method = "submit",
                                      .params = buffer_slice(&params),
                                      .command = true,
+                                     .guarded = is_guarded(client, command),
                                      .deadline_ms = deadline_ms};
     struct slice packed;
     rv = client_run(client, &call, &packed);

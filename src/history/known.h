@@ -1,0 +1,53 @@
+/* The checkpoints that a client knows, and their files in the directory of a cluster:
+ *
+ *   .checkpoint                                  the remembered checkpoint, as a receipt
+ *   <poll>.<member>.<index>-<...>.tlog-proof     receipts, which the command line writes
+ *   fork-<size>-<root>.txt                       evidence that this checkpoint was contradicted
+ */
+#ifndef HISTORY_KNOWN_H
+#define HISTORY_KNOWN_H
+
+#include <limits.h>
+
+#include "audit/receipt.h"
+
+#define KNOWN_RECEIPT_SUFFIX ".tlog-proof"
+
+/* A verified final checkpoint. */
+struct known {
+    uint64_t size; /* 0: none */
+    struct merkle_hash root;
+    struct buffer receipt; /* the text that proves it */
+};
+
+/* A cluster, and the place of its files. */
+struct known_cluster {
+    uint8_t id[AUTH_CLUSTER_ID_BYTES];
+    const uint8_t *chair_key; /* as for audit_receipt_open_with */
+    char directory[PATH_MAX]; /* "": there are no files */
+};
+
+void known_init(struct known *known);
+void known_close(struct known *known);
+
+/* Copies a checkpoint. `to` has none afterwards if there is no memory. */
+void known_copy(struct known *to, const struct known *from);
+
+/* Takes the checkpoint of a receipt. `known` has none afterwards if the receipt is not valid. */
+void known_take(struct known *known, const struct known_cluster *cluster, struct slice receipt);
+
+/* Read the remembered checkpoint, or that of the receipt with the highest log index. A file that is
+ * missing or not valid proves nothing, and `known` has no checkpoint then. */
+void known_read_remembered(struct known *known, const struct known_cluster *cluster);
+void known_read_newest_receipt(struct known *known, const struct known_cluster *cluster);
+
+/* Stores the remembered checkpoint. Returns false on failure, with errno set. */
+bool known_remember(const struct known *known, const struct known_cluster *cluster) MUST_USE;
+
+/* Stores the evidence of a fork, unless there is some for `before` already. `now` may have no
+ * checkpoint. Sets `path` to the file. Returns false on failure, with errno set. */
+bool known_keep_evidence(const struct known *before, const struct known *now,
+                         const struct known_cluster *cluster, const char *sentence,
+                         char path[PATH_MAX]) MUST_USE;
+
+#endif
