@@ -10,7 +10,7 @@ import path from 'node:path';
 import { createRequire } from 'node:module';
 import test from 'node:test';
 import { parsed, sealed } from './support/changes.mjs';
-import { binaryDirectory, Cluster, inParallel, run, sourceDirectory, until } from './support/cluster.mjs';
+import { binaryDirectory, Cluster, inParallel, run, sourceDirectory, until, visibleFiles } from './support/cluster.mjs';
 import { ask, Node } from './support/node.mjs';
 import { commandsOf, lastEntryWithin, recountYesNo, withoutCopies } from './support/recount.mjs';
 
@@ -325,7 +325,7 @@ test('a backup under load, all nodes destroyed, and the cluster restored', { tim
       cluster.json(['vote', 'load', `q=${choices[i % 3]}`, '--yes'], { ...newCluster, key: voter.key }));
     assert.equal(voted.length, 30);
     await conclave(0, ['vote', 'load', 'q=yes', '--yes'], { ...newCluster, key: voters[0].key, environment: { CONCLAVE_RECEIPTS: directory('receipts') } });
-    const [receipt] = fs.readdirSync(directory(`receipts/${newId}`));
+    const [receipt] = visibleFiles(directory(`receipts/${newId}`));
     await conclave(0, ['verify', directory(`receipts/${newId}/${receipt}`), '--cluster', newId]);
     await conclave(0, ['poll', 'close', 'load'], newCluster);
 

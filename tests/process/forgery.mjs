@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
-import { Cluster, binaryDirectory, run, until } from './support/cluster.mjs';
+import { Cluster, binaryDirectory, run, until, visibleFiles } from './support/cluster.mjs';
 
 const forge = path.join(binaryDirectory, 'forge');
 
@@ -23,7 +23,7 @@ async function voted(t, closed) {
   }
   await until('the receipts', async () => (await cluster.conclave(['receipt', '--pending'], { environment: { CONCLAVE_RECEIPTS: held } })).status === 0);
   const { cluster: id } = await cluster.json(['cluster', 'show']);
-  const receipts = fs.readdirSync(path.join(held, id)).map((name) => path.join(held, id, name));
+  const receipts = visibleFiles(path.join(held, id)).map((name) => path.join(held, id, name));
   assert.equal(receipts.length, 2);
   if (closed) await cluster.json(['poll', 'close', 'one']);
   for (const node of [1, 2, 3]) await cluster.local('stop', String(node));

@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Client, decode } from './second-client/client.mjs';
-import { Cluster, binaryDirectory, until } from './support/cluster.mjs';
+import { Cluster, binaryDirectory, until, visibleFiles } from './support/cluster.mjs';
 import { commandsOf } from './support/recount.mjs';
 
 const NOBODY = '127.0.0.1:1'; // no node listens here, so a command that succeeds needs no server
@@ -94,7 +94,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
     }
     assert.equal(fs.statSync(receipt).mode & 0o777, 0o600);
     assert.equal(fs.statSync(directory).mode & 0o777, 0o700);
-    assert.deepEqual(fs.readdirSync(directory), [path.basename(receipt)]); // no pending receipt is left
+    assert.deepEqual(visibleFiles(directory), [path.basename(receipt)]); // no pending receipt is left
     const text = await until('a vote whose receipt comes with it', async () => {
       const voted = await cluster.conclave(['vote', 'lunch', 'pizza=no', '--timeout', '60s'], { key: ada, ...keeping });
       assert.equal(voted.status, 0, voted.error);
@@ -105,16 +105,16 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
   });
 
   await t.test('vote saves no receipt without the option', async () => {
-    const before = fs.readdirSync(directory).length;
+    const before = visibleFiles(directory).length;
     const replies = [
       await cluster.json(['vote', 'lunch', 'pizza=yes', '--no-receipt'], { key: ada, ...keeping }),
       await cluster.json(['vote', 'lunch', 'pizza=no'], { key: ada, environment: { CONCLAVE_RECEIPTS: 'off' } }),
     ];
     assert.deepEqual(replies.map((reply) => reply.receipt ?? null), [null, null]);
-    assert.equal(fs.readdirSync(directory).length, before);
+    assert.equal(visibleFiles(directory).length, before);
     const nowhere = await cluster.conclave(['vote', 'lunch', 'pizza=yes'], { key: ada, environment: { CONCLAVE_RECEIPTS: '/dev/null/x' } });
     assert.equal(nowhere.status, 0, 'a ballot is in, whatever becomes of its receipt');
-    assert.match(nowhere.error, /^conclave: no receipt is kept: \/dev\/null\/x\/.* cannot be written: /);
+    assert.match(nowhere.error, /^conclave: no receipt is kept: \/dev\/null\/x\/.* cannot be written: /m);
   });
 
   await t.test('the receipt of a refused command shows the reason', async () => {
@@ -188,7 +188,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
 
   await t.test('the audit finds all receipts in the log, and the witness cosigns it', async () => {
     const audit = await cluster.json(['audit', '--receipts', held, '--cluster', id]);
-    assert.equal(Number(audit.receipts), fs.readdirSync(directory).length);
+    assert.equal(Number(audit.receipts), visibleFiles(directory).length);
     assert.equal(Number(audit.contradicted), 0);
     const seen = await cluster.conclave(['witness', watching, '--once', '--name', 'w.example.org']);
     assert.equal(seen.status, 0, seen.error);
@@ -330,7 +330,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
   const rewrite = async (change) => {
     await cluster.local('down');
     for (const node of [1, 2, 3]) fs.rmSync(path.join(cluster.data, `node${node}`), { recursive: true });
-    fs.rmSync(path.join(cluster.data, 'bootstrapped'));
+    for (const note of ['bootstrapped', 'started']) fs.rmSync(path.join(cluster.data, note), { recursive: true });
     await cluster.local('up');
     await pad();
     const client = await Client.connect(cluster.endpoint(await cluster.leader()));
@@ -364,7 +364,7 @@ test('receipts, a witness and an audit', { timeout: 1_500_000 }, async (t) => {
     assert.equal(page.status, 1, page.out);
     t.diagnostic(page.out);
     const contradicted = page.out.split('\n').filter((line) => line.startsWith('contradicted '));
-    assert.equal(contradicted.length, fs.readdirSync(directory).length, 'each of them has a checkpoint of the other history');
+    assert.equal(contradicted.length, visibleFiles(directory).length, 'each of them has a checkpoint of the other history');
     assert.ok(page.out.includes(`leaf ${number} was ballot.cast by bob in the poll lunch, and the cluster now shows ballot.cast by bob in the poll dinner in its place; nodes `), page.out);
     assert.match(page.error, /^conclave: the cluster contradicts \d+ of \d+ receipts; the first: /);
 

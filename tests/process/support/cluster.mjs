@@ -45,6 +45,9 @@ export function run(file, args, { environment = {}, input = '', timeoutMs = 120_
   });
 }
 
+// Returns the names in a directory that `ls` shows. A directory of receipts also has the hidden file of the remembered checkpoint.
+export const visibleFiles = (directory) => fs.readdirSync(directory).filter((name) => !name.startsWith('.'));
+
 // Waits until `condition` (async) returns a true value. Fails after a long timeout, because a busy machine may need a minute for the work
 // of a second. Pauses between two calls for as long as a call took, and at least `restMs`, to leave the processor to the cluster.
 export async function until(what, condition, timeoutMs = 180_000, restMs = 20) {

@@ -294,16 +294,16 @@ static void report(struct agent *agent, const struct draft *draft, const struct 
     struct receipts_result kept;
     uint64_t number = convert_u64(json_object_get(reply, "result"), "ballot");
     receipts_keep_command(agent->cli, draft->poll, buffer_slice(&call->command), reply, &kept);
-    const char *receipt = kept.state == RECEIPTS_KEPT      ? "kept"
-                          : kept.state == RECEIPTS_PENDING ? "pending"
-                          : kept.state == RECEIPTS_REFUSED ? "refused"
-                                                           : "none";
+    const char *receipt = kept.state == RECEIPTS_KEPT || kept.state == RECEIPTS_FORK ? "kept"
+                          : kept.state == RECEIPTS_PENDING                           ? "pending"
+                          : kept.state == RECEIPTS_REFUSED                           ? "refused"
+                                                                                     : "none";
     json_t *hints = measure_reasons(agent, draft);
     result->value = json_pack("{s:s, s:I, s:b, s:b, s:o, s:s}", "poll", draft->poll, "ballot",
                               (json_int_t)number, "replaced", number > 1, "repeated",
                               call->is_repeated, "request", outbox_request(agent, call), "receipt",
                               receipt);
-    if (kept.state == RECEIPTS_REFUSED) {
+    if (kept.state == RECEIPTS_REFUSED || kept.state == RECEIPTS_FORK) {
         (void)json_object_set_new(result->value, "problem", json_string(kept.why));
     }
     if (json_array_size(hints) > 0) {

@@ -16,6 +16,7 @@
 #include "frame/saved_text.h"
 #include "frame/text.h"
 #include "json/convert.h"
+#include "proof/receipts.h"
 #include "schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
@@ -54,7 +55,16 @@ int session_open_client(struct cli *cli, const char *const *endpoints, size_t co
         return cli_error(cli, code, "an endpoint is HOST:PORT, such as 127.0.0.1:7201",
                          "the endpoint %s is not an address", failure.endpoint);
     }
-    return code == CONCLAVE_OK ? 0 : cli_error(cli, code, NULL, "%s", failure.message);
+    if (code != CONCLAVE_OK) {
+        return cli_error(cli, code, NULL, "%s", failure.message);
+    }
+    code = receipts_guard(cli, *client);
+    if (code != CONCLAVE_OK) {
+        conclave_close(*client);
+        *client = NULL;
+        return cli_error(cli, code, "", "the directory of receipts: %s", conclave_code_text(code));
+    }
+    return 0;
 }
 
 int session_connect(struct cli *cli)

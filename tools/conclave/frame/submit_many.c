@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "base/memory.h"
+#include "proof/receipts.h"
 
 #define PROGRESS_EVERY 500u
 
@@ -103,6 +104,12 @@ static void *send_commands(void *argument)
     if (conclave_open(&options, &client) != CONCLAVE_OK) {
         fail(sending, atomic_load(&sending->next), &failure);
         return NULL;
+    }
+    failure.code = receipts_guard(sending->cli, client);
+    if (failure.code != CONCLAVE_OK) {
+        (void)snprintf(failure.message, sizeof failure.message, "%s",
+                       conclave_code_text(failure.code));
+        fail(sending, atomic_load(&sending->next), &failure);
     }
     while (!atomic_load(&sending->stopped)) {
         size_t i = atomic_fetch_add(&sending->next, 1);

@@ -8,6 +8,7 @@
 #include "frame/commands.h"
 #include "frame/kept_file.h"
 #include "json/convert.h"
+#include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
 
@@ -67,14 +68,6 @@ static int take_command(struct cli *cli, struct body *params)
 
 /* --- One receipt --- */
 
-static int write_receipt(struct cli *cli, const char *path, const struct buffer *text)
-{
-    if (kept_file_write(path, buffer_slice(text)) != CONCLAVE_OK) {
-        return cli_error(cli, CONCLAVE_IO, "", "%s cannot be written: %s", path, strerror(errno));
-    }
-    return 0;
-}
-
 /* Chooses the receipt's file: the one in --out, or its name in the user's directory of receipts. */
 static int choose_path(struct cli *cli, const struct audit_receipt *proven,
                        char path[CLI_PATH_BYTES])
@@ -98,12 +91,60 @@ static int choose_path(struct cli *cli, const struct audit_receipt *proven,
     return size < 0 || size >= (int)CLI_PATH_BYTES ? cli_usage(cli, "the path is too long") : 0;
 }
 
+/* Prints the receipt in the file, which may be an older one for the same command. */
+static int print_file(struct cli *cli, const char *path, bool pinned)
+{
+    struct audit_receipt proven;
+    struct buffer text;
+    struct codec_error error = {.text = "out of memory"};
+    buffer_init(&text, RECEIPT_BYTES_MAX);
+    int status = session_read_file(cli, path, RECEIPT_BYTES_MAX, &text);
+    if (status == 0) {
+        enum conclave_code code =
+            audit_receipt_open_with(&proven, buffer_slice(&text), NULL, cli->chair_key, &error);
+        status = code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s: %s", path, error.text);
+    }
+    if (status == 0) {
+        const struct receipt_shown shown = {.path = path, .pinned = pinned};
+        receipt_print(&cli->output, &proven, &shown);
+        audit_receipt_close(&proven);
+    }
+    buffer_close(&text);
+    return status;
+}
+
+static int write_receipt(struct cli *cli, const struct audit_receipt *proven,
+                         const struct buffer *text, bool pinned)
+{
+    const struct receipt_file file = {proven, buffer_slice(text), cli->chair_key};
+    struct receipts_result result = {.state = RECEIPTS_NONE};
+    int status = choose_path(cli, proven, result.path);
+    if (status != 0) {
+        return status;
+    }
+    if (args_given(&cli->args, "out")) {
+        receipt_file_put(&file, &result);
+    } else {
+        receipt_file_keep(&file, &result);
+    }
+    if (result.state != RECEIPTS_KEPT) {
+        return cli_error(cli, result.state == RECEIPTS_FORK ? CONCLAVE_FORK : CONCLAVE_IO, NULL,
+                         "%s", result.why);
+    }
+    if (cli->output.quiet && !cli->output.json) {
+        return 0;
+    }
+    if (result.why[0] != '\0' && !cli->output.json) {
+        fprintf(cli->output.error, "conclave: %s\n", result.why);
+    }
+    return print_file(cli, result.path, pinned);
+}
+
 static int deliver(struct cli *cli, const struct buffer *text,
                    const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES], bool pinned)
 {
     struct audit_receipt proven;
     struct codec_error error = {.text = "out of memory"};
-    char path[CLI_PATH_BYTES];
     const char *out = args_text(&cli->args, "out");
     enum conclave_code code =
         audit_receipt_open_with(&proven, buffer_slice(text), cluster_id, cli->chair_key, &error);
@@ -115,12 +156,7 @@ static int deliver(struct cli *cli, const struct buffer *text,
         (void)fwrite(text->data, 1, text->size,
                      cli->output.file); /* the framework reports write errors */
     } else {
-        status = choose_path(cli, &proven, path);
-        status = status == 0 ? write_receipt(cli, path, text) : status;
-        if (status == 0 && (!cli->output.quiet || cli->output.json)) {
-            const struct receipt_shown shown = {.path = path, .pinned = pinned};
-            receipt_print(&cli->output, &proven, &shown);
-        }
+        status = write_receipt(cli, &proven, text, pinned);
     }
     audit_receipt_close(&proven);
     return status;
@@ -162,19 +198,21 @@ static int get_one(struct cli *cli, const struct body *params)
 /* --- Pending receipts --- */
 
 struct tally_of_pending {
-    size_t kept, pending, refused, gone;
+    size_t kept, pending, refused, gone, forks;
     json_t *list;
 };
 
 static void take_pending(struct cli *cli, const struct receipts_result *result, void *context)
 {
-    static const char *const states[] = {"none", "kept", "pending", "refused", "never decided"};
+    static const char *const states[] = {"none",    "kept",          "pending",
+                                         "refused", "never decided", "fork"};
     struct tally_of_pending *tally = context;
     const struct output *output = &cli->output;
     tally->kept += result->state == RECEIPTS_KEPT;
     tally->pending += result->state == RECEIPTS_PENDING;
     tally->refused += result->state == RECEIPTS_REFUSED;
     tally->gone += result->state == RECEIPTS_NEVER_CAME;
+    tally->forks += result->state == RECEIPTS_FORK;
     if (output->json) {
         (void)json_array_append_new(tally->list,
                                     json_pack("{s:s, s:s, s:s}", "state", states[result->state],
@@ -184,10 +222,11 @@ static void take_pending(struct cli *cli, const struct receipts_result *result, 
     if (output->quiet && result->state == RECEIPTS_KEPT) {
         return;
     }
+    bool bad = result->state == RECEIPTS_REFUSED || result->state == RECEIPTS_FORK;
     output_print(output,
-                 result->state == RECEIPTS_KEPT      ? OUTPUT_GOOD
-                 : result->state == RECEIPTS_REFUSED ? OUTPUT_BAD
-                                                     : OUTPUT_NOTICE,
+                 result->state == RECEIPTS_KEPT ? OUTPUT_GOOD
+                 : bad                          ? OUTPUT_BAD
+                                                : OUTPUT_NOTICE,
                  "%-9s ", states[result->state]);
     output_safe(output, OUTPUT_PLAIN, result->path);
     if (result->why[0] != '\0') {
@@ -213,6 +252,10 @@ static int get_pending(struct cli *cli)
         output_print(&cli->output, OUTPUT_PLAIN, "no receipt is pending\n");
     }
     json_decref(tally.list);
+    if (tally.forks > 0) {
+        return cli_error(cli, CONCLAVE_FORK, NULL, "the cluster contradicts " PLURAL_FORMAT,
+                         PLURAL(tally.forks, "earlier receipt", "earlier receipts"));
+    }
     if (tally.refused > 0) {
         return cli_error(cli, CONCLAVE_NOT_PROVEN,
                          "keep the pending files as evidence: they have the signed ballots",
@@ -267,7 +310,8 @@ static const struct command receipt_commands[] = {
          "is in the transparency log, and a checkpoint signed by a majority of the nodes. With it "
          "you can prove the result without a server (`conclave verify`), and check later that the "
          "log was not rewritten (`conclave audit`). Without MEMBER, the command gets the receipt "
-         "of your own ballot. It verifies each receipt before writing the file.\n\n"
+         "of your own ballot. It verifies each receipt before writing the file, and never "
+         "overwrites one.\n\n"
          "`conclave vote` keeps a receipt of each ballot in CONCLAVE_RECEIPTS, or in "
          "~/.local/share/conclave/receipts, with a directory for each cluster. A receipt that is "
          "not ready at once is pending. The next command gets it, or `conclave receipt --pending`. "

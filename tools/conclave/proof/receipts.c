@@ -12,7 +12,9 @@
 #include "base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/own_clock.h"
+#include "history/history.h"
 #include "json/convert.h"
+#include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 
 #define AGAIN_MS          100
@@ -71,6 +73,23 @@ enum conclave_code receipts_directory(const uint8_t cluster_id[AUTH_CLUSTER_ID_B
         snprintf(path, CLI_PATH_BYTES, "the path is too long");
     }
     return fits ? CONCLAVE_OK : CONCLAVE_USAGE;
+}
+
+static void warn(void *context, const char *message)
+{
+    const struct cli *cli = context;
+    if (!cli->output.json) { /* programs parse standard error as one object */
+        fprintf(cli->output.error, "conclave: %s\n", message);
+    }
+}
+
+enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client)
+{
+    ASSERT(cli != NULL && client != NULL);
+    char root[CLI_PATH_BYTES];
+    const struct history_options options = {
+        .root = root, .chair_key = cli->chair_key, .warn = warn, .context = cli};
+    return find_root(root) ? history_guard_own(&options, client) : CONCLAVE_OK;
 }
 
 void receipts_name(const struct audit_receipt *proven, char name[RECEIPTS_NAME_BYTES])
@@ -270,20 +289,21 @@ static bool never_came(struct cli *cli, const struct pending *pending)
     return absent;
 }
 
-static void keep_whole(const char *directory, const char *pending_path,
+static void keep_whole(const struct cli *cli, const char *directory, const char *pending_path,
                        const struct audit_receipt *proven, const struct buffer *text,
                        struct receipts_result *result)
 {
     char name[RECEIPTS_NAME_BYTES];
     receipts_name(proven, name);
-    if (!join(result->path, directory, name) ||
-        kept_file_write(result->path, buffer_slice(text)) != CONCLAVE_OK) {
-        result->state = RECEIPTS_PENDING;
-        snprintf(result->why, sizeof result->why, "%.200s cannot be written: %s", result->path,
-                 strerror(errno));
+    const struct receipt_file file = {proven, buffer_slice(text), cli->chair_key};
+    if (!join(result->path, directory, name)) {
+        snprintf(result->why, sizeof result->why, "its path is too long");
         return;
     }
-    result->state = RECEIPTS_KEPT;
+    receipt_file_keep(&file, result);
+    if (result->state == RECEIPTS_PENDING) {
+        return;
+    }
     (void)unlink(pending_path); /* if this fails, the next command gets the receipt again */
 }
 
@@ -316,7 +336,7 @@ static void complete(struct cli *cli, const char *directory, const char *name, u
         code = match(cli, &pending, &text, &proven, &error);
     }
     if (code == CONCLAVE_OK) {
-        keep_whole(directory, path, &proven, &text, result);
+        keep_whole(cli, directory, path, &proven, &text, result);
         audit_receipt_close(&proven);
     } else if (code == CONCLAVE_NOT_PROVEN) {
         result->state = RECEIPTS_REFUSED;
@@ -463,7 +483,8 @@ static bool look_into(const char *name, void *context)
 static void say_what_is_wrong(struct cli *cli, const struct receipts_result *result, void *context)
 {
     (void)context;
-    if (result->state == RECEIPTS_REFUSED || result->state == RECEIPTS_NEVER_CAME) {
+    if (result->state == RECEIPTS_REFUSED || result->state == RECEIPTS_NEVER_CAME ||
+        result->state == RECEIPTS_FORK) {
         fprintf(cli->output.error, "conclave: the pending receipt %s: %s\n", result->path,
                 result->why);
     }

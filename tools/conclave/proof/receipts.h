@@ -2,6 +2,7 @@
  *
  *   ROOT/<cluster id>/<poll>.<member>.<index>-<position>.tlog-proof
  *   ROOT/<cluster id>/<poll>.<member>.<nonce>.pending
+ *   and the files of history/known.h
  *
  * ROOT is CONCLAVE_RECEIPTS, or $XDG_DATA_HOME/conclave/receipts, or
  * ~/.local/share/conclave/receipts. CONCLAVE_RECEIPTS=off disables receipts. Only the owner can
@@ -15,9 +16,10 @@
 #ifndef CONCLAVE_RECEIPTS_H
 #define CONCLAVE_RECEIPTS_H
 
+#include "history/known.h"
 #include "proof/record_ask.h"
 
-#define RECEIPTS_SUFFIX         ".tlog-proof"
+#define RECEIPTS_SUFFIX         KNOWN_RECEIPT_SUFFIX
 #define RECEIPTS_PENDING_SUFFIX ".pending"
 #define RECEIPTS_WAIT_MS        1500u /* after a vote */
 #define RECEIPTS_CATCH_UP_MS    500u  /* after any other command, for all pending receipts */
@@ -26,6 +28,10 @@
  * is none (CONCLAVE_RECEIPTS=off, or no home directory). */
 enum conclave_code receipts_directory(const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                                       char path[CLI_PATH_BYTES]) MUST_USE;
+
+/* Makes the client's commands fail with FORK if the cluster contradicts this machine's receipts or
+ * its remembered checkpoint. Does nothing if there is no ROOT. Fails as history_open does. */
+enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client) MUST_USE;
 
 /* The size of a receipt's file name. */
 #define RECEIPTS_NAME_BYTES 256u
@@ -43,14 +49,16 @@ enum receipts_state {
     RECEIPTS_NONE, /* nothing was kept; `why` has the reason, if any */
     RECEIPTS_KEPT, /* the receipt is in the file `path` */
     RECEIPTS_PENDING,
-    RECEIPTS_REFUSED,   /* the cluster shows another command: `why`; the receipt stays pending */
-    RECEIPTS_NEVER_CAME /* the command was never decided and has expired */
+    RECEIPTS_REFUSED,    /* the cluster shows another command: `why`; the receipt stays pending */
+    RECEIPTS_NEVER_CAME, /* the command was never decided and has expired */
+    RECEIPTS_FORK        /* the receipt is in `path`, and contradicts an earlier one: `why` */
 };
 
+#define RECEIPTS_WHY_BYTES 640u
 struct receipts_result {
     enum receipts_state state;
     char path[CLI_PATH_BYTES];
-    char why[320];
+    char why[RECEIPTS_WHY_BYTES];
 };
 
 /* Keeps the receipt of the ballot that cli->client has just sent, or a pending file to get it

@@ -215,7 +215,8 @@ static bool outcome_unknown(const struct cli *cli)
 
 static void add_receipt(json_t *reply, const struct receipts_result *kept)
 {
-    bool known = kept->state == RECEIPTS_KEPT || kept->state == RECEIPTS_PENDING;
+    bool known = kept->state == RECEIPTS_KEPT || kept->state == RECEIPTS_PENDING ||
+                 kept->state == RECEIPTS_FORK;
     (void)json_object_set_new(reply, "receipt", known ? json_string(kept->path) : json_null());
     (void)json_object_set_new(reply, "receipt_pending",
                               json_boolean(kept->state == RECEIPTS_PENDING));
@@ -227,6 +228,8 @@ static void say_receipt(struct cli *cli, const struct receipts_result *kept)
     bool quiet = output->quiet || output->json;
     if (kept->state == RECEIPTS_REFUSED) {
         fprintf(output->error, "conclave: no receipt: %s\n", kept->why);
+    } else if (kept->state == RECEIPTS_FORK) {
+        fprintf(output->error, "conclave: %s (fork)\n", kept->why);
     } else if (kept->state == RECEIPTS_NONE && kept->why[0] != '\0') {
         fprintf(output->error, "conclave: no receipt is kept: %s\n", kept->why);
     } else if (kept->state == RECEIPTS_KEPT && !quiet) {

@@ -1,0 +1,25 @@
+/* Writes a receipt to a file without ever overwriting another receipt.
+ *
+ * Both functions take the path in result->path. They set result->state to KEPT, to PENDING if the
+ * receipt could not be written, or to FORK if the file had a receipt with another leaf for the same
+ * place in the same cluster's log. The receipt is written then too. result->why has the reason, or
+ * with KEPT a remark for the user, or "". */
+#ifndef CONCLAVE_RECEIPT_FILE_H
+#define CONCLAVE_RECEIPT_FILE_H
+
+#include "proof/receipts.h"
+
+struct receipt_file {
+    const struct audit_receipt *proven;
+    struct slice text;
+    const uint8_t *chair_key; /* to verify the receipt in an existing file */
+};
+
+/* For the directory of receipts. An existing file stays. Unless it proves the same, the receipt
+ * gets another name, which is then in result->path. */
+void receipt_file_keep(const struct receipt_file *file, struct receipts_result *result);
+
+/* For a path that the user has chosen. If another receipt is there, it gets another name. */
+void receipt_file_put(const struct receipt_file *file, struct receipts_result *result);
+
+#endif
