@@ -151,6 +151,10 @@ static const struct setting_info settings[WEB_SETTINGS] = {
     [WEB_CLIENT_KEY] = {"cluster", "certificate_key", "CONCLAVE_WEB_CLIENT_KEY", "client-key",
                         SETTING_TEXT, .standard = "", .value_name = "FILE",
                         .help = "the client certificate's key"},
+    [WEB_STATE_DIR] = {"cluster", "state_dir", "CONCLAVE_WEB_STATE_DIR", "state-dir", SETTING_TEXT,
+                       .standard = "", .value_name = "DIR",
+                       .help = "keep the cluster's newest checkpoint here, to notice a fork also "
+                               "after a restart"},
     [WEB_CONNECTIONS] = {"limits", "connections", "CONCLAVE_WEB_CONNECTIONS", "connections",
                          SETTING_NUMBER, .min = 16, .max = 100000, .standard = "4000",
                          .value_name = "N", .help = "connections at once, without event streams"},

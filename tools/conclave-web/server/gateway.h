@@ -1,6 +1,6 @@
 /* The web gateway: an ordinary client of the cluster that serves pages, an HTTP API and events.
  *
- * It has no key of a node and stores no data, so it can run anywhere and be restarted at any time.
+ * It has no key of a node and needs no stored data, so it can run anywhere and restart at any time.
  * Members sign their commands themselves; the gateway only forwards the bytes. */
 #ifndef WEB_GATEWAY_H
 #define WEB_GATEWAY_H
@@ -10,12 +10,14 @@
 
 struct api;
 struct feed;
+struct forks;
 
 struct gateway {
     const struct conclave_options *cluster;
     struct event_base *base;
     struct http_server *http;
     struct upstream *upstream;
+    struct forks *forks;
     struct feed *feed; /* the cluster's events */
     struct api *api;   /* the state of the HTTP API */
 };

@@ -11,6 +11,7 @@
 #include "base/logger.h"
 #include "server/api/openapi.h"
 #include "server/config.h"
+#include "server/forks.h"
 #include "server/gateway.h"
 #include "server/live/feed.h"
 #include "server/live/stream.h"
@@ -131,7 +132,11 @@ static enum exit_status run(struct web_config *config)
         code = http_open(gateway.base, &config->http, &gateway.http, problem);
     }
     if (code == CONCLAVE_OK) {
-        code = upstream_open(gateway.base, &config->cluster, &gateway.upstream);
+        code = forks_open(&gateway, settings_text(&config->settings, WEB_STATE_DIR));
+    }
+    if (code == CONCLAVE_OK) {
+        code = upstream_open(gateway.base, &config->cluster, forks_history(gateway.forks),
+                             &gateway.upstream);
     }
     if (code == CONCLAVE_OK) {
         code = feed_open(gateway.base, &config->cluster, publish, stream_resume, &gateway,
@@ -149,6 +154,7 @@ static enum exit_status run(struct web_config *config)
         (void)fprintf(stderr, "conclave-web: %s\n", reason);
     }
     upstream_close(gateway.upstream);
+    forks_close(gateway.forks);
     monitoring_close(monitoring);
     http_close(gateway.http);
     stream_resume(&gateway);

@@ -164,7 +164,8 @@ static enum conclave_code open_client(const struct conclave_options *options, si
 }
 
 static enum conclave_code start_workers(struct upstream *upstream, enum upstream_lane lane,
-                                        const struct conclave_options *options)
+                                        const struct conclave_options *options,
+                                        struct history *history)
 {
     for (unsigned i = 0; i < thread_counts[lane]; i++) {
         struct worker *worker = &upstream->workers[upstream->worker_count];
@@ -177,6 +178,7 @@ static enum conclave_code start_workers(struct upstream *upstream, enum upstream
         if (code != CONCLAVE_OK) {
             return code;
         }
+        history_guard(history, worker->client);
         if (pthread_create(&worker->thread, NULL, work, worker) != 0) {
             conclave_close(worker->client);
             return CONCLAVE_NO_MEMORY;
@@ -187,7 +189,7 @@ static enum conclave_code start_workers(struct upstream *upstream, enum upstream
 }
 
 enum conclave_code upstream_open(struct event_base *base, const struct conclave_options *options,
-                                 struct upstream **upstream)
+                                 struct history *history, struct upstream **upstream)
 {
     ASSERT(base != NULL && options != NULL && upstream != NULL);
     struct upstream *made = memory_allocate_zeroed(1, sizeof *made);
@@ -208,7 +210,7 @@ enum conclave_code upstream_open(struct event_base *base, const struct conclave_
         lane->waiting.end = &lane->waiting.first;
     }
     for (unsigned i = 0; i < UPSTREAM_LANES && code == CONCLAVE_OK; i++) {
-        code = start_workers(made, (enum upstream_lane)i, options);
+        code = start_workers(made, (enum upstream_lane)i, options, history);
     }
     if (code != CONCLAVE_OK) {
         upstream_close(made);

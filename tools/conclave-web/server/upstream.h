@@ -10,7 +10,7 @@
 #include <conclave/client.h>
 #include <event2/event.h>
 
-#include "base/assert.h"
+#include "history/history.h"
 
 enum upstream_lane {
     UPSTREAM_QUERIES,
@@ -29,10 +29,11 @@ struct upstream_job {
 
 struct upstream;
 
-/* Starts the threads. `options` must stay valid until upstream_close. Returns NO_MEMORY, or the
- * error of conclave_open, which has set options->failure. */
+/* Starts the threads, whose clients `history` guards. It and `options` must stay valid until
+ * upstream_close. Returns NO_MEMORY, or the error of conclave_open, which has set options->failure.
+ */
 enum conclave_code upstream_open(struct event_base *base, const struct conclave_options *options,
-                                 struct upstream **upstream) MUST_USE;
+                                 struct history *history, struct upstream **upstream) MUST_USE;
 
 /* Waits for the running jobs, and frees the waiting ones with `done`. */
 void upstream_close(struct upstream *upstream);

@@ -10,6 +10,7 @@
 #include "server/api/api.h"
 #include "server/api/job.h"
 #include "server/api/signer.h"
+#include "server/forks.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
 
@@ -153,7 +154,11 @@ static void done(struct upstream_job *job)
     if (command->passed && changes_access(buffer_slice(&this->params))) {
         access_changed(&api->access);
     }
+    if (this->code == CONCLAVE_FORK) {
+        forks_report(&this->failure);
+    }
     if (this->code == CONCLAVE_OK) {
+        forks_refresh_soon(this->gateway->forks);
         char index[24];
         (void)snprintf(index, sizeof index, "%" PRIu64, this->index);
         http_add_header(command->request, "Cache-Control", "private, no-cache");
