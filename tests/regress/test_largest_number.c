@@ -39,8 +39,8 @@ static void the_auditor_takes_the_number_as_absent(void **state)
     (void)state;
     struct model_fixture fixture;
     tracks_open_audited(&fixture);
-    model_ok(&fixture, "chair", "member.update",
-             "{'id': 'ann', 'name': 'A', 'weight': " LARGEST "}");
+    model_ok(&fixture, "chair", "member.admit", "{'id': 'gus', 'key': '%s', 'weight': " LARGEST "}",
+             model_real_key("gus"));
     model_ok(&fixture, "chair", "policy.put",
              "{'id': 'any', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], 'most': " LARGEST
              "}}");

@@ -200,7 +200,9 @@ static void expect_described(json_t *event)
             strcmp(key, "position") != 0) {
             assert_non_null(field->name);
             assert_string_equal(key, field->name);
-            assert_int_equal(json_is_integer(value), schema_is_number(field->type));
+            bool is_large = json_is_string(value) &&
+                            strncmp(json_string_value(value), "u64:", 4) == 0;
+            assert_int_equal(json_is_integer(value) || is_large, schema_is_number(field->type));
             field++;
         }
     }
