@@ -99,6 +99,13 @@ groups:
           summary: '{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its {{ $labels.resource }}'
           description: More than 85 % of something that has an end is in use.
 
+      - alert: ConclaveForgery
+        expr: max by (job, peer) (conclave_peer_forgeries) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: 'Node {{ $labels.peer }} has sent forged commands'
+          description: The other nodes have refused them. Stop that node, and check its program and its machine.
+
       - alert: ConclaveClockOff
         expr: abs(conclave_clock_offset_seconds) > 0.5
         for: 5m

@@ -233,3 +233,19 @@ tests:
             exp_annotations:
               summary: 2 open polls have passed half of their time with less than half of their votes
               description: '`conclave poll roll POLL` lists who has not voted.'
+
+  - name: a node that sends forged commands
+    interval: 1m
+    input_series:
+      - { series: 'conclave_peer_forgeries{job="conclave",instance="n1",peer="3"}', values: '0 0 1 1' }
+      - { series: 'conclave_peer_forgeries{job="conclave",instance="n2",peer="3"}', values: '0 0 1 1' }
+      - { series: 'conclave_peer_forgeries{job="conclave",instance="n1",peer="2"}', values: '0x3' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: ConclaveForgery, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: ConclaveForgery
+        exp_alerts:
+          - exp_labels: { severity: critical, job: conclave, peer: '3' }
+            exp_annotations:
+              summary: Node 3 has sent forged commands
+              description: The other nodes have refused them. Stop that node, and check its program and its machine.

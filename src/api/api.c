@@ -101,7 +101,7 @@ void api_connection_closed(struct api *api, uint64_t connection_id)
     session_close(api, connection);
 }
 
-void api_verified(struct api *api, struct api_verification *verification)
+void api_verified(struct api *api, struct auth_verification *verification)
 {
     ASSERT(api != NULL && verification != NULL);
     struct api_request *request =

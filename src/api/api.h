@@ -20,23 +20,13 @@
 #include <conclave/codes.h>
 
 #include "api/operations.h"
-#include "auth/auth.h"
+#include "auth/verification.h"
 #include "base/buffer.h"
 #include "base/clock.h"
 #include "base/rate.h"
 #include "consensus/replica.h"
 
 struct api;
-
-/* A signature to verify. The host calls auth_verify(public_key, message, signature) on any thread,
- * stores `valid`, and returns it by api_verified on the event loop. The api owns the memory. */
-struct api_verification {
-    uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
-    struct slice message;
-    uint8_t signature[AUTH_SIGNATURE_BYTES];
-    bool valid;
-    struct api_verification *next; /* for the host's queue */
-};
 
 /* The error of a connected peer that has lost its log, and takes no part until it has a new one. */
 #define API_PEER_LOG_LOST "log_lost"
@@ -83,7 +73,7 @@ struct api_host {
     void (*pause)(void *context, uint64_t connection_id, bool paused);
     /* Returns the number of bytes queued on a connection but not sent yet. NULL: always 0. */
     size_t (*unsent)(void *context, uint64_t connection_id);
-    void (*verify)(void *context, struct api_verification *verification);
+    void (*verify)(void *context, struct auth_verification *verification);
     /* Fills in random bytes for a challenge. They must be unpredictable. */
     void (*random_bytes)(void *context, uint8_t *bytes, size_t size);
     /* Gets the TLS exporter value of a connection (RFC 9266, `tls-exporter`). Returns false without
@@ -148,7 +138,7 @@ void api_connection_received(struct api *api, uint64_t connection_id, struct sli
 void api_connection_closed(struct api *api, uint64_t connection_id);
 
 /* Returns a verified signature. Only queues it. */
-void api_verified(struct api *api, struct api_verification *verification);
+void api_verified(struct api *api, struct auth_verification *verification);
 
 /* Forward the calls of the replica's host functions. Only queue the results. */
 void api_decided(struct api *api, uint64_t token, enum conclave_code code, struct slice reply);

@@ -65,8 +65,8 @@ static void verify_with(struct api_request *request, const uint8_t key[AUTH_PUBL
         request->method->failed(request, rv);
         return;
     }
-    struct api_verification *verification = &request->verification;
-    *verification = (struct api_verification){.message = request->envelope};
+    struct auth_verification *verification = &request->verification;
+    *verification = (struct auth_verification){.message = request->envelope};
     ASSERT(request->signature.size == sizeof verification->signature);
     memcpy(verification->signature, request->signature.data, sizeof verification->signature);
     memcpy(verification->public_key, key, sizeof verification->public_key);
@@ -198,14 +198,12 @@ static const uint8_t *next_key(struct api_request *request)
     return NULL;
 }
 
-/* Notes which key in force signed the command, and the most checks that a node needs for it. If a
- * key of the author has ended, each node checks the signature again when it decides the command,
- * and tries the keys in their order (governance/member/member_key.h). */
+/* Notes which key in force signed the command, and the most checks that a node needs for it. The
+ * other nodes try the keys in their order (consensus/signature/job.h). */
 static void note_signer(struct api_request *request)
 {
     unsigned place = place_of(request, request->keys_tried);
-    bool again = request->keys.old_key_count > 0 && place > request->keys_tried;
-    request->checks_more = again ? place : request->keys_tried;
+    request->checks_more = place > request->keys_tried ? place : request->keys_tried;
     if (request->keys_tried > 0) {
         *last_signer(request) = (uint8_t)place;
     }

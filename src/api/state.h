@@ -117,7 +117,7 @@ struct api_request {
     struct slice signature;
     struct slice author;
     struct slice nonce;
-    struct api_verification verification;
+    struct auth_verification verification;
     uint8_t *statement;       /* for prove: the allocation with `envelope`; else NULL */
     struct model_author keys; /* of the author, from the last lookup */
     bool keys_found;          /* the lookup found keys, which are being tried */

@@ -57,7 +57,7 @@ static void write_offset(struct buffer *answer, bool known, int64_t offset_ms)
 static void write_peer(struct buffer *answer, uint64_t node_id, const struct replica_peer *raft,
                        const struct api_peer *link)
 {
-    codec_write_map(answer, 11);
+    codec_write_map(answer, 12);
     write_u64(answer, "node", node_id);
     codec_write_text(answer, "seat");
     codec_write_text(answer, membership_name(raft != NULL, raft != NULL && raft->voter));
@@ -78,6 +78,7 @@ static void write_peer(struct buffer *answer, uint64_t node_id, const struct rep
     write_optional(answer, "lag", has_match, has_match ? raft->lag : 0);
     bool has_clock = raft != NULL && raft->has_clock;
     write_offset(answer, has_clock, has_clock ? raft->clock_offset_ms : 0);
+    write_u64(answer, "forgeries", raft != NULL ? raft->forgeries : 0);
 }
 
 static const struct api_peer *link_of(const struct api_peer *links, unsigned link_count,
@@ -246,7 +247,7 @@ void status_handle(struct api_request *request)
     api->host->health(api->host->context, &health);
 
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 31);
+    codec_write_map(answer, 32);
     codec_write_text(answer, "cluster");
     codec_write_bytes(answer, slice_of(status.cluster_id, sizeof status.cluster_id));
     write_u64(answer, "node", status.node_id);
@@ -266,6 +267,8 @@ void status_handle(struct api_request *request)
     write_u64(answer, "time", status.log_now_ms);
     write_u64(answer, "rules", status.state_version);
     write_u64(answer, "rules_max", status.state_version_max);
+    codec_write_text(answer, "ballot_checks");
+    codec_write_text(answer, status.checks_ballots ? "every_node" : "receiver");
     codec_write_text(answer, "digest");
     codec_write_bytes(answer, slice_of(status.digest, sizeof status.digest));
     write_record(answer, &status);

@@ -43,6 +43,7 @@ struct applying {
     enum conclave_code failure; /* error of a sink function */
 
     const struct batch *batch; /* the entry being applied */
+    uint64_t term;             /* of that entry */
 
     struct decision *first;
     struct decision **last;
@@ -137,6 +138,16 @@ static void sink_reply(void *context, const struct model_decided *decided)
     if (applying->failure == CONCLAVE_OK) {
         applying->failure = note_decision(applying, command, decided->reply);
     }
+    if (decided->forged) {
+        signatures_forged(applying->replica, applying->state.applied_index + 1, applying->term,
+                          decided);
+    }
+}
+
+static bool sink_vouch(void *context, const struct model_signature *signature)
+{
+    struct applying *applying = context;
+    return signatures_vouch(applying->replica, applying->state.applied_index + 1, signature);
 }
 
 static void sink_event(void *context, struct slice event)
@@ -159,6 +170,7 @@ static enum conclave_code apply_batch(struct applying *applying, uint64_t index,
         .begin = sink_begin,
         .reply = sink_reply,
         .event = sink_event,
+        .vouch = sink_vouch,
         .state_version_max = applying->replica->config.state_version_max};
     rv = model_apply(&digest.base, index, data, &sink);
     if (rv == CONCLAVE_OK) {
@@ -180,6 +192,7 @@ static enum conclave_code apply_entry(void *context, uint64_t index, const struc
     struct state *state = &applying->state;
     ASSERT(index == state->applied_index + 1);
     enum conclave_code rv = CONCLAVE_OK;
+    applying->term = entry->term;
     switch (entry->type) {
     case LOG_ENTRY_COMMAND:
         rv = apply_batch(applying, index, entry->data);
@@ -404,6 +417,9 @@ void apply_run(struct replica *replica)
         uint64_t last_index = MUTANT(2) ? replica->raft.last_stored : replica->commit_index;
         if (last_index > replica->raft.last_stored) {
             last_index = replica->raft.last_stored;
+        }
+        if (last_index > ahead_ready_index(replica)) {
+            last_index = ahead_ready_index(replica);
         }
         bool all = replica->state.applied_index >= last_index;
         if (!all && i == 0 && may_collect(replica, last_index)) {

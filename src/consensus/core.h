@@ -29,6 +29,7 @@
 #include "consensus/read/read.h"
 #include "consensus/replica.h"
 #include "consensus/replica_metrics.h"
+#include "consensus/signature/signatures.h"
 #include "consensus/state.h"
 #include "governance/model.h"
 #include "record/tree.h"
@@ -106,6 +107,8 @@ struct replica {
     uint64_t incarnation; /* random number of this process, sent with forwarded commands */
     uint64_t attempts;    /* number of forwards so far */
     struct forward_window windows[2 * LIMIT_NODES];
+
+    struct signatures signatures;
 
     struct reads reads;
     struct checkpoints checkpoints;

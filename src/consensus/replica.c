@@ -124,6 +124,7 @@ static void update_leader(struct replica *replica)
     metric_add(&replica->metrics.leader_losses, leader_id == 0 && replica->leader_id != 0);
     replica->leader_id = leader_id;
     replica->leader_term = term;
+    blame_note_leader(replica, term, leader_id);
     pending_requeue(&replica->pending);
     pending_drop_remote(&replica->pending);
     read_reset(replica);
@@ -162,10 +163,13 @@ static void (*const work[])(struct replica *replica) = {
     refuse_if_full,
     disk_space_transfer,
     clocks_run,
+    forwarded_run,
     upgrade_run,
     batch_propose,
     writer_start,
+    ahead_run,
     apply_run,
+    signatures_applied,
     update_leader, /* an applied configuration may remove this leader */
     signing_run,
     checkpoint_run,
@@ -205,6 +209,7 @@ static void free_parts(struct replica *replica)
 {
     checkpoint_close(replica);
     signing_close(&replica->signing);
+    signatures_close(replica);
     catchup_close(&replica->catchup);
     read_close(&replica->reads);
     pending_close(&replica->pending);
@@ -290,6 +295,9 @@ enum conclave_code replica_open(const struct replica_config *config, struct repl
     }
     replica_advance(replica);
     rv = start_run(replica);
+    if (rv == CONCLAVE_OK) {
+        rv = signatures_open(replica);
+    }
     if (rv != CONCLAVE_OK) {
         replica_close(replica);
         return rv;
@@ -398,7 +406,7 @@ void replica_receive(struct replica *replica, uint64_t node_id, struct slice mes
 {
     ASSERT(replica != NULL);
     replica_advance(replica);
-    if (!phase_allows(replica, PHASE_MESSAGES)) {
+    if (!phase_allows(replica, PHASE_MESSAGES) || blame_ignores(replica, node_id)) {
         replica->messages_dropped++;
         settle(replica);
         return;

@@ -62,6 +62,9 @@ struct replica_node_role {
 /* A request to read log entries for another node (catchup.h). */
 struct replica_log_read;
 
+/* A signature to verify (auth/verification.h). */
+struct auth_verification;
+
 struct replica_host {
     void *context;
     /* Sends a message to a node. Delivery is best effort: messages may be lost, duplicated or
@@ -100,6 +103,9 @@ struct replica_host {
      * replica_log_read_done on the event loop's thread. The next request comes only after that.
      * NULL: the replica reads the entries itself, synchronously. */
     void (*read_log)(void *context, struct replica_log_read *reading);
+    /* Verifies a signature on any thread, then calls replica_verified on the event loop's thread.
+     * NULL: the replica verifies signatures itself, synchronously. */
+    void (*verify)(void *context, struct auth_verification *verification);
     /* Reports that the replica cannot go on, so the host must stop the node. The causes are a
      * failed write, a checksum that does not match, no memory for the state machine, or
      * BAD_VERSION: the log needs a later state machine version than this program supports. If
@@ -125,6 +131,18 @@ struct replica_catchup_config {
     size_t chunk_bytes;      /* size that this node requests at once */
 };
 
+/* The entries in which this node has found no forged signature: all up to `index`, except those in
+ * the ranges (signature/checked.h). */
+#define REPLICA_CHECKED_RANGES 64u
+struct replica_range {
+    uint64_t first, last;
+};
+struct replica_checked {
+    uint64_t index;
+    unsigned except_count;
+    struct replica_range except[REPLICA_CHECKED_RANGES];
+};
+
 struct replica_config {
     uint64_t node_id;
     unsigned heartbeat_ms; /* 50 by default */
@@ -139,6 +157,9 @@ struct replica_config {
     uint32_t state_version_max;
     struct slice kept; /* the bytes last given to host->keep; copied */
     struct replica_catchup_config catchup;
+    /* an earlier value of replica_checked for this log; copied. NULL: none */
+    const struct replica_checked *checked;
+    uint32_t signature_results; /* how many results of checks are kept; 0: enough for full load */
 };
 
 /* Returns true if these bytes are a complete, undamaged copy of what host->keep was given. */
@@ -267,6 +288,18 @@ void replica_kept(struct replica *replica, enum conclave_code code);
 void replica_log_read_run(struct replica_log_read *reading);
 void replica_log_read_done(struct replica *replica);
 
+/* Returns a verification that was given to host->verify. The replica must not be closed while a
+ * thread works on one. */
+void replica_verified(struct replica *replica, struct auth_verification *verification);
+
+/* Reports a signature that the host has verified for a client, so that the replica does not verify
+ * it again. */
+void replica_note_signature(struct replica *replica, const struct auth_verification *verification);
+
+/* Returns what the host should save now and then, and pass to the next replica_open. Losing it only
+ * slows down a rebuild of the state. */
+const struct replica_checked *replica_checked(const struct replica *replica);
+
 /* Submits a command whose form and signature were checked. The bytes are copied. `token` is chosen
  * by the host and unique among the pending ones. The result arrives through host->decided within
  * `timeout_ms`, and never before this function returns.
@@ -357,6 +390,7 @@ struct replica_peer {
      * minute, or runs a release that does not send its time. */
     bool has_clock;
     int64_t clock_offset_ms;
+    uint64_t forgeries; /* forged commands that it has sent or proposed (signature/blame.h) */
 };
 
 /* Counted since the replica opened. */
@@ -385,7 +419,8 @@ struct replica_status {
     enum replica_state state;
     uint64_t node_id, leader_id, term;
     uint64_t last_index, commit_index, applied_index;
-    uint64_t time_ms; /* log time of the last entry */
+    uint64_t time_ms;    /* log time of the last entry */
+    bool checks_ballots; /* every node checks the signatures of ballots */
     /* Log time that an entry written now would get; `not_after` of commands is compared with it. If
      * not_after is not later than epoch_until_ms, the nonce must end with the epoch. 0: log time
      * was never set back. */

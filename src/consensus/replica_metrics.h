@@ -11,6 +11,8 @@ struct replica_metrics {
     struct metric_counter leader_losses;  /* times that the leader was lost */
     /* commands decided by this node's state machine, as on every node */
     struct metric_counter commands_applied;
+    /* Checks of signatures: for clients, ahead of the state machine, and by the state machine. */
+    struct metric_counter checks_received, checks_ahead, checks_applying;
     struct metric_histogram batch_commands; /* leader: commands in each proposed entry */
     /* leader: time from the proposal of an entry to its majority */
     struct metric_histogram replicate_us;

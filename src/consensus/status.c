@@ -46,6 +46,7 @@ static void fill_peers(struct replica *replica, struct replica_status *status)
         peer->state_version = upgrade_runs(replica, server->id);
         size_t size = strnlen(server->address, LIMIT_ADDRESS_BYTES);
         memcpy(peer->address, server->address, size);
+        peer->forgeries = blame_forgeries(replica, server->id);
         raft_index match_index;
         if (raft_match_index(&replica->raft, server->id, &match_index) == 0) {
             peer->has_match = true;
@@ -104,6 +105,7 @@ void replica_status(struct replica *replica, struct replica_status *status)
         .commit_index = replica->commit_index,
         .applied_index = replica->state.applied_index,
         .time_ms = replica->times.time_ms,
+        .checks_ballots = replica->times.checks_ballots,
         .log_now_ms = batch_stamp_ms(replica) - replica->times.offset_ms,
         .epoch_until_ms = replica->times.epoch_until_ms,
         .state_version = replica->state_version,

@@ -158,11 +158,6 @@ static void host_client_pause(void *context, uint64_t connection_id, bool paused
     clients_pause(((struct node *)context)->clients, connection_id, paused);
 }
 
-static void host_verify(void *context, struct api_verification *verification)
-{
-    verifier_add(((struct node *)context)->verifier, verification);
-}
-
 static bool host_channel_binding(void *context, uint64_t connection_id, uint8_t binding[32])
 {
     return clients_binding(((struct node *)context)->clients, connection_id, binding);
@@ -224,11 +219,6 @@ static void on_written(void *context, enum conclave_code code)
     }
 }
 
-static void on_verified(void *context, struct api_verification *verification)
-{
-    api_verified(((struct node *)context)->api, verification);
-}
-
 static void on_timer(uv_timer_t *timer)
 {
     struct node *node = timer->data;
@@ -269,12 +259,7 @@ static void node_iterate(void *context)
     node_check_refused(node);
     node_tell_disk(node);
     disk_space_update(&node->disk_space);
-    api_run(node->api);
-    while (verifier_run(node->verifier)) {
-        /* Continue the request in this iteration, perhaps up to its next signature. */
-        api_run(node->api);
-    }
-    replica_end_iteration(node->replica);
+    node_run_signatures(node);
     monitoring_update(node);
     node_keep_logs(node);
     if (node->phase > NODE_PHASE_RUNNING) {
@@ -334,8 +319,7 @@ static enum conclave_code open_base(struct node *node)
                                on_written, node, &node->writer);
     }
     if (code == CONCLAVE_OK) {
-        code =
-            verifier_open(&node->loop, node->config->workers, on_verified, node, &node->verifier);
+        code = node_open_signatures(node);
     }
     if (code != CONCLAVE_OK) {
         settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
@@ -386,6 +370,7 @@ static enum conclave_code open_replica(struct node *node)
         .failed = host_failed,
         .repaired = node_repaired,
         .read_log = host_gather,
+        .verify = node_verify_for_replica,
         .reaches = host_reaches,
         .logged = node_logged,
     };
@@ -399,7 +384,7 @@ static enum conclave_code open_replica(struct node *node)
         .close = host_client_close,
         .pause = host_client_pause,
         .unsent = host_client_unsent,
-        .verify = host_verify,
+        .verify = node_verify_for_api,
         .random_bytes = host_random_bytes,
         .channel_binding = host_channel_binding,
         .peers = host_peers,
@@ -416,6 +401,7 @@ static enum conclave_code open_replica(struct node *node)
         .random = &random_system,
         .host = &node->replica_host,
         .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,
+        .checked = &node->checked_file.saved,
         .kept = buffer_slice(&node->signing_store.kept),
         .catchup = {.behind_entries = node->config->catch_up_entries,
                     .bytes_a_second = node->config->catch_up_bytes_a_second},
@@ -563,6 +549,7 @@ static void close_parts(struct node *node)
     tls_context_release(node->tls);
     known_disks_close(node->known_disks);
     known_logs_close(node->known_logs);
+    node_close_signatures(node);
     if (node->replica != NULL) {
         replica_close(node->replica);
     }
@@ -570,9 +557,6 @@ static void close_parts(struct node *node)
         signing_store_close(&node->signing_store);
     }
     api_close(node->api);
-    if (node->verifier != NULL) {
-        verifier_close(node->verifier);
-    }
     if (node->clients != NULL) {
         clients_close(node->clients);
     }

@@ -8,6 +8,7 @@
 
 #include "api/api.h"
 #include "daemon/certificates.h"
+#include "daemon/checked_file.h"
 #include "daemon/clients.h"
 #include "daemon/descriptors.h"
 #include "daemon/disk_space.h"
@@ -60,7 +61,10 @@ struct node {
     uint64_t scrub_index; /* entry at which the scrub is paused; 0: it is not */
     struct signing_store signing_store;
     bool signing_store_open;
-    struct verifier *verifier;
+    struct verifier *verifier;         /* for the api */
+    struct verifier *replica_verifier; /* for commands from other nodes */
+    struct checked_file checked_file;
+    uint64_t checked_saved_ms; /* event-loop time */
     struct descriptors descriptors;
     struct clients *clients;
     struct peers *peers;
@@ -109,6 +113,20 @@ void node_set_peers(struct node *node, const struct peers_node *nodes, unsigned 
  * node_keep_logs saves the changes, and is called in each iteration of the event loop. */
 void node_logged(void *context, uint64_t node_id, uint64_t term, uint64_t index);
 void node_keep_logs(struct node *node);
+
+/* In node_signatures.c. Opens the verifiers, and reads the file `checked`. Errors: NO_MEMORY. */
+enum conclave_code node_open_signatures(struct node *node) MUST_USE;
+
+/* The functions `verify` of api_host and replica_host. */
+void node_verify_for_api(void *context, struct auth_verification *verification);
+void node_verify_for_replica(void *context, struct auth_verification *verification);
+
+/* Runs the api and ends the replica's iteration, and starts the verifications that they ask for.
+ * Called in each iteration of the event loop. */
+void node_run_signatures(struct node *node);
+
+/* Saves the file `checked`, and frees the verifiers. Call it before the replica is closed. */
+void node_close_signatures(struct node *node);
 
 /* In node_damage.c. Reports on standard error, and also in the log if the log goes elsewhere. */
 void node_complain(const struct node *node, const char *message, const char *reason);

@@ -18,14 +18,14 @@ struct job {
     struct verifier *verifier;
     uv_work_t work;
     bool busy;
-    struct api_verification *list;
+    struct auth_verification *list;
 };
 
 struct verifier {
     uv_loop_t *loop;
-    void (*done)(void *context, struct api_verification *verification);
+    void (*done)(void *context, struct auth_verification *verification);
     void *context;
-    struct api_verification *first, **end; /* queue of waiting verifications */
+    struct auth_verification *first, **end; /* queue of waiting verifications */
     unsigned waiting;
     unsigned jobs_busy;
     unsigned workers;
@@ -34,7 +34,8 @@ struct verifier {
 };
 
 enum conclave_code verifier_open(uv_loop_t *loop, unsigned workers,
-                                 void (*done)(void *context, struct api_verification *verification),
+                                 void (*done)(void *context,
+                                              struct auth_verification *verification),
                                  void *context, struct verifier **verifier)
 {
     ASSERT(loop != NULL && workers > 0 && done != NULL && verifier != NULL);
@@ -58,7 +59,7 @@ enum conclave_code verifier_open(uv_loop_t *loop, unsigned workers,
     return CONCLAVE_OK;
 }
 
-void verifier_add(struct verifier *verifier, struct api_verification *verification)
+void verifier_add(struct verifier *verifier, struct auth_verification *verification)
 {
     ASSERT(verifier != NULL && verification != NULL);
     verification->next = NULL;
@@ -67,9 +68,9 @@ void verifier_add(struct verifier *verifier, struct api_verification *verificati
     verifier->waiting++;
 }
 
-static bool is_signed(const struct api_verification *verification)
+static bool is_signed(const struct auth_verification *verification)
 {
-#ifdef CONCLAVE_WITHOUT_SIGNATURES /* for measurements only: see cmake/Bench.cmake */
+#ifdef CONCLAVE_WITHOUT_SIGNATURES /* for measurements and tests only: see cmake/Bench.cmake */
     (void)verification;
     return true;
 #else
@@ -80,7 +81,7 @@ static bool is_signed(const struct api_verification *verification)
 static void on_work(uv_work_t *work)
 {
     const struct job *job = work->data;
-    for (struct api_verification *at = job->list; at != NULL; at = at->next) {
+    for (struct auth_verification *at = job->list; at != NULL; at = at->next) {
         at->valid = is_signed(at);
     }
 }
@@ -90,12 +91,12 @@ static void on_worked(uv_work_t *work, int status)
     struct job *job = work->data;
     struct verifier *verifier = job->verifier;
     ASSERT(status == 0); /* work is never cancelled */
-    struct api_verification *at = job->list;
+    struct auth_verification *at = job->list;
     job->list = NULL;
     job->busy = false;
     verifier->jobs_busy--;
     while (at != NULL) {
-        struct api_verification *next = at->next;
+        struct auth_verification *next = at->next;
         verifier->done(verifier->context, at);
         at = next;
     }
@@ -103,11 +104,11 @@ static void on_worked(uv_work_t *work, int status)
 
 /* Removes a batch from the front of the queue: an equal share for each worker, at most
  * VERIFIER_BATCH. */
-static struct api_verification *take_batch(struct verifier *verifier)
+static struct auth_verification *take_batch(struct verifier *verifier)
 {
     unsigned share = (verifier->waiting + verifier->workers - 1) / verifier->workers;
     unsigned count = share < VERIFIER_BATCH ? share : VERIFIER_BATCH;
-    struct api_verification *list = verifier->first, *last = list;
+    struct auth_verification *list = verifier->first, *last = list;
     for (unsigned i = 1; i < count; i++) {
         last = last->next;
     }
@@ -124,7 +125,7 @@ bool verifier_run(struct verifier *verifier)
 {
     ASSERT(verifier != NULL);
     if (verifier->waiting == 1 && verifier->jobs_busy == 0) {
-        struct api_verification *only = take_batch(verifier);
+        struct auth_verification *only = take_batch(verifier);
         only->valid = is_signed(only);
         verifier->done(verifier->context, only);
         return true;

@@ -5,19 +5,20 @@
 
 #include <uv.h>
 
-#include "api/api.h"
+#include "auth/verification.h"
 
 struct verifier;
 
 /* `done` is called on the event loop for each verification, with `valid` set. Errors: NO_MEMORY. */
 enum conclave_code verifier_open(uv_loop_t *loop, unsigned workers,
-                                 void (*done)(void *context, struct api_verification *verification),
+                                 void (*done)(void *context,
+                                              struct auth_verification *verification),
                                  void *context, struct verifier **verifier) MUST_USE;
 
 /* verifier_add queues a verification, and verifier_run starts the queued ones. If only one is
  * queued and the threads are idle, verifier_run verifies it directly, calls `done`, and returns
  * true. */
-void verifier_add(struct verifier *verifier, struct api_verification *verification);
+void verifier_add(struct verifier *verifier, struct auth_verification *verification);
 bool verifier_run(struct verifier *verifier);
 
 bool verifier_busy(const struct verifier *verifier);

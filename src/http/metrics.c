@@ -148,6 +148,12 @@ static void write_peers(struct exposition *to, const struct http_view *view)
             exposition_gauge(to, label_number(text, "peer", peer->node_id), peer->state_version);
         }
     }
+    exposition_family(to, "conclave_peer_forgeries", EXPOSITION_GAUGE,
+                      "Forged commands from a peer. Reset a day after the last one.");
+    for (unsigned i = 0; i < view->replica.peer_count; i++) {
+        const struct replica_peer *peer = &view->replica.peers[i];
+        exposition_gauge(to, label_number(text, "peer", peer->node_id), peer->forgeries);
+    }
     exposition_family(to, "conclave_replication_lag_entries", EXPOSITION_GAUGE,
                       "Log entries that a peer does not have yet. Only the leader reports this.");
     for (unsigned i = 0; i < view->replica.peer_count; i++) {
@@ -203,6 +209,11 @@ static void write_replica(struct exposition *to, const struct replica_metrics *r
             metric_value(&replica->leader_losses));
     counter(to, "conclave_commands_applied", "Commands that this node has applied.",
             metric_value(&replica->commands_applied));
+    exposition_family(to, "conclave_signature_checks", EXPOSITION_COUNTER,
+                      "Signatures checked for clients, ahead of applying, and while applying.");
+    exposition_counter(to, "when=\"received\"", metric_value(&replica->checks_received));
+    exposition_counter(to, "when=\"ahead\"", metric_value(&replica->checks_ahead));
+    exposition_counter(to, "when=\"applying\"", metric_value(&replica->checks_applying));
     histogram(to, "conclave_batch_commands", "Commands in each log entry that this node proposed.",
               &replica->batch_commands);
     histogram(to, "conclave_replication_duration_seconds",

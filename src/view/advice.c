@@ -19,6 +19,9 @@ static const struct {
     const char *command;
     bool there; /* the operator must run the command on the node's machine */
 } advices[] = {
+    {"sent forged commands",
+     "The other nodes have refused them. Stop the node, and check its program and its machine",
+     "systemctl stop conclaved", true},
     {"as other nodes say",
      "The node works, but this server cannot reach it. Allow connections to it",
      "conclave cluster status", false},

@@ -15,6 +15,7 @@
 #define AGAIN_LOOKS 8u
 #define AGAIN_MS    250
 #define HUNG        "timed out"
+#define FORGER      "sent forged commands"
 #define OTHERS_SAY  ", as other nodes say"
 
 #define LOG_AHEAD_MS 60000u /* a smaller difference is normal */
@@ -269,6 +270,28 @@ bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *
     return !convert_is_null(known, "clock_offset_ms");
 }
 
+/* Names the nodes from which the node `reporter` has got forged commands. Their other problems
+ * follow. */
+static void take_forgeries(struct cluster_view *view, const struct cluster_node *reporter)
+{
+    const json_t *peers = json_object_get(reporter->status, "peers");
+    for (size_t i = 0; i < json_array_size(peers); i++) {
+        const json_t *peer = json_array_get(peers, i);
+        uint64_t count = convert_u64(peer, "forgeries");
+        for (size_t j = 0; count > 0 && j < view->node_count; j++) {
+            struct cluster_node *node = &view->nodes[j];
+            char other[sizeof node->why];
+            if (strcmp(node->node, convert_text(peer, "node")) != 0 ||
+                begins_with(node->why, FORGER)) {
+                continue;
+            }
+            memcpy(other, node->why, sizeof other);
+            snprintf(node->why, sizeof node->why, FORGER " (%" PRIu64 ", says node %s)%s%.200s",
+                     count, reporter->node, other[0] == '\0' ? "" : "; ", other);
+        }
+    }
+}
+
 /* Reports wrong clocks for nodes without a worse problem. */
 static void take_clocks(struct cluster_view *view)
 {
@@ -437,6 +460,9 @@ void cluster_view_judge(struct cluster_view *view)
         take_leaders_view(view);
     }
     take_clocks(view);
+    for (size_t i = 0; i < view->node_count; i++) {
+        take_forgeries(view, &view->nodes[i]);
+    }
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
         well += node->up && node->why[0] == '\0';

@@ -42,7 +42,7 @@ static struct node nodes[NODES + 1]; /* index 0 is unused */
 static struct parcel *first_parcel, **last_parcel = &first_parcel;
 static struct api *api; /* the leader's api */
 static struct node *leader, *follower;
-static struct api_verification *verifications;
+static struct auth_verification *verifications;
 static uint64_t now_ms = 1000;
 static uint32_t requests, answers;
 static uint8_t cluster_id[16];
@@ -113,7 +113,7 @@ static void do_verified(struct node *node, const void *argument)
     (void)node;
     (void)argument;
     while (verifications != NULL) {
-        struct api_verification *verification = verifications;
+        struct auth_verification *verification = verifications;
         verifications = verification->next;
         api_verified(api, verification);
     }
@@ -203,7 +203,7 @@ static void api_hang_up(void *context, uint64_t connection_id)
     must(false, "the api hung up");
 }
 
-static void api_verify(void *context, struct api_verification *verification)
+static void api_verify(void *context, struct auth_verification *verification)
 {
     (void)context;
     verification->next = verifications;
@@ -277,7 +277,7 @@ static bool verify_all(void)
     if (verifications == NULL) {
         return false;
     }
-    for (struct api_verification *at = verifications; at != NULL; at = at->next) {
+    for (struct auth_verification *at = verifications; at != NULL; at = at->next) {
         at->valid = true; /* not counted, and slow under callgrind */
     }
     on_node(leader, do_verified, NULL);

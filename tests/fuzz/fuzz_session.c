@@ -27,7 +27,7 @@ static uint64_t connections;
 static struct session {
     struct buffer output;
     bool close_asked, paused;
-    struct api_verification *verifications[UNDER_WAY_MAX];
+    struct auth_verification *verifications[UNDER_WAY_MAX];
     unsigned verification_count;
     uint64_t tokens[UNDER_WAY_MAX], reads[UNDER_WAY_MAX];
     unsigned token_count, read_count;
@@ -49,7 +49,7 @@ static void host_close(void *context, uint64_t id)
     session.close_asked = true;
 }
 
-static void host_verify(void *context, struct api_verification *verification)
+static void host_verify(void *context, struct auth_verification *verification)
 {
     (void)context;
     ASSERT(session.verification_count < UNDER_WAY_MAX);

@@ -45,7 +45,7 @@ static size_t host_unsent(void *context, uint64_t id)
     return connection_of(context, id)->unsent;
 }
 
-static void host_verify(void *context, struct api_verification *verification)
+static void host_verify(void *context, struct auth_verification *verification)
 {
     struct api_fixture *fixture = context;
     verification->next = NULL;
@@ -234,7 +234,7 @@ void fixture_request(struct api_fixture *fixture, uint64_t connection, uint32_t 
 void fixture_verify(struct api_fixture *fixture)
 {
     while (fixture->verify_first != NULL) {
-        struct api_verification *verification = fixture->verify_first;
+        struct auth_verification *verification = fixture->verify_first;
         fixture->verify_first = verification->next;
         if (fixture->verify_first == NULL) {
             fixture->verify_last = NULL;

@@ -41,7 +41,7 @@ struct api_fixture {
     uint64_t now_ms;
     struct api_limits limits; /* used by fixture_start */
     struct fixture_connection *connections;
-    struct api_verification *verify_first, *verify_last; /* signatures that wait to be checked */
+    struct auth_verification *verify_first, *verify_last; /* signatures that wait to be checked */
     unsigned verify_count;
     unsigned random_calls;
     struct api_peer peers[LIMIT_NODES];

@@ -497,11 +497,11 @@ static void test_log_writer(void **state)
 #define CHECKS 500u
 
 struct checks {
-    struct api_verification items[CHECKS];
+    struct auth_verification items[CHECKS];
     unsigned done;
 };
 
-static void on_verified(void *context, struct api_verification *verification)
+static void on_verified(void *context, struct auth_verification *verification)
 {
     struct checks *checks = context;
     size_t i = (size_t)(verification - checks->items);
@@ -527,7 +527,7 @@ static void test_verifier(void **state)
     assert_int_equal(verifier_open(&loop, 2, on_verified, &checks, &verifier), CONCLAVE_OK);
     auth_key_generate(&key);
     for (size_t i = 0; i < CHECKS; i++) {
-        struct api_verification *item = &checks.items[i];
+        struct auth_verification *item = &checks.items[i];
         item->message = slice_of_text(i % 3 == 0 ? "one" : "two");
         memcpy(item->public_key, key.public_key, sizeof item->public_key);
         auth_sign(&key, slice_of_text("two"), item->signature);

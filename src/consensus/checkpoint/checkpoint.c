@@ -406,7 +406,9 @@ static void answer_asked(struct replica *replica)
     if (!compare(replica, &claim, &own)) {
         if (phase_allows(replica, PHASE_STEPS)) {
             send_cosignature(replica, node_id, &own, 0, slice_of(NULL, 0));
-            quarantine(replica, &own, &claim, "a checkpoint signed by the leader");
+            if (!blame_explains_root(replica, node_id)) {
+                quarantine(replica, &own, &claim, "a checkpoint signed by the leader");
+            }
         }
         return;
     }

@@ -175,6 +175,9 @@ static void mark_proposed(struct replica *replica, uint32_t count)
         ASSERT(record != NULL);
         record->proposed = true;
         record->sent_ms = 0;
+        if (record->setting) {
+            replica->signatures.forwarded.setting_index = raft_last_index(&replica->raft);
+        }
         pending_mark_sent(&replica->pending, record);
     }
 }

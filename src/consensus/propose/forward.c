@@ -117,8 +117,33 @@ static void send_result(struct replica *replica, uint64_t node_id,
     replica_send(replica, node_id);
 }
 
-/* Does not verify the command's signature: the sender is an authenticated node that did, and
- * verifying takes half of a ballot's processor time. */
+/* Tells a node that its attempt is not in the log. */
+static void refuse(struct replica *replica, uint64_t node_id, const struct message_forward *forward,
+                   enum conclave_code code, struct slice sentence)
+{
+    uint8_t id[MESSAGE_COMMAND_ID_BYTES];
+    pending_command_id(forward->command, id);
+    /* Releases that support only state machine version 2 drop a message with NOT_SUPPORTED, so they
+     * get BUSY. */
+    bool known = code != CONCLAVE_NOT_SUPPORTED ||
+                 upgrade_runs(replica, node_id) >= STATE_VERSION_3;
+    const struct message_forward_result result = {.incarnation = forward->incarnation,
+                                                  .attempt = forward->attempt,
+                                                  .command_id = slice_of(id, sizeof id),
+                                                  .code = known ? code : CONCLAVE_BUSY,
+                                                  .reply = known ? sentence : slice_of(NULL, 0)};
+    send_result(replica, node_id, &result);
+}
+
+/* The code is NOT_SUPPORTED, because the messages of earlier releases allow no BAD_SIGNATURE. */
+void forward_refuse_forged(struct replica *replica, uint64_t node_id,
+                           const struct message_forward *forward)
+{
+    refuse(replica, node_id, forward, CONCLAVE_NOT_SUPPORTED,
+           slice_of_text("the leader has dropped the command, because no key of its author signed "
+                         "it. This node should have refused it: see `conclave status`"));
+}
+
 void forward_receive(struct replica *replica, uint64_t node_id,
                      const struct message_forward *forward)
 {
@@ -132,17 +157,30 @@ void forward_receive(struct replica *replica, uint64_t node_id,
         replica->messages_dropped++;
         return;
     }
+    if (!forwarded_needs_check(replica, forward->command)) {
+        forward_accept(replica, node_id, forward);
+        return;
+    }
+    enum conclave_code rv = forwarded_check(replica, node_id, forward);
+    if (rv == CONCLAVE_BUSY) {
+        refuse(replica, node_id, forward, CONCLAVE_BUSY, slice_of(NULL, 0));
+    } else if (rv != CONCLAVE_OK) {
+        replica->messages_dropped++;
+    }
+}
+
+void forward_accept(struct replica *replica, uint64_t node_id,
+                    const struct message_forward *forward)
+{
     uint8_t id[MESSAGE_COMMAND_ID_BYTES];
     pending_command_id(forward->command, id);
     bool known = pending_find(&replica->pending, id) != NULL;
+    bool full = replica->disk_space.full;
     bool capped = batch_capped(replica);
     if (!known && (full || capped || !forward_fits(replica, forward->command.size))) {
         replica->mitigations[8] += capped; /* M8 */
-        struct message_forward_result busy = {.incarnation = forward->incarnation,
-                                              .attempt = forward->attempt,
-                                              .command_id = slice_of(id, sizeof id),
-                                              .code = full ? CONCLAVE_DISK_FULL : CONCLAVE_BUSY};
-        send_result(replica, node_id, &busy);
+        refuse(replica, node_id, forward, full ? CONCLAVE_DISK_FULL : CONCLAVE_BUSY,
+               slice_of(NULL, 0));
         return;
     }
     struct pending_record *record = pending_enter(&replica->pending, forward->command);
@@ -197,17 +235,11 @@ void forward_refused(struct replica *replica, const struct pending_record *recor
         if (waiter->node_id == 0) {
             report(replica, waiter->token, code, sentence);
         } else if (replica_leads(replica) && code != CONCLAVE_UNKNOWN_OUTCOME) {
-            /* Releases that support only state machine version 2 drop a message with
-             * NOT_SUPPORTED, so they get BUSY. */
-            bool known = code != CONCLAVE_NOT_SUPPORTED ||
-                         upgrade_runs(replica, waiter->node_id) >= STATE_VERSION_3;
-            struct message_forward_result result = {
+            const struct message_forward forward = {
                 .incarnation = waiter->incarnation,
                 .attempt = waiter->attempt,
-                .command_id = slice_of(record->id, sizeof record->id),
-                .code = known ? code : CONCLAVE_BUSY,
-                .reply = known ? sentence : slice_of(NULL, 0)};
-            send_result(replica, waiter->node_id, &result);
+                .command = slice_of(record->bytes, record->size)};
+            refuse(replica, waiter->node_id, &forward, code, sentence);
         }
     }
 }

@@ -6,8 +6,7 @@
  * The leader's `busy` is passed on only if the command was sent exactly once, so `busy` always
  * means that the command is not in the log.
  *
- * The leader does not check the signature again. The sender is an authenticated node that has
- * checked it, and the check is half of the cost of a ballot.
+ * The leader checks the signature again before it accepts the command (signature/forwarded.h).
  */
 #ifndef CONSENSUS_FORWARD_H
 #define CONSENSUS_FORWARD_H
@@ -25,6 +24,12 @@ void forward_receive(struct replica *replica, uint64_t node_id,
                      const struct message_forward *forward);
 void forward_result(struct replica *replica, uint64_t node_id,
                     const struct message_forward_result *result);
+
+/* Queue a forwarded command for the next batch, or refuse it, after the check of its signature. */
+void forward_accept(struct replica *replica, uint64_t node_id,
+                    const struct message_forward *forward);
+void forward_refuse_forged(struct replica *replica, uint64_t node_id,
+                           const struct message_forward *forward);
 
 /* Reports a decision to everyone who waits for the command. The record has already been removed
  * from the table. */

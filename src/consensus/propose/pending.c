@@ -119,6 +119,7 @@ struct pending_record *pending_enter(struct pending *pending, struct slice comma
     }
     struct slice kind = envelope_kind(command);
     *record = (struct pending_record){.queued = true,
+                                      .setting = slice_is_text(kind, "cluster.set"),
                                       .approval = upgrade_approval(kind),
                                       .work = work_kind(kind),
                                       .size = command.size};
@@ -130,6 +131,7 @@ struct pending_record *pending_enter(struct pending *pending, struct slice comma
     list_append(&pending->queued, record);
     pending->bytes += record->size;
     pending->approvals += record->approval != UPGRADE_APPROVAL_NONE;
+    pending->settings += record->setting;
     return record;
 }
 
@@ -201,6 +203,7 @@ void pending_remove(struct pending *pending, struct pending_record *record)
     list_remove(list_of(pending, record), record);
     pending->bytes -= record->size;
     pending->approvals -= record->approval != UPGRADE_APPROVAL_NONE;
+    pending->settings -= record->setting;
     for (const struct pending_waiter *waiter = record->waiters; waiter != NULL;
          waiter = waiter->next) {
         pending->local_count -= waiter->node_id == 0;
@@ -217,6 +220,7 @@ void pending_return(struct pending *pending, struct pending_record *record)
     list_append(&pending->sent, record);
     pending->bytes += record->size;
     pending->approvals += record->approval != UPGRADE_APPROVAL_NONE;
+    pending->settings += record->setting;
     for (const struct pending_waiter *waiter = record->waiters; waiter != NULL;
          waiter = waiter->next) {
         if (waiter->node_id == 0) {

@@ -37,6 +37,7 @@ struct pending_record {
     bool proposed; /* has been in a batch of this node */
     bool approved; /* the leader has approved it; needed if `approval` is not UPGRADE_APPROVAL_NONE
                     */
+    bool setting;  /* a cluster.set, which may change who checks ballots */
     enum upgrade_approval approval;
     enum work_kind work;
     uint32_t forwards; /* number of forwards */
@@ -61,6 +62,7 @@ struct pending {
     size_t local_count;   /* waiting tokens */
     size_t bytes;         /* size of all records */
     size_t approvals;     /* records that need the leader's approval */
+    size_t settings;      /* records of a cluster.set */
     uint64_t deadline_ms; /* at or before the earliest deadline of a waiter; UINT64_MAX: none */
 };
 

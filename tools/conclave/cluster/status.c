@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "client/connection.h"
+#include "base/state_version.h"
+#include "json/convert.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
 #include "frame/own_clock.h"
@@ -29,6 +31,18 @@ static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view
     return same;
 }
 
+/* Warns if a cluster that could have every node check the signatures of ballots does not. */
+static void print_ballot_checks(const struct output *output, const struct cluster_view *view)
+{
+    const json_t *status = view->leader == SIZE_MAX ? NULL : view->nodes[view->leader].status;
+    if (convert_u64(status, "rules") >= STATE_VERSION_5 &&
+        strcmp(convert_text(status, "ballot_checks"), "receiver") == 0) {
+        output_print(output, OUTPUT_DIM,
+                     "only the receiving node checks a ballot: for all, conclave cluster set "
+                     "--ballot-checks every_node\n");
+    }
+}
+
 static int run_status(struct cli *cli)
 {
     struct cluster_view view = {.leader = SIZE_MAX,
@@ -48,6 +62,7 @@ static int run_status(struct cli *cli)
         } else {
             cluster_view_print(&cli->output, &view);
             cluster_rules_print(&cli->output, &view);
+            print_ballot_checks(&cli->output, &view);
             cluster_view_print_time(&cli->output, &view);
             cluster_view_print_security(&cli->output, &view);
             own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);

@@ -1,0 +1,25 @@
+/* The file `checked` of the data directory says which entries of the log need no check of their
+ * signatures in a rebuild of the state (struct replica_checked).
+ *
+ * The file only saves time. So it is not synced, and it is ignored if it is damaged. It names the
+ * cluster and the disk, so it is also ignored when the log was lost, restored or recovered. */
+#ifndef DAEMON_CHECKED_FILE_H
+#define DAEMON_CHECKED_FILE_H
+
+#include "consensus/replica.h"
+#include "service/settings.h"
+
+struct checked_file {
+    char path[SETTINGS_VALUE_BYTES + 16];
+    uint8_t cluster_id[16], disk_id[16];
+    struct replica_checked saved; /* the contents of the file; zeros if it has none for this log */
+};
+
+/* Reads the file into `saved`. */
+void checked_file_open(struct checked_file *file, const char *data_dir,
+                       const struct replica_identity *identity);
+
+/* Writes the file if `checked` covers more entries than it does. Logs a failure. */
+void checked_file_save(struct checked_file *file, const struct replica_checked *checked);
+
+#endif
