@@ -273,7 +273,7 @@ static void host_close(void *context, uint64_t connection_id)
     caller->closed = true;
 }
 
-static void host_verify(void *context, struct api_verification *verification)
+static void host_verify(void *context, struct auth_verification *verification)
 {
     struct sim_door *door = context;
     verification->valid =

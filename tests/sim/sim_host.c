@@ -12,6 +12,7 @@
 #include "sim/sim_queue.h"
 #include "sim/sim_record.h"
 #include "sim/sim_refused.h"
+#include "sim/sim_signatures.h"
 #include "sim/sim_terms.h"
 
 #define RECEIPT_TOKEN UINT64_MAX
@@ -358,7 +359,7 @@ uint64_t sim_submit(struct sim *sim, unsigned id, struct slice command, uint64_t
     struct sim_node *node = &sim->nodes[id];
     uint64_t token = new_request(sim, id);
     enum conclave_code rv = CONCLAVE_UNREACHABLE;
-    if (reachable(sim, node)) {
+    if (reachable(sim, node) && sim_signatures_admit(node, command)) {
         sim_host_enter(node);
         rv = replica_submit(node->replica, command, token, timeout_ms);
         sim_host_leave(node);

@@ -18,6 +18,7 @@
 #include "sim/sim_rules.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_tracks.h"
+#include "sim/sim_signatures.h"
 #include "sim/sim_unpack.h"
 
 #define DAY_MS (24u * 3600u * 1000u)
@@ -455,6 +456,11 @@ static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_o
         return;
     }
     struct sim_member *member = member_of(model, unpack_bytes(unpack_item(envelope, 2)));
+    if (sim_signatures_is_forged(sim, decision->hash)) {
+        sim_count(sim, SIM_forgery_in_log);
+        decision->code = "bad_signature";
+        return;
+    }
     uint64_t not_after_ms = unpack_u64(unpack_item(envelope, 4), 0);
     if (member == NULL || not_after_ms < model->time_ms) {
         decision->code = member == NULL ? "unknown_author" : "expired";
@@ -505,7 +511,7 @@ static void command(struct sim *sim, uint32_t position, struct slice bytes)
                                       .first = true,
                                       .answer_index = model->index,
                                       .answer_position = position};
-    if (!sim_op_signed(sim, decision->hash)) {
+    if (!sim_op_signed(sim, decision->hash) && !sim_signatures_is_forged(sim, decision->hash)) {
         sim_break(sim, "I7: the log has a command at %" PRIu64 ".%u that nobody signed",
                   model->index, position);
         return;

@@ -8,6 +8,7 @@ enum sim_event_type {
     SIM_MESSAGE,
     SIM_WRITTEN,
     SIM_KEPT,
+    SIM_VERIFIED,
     SIM_PEER_LOST /* `to` has lost its connections with `from` */
 };
 
@@ -17,7 +18,7 @@ struct sim_event {
     enum sim_event_type type;
     unsigned from;
     unsigned to;
-    /* WRITTEN, KEPT: life of the node that wrote; MESSAGE: life of the link when it was sent */
+    /* WRITTEN, KEPT, VERIFIED: life of the node; MESSAGE: life of the link when it was sent */
     uint64_t life;
     bool broken; /* MESSAGE: only the first part arrives */
     uint8_t *bytes;

@@ -12,6 +12,7 @@
 #include "sim/sim_leaves.h"
 #include "sim/sim_membership.h"
 #include "sim/sim_queue.h"
+#include "sim/sim_signatures.h"
 #include "sim/sim_unpack.h"
 
 #define ROOT_BYTES  SIM_ROOT_BYTES
@@ -79,6 +80,9 @@ static struct known_root *see_root(struct sim_node *node, uint64_t size, const u
                                    const char *how)
 {
     struct known_root *known = root_at(node->sim->record, size);
+    if (sim_signatures_misled(node->sim, node->id)) {
+        return known;
+    }
     if (!known->seen) {
         known->seen = true;
         memcpy(known->root, root, ROOT_BYTES);
@@ -251,6 +255,16 @@ void sim_record_interrupt(struct sim_node *node)
     }
 }
 
+void sim_record_forget(struct sim_node *node)
+{
+    struct signing_node *signer = signing(node);
+    ASSERT(!node->up && signer->keeping == NULL);
+    free(signer->kept);
+    signer->kept = NULL;
+    signer->kept_size = 0;
+    signer->durable = (struct claim){0};
+}
+
 /* --- Messages --- */
 
 /* Checks a message [1, 13 (asked) or 14 (cosigned), size, root, time, signature]. */
@@ -260,9 +274,12 @@ static void check_durable(struct sim_node *node, const msgpack_object *message)
     uint64_t size = unpack_u64(unpack_item(message, 2), 0);
     struct slice root = unpack_bytes(unpack_item(message, 3));
     if (unpack_bytes(unpack_item(message, 5)).size == 0) {
-        sim_break(node->sim,
-                  "record: node %u has another root of %" PRIu64 " leaves than the leader",
-                  node->id, size);
+        /* After a forgery one of the two may have a false root. see_root checks the honest one. */
+        if (!sim_signatures_any_misled(node->sim)) {
+            sim_break(node->sim,
+                      "record: node %u has another root of %" PRIu64 " leaves than the leader",
+                      node->id, size);
+        }
     } else if (size > durable->size ||
                (size == durable->size && !slice_equal(root, slice_of(durable->root, ROOT_BYTES)))) {
         sim_break(node->sim,
@@ -335,6 +352,11 @@ void sim_record_internal_command(struct sim *sim, struct slice bytes)
     msgpack_unpacked_destroy(&internal_command);
 }
 
+bool sim_record_signs_alone(const struct sim *sim, unsigned node)
+{
+    return has_majority(sim->record->sets[sim->record->set_count - 1], 1u << node);
+}
+
 /* Returns true if the cosigners are a majority of a signer set that is or was in force. */
 static bool is_majority(const struct sim_record *record, unsigned cosigners)
 {
@@ -400,7 +422,7 @@ void sim_record_check(struct sim_node *node, const struct replica_status *status
     struct sim *sim = node->sim;
     struct sim_record *record = sim->record;
     struct signing_node *signer = signing(node);
-    if (status->diverged_size != 0) {
+    if (status->diverged_size != 0 && !sim_signatures_misled(sim, node->id)) {
         sim_break(sim, "record: node %u finds its record to be another, of %" PRIu64 " leaves",
                   node->id, status->diverged_size);
         return;

@@ -28,6 +28,12 @@ void sim_record_keep(struct sim_node *node, struct slice bytes);
 enum conclave_code sim_record_finish(struct sim_node *node);
 void sim_record_interrupt(struct sim_node *node);
 
+/* Deletes the file with the roots that a stopped node has signed. */
+void sim_record_forget(struct sim_node *node);
+
+/* Returns true if the node alone is a majority of the signers. */
+bool sim_record_signs_alone(const struct sim *sim, unsigned node);
+
 /* Called for each committed entry, with its number of leaves. */
 void sim_record_entry(struct sim *sim, uint64_t index, unsigned leads, uint32_t commands);
 

@@ -13,6 +13,7 @@
 #include "sim/sim_lost.h"
 #include "sim/sim_queue.h"
 #include "sim/sim_record.h"
+#include "sim/sim_signatures.h"
 #include "sim/sim_rules.h"
 
 /* 2026-01-01, the start of the wall clocks. */
@@ -225,18 +226,19 @@ void sim_node_start(struct sim *sim, unsigned id)
     struct sim_node *node = node_of(sim, id);
     ASSERT(!node->up);
     sim_rules_start(node);
-    const struct replica_config config = {.node_id = id,
-                                          .state_version_max = node->state_version_max,
-                                          .heartbeat_ms = 50,
-                                          .election_ms = SIM_ELECTION_MS,
-                                          .log = sim_disk_log(node->disk),
-                                          .kv = sim_disk_kv(node->disk),
-                                          .clock = &node->clock,
-                                          .random = &node->random,
-                                          .host = &node->host,
-                                          .signer = sim_record_signer(node),
-                                          .kept = sim_record_kept(node),
-                                          .catchup = sim->catchup};
+    struct replica_config config = {.node_id = id,
+                                    .state_version_max = node->state_version_max,
+                                    .heartbeat_ms = 50,
+                                    .election_ms = SIM_ELECTION_MS,
+                                    .log = sim_disk_log(node->disk),
+                                    .kv = sim_disk_kv(node->disk),
+                                    .clock = &node->clock,
+                                    .random = &node->random,
+                                    .host = &node->host,
+                                    .signer = sim_record_signer(node),
+                                    .kept = sim_record_kept(node),
+                                    .catchup = sim->catchup};
+    sim_signatures_start(node, &config);
     node->life++;
     node->failure = CONCLAVE_OK;
     node->excused = false;
@@ -449,6 +451,15 @@ static void finish_keeping(struct sim *sim, const struct sim_event *event)
     sim_node_settle(node);
 }
 
+static void finish_verifying(struct sim *sim, const struct sim_event *event)
+{
+    struct sim_node *node = &sim->nodes[event->to];
+    if (node->up && node->life == event->life) {
+        sim_signatures_finish(node);
+        sim_node_settle(node);
+    }
+}
+
 static void lose_peer(struct sim *sim, const struct sim_event *event)
 {
     struct sim_node *node = &sim->nodes[event->to];
@@ -509,6 +520,8 @@ static void handle(struct sim *sim)
         finish_write(sim, &event);
     } else if (event.type == SIM_KEPT) {
         finish_keeping(sim, &event);
+    } else if (event.type == SIM_VERIFIED) {
+        finish_verifying(sim, &event);
     } else {
         lose_peer(sim, &event);
     }
