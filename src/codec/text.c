@@ -12,7 +12,10 @@
 
 #define NON_JOINER      0x200cu
 #define JOINER          0x200du
+#define TEXT_STYLE      0xfe0eu /* variation selector 15 */
 #define EMOJI_STYLE     0xfe0fu /* variation selector 16 */
+#define KEYCAP          0x20e3u
+#define BLACK_FLAG      0x1f3f4u
 #define SKIN_TONE_FIRST 0x1f3fbu
 #define SKIN_TONE_LAST  0x1f3ffu
 
@@ -60,18 +63,58 @@ static bool is_variation_selector(uint32_t code_point)
            (code_point >= 0xe0100 && code_point <= 0xe01ef);
 }
 
-/* Returns whether a character has forms that a variation selector can choose (UTS #37, UTS #51):
- * symbols, keycaps, ideographs, and Mongolian letters. Elsewhere selectors can hide bytes in a
- * text. */
-static bool has_variations(uint32_t code_point)
+/* Returns whether a character can be drawn both as text and as an emoji. */
+static bool has_emoji_style(uint32_t code_point)
 {
-    return is_pictograph(code_point) || (code_point >= '0' && code_point <= '9') ||
-           code_point == '#' || code_point == '*' || code_point == 0xa9 || code_point == 0xae ||
-           (code_point >= 0x1820 && code_point <= 0x18aa) ||
-           (code_point >= 0x203c && code_point <= 0x2139) ||
-           (code_point >= 0x3030 && code_point <= 0x9fff) ||
+    static const uint32_t symbols[] = {0xa9,   0xae,   0x203c, 0x2049, 0x2122,
+                                       0x2139, 0x3030, 0x303d, 0x3297, 0x3299};
+    for (size_t i = 0; i < sizeof symbols / sizeof symbols[0]; i++) {
+        if (code_point == symbols[i]) {
+            return true;
+        }
+    }
+    return is_pictograph(code_point);
+}
+
+static bool is_ideograph(uint32_t code_point)
+{
+    return (code_point >= 0x3400 && code_point <= 0x9fff) ||
            (code_point >= 0xf900 && code_point <= 0xfaff) ||
            (code_point >= 0x20000 && code_point <= 0x3ffff);
+}
+
+/* Returns whether a variation selector can choose a form of the character before it (UTS #37,
+ * UTS #51). Emoji, keycaps, Mongolian letters and ideographs each have a few selectors of their
+ * own. If all 256 were allowed, each digit or emoji of a text could hide a byte. */
+static bool may_select(uint32_t before, uint32_t selector, uint32_t after)
+{
+    if (selector == TEXT_STYLE || selector == EMOJI_STYLE) {
+        bool is_key = (before >= '0' && before <= '9') || before == '#' || before == '*';
+        return has_emoji_style(before) || (is_key && selector == EMOJI_STYLE && after == KEYCAP);
+    }
+    if (selector <= 0x180f) {
+        return before >= 0x1820 && before <= 0x18aa;
+    }
+    return is_ideograph(before) &&
+           (selector <= 0xfe02 || (selector >= 0xe0100 && selector <= 0xe011f));
+}
+
+/* Returns the size of the flag of England, Scotland or Wales at the start of `text`, or 0. No other
+ * emoji has tag characters. */
+static size_t flag_size(struct slice text)
+{
+    static const char *const flags[] = {
+        "\U0001f3f4\U000e0067\U000e0062\U000e0065\U000e006e\U000e0067\U000e007f",
+        "\U0001f3f4\U000e0067\U000e0062\U000e0073\U000e0063\U000e0074\U000e007f",
+        "\U0001f3f4\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f",
+    };
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+        size_t size = strlen(flags[i]);
+        if (text.size >= size && memcmp(text.data, flags[i], size) == 0) {
+            return size;
+        }
+    }
+    return 0;
 }
 
 /* Returns whether a character can control the terminal, is invisible, or changes the direction of
@@ -86,7 +129,7 @@ static bool is_harmful(uint32_t code_point)
         {0x00, 0x1f},       {0x7f, 0x9f},       {0xad, 0xad},       {0x34f, 0x34f},
         {0x61c, 0x61c},     {0x115f, 0x1160},   {0x17b4, 0x17b5},   {0x200b, 0x200f},
         {0x2028, 0x202e},   {0x2060, 0x206f},   {0x3164, 0x3164},   {0xfeff, 0xfeff},
-        {0xffa0, 0xffa0},   {0xfff0, 0xfffb},   {0x1bca0, 0x1bca3}, {0x1d173, 0x1d17a},
+        {0xffa0, 0xffa0},   {0xfff0, 0xfffc},   {0x1bca0, 0x1bca3}, {0x1d173, 0x1d17a},
         {0xe0000, 0xe00ff}, {0xe01f0, 0xe0fff},
     };
     size_t i = 0;
@@ -96,13 +139,26 @@ static bool is_harmful(uint32_t code_point)
     return i < sizeof ranges / sizeof ranges[0] && code_point >= ranges[i].first;
 }
 
+/* Returns whether a character must be escaped. `rest` is the text after it. */
+static bool needs_escape(uint32_t before, uint32_t code_point, struct slice rest)
+{
+    bool is_joiner = code_point == NON_JOINER || code_point == JOINER;
+    if (!is_joiner && !is_variation_selector(code_point)) {
+        return is_harmful(code_point);
+    }
+    uint32_t after = 0;
+    (void)codec_utf8_decode(rest, &after);
+    return is_joiner ? !may_join(before, code_point, after)
+                     : !may_select(before, code_point, after);
+}
+
 void text_safe(struct buffer *buffer, struct slice text, enum text_lines lines)
 {
     ASSERT(buffer != NULL);
-    uint32_t before = 0;
+    uint32_t before = 0; /* the previous character, or 0 if it was replaced */
     while (text.size > 0) {
         uint32_t code_point = 0;
-        uint32_t after = 0;
+        uint32_t kept = 0;
         size_t size = codec_utf8_decode(text, &code_point);
         char escape[16];
         if (size == 0) {
@@ -113,23 +169,18 @@ void text_safe(struct buffer *buffer, struct slice text, enum text_lines lines)
             buffer_append(buffer, lines == TEXT_LINES ? (const void *)text.data : " ", 1);
         } else if (code_point == '\r' && text.size > 1 && text.data[1] == '\n') {
             /* skip the CR, because the following LF ends the line */
-        } else if (code_point == NON_JOINER || code_point == JOINER) {
-            (void)codec_utf8_decode(slice_of(text.data + size, text.size - size), &after);
-            if (may_join(before, code_point, after)) {
-                buffer_append(buffer, text.data, size);
-            } else {
-                snprintf(escape, sizeof escape, "\\u%04x", (unsigned)code_point);
-                buffer_append(buffer, escape, strlen(escape));
-            }
-        } else if (is_variation_selector(code_point) ? !has_variations(before)
-                                                     : is_harmful(code_point)) {
+        } else if (code_point == BLACK_FLAG && flag_size(text) > 0) {
+            size = flag_size(text);
+            buffer_append(buffer, text.data, size);
+        } else if (needs_escape(before, code_point, slice_of(text.data + size, text.size - size))) {
             snprintf(escape, sizeof escape, code_point < 0x80 ? "\\x%02x" : "\\u%04x",
                      (unsigned)code_point);
             buffer_append(buffer, escape, strlen(escape));
         } else {
             buffer_append(buffer, text.data, size);
+            kept = code_point;
         }
-        before = code_point;
+        before = kept;
         text = slice_of(text.data + size, text.size - size);
     }
 }

@@ -4,7 +4,8 @@
  * sequences that control a terminal. So all text from the cluster passes through text_safe before
  * it is printed. It replaces control characters (C0, DEL, C1), bidirectional overrides, other
  * invisible characters and invalid UTF-8 by visible escapes, such as \x1b or \u202e. It keeps the
- * joiners U+200C and U+200D where the spelling of a word or an emoji needs them.
+ * joiners, variation selectors and tags that the spelling of a word or an emoji needs. The web
+ * pages have the same rules in lib/visible.js.
  */
 #ifndef CODEC_TEXT_H
 #define CODEC_TEXT_H

@@ -17,6 +17,7 @@
 #include "tools/conclave/frame/text.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define WALES        "🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"
 
 static void control_characters_are_escaped(void **state)
 {
@@ -56,6 +57,16 @@ static void control_characters_are_escaped(void **state)
         {"a\ufe01", "a\\ufe01", "a\\ufe01"},
         {"👍\ufe0f\U000e0121\U000e0122", "👍\ufe0f\\ue0121\\ue0122", "👍\ufe0f\\ue0121\\ue0122"},
         {"a\U000e0076", "a\\ue0076", "a\\ue0076"},
+        /* Each kind of character has only its own selectors, so that it cannot hide a byte. */
+        {"1\U000e0166"
+         "2\ufe0f",
+         "1\\ue01662\\ufe0f", "1\\ue01662\\ufe0f"},
+        {"👍\U000e0166葛\U000e0166", "👍\\ue0166葛\\ue0166", "👍\\ue0166葛\\ue0166"},
+        /* An escaped character does not make room for the next one. */
+        {"\u2060\ufe0f\u17b4\u200d", "\\u2060\\ufe0f\\u17b4\\u200d",
+         "\\u2060\\ufe0f\\u17b4\\u200d"},
+        {WALES, WALES, WALES},
+        {"🏴\U000e006e\U000e007f", "🏴\\ue006e\\ue007f", "🏴\\ue006e\\ue007f"},
         /* Invisible letters: the Hangul filler, and the soft hyphen. */
         {"a\u3164\u00ad", "a\\u3164\\u00ad", "a\\u3164\\u00ad"},
         {"", "", ""},
