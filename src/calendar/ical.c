@@ -7,12 +7,13 @@
 #include <string.h>
 
 #include "base/library.h"
-#include "codec/utf8.h"
+#include "codec/text.h"
 
-#define END_MS           (UINT64_C(253402300800) * 1000u) /* the year 10000 */
-#define REFRESH_S        3600
-#define PRODUCT          "-//Conclave//Calendar//EN"
-#define TEXT_MAX_BYTES   (128u * 1024u)
+#define END_MS    (UINT64_C(253402300800) * 1000u) /* the year 10000 */
+#define REFRESH_S 3600
+#define PRODUCT   "-//Conclave//Calendar//EN"
+#define TEXT_MAX_BYTES \
+    (512u * 1024u) /* an escape has up to four times the bytes of its character */
 #define EVENTS_MAX_BYTES (256u * 1024u * 1024u)
 #define LAST_LINE        "END:VCALENDAR\r\n"
 
@@ -84,23 +85,13 @@ static void put(struct ical *ical, icalcomponent *component, icalproperty *prope
     }
 }
 
-/* Returns `text` with spaces instead of control characters, which RFC 5545 (3.3.11) forbids. Keeps
- * line feeds if `lines` is true. The result is valid until the next call. */
+/* Returns `text` with escapes instead of invisible characters and of control characters, which
+ * RFC 5545 (3.3.11) forbids. Keeps line feeds if `lines` is true. The result is valid until the
+ * next call. */
 static const char *clean(struct ical *ical, const char *text, bool lines)
 {
-    struct slice rest = slice_of_text(text);
-    uint32_t point;
-    size_t size;
     buffer_clear(&ical->text);
-    while ((size = codec_utf8_decode(rest, &point)) > 0) {
-        bool control = point < 0x20 || (point >= 0x7f && point < 0xa0);
-        if (control && !(lines && point == '\n')) {
-            buffer_append(&ical->text, " ", 1);
-        } else {
-            buffer_append(&ical->text, rest.data, size);
-        }
-        rest = slice_of(rest.data + size, rest.size - size);
-    }
+    text_safe(&ical->text, slice_of_text(text), lines ? TEXT_LINES : TEXT_ONE_LINE);
     buffer_append(&ical->text, "", 1);
     ical->failed = ical->failed || ical->text.status != CONCLAVE_OK;
     return ical->failed ? "" : (const char *)ical->text.data;

@@ -342,10 +342,11 @@ static void texts_stay_texts(void **state)
         const char *title, *expected;
     } cases[] = {
         {"a\\nEND:VEVENT", "a END:VEVENT"},
-        {"a\\r\\n b", "a   b"},
+        {"a\\r\\n b", "a  b"},
         {"tab\\there", "tab here"},
         {"back\\\\slash, \\\"quoted\\\"; 50 % : x", "back\\\\slash\\, \"quoted\"\\; 50 % : x"},
-        {"\\u0007\\u001b[31m\\u007f\\u0085z", "  [31m  z"},
+        {"\\u0007\\u001b[31m\\u007f\\u0085\\u202ez",
+         "\\\\x07\\\\x1b[31m\\\\x7f\\\\u0085\\\\u202ez"},
         {"bee" BEES_63, "bee" BEES_63},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
