@@ -247,6 +247,28 @@ static void context_of_a_proposal(void **state)
     expect_context("", "\n");
 }
 
+/* A viewer of Markdown would show neither titles of links, nor the words after a fence. */
+static void context_hides_no_words(void **state)
+{
+    (void)state;
+    static const char *const cases[][2] = {
+        {"[*a*](b \"c\") ![d](e) [](f)", "<p><em>a</em> (b c) d (e)  (f)</p>\n"},
+        {"[a][b] <https://c>\n\n[b]: d 'e'", "<p>a (d e) https://c</p>\n"},
+        {"```sh now\nls\n```", "<p><code>sh now</code></p>\n<pre><code>ls\n</code></pre>\n"},
+        {"a\u200b &#8238; `\033`", "<p>a\\u200b \\u202e <code>\\x1b</code></p>\n"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        cmark_node *document = cmark_node_new(CMARK_NODE_DOCUMENT);
+        record_add_context(document, cases[i][0]);
+        char *markdown = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
+        char *html = cmark_markdown_to_html(markdown, strlen(markdown), CMARK_OPT_DEFAULT);
+        assert_string_equal(html, cases[i][1]);
+        free(html);
+        free(markdown);
+        cmark_node_free(document);
+    }
+}
+
 /* Two members approve tea, and one approves milk. More than half of 3 is 2. */
 static void several_options_are_listed_with_the_winner(void **state)
 {
@@ -288,6 +310,7 @@ int main(void)
         cmocka_unit_test(texts_stay_texts),
         cmocka_unit_test(statuses),
         cmocka_unit_test(context_of_a_proposal),
+        cmocka_unit_test(context_hides_no_words),
         cmocka_unit_test(several_options_are_listed_with_the_winner),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

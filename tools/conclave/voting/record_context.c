@@ -3,8 +3,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
+#include "codec/text.h"
 #include "proposals/proposal_list.h"
 #include "voting/record.h"
+#include "voting/record_blocks.h"
 
 #define HEADING_BYTES 128u
 
@@ -44,21 +47,66 @@ static bool names_context(cmark_node *heading)
     return false;
 }
 
-/* Replaces HTML by its source: a block by a code block, a tag in a line by text. */
+/* Puts a new node with `text` before `node`. Escapes the invisible characters of the text. */
+static void insert_safe(cmark_node *node, cmark_node_type type, const char *text)
+{
+    char *safe = text_safe_copy(slice_of_text(text),
+                                type == CMARK_NODE_CODE_BLOCK ? TEXT_LINES : TEXT_ONE_LINE);
+    cmark_node *inserted = cmark_node_new(type);
+    (void)cmark_node_set_literal(inserted, safe == NULL ? "(out of memory)" : safe);
+    (void)cmark_node_insert_before(node, inserted);
+    memory_free(safe);
+}
+
+/* Puts the text of a link or an image before it, followed by its address and title. */
+static void spell_out_link(cmark_node *link)
+{
+    const char *url = cmark_node_get_url(link);
+    const char *title = cmark_node_get_title(link);
+    cmark_node *child = cmark_node_first_child(link);
+    const char *literal = child == NULL ? NULL : cmark_node_get_literal(child);
+    bool shows_all = literal != NULL && strcmp(literal, url) == 0 && title[0] == '\0';
+    for (; child != NULL; child = cmark_node_first_child(link)) {
+        (void)cmark_node_insert_before(link, child);
+    }
+    const char *const parts[] = {" (", url, title[0] == '\0' ? "" : " ", title, ")"};
+    for (size_t i = 0; !shows_all && i < sizeof parts / sizeof parts[0]; i++) {
+        insert_safe(link, CMARK_NODE_TEXT, parts[i]);
+    }
+}
+
+/* Puts the words after a code fence before the block, as a paragraph. */
+static void spell_out_fence(cmark_node *block)
+{
+    const char *info = cmark_node_get_fence_info(block);
+    if (info != NULL && info[0] != '\0') {
+        cmark_node *paragraph = cmark_node_new(CMARK_NODE_PARAGRAPH);
+        block_code(paragraph, info);
+        (void)cmark_node_insert_before(block, paragraph);
+    }
+}
+
+/* Replaces the nodes that a viewer of Markdown would hide or obey by visible text: HTML, links,
+ * images, the words after a code fence, and invisible characters. */
 static void defuse(cmark_node *block)
 {
     cmark_iter *iter = cmark_iter_new(block);
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
         cmark_node *node = cmark_iter_get_node(iter);
         cmark_node_type type = cmark_node_get_type(node);
-        if (event == CMARK_EVENT_ENTER &&
-            (type == CMARK_NODE_HTML_BLOCK || type == CMARK_NODE_HTML_INLINE)) {
-            cmark_node *text = cmark_node_new(type == CMARK_NODE_HTML_BLOCK ? CMARK_NODE_CODE_BLOCK
-                                                                            : CMARK_NODE_TEXT);
-            (void)cmark_node_set_literal(text, cmark_node_get_literal(node));
-            (void)cmark_node_replace(node, text);
-            cmark_node_free(node);
+        const char *literal = cmark_node_get_literal(node);
+        if (type == CMARK_NODE_HTML_BLOCK || type == CMARK_NODE_CODE_BLOCK) {
+            spell_out_fence(node);
+            insert_safe(node, CMARK_NODE_CODE_BLOCK, literal);
+        } else if (literal != NULL) {
+            insert_safe(node, type == CMARK_NODE_CODE ? type : CMARK_NODE_TEXT, literal);
+        } else if (event == CMARK_EVENT_EXIT &&
+                   (type == CMARK_NODE_LINK || type == CMARK_NODE_IMAGE)) {
+            spell_out_link(node);
+        } else {
+            continue;
         }
+        cmark_node_free(node);
     }
     cmark_iter_free(iter);
 }
