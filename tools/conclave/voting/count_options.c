@@ -131,6 +131,27 @@ static void print_turnout(const struct output *output, const json_t *tally)
     output_words(output, COUNT_TEXT, text.text);
 }
 
+void count_wording(const struct output *output, const json_t *tally)
+{
+    const json_t *options = json_object_get(tally, "options");
+    json_t *titles = json_array();
+    for (size_t i = 0; i <= json_array_size(options); i++) {
+        const char *id = i < json_array_size(options)
+                             ? convert_text(json_array_get(options, i), "id")
+                             : RESULT_NONE;
+        const char *title = count_title(tally, id);
+        if (title[0] != '\0') {
+            (void)json_array_append_new(titles, json_sprintf("%s: %s", id, title));
+        }
+    }
+    count_texts(output, "options", titles);
+    const json_t *rationale = json_object_get(json_object_get(tally, "rule"), "rationale");
+    json_t *sections = json_object_get(rationale, "sections");
+    if (sections != NULL) {
+        count_texts(output, "headings", json_incref(sections));
+    }
+}
+
 void count_options(const struct output *output, const json_t *tally, bool final)
 {
     ASSERT(output != NULL && result_has_options(tally));

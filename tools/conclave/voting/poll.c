@@ -188,6 +188,7 @@ static int run_show(struct cli *cli)
     {
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
         count_print(&cli->output, question, final);
+        count_wording(&cli->output, question);
     }
     count_delegation(&cli->output, poll, final);
     json_decref(poll);
