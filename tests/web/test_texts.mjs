@@ -25,26 +25,41 @@ function written(node) {
   const { children, ...attributes } = node.props;
   assert.ok(!('dangerouslySetInnerHTML' in attributes));
   const inner = written(children);
-  const shown = ['href', 'start', 'rel'].filter((name) => attributes[name] !== undefined).map((name) => ` ${name}="${attributes[name]}"`).join('');
+  const shown = ['href', 'rel'].filter((name) => attributes[name] !== undefined).map((name) => ` ${name}="${attributes[name]}"`).join('');
   return `<${node.type}${shown}>${inner}</${node.type}>`;
 }
 const markdown = (text, level = 3) => written(markdownElements(text, level));
 
 test('Markdown becomes elements, and nothing else does', () => {
   assert.equal(markdown('a **b** `c`'), '<p>a <strong>b</strong> <code>c</code></p>');
-  assert.equal(markdown('3. x\n4. y'), '<ol start="3"><li>x</li><li>y</li></ol>');
+  assert.equal(markdown('3. x\n4. y'), '<ol><li><span>3.</span><div>x</div></li><li><span>4.</span><div>y</div></li></ol>');
   assert.equal(markdown('<script>alert(1)</script>'), '<span>&lt;script>alert(1)&lt;/script></span>');
   assert.match(markdown('a <img src=x onerror=alert(1)> b'), /^<p>a <span>&lt;img src=x onerror=alert\(1\)><\/span> b<\/p>$/);
   assert.equal(markdown('|a|\n|-|\n|<b>|'), '<div><table><thead><tr><th>a</th></tr></thead><tbody><tr><td><span>&lt;b></span></td></tr></tbody></table></div>');
 });
 
 test('links lead only to web pages and addresses of e-mail', () => {
-  assert.equal(markdown('[a](https://example.org/x)'), '<p><a href="https://example.org/x" rel="noopener noreferrer">a</a></p>');
-  assert.equal(markdown('[a][b]\n\n[b]: mailto:a@example.org'), '<p><a href="mailto:a@example.org" rel="noopener noreferrer">a</a></p>');
+  assert.equal(markdown('[a](https://example.org/x)'), '<p><a href="https://example.org/x" rel="noopener noreferrer">a</a> <span>(https://example.org/x)</span></p>');
+  assert.equal(markdown('[a][b]\n\n[b]: mailto:a@example.org'),
+    '<p><a href="mailto:a@example.org" rel="noopener noreferrer">a</a> <span>[b]</span></p><p>[b]: mailto:a@example.org</p>');
   assert.match(markdown('see https://example.org.'), /^<p>see <a href="https:\/\/example.org\/" [^>]*>https:\/\/example.org<\/a>\.<\/p>$/);
-  assert.match(markdown('![cat](https://example.org/cat.png)'), /^<p><a href="https:\/\/example.org\/cat.png" [^>]*>Picture: cat<\/a><\/p>$/);
+  assert.match(markdown('![cat](https://example.org/cat.png)'), /^<p><a href="https:\/\/example.org\/cat.png" [^>]*><span>cat<\/span><\/a> <span>\(https:\/\/example.org\/cat.png\)<\/span><\/p>$/);
   for (const address of ['javascript:alert(1)', 'JaVaScRiPt:alert(1)', '&#106;avascript:alert(1)', 'data:text/html,x', 'vbscript:x', 'file:///etc/passwd', '/keys', '//example.org']) {
     assert.doesNotMatch(markdown(`[a](${address}) ![b](${address}) [c][d]\n\n[d]: ${address}`), /<a/, address);
+  }
+});
+
+test('words that Markdown usually hides are shown, and the formatting stays', () => {
+  assert.equal(markdown('*a*\n\n[//]: # (b)\n[//]: c'), '<p><em>a</em></p><p>[//]: # (b)</p><p>[//]: c</p>');
+  assert.equal(markdown('```a b\nc\n```'), '<pre><span>a b\n</span><code>c</code></pre>');
+  assert.equal(markdown('[*a*](b "c")'), '<p><em>a</em> <span>(b "c")</span></p>');
+  assert.equal(markdown('*&not;* &#8203;\u200b'), '<p><em>&not;</em> &#8203;\\u200b</p>');
+  assert.equal(markdown('1. a\n5000. b'), '<ol><li><span>1.</span><div>a</div></li><li><span>5000.</span><div>b</div></li></ol>');
+});
+
+test('a block that would lose words, or push them off the screen, is shown as its source', () => {
+  for (const block of ['![a [b](c)](d)', `${'|a'.repeat(9)}\n${'|-'.repeat(9)}`, `${'- '.repeat(7)}a`]) {
+    assert.equal(markdown(`*x*\n\n${block}\n\n*y*`), `<p><em>x</em></p><p>${block}</p><p><em>y</em></p>`);
   }
 });
 

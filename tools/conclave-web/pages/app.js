@@ -6,6 +6,7 @@ import { html } from './lib/html.js';
 import { follow } from './lib/live.js';
 import { followLinks, match, useLocation } from './lib/router.js';
 import { useToken } from './lib/token.js';
+import { showInvisible } from './lib/visible.js';
 import { Boundary, Frame } from './parts/frame.js';
 import { NewKeys } from './parts/new_keys.js';
 import { Heading } from './parts/parts.js';
@@ -74,6 +75,7 @@ function App() {
   </${Frame}>`;
 }
 
+showInvisible();
 followLinks();
 useToken();
 follow();

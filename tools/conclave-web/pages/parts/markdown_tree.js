@@ -1,17 +1,29 @@
 // Converts Markdown (CommonMark with GitHub's tables and bare links) to elements. This module creates each element itself, for known kinds of
 // nodes only. All other content stays text, so a text cannot insert HTML, scripts or pictures from other sites.
+//
+// AI agents read the source of a text, so people must see every word of it, also those that Markdown usually hides: addresses and titles of links,
+// link definitions, the words after a code fence, entities, and the numbers of list items. Only white space and punctuation may turn into
+// formatting. A block whose elements would lose anything else is shown as its source.
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmAutolinkLiteralFromMarkdown } from 'mdast-util-gfm-autolink-literal';
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
 import { gfmAutolinkLiteral } from 'micromark-extension-gfm-autolink-literal';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { h } from 'preact';
+import { visible } from '../lib/visible.js';
 
 /** @typedef {import('mdast').Nodes} Node */
 /** The context of a node. `outline` has the depths of the enclosing headings, and `links` the addresses of links such as [text][name].
- * @typedef {{level: number, outline: number[], links: Map<string, string>}} State */
+ * @typedef {{source: string, level: number, outline: number[], links: Map<string, string>}} State */
 
 const HEADING_MOST = 6;
+/** More columns, or more lists and quotations inside each other, would push words off the screen of a phone. */
+const COLUMNS_MOST = 8;
+const NESTING_MOST = 6;
+/** A table breaks longer words first. */
+const WORD_MOST = 14;
+/** White space and the punctuation of ASCII, from which Markdown makes its marks. */
+const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below this limit. */
 const MARKS_MOST = 1000;
 const TOO_DEEP = /^[ \t]*(?:>[ \t]?|(?:[-*+]|\d{1,9}[.)])[ \t]+){16}|^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
@@ -26,11 +38,25 @@ export function safeAddress(address) {
   return url && ['http:', 'https:', 'mailto:'].includes(url.protocol) ? url.href : null;
 }
 
-/** Returns a link, or the text and the address if the link is not allowed. @param {string} address @param {any} content */
-function link(address, content) {
-  const href = safeAddress(address);
-  return href ? h('a', { href, rel: 'noopener noreferrer' }, content) : h('span', null, content, ` (${address})`);
+/** @param {string} text */
+const verbatim = (text) => h('p', { class: 'verbatim' }, text);
+
+/** @param {Node} node @param {State} state */
+const sourceOf = ({ position }, { source }) => source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
+
+/** Returns a link or a picture, followed by its target as the author wrote it. Without an allowed address it is only text.
+ * @param {import('mdast').Link | import('mdast').Image | import('mdast').LinkReference | import('mdast').ImageReference} node @param {State} state */
+function linkOf(node, state) {
+  const href = safeAddress('url' in node ? node.url : state.links.get(node.identifier) ?? '');
+  const content = 'children' in node ? childrenOf(node, state) : h('span', { class: 'picture' }, node.alt);
+  const target = 'url' in node ? /^!?\[/.test(sourceOf(node, state)) && `(${node.url}${node.title ? ` "${node.title}"` : ''})`
+    : node.referenceType === 'full' && `[${node.label}]`;
+  return [href ? h('a', { href, rel: 'noopener noreferrer' }, content) : content, target && [' ', h('span', { class: 'quiet' }, target)]];
 }
+
+/** @param {import('mdast').Code} code */
+const codeOf = ({ lang, meta, value }) => h('pre', null,
+  lang && h('span', { class: 'quiet' }, meta ? `${lang} ${meta}\n` : `${lang}\n`), h('code', null, value));
 
 /** Returns the level of a heading: one below the enclosing heading, so that no level is skipped.
  * @param {number} depth @param {State} state */
@@ -43,18 +69,44 @@ function headingLevel(depth, { level, outline }) {
 /** @param {{children: Node[]}} parent @param {State} state */
 const childrenOf = ({ children }, state) => children.map((child) => element(child, state));
 
-/** Returns the contents of a list item. A single paragraph gets no element of its own.
- * @param {import('mdast').ListItem} item @param {boolean} spread @param {State} state */
-const itemOf = (item, spread, state) => h('li', null, item.children.map((child) => (
-  child.type === 'paragraph' && !spread ? childrenOf(child, state) : element(child, state))));
+/** Returns a list. Its items have the numbers that the author wrote, and their paragraphs get elements only if the list has blank lines.
+ * @param {import('mdast').List} list @param {State} state */
+function listOf({ ordered, spread, children: items }, state) {
+  const contents = (/** @type {import('mdast').ListItem} */ item) => item.children.map((child) => (
+    child.type === 'paragraph' && !spread ? childrenOf(child, state) : element(child, state)));
+  if (!ordered) return h('ul', null, items.map((item) => h('li', null, contents(item))));
+  return h('ol', { role: 'list' }, items.map((item) => (
+    h('li', null, h('span', null, /\d+[.)]/.exec(sourceOf(item, state))?.[0]), h('div', null, contents(item))))));
+}
+
+/** Returns the text in elements. @param {any} shown @returns {string} */
+function textOf(shown) {
+  if (Array.isArray(shown)) return shown.map(textOf).join('');
+  return shown?.props ? textOf(shown.props.children) : shown || '';
+}
+
+/** Returns the least width of each column. Tables never scroll, so a column gets room for its longest word only if all columns can.
+ * @param {any[][]} rows the elements of each cell */
+function widthsOf(rows) {
+  /** @type {number[]} */
+  const letters = [];
+  for (const row of rows) {
+    row.forEach((cell, i) => {
+      letters[i] = textOf(cell).split(/[ \n]/).reduce((most, word) => Math.max(most, Math.min(word.length, WORD_MOST)), letters[i] ?? 1);
+    });
+  }
+  const widths = letters.map((count) => count + 2); // with the gap to the next column
+  const all = widths.reduce((sum, width) => sum + width, 0);
+  return widths.map((width) => `min(${width}ch, ${Math.floor(100 * width / all)}cqw)`);
+}
 
 /** @param {import('mdast').Table} table @param {State} state */
-function tableOf(table, state) {
-  const [head, ...rows] = table.children;
-  const row = (/** @type {import('mdast').TableRow} */ { children }, /** @type {string} */ name) => h('tr', null, children.map((cell, i) => (
-    h(name, { class: table.align?.[i] ? `align-${table.align[i]}` : undefined }, childrenOf(cell, state)))));
-  return h('div', { class: 'scroll', tabIndex: 0, role: 'group', 'aria-label': 'Table' },
-    h('table', null, h('thead', null, row(head, 'th')), h('tbody', null, rows.map((each) => row(each, 'td')))));
+function tableOf({ align, children }, state) {
+  const [head, ...rows] = children.map((row) => row.children.map((cell) => childrenOf(cell, state)));
+  const widths = widthsOf([head, ...rows]);
+  const row = (/** @type {any[]} */ cells, /** @type {string} */ name) => h('tr', null, cells.map((cell, i) => (
+    h(name, { class: align?.[i] ? `align-${align[i]}` : undefined, style: { minWidth: widths[i] } }, cell))));
+  return h('div', { class: 'table' }, h('table', null, h('thead', null, row(head, 'th')), h('tbody', null, rows.map((each) => row(each, 'td')))));
 }
 
 /** @param {Node} node @param {State} state @returns {any} */
@@ -67,26 +119,38 @@ function element(node, state) {
     case 'emphasis': return h('em', null, childrenOf(node, state));
     case 'strong': return h('strong', null, childrenOf(node, state));
     case 'inlineCode': return h('code', null, node.value);
-    case 'code': return h('pre', { tabIndex: 0 }, h('code', null, node.value));
+    case 'code': return codeOf(node);
     case 'break': return h('br', null);
     case 'thematicBreak': return h('hr', null);
     case 'blockquote': return h('blockquote', null, childrenOf(node, state));
-    case 'list': return h(node.ordered ? 'ol' : 'ul', node.ordered && node.start !== 1 ? { start: node.start } : null,
-      node.children.map((item) => itemOf(item, Boolean(node.spread), state)));
+    case 'list': return listOf(node, state);
     case 'table': return tableOf(node, state);
-    case 'link': return link(node.url, childrenOf(node, state));
-    case 'image': return link(node.url, `Picture: ${node.alt || node.url}`);
-    case 'linkReference': return link(state.links.get(node.identifier) ?? '', childrenOf(node, state));
-    case 'imageReference': return link(state.links.get(node.identifier) ?? '', `Picture: ${node.alt || node.identifier}`);
-    default: return null; // for example a link definition, whose address is in `links`
+    case 'link': case 'image': case 'linkReference': case 'imageReference': return linkOf(node, state);
+    default: return h('p', { class: 'verbatim quiet' }, sourceOf(node, state)); // a link definition
   }
+}
+
+/** @param {Node} node @param {number} nesting @returns {boolean} */
+function isTooWide(node, nesting = 0) {
+  if (nesting > NESTING_MOST || (node.type === 'tableRow' && node.children.length > COLUMNS_MOST)) return true;
+  const inner = nesting + Number(node.type === 'list' || node.type === 'blockquote');
+  return 'children' in node && node.children.some((child) => isTooWide(child, inner));
+}
+
+/** Returns the elements of a block if they show all words of `source`, or else the source itself.
+ * @param {Node} block @param {string} source @param {State} state */
+function blockOf(block, source, state) {
+  const shown = isTooWide(block) ? null : element(block, state);
+  return shown && textOf(shown).replace(MARKS, '') === source.replace(MARKS, '') ? shown : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
 /** Returns the elements of a text. Its headings begin at `level`. @param {string} text @param {number} level */
 export function markdownElements(text, level) {
-  if (isTooComplex(text)) return h('p', { class: 'verbatim' }, text);
-  const tree = fromMarkdown(text, {
-    extensions: [gfmTable(), gfmAutolinkLiteral()], mdastExtensions: [gfmTableFromMarkdown(), gfmAutolinkLiteralFromMarkdown()],
+  const source = visible(text);
+  if (isTooComplex(source)) return verbatim(source);
+  const tree = fromMarkdown(source, {
+    extensions: [gfmTable(), gfmAutolinkLiteral(), { disable: { null: ['characterReference'] } }],
+    mdastExtensions: [gfmTableFromMarkdown(), gfmAutolinkLiteralFromMarkdown()],
   });
   /** @type {Map<string, string>} */
   const links = new Map();
@@ -95,5 +159,7 @@ export function markdownElements(text, level) {
     if ('children' in node) node.children.forEach(collect);
   };
   collect(tree);
-  return childrenOf(tree, { level, outline: [], links });
+  const state = { source, level, outline: [], links };
+  const ends = [0, ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset), source.length]; // no gap between the blocks
+  return tree.children.map((block, i) => blockOf(block, source.slice(ends[i], ends[i + 1]), state));
 }

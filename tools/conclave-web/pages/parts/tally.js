@@ -57,5 +57,8 @@ export function TallyOf({ tally: given, open }) {
 
 /** Shows the rule of a question. @param {{tally: any}} props */
 export function RuleOf({ tally }) {
-  return html`<p class="quiet small">${[ruleWords(tally), ...conditionsOf(tally.rule)].join(' ')}</p>`;
+  const { mode, sections } = tally.rule.rationale;
+  const sentences = [ruleWords(tally), ...conditionsOf(tally.rule), tally.none && `Voters who want no option choose “${tally.none}”.`,
+    mode !== 'none' && sections.length > 0 && `A reason has the headings “${sections.join('”, “')}”.`];
+  return html`<p class="quiet small">${sentences.filter(Boolean).join(' ')}</p>`;
 }

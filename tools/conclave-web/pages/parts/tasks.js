@@ -75,7 +75,7 @@ function Item({ task, mayChange, showSubject }) {
     ${open === 'history' && html`<${History} task=${task} />`}
     ${open === 'change' ? html`<${Change} task=${task} close=${() => setOpen('')} />` : html`<div class="row actions">
       ${mayChange && html`<button type="button" onClick=${() => setOpen('change')}>${isUnfinished(task) ? 'Finish or change' : 'Open again'}<span class="hidden">: ${task.title}</span></button>`}
-      ${Number(task.changes) > 1 && html`<button type="button" aria-expanded=${open === 'history'} onClick=${() => setOpen(open ? '' : 'history')}>Notes<span class="hidden"> on ${task.title}</span></button>`}</div>`}</li>`;
+      <button type="button" aria-expanded=${open === 'history'} onClick=${() => setOpen(open ? '' : 'history')}>Notes<span class="hidden"> on ${task.title}</span></button></div>`}</li>`;
 }
 
 /** @param {{tasks: Task[], reader: Reader, manages?: boolean, showSubject?: boolean}} props `manages` is true if the reader may change all of them */

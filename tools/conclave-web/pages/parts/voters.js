@@ -14,6 +14,9 @@ const SHOWN = 10;
 /** @param {{id: string}} props */
 const Member = ({ id }) => html`<a href=${`/${pathOf('members', id)}`}>${id}</a>`;
 
+/** Shows who cast a ballot, with the model that it names. @param {{ballot: any}} props */
+const Voter = ({ ballot: { member, by } }) => html`<${Member} id=${member} />${by && html` <span class="quiet small">(model ${by.model}${by.version && ` ${by.version}`})</span>`}`;
+
 /** Returns the beginning of a list, and `showMore`, which loads more of it.
  * @param {string} path @param {string} cursor @param {any} poll @param {boolean} [wanted] */
 function useList(path, cursor, poll, wanted = true) {
@@ -42,7 +45,7 @@ function Silent({ poll, ballots }) {
   }
   return [...groups].map(([answers, members]) => html`<p>${JSON.parse(answers).map((/** @type {string[]} */ [title, words], /** @type {number} */ i) => html`
     ${i > 0 && '; '}${poll.questions.length > 1 && `${title}${title.endsWith('?') ? '' : ':'} `}<strong>${words}</strong>`)}, without a reason:
-    ${members.map(({ member }, i) => html`${i > 0 && ','} <${Member} id=${member} />`)}</p>`);
+    ${members.map((ballot, i) => html`${i > 0 && ','} <${Voter} ballot=${ballot} />`)}</p>`);
 }
 
 /** @param {{question: any, answer: any}} props */
@@ -51,7 +54,7 @@ const Answer = ({ question, answer }) => html`<${Badge} tone=${{ yes: 'good', no
 /** @param {{poll: any, ballot: any}} props */
 function Reasons({ poll, ballot }) {
   const isSingle = poll.questions.length === 1;
-  return html`<li><p class="row spread"><span><${Member} id=${ballot.member} />${isSingle && html` <${Answer} question=${poll.questions[0]} answer=${ballot.answers[0]} />`}</span>
+  return html`<li><p class="row spread"><span><${Voter} ballot=${ballot} />${isSingle && html` <${Answer} question=${poll.questions[0]} answer=${ballot.answers[0]} />`}</span>
     <span class="quiet small"><${Time} at=${ballot.time} /> ·${' '}
       <a href=${`/verify?poll=${encodeURIComponent(poll.id)}&member=${encodeURIComponent(ballot.member)}`}>Receipt<span class="hidden"> of ${ballot.member}</span></a></span></p>
     ${ballot.answers.map((/** @type {any} */ answer) => {
