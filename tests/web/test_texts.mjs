@@ -69,7 +69,8 @@ test('headings begin at the level of the page, and leave none out', () => {
 });
 
 test('texts that would stop the browser are shown as they are', () => {
-  const hostile = ['- '.repeat(1000), '>'.repeat(16_000), '*a_ '.repeat(16_000), Array.from({ length: 300 }, (_, i) => `${' '.repeat(2 * i)}- x`).join('\n')];
+  const hostile = ['- '.repeat(1000), '>'.repeat(16_000), '*a_ '.repeat(16_000), `${'!['.repeat(500)}a${'](b)'.repeat(500)}`, '[a](b)'.repeat(9000),
+    Array.from({ length: 300 }, (_, i) => `${' '.repeat(2 * i)}- x`).join('\n')];
   for (const text of hostile) assert.equal(markdown(text), `<p>${text}</p>`);
   const harmless = ['-'.repeat(200), '**a** '.repeat(400), `|a|\n|-|\n${'|x|\n'.repeat(500)}`, '- a\n  - b\n    - c\n      > d'];
   for (const text of harmless) assert.equal(isTooComplex(text), false, text.slice(0, 20));

@@ -26,11 +26,16 @@ const WORD_MOST = 14;
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below this limit. */
 const MARKS_MOST = 1000;
+/** Pictures inside each other cost much more than other marks. */
+const PICTURES_MOST = 30;
 const TOO_DEEP = /^[ \t]*(?:>[ \t]?|(?:[-*+]|\d{1,9}[.)])[ \t]+){16}|^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
+
+/** @param {RegExp} pattern @param {string} text */
+const countOf = (pattern, text) => text.match(pattern)?.length ?? 0;
 
 /** Returns true if the parser would take too long for this text. @param {string} text */
 export const isTooComplex = (text) => TOO_DEEP.test(text)
-  || text.split(/\n[ \t]*\n/).some((block) => block.length > MARKS_MOST && (block.match(/[*_]+/g)?.length ?? 0) > MARKS_MOST);
+  || text.split(/\n[ \t]*\n/).some((block) => countOf(/[*_]+|]/g, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST);
 
 /** Returns the address if links to it are allowed, or else null. @param {string} address */
 export function safeAddress(address) {
