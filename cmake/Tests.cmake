@@ -135,6 +135,13 @@ target_compile_definitions(conclave-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2
 target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)
 
+# The command line with the seeded bug 227 in its auditor, which forgets added keys and counts each answer twice. For test_disputed.sh.
+add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/audit/people.c" "${PROJECT_SOURCE_DIR}/src/audit/count.c")
+target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=227)
+target_include_directories(conclave-wrong-auditor PRIVATE "${PROJECT_SOURCE_DIR}/src")
+set_target_properties(conclave-wrong-auditor PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
+target_link_libraries(conclave-wrong-auditor PRIVATE conclave_cli)
+
 file(GLOB TEST_SCRIPTS CONFIGURE_DEPENDS "${TEST_DIR}/process/test_*.sh")
 foreach(SCRIPT IN LISTS TEST_SCRIPTS)
     cmake_path(GET SCRIPT STEM NAME)

@@ -1,6 +1,8 @@
 /* Counts votes independently of src/tally. */
 #include "audit/count.h"
 
+#include "base/mutant.h"
+
 static const char PASSED[] = "passed";
 static const char FAILED[] = "failed";
 static const char NO_QUORUM[] = "no_quorum";
@@ -60,7 +62,7 @@ static void add(struct audit_figures *figures, const struct audit_voter *voter, 
                 const struct audit_answer *answer)
 {
     if (answer->choice != AUDIT_LEFT_OUT) {
-        figures->answers++;
+        figures->answers += MUTANT(227) ? 2 : 1;
         if ((voter->vetoer >> question & 1u) != 0) {
             figures->veto_answered++;
             figures->veto[0] += answer->veto;

@@ -2,6 +2,7 @@
 #include "audit/people.h"
 
 #include "auth/auth.h"
+#include "base/mutant.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
 
@@ -289,6 +290,9 @@ enum conclave_code audit_people_add_key(const struct audit_people *people,
                                         struct audit_person *person, const msgpack_object *body)
 {
     ASSERT(person != NULL);
+    if (MUTANT(227)) {
+        return CONCLAVE_OK;
+    }
     return count_in_force(person) < LIMIT_KEYS_IN_FORCE
                ? append_key(people->heap, person, value_bytes(value_get(body, "key")))
                : CONCLAVE_BAD_REQUEST;

@@ -32,6 +32,7 @@
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
  *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
+ *    - no command takes effect twice around a cluster.time (governance/state/epoch.h)
  *
  * A command that is new in a version says so in its description (src/schema).
  *

@@ -141,6 +141,16 @@ static void the_last_signature_is_checked(void **state)
 
 /* --- Keys that have ended --- */
 
+static void write_key(struct buffer *body, const struct actor *owner,
+                      const uint8_t proof[AUTH_SIGNATURE_BYTES])
+{
+    codec_write_map(body, 2);
+    codec_write_text(body, "key");
+    codec_write_bytes(body, slice_of(owner->key.public_key, sizeof owner->key.public_key));
+    codec_write_text(body, "proof");
+    codec_write_bytes(body, slice_of(proof, AUTH_SIGNATURE_BYTES));
+}
+
 /* Adds a command that replaces the key of v0. Returns v0 with the new key. */
 static struct actor rotate_key(void)
 {
@@ -155,11 +165,7 @@ static struct actor rotate_key(void)
                        other.key.public_key);
     auth_sign(&other.key, buffer_slice(&statement), proof);
     buffer_init(&body, LIMIT_COMMAND_BYTES);
-    codec_write_map(&body, 2);
-    codec_write_text(&body, "key");
-    codec_write_bytes(&body, slice_of(other.key.public_key, sizeof other.key.public_key));
-    codec_write_text(&body, "proof");
-    codec_write_bytes(&body, slice_of(proof, sizeof proof));
+    write_key(&body, &other, proof);
     actor_command(&voters[0], export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
                   "member.rotate-key", buffer_slice(&body));
     buffer_close(&statement);
@@ -210,6 +216,29 @@ static void a_key_ends_within_an_entry(void **state)
     vote(&voters[0], "lunch");
     end_export();
     expect_fault(4, "", "", "log 4, command 3: the signature");
+}
+
+/* The second reading takes the keys from the state after the entry, which has the stranger's. */
+static void a_stranger_cannot_sign_the_addition_of_their_key(void **state)
+{
+    (void)state;
+    struct actor stranger;
+    struct buffer statement;
+    struct buffer body;
+    uint8_t proof[AUTH_SIGNATURE_BYTES];
+    actor_init(&stranger, "a stranger");
+    memcpy(stranger.id, voters[0].id, sizeof stranger.id);
+    buffer_init(&statement, LIMIT_COMMAND_BYTES);
+    statement_new_key(&statement, maker.cluster_id, slice_of_text("v0"), stranger.key.public_key);
+    auth_sign(&stranger.key, buffer_slice(&statement), proof);
+    buffer_init(&body, LIMIT_COMMAND_BYTES);
+    write_key(&body, &stranger, proof);
+    actor_command(&stranger, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                  "member.add-key", buffer_slice(&body));
+    buffer_close(&statement);
+    buffer_close(&body);
+    end_export();
+    expect_fault(4, "\"ok\"", "\"ok\"", "log 4, command 0: the signature");
 }
 
 /* Opens the poll "dinner" two days later, when the state machine has dropped all replies. */
@@ -301,6 +330,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_key_ends_within_an_entry, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_new_command_with_an_old_nonce_counts, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_ended_key_cannot_use_a_nonce_again, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_stranger_cannot_sign_the_addition_of_their_key, set_up,
+                                        tear_down),
         cmocka_unit_test(threads_find_the_first_failure),
     };
     return auth_init() == CONCLAVE_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
