@@ -148,6 +148,7 @@ static void update(struct sim_member *member, const msgpack_object *body)
     const msgpack_object *status = unpack_get(body, "status");
     if (status != NULL) {
         member->active = unpack_is(status, "active");
+        member->was_inactive = member->was_inactive || !member->active;
         member->applies = unpack_is(status, "applicant");
         member->historic = unpack_is(status, "historic");
     }

@@ -204,6 +204,7 @@ struct sim_member {
     bool applies; /* is an applicant */
     bool historic;
     bool revoked;
+    bool was_inactive; /* has ever had another status than active or revoked */
 };
 
 struct sim_policy {

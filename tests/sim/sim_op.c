@@ -15,6 +15,7 @@
 struct known {
     uint64_t hash;   /* 0: unused */
     uint64_t answer; /* hash of the first answer; 0: none yet */
+    unsigned actor;  /* its author */
     bool elsewhere;  /* another client may have sent it too */
 };
 
@@ -117,6 +118,7 @@ struct sim_op *sim_op_make(struct sim *sim, unsigned actor, const char *kind, st
         find(ops, op->hash)->elsewhere = true;
     }
     know(ops, op->hash);
+    find(ops, op->hash)->actor = actor;
     size_t at = (size_t)(ops->made++ % PAST);
     free(ops->past[at].bytes);
     ops->past[at].bytes = copy_of(bytes);
@@ -180,11 +182,32 @@ static bool same_code(const char *expected, const msgpack_object *code)
     return strcmp(expected, "?") == 0 ? !unpack_is(code, "ok") : unpack_is(code, expected);
 }
 
+/* Checks a reply without a log entry. Only a refusal can be one, and only for an author who was not
+ * active. Under versions 2 to 4 the status is no reason for it. */
+static void check_screened(struct sim *sim, const struct sim_op *op, const msgpack_object *code)
+{
+    const struct sim_model *model = sim->model;
+    const char *author = sim_op_actor(sim, find(sim->ops, op->hash)->actor)->id;
+    bool was_inactive = false;
+    for (unsigned i = 0; i < model->member_count; i++) {
+        const struct sim_member *member = &model->members[i];
+        was_inactive = was_inactive || (member->was_inactive && strcmp(member->id, author) == 0);
+    }
+    bool by_status = !unpack_is(code, "expired") && !unpack_is(code, "nonce_reused");
+    if (unpack_is(code, "ok") || !was_inactive || (by_status && model->rules < 5)) {
+        sim_break(sim, "I9: a command of %s was answered without a log entry", author);
+    }
+}
+
 void sim_op_check(struct sim *sim, const struct sim_op *op, const msgpack_object *reply)
 {
     uint64_t index = unpack_u64(unpack_get(reply, "index"), 0);
     uint64_t position = unpack_u64(unpack_get(reply, "position"), UINT64_MAX);
     const msgpack_object *code = unpack_get(reply, "code");
+    if (index == 0) {
+        check_screened(sim, op, code);
+        return;
+    }
     const struct sim_decision *decision = sim_model_decision(sim, index, position);
     struct slice name = unpack_bytes(code);
     if (decision == NULL || decision->hash != op->hash) {
