@@ -96,8 +96,11 @@ static enum conclave_code check(struct model_context *context, const struct enve
     if (cluster_time_is_old(&context->head, envelope)) {
         return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
     }
-    return context->head.state_version < STATE_VERSION_5 ? CONCLAVE_OK
-                                                         : check_status(context, &command);
+    /* An empty body withdraws an earlier command by using up its nonce, which needs the log. */
+    bool withdraws = envelope->body->via.map.size == 0;
+    return context->head.state_version < STATE_VERSION_5 || withdraws
+               ? CONCLAVE_OK
+               : check_status(context, &command);
 }
 
 enum conclave_code model_screen(struct kv_transaction *transaction, struct slice command,

@@ -95,7 +95,7 @@ export async function refuseAll(cluster, tag, { Client, newKey, newNonce, signCo
     assert.match(reply.message ?? '', /\w \w/, `broken promise: the message of ${code} for a refused ${kind}`);
     if (reply.index === 0) { // from state machine version 5 on, a command that the author's status rules out is not stored
       assert.equal(code, 'not_active', `broken promise: a refused ${kind} (${code}) is in the log`);
-      await assert.rejects(client.call('request', { author: idOf(author), nonce }), { code: 'not_found' });
+      assert.match((await client.call('request', { author: idOf(author), nonce })).state, /^(absent|unknown)$/);
       continue;
     }
     const found = await client.call('request', { author: idOf(author), nonce });

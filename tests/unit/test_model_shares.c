@@ -1,0 +1,241 @@
+/* Tests the shares of authors, and that no author displaces others from a to-do list. The expected
+ * numbers are those of docs/SECURITY.md, "Shares". */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "unit/support/crowd.h"
+#include "unit/support/model_audit.h"
+#include "unit/support/tracks.h"
+
+static struct model_fixture fixture;
+
+#define ON_TRACK "{'id': 'S-#', 'title': 'Tea', 'body': 'b', 'track': 'open'}"
+#define POLL                                                                              \
+    "{'id': 'poll-#', 'title': 'Budget', 'open_for_ms': 999999999, 'questions': [{'id': " \
+    "'q', 'title': 'Q', 'policy': 'simple-majority'}]}"
+#define TASK_FOR(owner) "{'on': 'proposal/P', 'title': 'Cup', 'owner': '" owner "', 'due': 9000000}"
+#define NOTE            "{'task': 1, 'note': 'Again'}"
+
+static unsigned repeat(const char *author, const char *kind, unsigned count, const char *body)
+{
+    return crowd_send(&fixture, author, kind, 1, count, body);
+}
+
+static unsigned submit(const char *author, unsigned first, unsigned count)
+{
+    return crowd_send(&fixture, author, "proposal.submit", first, count, ON_TRACK);
+}
+
+static size_t listed(const char *member, unsigned limit, const char *field, const char *text)
+{
+    return crowd_count_todo(&fixture, member, limit, field, text);
+}
+
+static int close_fixture(void **state)
+{
+    (void)state;
+    model_close(&fixture);
+    return 0;
+}
+
+/* --- Proposals and polls --- */
+
+static void proposals_on_tracks_have_a_share(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, true);
+    assert_int_equal(submit("new", 1, 25), 20);
+    assert_int_equal(submit("ann", 100, 205), 200);
+    model_refused(&fixture, "limit_reached", "new", "proposal.submit",
+                  "{'id': 'more', 'title': 'T', 'body': 'b', 'track': 'open'}");
+    model_ok(&fixture, "new", "proposal.submit", "{'id': 'direct', 'title': 'T', 'body': 'b'}");
+    model_ok(&fixture, "new", "proposal.submit",
+             "{'id': 'apply', 'title': 'T', 'body': 'b', 'track': 'membership'}");
+    model_ok(&fixture, "new", "proposal.withdraw", "{'id': 'apply'}");
+
+    /* A transfer frees nothing, and costs the new author nothing. */
+    model_ok(&fixture, "chair", "poll.cancel", "{'id': 'S-1-vote', 'reason': 'Noise'}");
+    model_ok(&fixture, "new", "proposal.transfer", "{'id': 'S-1', 'to': 'bob'}");
+    assert_int_equal(submit("new", 30, 1), 0);
+    assert_int_equal(submit("bob", 400, 201), 200);
+    model_ok(&fixture, "bob", "proposal.withdraw", "{'id': 'S-1'}");
+    assert_int_equal(submit("new", 30, 2), 1);
+
+    /* A proposal that has passed its last step no longer counts. */
+    for (size_t i = 0; i < 3; i++) {
+        model_ok(&fixture, (const char *[]){"chair", "ann", "bob"}[i], "ballot.cast",
+                 "{'poll': 'S-2-vote', 'answers': [{'q': 'S-2', 'a': 'yes'}]}");
+    }
+    model_ok(&fixture, "chair", "poll.close", "{'id': 'S-2-vote'}");
+    assert_int_equal(submit("new", 40, 2), 1);
+    model_audit_finish(&fixture);
+}
+
+static void chairs_keep_places_for_polls(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    assert_int_equal(submit("chair", 1, 895), 895);
+    assert_int_equal(submit("ann", 1001, 2), 2);
+    tracks_expect(&fixture, "S-1001", "voting: vote 1 active");
+    tracks_expect_field(&fixture, "S-1002", "stuck", "'no_poll'");
+    model_ok(&fixture, "chair", "proposal.move", "{'id': 'S-1002', 'to': 'vote', 'why': 'Now'}");
+    tracks_expect(&fixture, "S-1002", "voting: vote 1 active");
+    assert_int_equal(repeat("chair", "poll.open", 130, POLL), 127);
+
+    /* All 1,024 votes are listed, and other items too. */
+    assert_int_equal(repeat("ann", "task.add", 150, TASK_FOR("bob")), 150);
+    assert_int_equal(listed("bob", 0, "kind", "vote"), 1024);
+    assert_int_equal(listed("bob", 0, "kind", "task"), 100);
+    assert_int_equal(listed("bob", 1000, "kind", "vote"), 1024);
+    assert_int_equal(listed("bob", 1000, "kind", "task"), 150);
+    assert_int_equal(listed("bob", 7, "kind", "vote"), 7);
+    assert_int_equal(listed("bob", 7, "kind", "task"), 0);
+}
+
+/* --- Tasks --- */
+
+static void given_tasks_have_a_share(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, true);
+    assert_int_equal(repeat("ann", "task.add", 255, TASK_FOR("bob")), 250);
+    model_expect(model_ok(&fixture, "ann", "task.add", TASK_FOR("ann")), "{'task': 251}");
+    model_refused(&fixture, "limit_reached", "ann", "task.add", TASK_FOR("bob"));
+    model_refused(&fixture, "limit_reached", "ann", "task.update", "{'task': 251, 'owner': 'bob'}");
+    model_ok(&fixture, "ann", "task.update", NOTE);
+    model_ok(&fixture, "bob", "task.update", "{'task': 1, 'status': 'dropped'}");
+    model_ok(&fixture, "ann", "task.update", "{'task': 251, 'owner': 'bob'}");
+    model_refused(&fixture, "limit_reached", "ann", "task.update", "{'task': 1, 'status': 'open'}");
+    model_ok(&fixture, "bob", "task.update", "{'task': 1, 'status': 'open'}");
+    model_ok(&fixture, "ann", "task.update", "{'task': 2, 'owner': 'new'}");
+    assert_int_equal(repeat("ann", "task.add", 2, TASK_FOR("bob")), 1);
+    assert_int_equal(repeat("chair", "task.add", 251, TASK_FOR("bob")), 251);
+    model_audit_finish(&fixture);
+}
+
+static void tasks_of_a_subject_have_a_share(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    for (unsigned first = 1; first <= 1000; first += 250) {
+        assert_int_equal(repeat("bob", "task.add", 250, TASK_FOR("bob")), 250);
+        assert_int_equal(
+            crowd_send(&fixture, "bob", "task.update", first, 250, "{'task': #, 'status': 'done'}"),
+            250);
+    }
+    model_refused(&fixture, "limit_reached", "bob", "task.add", TASK_FOR("bob"));
+    model_ok(&fixture, "bob", "task.add", "{'on': 'proposal/Q', 'title': 'T', 'owner': 'bob'}");
+    model_ok(&fixture, "ann", "task.add", TASK_FOR("bob"));
+}
+
+static void a_task_can_always_be_finished(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, true);
+    model_ok(&fixture, "ann", "task.add", TASK_FOR("bob"));
+    assert_int_equal(repeat("bob", "task.update", 255, NOTE), 250);
+    model_ok(&fixture, "bob", "task.update", "{'task': 1, 'status': 'done'}");
+    model_ok(&fixture, "ann", "task.update", "{'task': 1, 'status': 'open'}");
+    assert_int_equal(repeat("chair", "task.update", 750, NOTE), 1000 - 253);
+    model_refused(&fixture, "limit_reached", "bob", "task.update",
+                  "{'task': 1, 'status': 'done', 'title': 'Other'}");
+    model_ok(&fixture, "bob", "task.update", "{'task': 1, 'status': 'done', 'note': 'At last'}");
+    model_refused(&fixture, "limit_reached", "chair", "task.update",
+                  "{'task': 1, 'status': 'open'}");
+    json_t *history = model_ask(&fixture, "task.history", "{'task': 1, 'after': 1000}");
+    model_expect_at(history, "items.0.note", "'At last'");
+    json_decref(history);
+    model_audit_finish(&fixture);
+}
+
+/* --- Comments --- */
+
+#define MENTION  "{'on': 'proposal/P', 'body': 'Look, @bob'}"
+#define QUESTION "{'on': 'proposal/Q', 'kind': 'question', 'body': 'Why?'}"
+
+static void mentions_have_a_share(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    assert_int_equal(repeat("new", "comment.add", 1100, MENTION), 1100);
+    model_ok(&fixture, "ann", "comment.add", MENTION);
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
+    assert_int_equal(listed("bob", 11, "detail", "by ann"), 1);
+    model_ok(&fixture, "bob", "comment.acknowledge", "{'comment': 1}");
+    model_ok(&fixture, "chair", "comment.hide", "{'comment': 2, 'reason': 'Noise'}");
+    model_ok(&fixture, "new", "comment.edit", "{'comment': 3, 'body': 'Nobody'}");
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 247);
+    assert_int_equal(repeat("new", "comment.add", 5, MENTION), 5);
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
+    model_ok(&fixture, "bob", "comment.add", "{'on': 'proposal/P', 'body': 'Enough'}");
+    assert_int_equal(repeat("new", "comment.add", 5, MENTION), 5);
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 5);
+}
+
+static void open_questions_have_a_share(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    assert_int_equal(repeat("new", "comment.add", 1100, QUESTION), 1100);
+    model_ok(&fixture, "ann", "comment.add", QUESTION);
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
+    assert_int_equal(listed("bob", 11, "detail", "by ann"), 1);
+    json_t *counts = model_ask(&fixture, "comment.count", "{'on': 'proposal/Q'}");
+    model_expect_at(counts, "questions", "1101");
+    json_decref(counts);
+    model_ok(&fixture, "new", "comment.resolve", "{'comment': 1}");
+    model_ok(&fixture, "new", "comment.resolve", "{'comment': 1000}");
+    model_ok(&fixture, "bob", "comment.add", "{'on': 'proposal/Q', 'body': 'So', 'reply_to': 2}");
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 248);
+    assert_int_equal(repeat("new", "comment.add", 5, QUESTION), 5);
+    assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
+}
+
+/* --- Version 4 --- */
+
+static void version_4_has_no_shares_but_fair_lists(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 4, false);
+    assert_int_equal(submit("new", 1, 21), 21);
+    assert_int_equal(repeat("ann", "task.add", 300, TASK_FOR("bob")), 300);
+    assert_int_equal(repeat("bob", "task.update", 1000, NOTE), 999);
+    model_refused(&fixture, "limit_reached", "chair", "task.update",
+                  "{'task': 1, 'status': 'dropped'}");
+    model_ok(&fixture, "chair", "task.add",
+             "{'on': 'proposal/Q', 'title': 'Late', 'owner': 'bob'}");
+    model_ok(&fixture, "ann", "comment.add", QUESTION);
+    assert_int_equal(listed("bob", 40, "kind", "vote"), 21);
+    assert_int_equal(listed("bob", 40, "title", "Late"), 1);
+    assert_int_equal(listed("bob", 40, "kind", "question"), 1);
+    assert_int_equal(listed("bob", 40, "title", "Cup"), 17);
+
+    /* After the upgrade the old items count for nobody, and can end. */
+    model_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 5}");
+    model_ok(&fixture, "chair", "task.update", "{'task': 1, 'status': 'dropped'}");
+    model_ok(&fixture, "ann", "comment.resolve", "{'comment': 1}");
+    model_ok(&fixture, "chair", "poll.cancel", "{'id': 'S-1-vote', 'reason': 'Noise'}");
+    model_ok(&fixture, "chair", "proposal.withdraw", "{'id': 'S-1'}");
+    assert_int_equal(submit("new", 100, 21), 20);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(proposals_on_tracks_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(chairs_keep_places_for_polls, close_fixture),
+        cmocka_unit_test_teardown(given_tasks_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
+        cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
