@@ -82,9 +82,10 @@ _conclave() {
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
     calendar) options+=" --mine --all --out --remind" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
-    member) words="admit update rotate-key revoke list show" ;;
+    member) words="admit update clean-up rotate-key revoke list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --class --role" ;;
     member/update) options+=" --status --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --class --role" ;;
+    member/clean-up) options+=" --since --reason --check" ;;
     member/rotate-key) options+=" --new-key" ;;
     member/revoke) options+=" --reason" ;;
     member/list) options+=" --limit --after" ;;

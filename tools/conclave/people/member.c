@@ -11,6 +11,7 @@
 #include "frame/warnings.h"
 #include "json/convert.h"
 #include "people/key.h"
+#include "people/member_clean_up.h"
 #include "people/member_key.h"
 #include "people/member_list.h"
 #include "people/member_words.h"
@@ -502,6 +503,19 @@ static const struct command member_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = run_update},
+    {.verb = "clean-up",
+     .summary = "Remove what a member has added to everybody's lists (chairs only)",
+     .usage = "ID --since TIME (--reason TEXT | --check)",
+     .details = "Withdraws the undecided proposals that the member has submitted since TIME, and "
+                "cancels the polls that their tracks opened. Drops the unfinished tasks that the "
+                "member has added since then, and hides their comments. Nothing is erased from the "
+                "log. Suspend the member first. If the command is interrupted, run it again.",
+     .examples = "conclave member clean-up bob --since 2h --check\n"
+                 "conclave member clean-up bob --since 2h --reason 'A script ran wild'\n",
+     .options = member_clean_up_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = member_clean_up},
     {.verb = "rotate-key",
      .summary = "Replace your own key with a new one",
      .usage = "[--new-key FILE]",
