@@ -1,11 +1,14 @@
 // Tests that a cluster does not start twice under one id, and that clients notice if it has a second history nevertheless.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
+import net from 'node:net';
+import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { Client as Agent } from '../../cluster/hive.d/client.mjs';
-import { newKey, signCommand } from './second-client/client.mjs';
+import { decode, encode, newKey, signCommand } from './second-client/client.mjs';
 import { Cluster, binaryDirectory, run, takePortBase, until } from './support/cluster.mjs';
 import { Node, ask } from './support/node.mjs';
 
@@ -34,7 +37,7 @@ async function startAndStop(t, log, args) {
 }
 
 test('a node is bootstrapped only once', async (t) => {
-  const scratch = fs.mkdtempSync(path.join(process.env.TMPDIR ?? '/tmp', 'conclave-test-'));
+  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-test-'));
   t.after(() => fs.rmSync(scratch, { recursive: true, force: true }));
   const portBase = await takePortBase();
   const log = path.join(scratch, 'log');
@@ -138,8 +141,9 @@ test('clients notice a second history', async (t) => {
     return stop;
   };
   const { seed, publicKey } = newKey();
-  const post = async () => (await fetch(`${cluster.webUrl()}/api/v1/commands`, { method: 'POST', headers: { 'Content-Type': 'application/msgpack' },
-    body: signCommand({ cluster: Buffer.from(id, 'hex'), author: 'web', seed, kind: 'ballot.cast', body: { poll: 'lunch', answers: [{ q: 'q', a: 'yes' }] } }) })).json();
+  const post = async (kind = 'ballot.cast', body = { poll: 'lunch', answers: [{ q: 'q', a: 'yes' }] }) => (await fetch(`${cluster.webUrl()}/api/v1/commands`, {
+    method: 'POST', headers: { 'Content-Type': 'application/octet-stream' },
+    body: signCommand({ cluster: Buffer.from(id, 'hex'), author: 'web', seed, kind, body }) })).json();
 
   await cluster.json(['member', 'admit', 'web', '--public-key', Buffer.from(publicKey).toString('hex')]);
   await cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--for', '1h', '--question', 'q,policy=simple-majority,title=Pizza?']);
@@ -233,6 +237,31 @@ test('clients notice a second history', async (t) => {
     assert.equal(await commandCount(), before);
   });
 
+  await t.test('a command goes to an endpoint that has the first history, with a warning', async () => {
+    // Stands in for a node of the first history: it shows the voter's root, and accepts any command.
+    const root = Buffer.from(/^conclave\/\w+\n\d+\n(.*)$/m.exec(receiptText)[1], 'base64');
+    const answers = { hello: { cluster: Buffer.from(id, 'hex') }, 'record.checkpoint': { size: firstSize, final: 0 },
+      'record.proof': { root, hashes: [] }, submit: { code: 'ok', index: 777, position: 0, result: {} } };
+    const server = net.createServer((socket) => socket.on('data', (request) => {
+      const [, number, method] = decode(request);
+      socket.write(encode([1, number, answers[method] ? null : ['unknown_method', method, {}], answers[method] ?? null]));
+    }).on('error', () => socket.destroy()));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    t.after(() => server.close());
+    const before = await commandCount();
+    const { status, out, error } = await cluster.conclave([...touch, '--timeout', '60s'],
+      keeping('voter', { endpoints: `${cluster.endpoint(await cluster.leader())},127.0.0.1:${server.address().port}` }));
+    assert.equal(status, 0, error);
+    assert.match(out, /log 777/);
+    assert.match(error, /^conclave: using another node, because one says that the cluster has lost/);
+    assert.equal(await commandCount(), before);
+  });
+
+  await t.test('cluster.set-aside is not held back', async () => {
+    const { code } = await post('cluster.set-aside', {});
+    assert.ok(['not_chair', 'bad_request', 'unknown_kind'].includes(code), code);
+  });
+
   await t.test('a second history that has grown longer is noticed too', async () => {
     for (let i = 0; i <= firstSize; i++) await cluster.json(['vote', 'lunch', 'q=no']);
     assert.ok(await allSigned() > firstSize);
@@ -257,6 +286,14 @@ test('clients notice a second history', async (t) => {
     assert.match(await forks(words, keeping('second')), /signed two different commands/);
     assert.equal(read(name), receiptText);
     assert.deepEqual(kept('second').map(read).sort(), [receiptText, second].sort());
+  });
+
+  await t.test('if only members may read, a member notices, and a stranger gets the usual refusal', async () => {
+    await cluster.json(['cluster', 'set', '--reads', 'members']);
+    await forks(touch, keeping('chair'));
+    assert.equal((await cluster.conclave(['key', 'new', 'stranger', '--key', file('stranger.key')])).status, 0);
+    const codeOf = async (options) => JSON.parse((await cluster.conclave([...touch, '--json'], { ...options, key: file('stranger.key') })).error).code;
+    assert.equal(await codeOf(keeping('stranger')), await codeOf({}));
   });
 
   await t.test('a member who moves the directory away accepts the second history', async () => {

@@ -148,6 +148,9 @@ static enum conclave_code open_storage(struct fixture *fixture, unsigned node_id
     assert_int_equal(settings_set(&config.settings, SETTING_DATA_DIR, in(fixture, "data"), "a test",
                                   &fixture->error),
                      CONCLAVE_OK);
+    assert_int_equal(settings_set(&config.settings, SETTING_NODE_KEY, in(fixture, "node.key"),
+                                  "a test", &fixture->error),
+                     CONCLAVE_OK);
     enum conclave_code code = storage_open(&config, storage, &fixture->error);
     return code == CONCLAVE_OK ? storage_open_state(storage, &fixture->error) : code;
 }
