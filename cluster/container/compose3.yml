@@ -6,13 +6,15 @@
 #       --node 2=172.30.0.12:7101,172.30.0.12:7201 \
 #       --node 3=172.30.0.13:7101,172.30.0.13:7201
 #   sudo chown 999:999 made3/node?.key made3/certs/node?.key    # 999 is the user in the container
+#   sudo install -d -o 999 -g 999 made3/started
 #
 # `conclave init` also makes certificates, because only loopback connections may be unencrypted. Then:
 #
 #   docker compose -p conclave3 -f compose3.yml up -d
 #   conclave --ca made3/certs/ca.pem --endpoint 172.30.0.11:7201 status
 #
-# A node whose volume was lost cannot return under its old id, because it has forgotten its votes. The other nodes refuse it.
+# A node whose volume was lost cannot return under its old id, because it has forgotten its votes. Each node notes in
+# made3/started that it has run, and then refuses to start on an empty volume. So `down --volumes` ends the cluster for good.
 x-node: &node
   image: conclave:0.1.0
   restart: unless-stopped
@@ -35,7 +37,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node1.pem, --tls-key, /made/certs/node1.key]
     volumes: ['node1:/var/lib/conclave', './made3/genesis:/made/genesis:ro', './made3/certs/ca.pem:/made/certs/ca.pem:ro',
               './made3/certs/node1.pem:/made/certs/node1.pem:ro', './made3/certs/node1.key:/made/certs/node1.key:ro',
-              './made3/node1.key:/made/node1.key:ro']
+              './made3/node1.key:/made/node1.key:ro', './made3/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.11 }
   node2:
@@ -44,7 +46,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node2.pem, --tls-key, /made/certs/node2.key]
     volumes: ['node2:/var/lib/conclave', './made3/genesis:/made/genesis:ro', './made3/certs/ca.pem:/made/certs/ca.pem:ro',
               './made3/certs/node2.pem:/made/certs/node2.pem:ro', './made3/certs/node2.key:/made/certs/node2.key:ro',
-              './made3/node2.key:/made/node2.key:ro']
+              './made3/node2.key:/made/node2.key:ro', './made3/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.12 }
   node3:
@@ -53,7 +55,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node3.pem, --tls-key, /made/certs/node3.key]
     volumes: ['node3:/var/lib/conclave', './made3/genesis:/made/genesis:ro', './made3/certs/ca.pem:/made/certs/ca.pem:ro',
               './made3/certs/node3.pem:/made/certs/node3.pem:ro', './made3/certs/node3.key:/made/certs/node3.key:ro',
-              './made3/node3.key:/made/node3.key:ro']
+              './made3/node3.key:/made/node3.key:ro', './made3/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.13 }
 

@@ -8,13 +8,15 @@
 #       --node 4=172.30.0.14:7101,172.30.0.14:7201 \
 #       --node 5=172.30.0.15:7101,172.30.0.15:7201
 #   sudo chown 999:999 made5/node?.key made5/certs/node?.key    # 999 is the user in the container
+#   sudo install -d -o 999 -g 999 made5/started
 #
 # `conclave init` also makes certificates, because only loopback connections may be unencrypted. Then:
 #
 #   docker compose -p conclave5 -f compose5.yml up -d
 #   conclave --ca made5/certs/ca.pem --endpoint 172.30.0.11:7201 status
 #
-# A node whose volume was lost cannot return under its old id, because it has forgotten its votes. The other nodes refuse it.
+# A node whose volume was lost cannot return under its old id, because it has forgotten its votes. Each node notes in
+# made5/started that it has run, and then refuses to start on an empty volume. So `down --volumes` ends the cluster for good.
 x-node: &node
   image: conclave:0.1.0
   restart: unless-stopped
@@ -37,7 +39,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node1.pem, --tls-key, /made/certs/node1.key]
     volumes: ['node1:/var/lib/conclave', './made5/genesis:/made/genesis:ro', './made5/certs/ca.pem:/made/certs/ca.pem:ro',
               './made5/certs/node1.pem:/made/certs/node1.pem:ro', './made5/certs/node1.key:/made/certs/node1.key:ro',
-              './made5/node1.key:/made/node1.key:ro']
+              './made5/node1.key:/made/node1.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.11 }
   node2:
@@ -46,7 +48,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node2.pem, --tls-key, /made/certs/node2.key]
     volumes: ['node2:/var/lib/conclave', './made5/genesis:/made/genesis:ro', './made5/certs/ca.pem:/made/certs/ca.pem:ro',
               './made5/certs/node2.pem:/made/certs/node2.pem:ro', './made5/certs/node2.key:/made/certs/node2.key:ro',
-              './made5/node2.key:/made/node2.key:ro']
+              './made5/node2.key:/made/node2.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.12 }
   node3:
@@ -55,7 +57,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node3.pem, --tls-key, /made/certs/node3.key]
     volumes: ['node3:/var/lib/conclave', './made5/genesis:/made/genesis:ro', './made5/certs/ca.pem:/made/certs/ca.pem:ro',
               './made5/certs/node3.pem:/made/certs/node3.pem:ro', './made5/certs/node3.key:/made/certs/node3.key:ro',
-              './made5/node3.key:/made/node3.key:ro']
+              './made5/node3.key:/made/node3.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.13 }
   node4:
@@ -64,7 +66,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node4.pem, --tls-key, /made/certs/node4.key]
     volumes: ['node4:/var/lib/conclave', './made5/genesis:/made/genesis:ro', './made5/certs/ca.pem:/made/certs/ca.pem:ro',
               './made5/certs/node4.pem:/made/certs/node4.pem:ro', './made5/certs/node4.key:/made/certs/node4.key:ro',
-              './made5/node4.key:/made/node4.key:ro']
+              './made5/node4.key:/made/node4.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.14 }
   node5:
@@ -73,7 +75,7 @@ services:
                  --tls-ca, /made/certs/ca.pem, --tls-certificate, /made/certs/node5.pem, --tls-key, /made/certs/node5.key]
     volumes: ['node5:/var/lib/conclave', './made5/genesis:/made/genesis:ro', './made5/certs/ca.pem:/made/certs/ca.pem:ro',
               './made5/certs/node5.pem:/made/certs/node5.pem:ro', './made5/certs/node5.key:/made/certs/node5.key:ro',
-              './made5/node5.key:/made/node5.key:ro']
+              './made5/node5.key:/made/node5.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.15 }
 

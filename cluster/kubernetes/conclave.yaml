@@ -8,6 +8,10 @@
 #       $(for n in 1 2 3; do echo --from-file=made/certs/node$n.pem --from-file=made/certs/node$n.key; done)
 #   kubectl create secret generic conclave-keys $(for n in 1 2 3; do echo --from-file=made/node$n.key; done)
 #
+# When all pods are ready, remove the genesis. Otherwise pods with new volumes would found a second, empty cluster under the same id:
+#
+#   kubectl delete configmap conclave-genesis
+#
 # Keep made/certs/ca.key outside the cluster: anybody who has it can make certificates for nodes.
 apiVersion: v1
 kind: Service
@@ -103,7 +107,9 @@ spec:
               # A secret's files belong to root, and a key that others may read is refused.
               install -m 0400 "/tls/node$n.key" /run/conclave/tls.key
               install -m 0400 "/keys/node$n.key" /run/conclave/node.key
-              exec conclaved --node-id "$n" --node-key /run/conclave/node.key --bootstrap /genesis/genesis \
+              first=()
+              [[ ! -f /genesis/genesis ]] || first=(--bootstrap /genesis/genesis)
+              exec conclaved --node-id "$n" --node-key /run/conclave/node.key "${first[@]}" \
                 --listen-peer 0.0.0.0:7101 --listen-client 0.0.0.0:7201 --http-address 0.0.0.0:7301 \
                 --tls-ca /tls/ca.pem --tls-certificate "/tls/node$n.pem" --tls-key /run/conclave/tls.key
           ports:
@@ -150,7 +156,7 @@ spec:
             - { name: private, mountPath: /run/conclave }
       volumes:
         - name: genesis
-          configMap: { name: conclave-genesis }
+          configMap: { name: conclave-genesis, optional: true }
         - name: tls
           secret: { secretName: conclave-tls, defaultMode: 0440 }
         - name: keys

@@ -1,7 +1,7 @@
 // Checks the compose files and Kubernetes manifests against the published schemas, and against
 // rules that the schemas cannot express.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
@@ -39,6 +39,7 @@ for (const count of [3, 5]) {
       assert.equal(node.entrypoint[node.entrypoint.indexOf('--node-id') + 1], String(i + 1));
       assert.equal(node.entrypoint[node.entrypoint.indexOf('--node-key') + 1], key);
       assert.ok(node.volumes.includes(`./made${count}/node${i + 1}.key:${key}:ro`), key);
+      assert.ok(node.volumes.includes(`./made${count}/started:/made/started`), 'the start note outlives the volume');
     });
   });
 }
@@ -82,6 +83,16 @@ test('Kubernetes manifests', () => {
   const volumes = [...set.spec.template.spec.volumes, ...set.spec.volumeClaimTemplates.map((claim) => claim.metadata)].map((volume) => volume.name);
   assert.match(container.command.at(-1), /install -m 0400 "\/keys\/node\$n\.key" (\S+)\n[^]* --node-key \1 /);
   for (const mount of container.volumeMounts) assert.ok(volumes.includes(mount.name), mount.name);
+});
+
+test('a pod is bootstrapped only while the ConfigMap with the genesis exists', () => {
+  const set = YAML.parseAllDocuments(read('kubernetes/conclave.yaml')).map((document) => document.toJS()).find((object) => object.kind === 'StatefulSet');
+  const { containers: [container], volumes } = set.spec.template.spec;
+  assert.equal(volumes.find(({ name }) => name === 'genesis').configMap.optional, true);
+  const flags = (genesis) => execFileSync('bash', ['-c',
+    `install() { :; }; HOSTNAME=conclave-0\n${container.command.at(-1).replaceAll('/genesis/genesis', genesis).replace('exec conclaved', 'echo')}`], { encoding: 'utf8' });
+  assert.ok(flags(process.execPath).includes(`--bootstrap ${process.execPath} `));
+  assert.match(flags('/no/such/file'), /^--node-id 1 --node-key \S+ --listen-peer /);
 });
 
 // Runs the preStop hook of the first of three pods, whose /readyz are served on 127.0.0.1 to 127.0.0.3.

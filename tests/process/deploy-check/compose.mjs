@@ -4,6 +4,7 @@
 //
 //   compose.mjs COMPOSE_FILE DIRECTORY      prints what the last command of the comment prints
 import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -27,18 +28,21 @@ for (const command of commands) {
   else shell(command);
 }
 
-const nodes = Object.values(services).map((service) => {
+// Starts the program of a container, with a new volume.
+function start(service) {
   const mounts = service.volumes.filter((volume) => volume.startsWith('./')).map((volume) => volume.split(':'));
   const data = fs.mkdtempSync(path.join(directory, 'data-'));
   fs.chownSync(data, 999, 999);
   fs.chmodSync(directory, 0o755);
   const script = `set -e; mount -t tmpfs tmpfs /mnt; cd ${directory}
-    ${mounts.map(([from, to]) => `mkdir -p "/mnt$(dirname ${to})"; touch /mnt${to}; mount --bind ${from} /mnt${to}`).join('\n')}
+    ${mounts.map(([from, to]) => `mkdir -p "/mnt$(dirname ${to})"; if [ -d ${from} ]; then mkdir /mnt${to}; else touch /mnt${to}; fi; mount --bind ${from} /mnt${to}`).join('\n')}
     exec setpriv --reuid 999 --regid 999 --clear-groups --no-new-privs --bounding-set=-all "$@" --data-dir ${data}`;
   const command = service.entrypoint.map((word) => (word.startsWith('/made/') ? `/mnt${word}` : word));
   command[command.indexOf('--http-address') + 1] = `${service.networks.cluster.ipv4_address}:7301`;
   return spawn('unshare', ['--mount', 'bash', '-c', script, 'node', ...command], { stdio: ['ignore', 'ignore', 'inherit'] });
-});
+}
+
+const nodes = Object.values(services).map(start);
 try {
   for (let tries = 0; ; tries++) {
     try {
@@ -56,3 +60,6 @@ try {
 } finally {
   for (const node of nodes) node.kill();
 }
+
+const [status] = await once(start(services.node1), 'exit');
+if (status !== 2) throw new Error(`a node with a new volume was not refused: it ended with ${status}`);
