@@ -9,7 +9,7 @@ import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluste
 const documents = ['docs/DEPLOYING.md', 'docs/OPERATIONS.md'];
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
-// Returns [{task, file, steps: [{command, status, prints, hidden, line}]}] in the order of the document.
+// Returns [{task, file, steps: [{command, status, each, prints, hidden, line}]}] in the order of the document.
 function readTasks(file) {
   const tasks = [];
   const lines = read(file).split('\n');
@@ -26,8 +26,8 @@ function readTasks(file) {
       assert.ok(i < lines.length, `line ${line}: the block has no end`);
       content.push(lines[i]);
     }
-    const marked = /^sh run(?:=(\d+))?$/.exec(fence[1]);
-    if (marked) tasks.at(-1).steps.push({ command: content.join('\n'), status: Number(marked[1] ?? 0), prints: [], line });
+    const marked = /^sh run(?:=(\d+))?( each)?$/.exec(fence[1]);
+    if (marked) tasks.at(-1).steps.push({ command: content.join('\n'), status: Number(marked[1] ?? 0), each: Boolean(marked[2]), prints: [], line });
     else if (fence[1] === 'text prints') tasks.at(-1).steps.at(-1).prints = content;
     else assert.ok(!fence[1].includes('run'), `line ${line}: "${fence[1]}" is no mark`);
   }
@@ -64,10 +64,19 @@ for pid in $pids; do
     while [ -d /proc/$pid ] && ! { grep -q '^State:.Z' /proc/$pid/status && [ "$(ls /proc/$pid/task | wc -l)" -le 1 ]; } 2>/dev/null; do sleep 0.05; done
 done
 `, { mode: 0o755 });
+  // Each of the three machines of DEPLOYING is a directory with the files of the package. Their commands run as the user of the test.
+  const onMachine = (text, node) => text.replace(/\/(etc|var\/lib)\/conclave\b/g, (place) => path.join(home, `machine${node}`, place));
+  for (const node of [1, 2, 3]) {
+    for (const folder of ['/etc/conclave', '/var/lib/conclave']) fs.mkdirSync(onMachine(folder, node), { recursive: true });
+    fs.writeFileSync(onMachine('/etc/conclave/conclaved.ini', node), onMachine(read('cluster/package/conclaved.ini'), node));
+  }
+  const asMachine = (command, node) => `set -e; n=${node}\n${onMachine(command
+    .replace('sudo systemctl enable --now conclaved', 'conclaved --config /etc/conclave/conclaved.ini </dev/null >machine$n/log 2>&1 &')
+    .replace(/sudo (runuser -u conclave -- )?|-o conclave /g, ''), node)}`;
   // End the nodes that a failed task has left.
   t.after(() => {
     const restored = ['new', 'again'].flatMap((made) => [1, 2, 3].map((node) => `${made}/node${node}.pid`));
-    const created = [1, 2, 3].map((node) => `hive/node${node}/LOCK`);
+    const created = [1, 2, 3].map((node) => `machine${node}/var/lib/conclave/LOCK`);
     for (const file of [...created, ...restored, ...[1, 2, 3, 4, 5, 6].map((node) => `node${node}.pid`)]) {
       try {
         process.kill(Number(fs.readFileSync(path.join(home, file), 'utf8')), 'SIGKILL');
@@ -89,8 +98,8 @@ done
     ...Object.fromEntries([1, 2, 3].map((node) => [`HTTP${node}`, `http://${cluster.httpAddress(node)}`])),
   };
 
-  // DEPLOYING creates a cluster on the machines 10.0.0.N, in /srv/hive. Replace these by a local directory and by free local ports.
-  const here = (command) => command.replaceAll('/srv/hive', path.join(home, 'hive'))
+  // DEPLOYING creates a cluster on the machines 10.0.0.N. Replace their addresses by free local ports.
+  const here = (command) => command
     .replace(/10\.0\.0\.([123]):7([12])01/g, (_, node, kind) => `127.0.0.1:${cluster.portBase + 4 + Number(node) + (kind === '2' ? 100 : 0)}`);
 
   for (const { task, file, steps } of tasks) {
@@ -100,8 +109,11 @@ done
         const command = here(step.hidden ? step.command : exported + step.command);
         const deadline = Date.now() + 180_000;
         for (;;) {
-          const { status, out, error } = await run('bash', ['-c', command], { directory: home, environment });
-          if (status === step.status && matches(out, step.prints)) break;
+          const commands = step.each ? [1, 2, 3].map((node) => asMachine(command, node)) : [command];
+          const results = await Promise.all(commands.map((one) => run('bash', ['-c', one], { directory: home, environment })));
+          const wrong = results.find((result) => result.status !== step.status || !matches(result.out, step.prints));
+          if (!wrong) break;
+          const { status, out, error } = wrong;
           // Repeat a command if its output is compared, because it may come too early. Run other commands once, because they may change
           // something.
           if (Date.now() > deadline || step.prints.length === 0) {

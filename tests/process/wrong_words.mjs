@@ -166,6 +166,7 @@ test('the messages that the runbook explains are the current ones', { timeout: 6
     ask(secret.endpoint(1), ''),
     ask(secret.endpoint(1), here('other/ca.pem')),
     start('1', '--data-dir', here('empty')),
+    start('1', '--data-dir', here('wiped'), '--node-key', path.join(cluster.data, 'node1.key'), '--bootstrap', path.join(cluster.data, 'genesis')),
     start('1', '--data-dir', path.join(cluster.data, 'node1')),
     // in sequence, because each locks the data directory
     start('2', ...stopped).then(async (first) => [first, await start('3', ...stopped, '--bootstrap', path.join(secret.data, 'genesis'))]),

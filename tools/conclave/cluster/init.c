@@ -482,6 +482,9 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
                      init->former == NULL ? "" : " --restore ",
                      init->former == NULL ? "" : init->backup);
     }
+    output_print(output, OUTPUT_DIM,
+                 "With the Debian package, follow /etc/conclave/conclaved.ini instead: a cluster "
+                 "is started only once.\n");
     output_print(output, OUTPUT_BOLD,
                  "\n"
                  "Then check the cluster:\n");
