@@ -197,6 +197,49 @@ static void open_questions_have_a_share(void **state)
     assert_int_equal(listed("bob", 1000, "detail", "by new"), 250);
 }
 
+/* --- Long lists --- */
+
+#define RANDOM_TASKS 150u
+
+/* Compares lists of many lengths with the rule: a task's turn is the number of sooner tasks of its
+ * author, divided by ten. The list has the first tasks by turn and deadline. */
+static void authors_take_turns(void **state)
+{
+    (void)state;
+    static const char *const authors[] = {"ann", "ann", "ann", "ann", "bob", "bob", "chair"};
+    const char *author[RANDOM_TASKS];
+    unsigned due[RANDOM_TASKS];
+    unsigned order[RANDOM_TASKS];
+    uint32_t seed = 7;
+    crowd_open(&fixture, 5, false);
+    for (unsigned i = 0; i < RANDOM_TASKS; i++) {
+        seed = seed * 1664525u + 1013904223u;
+        author[i] = authors[(seed >> 8) % 7];
+        due[i] = (seed >> 22) * RANDOM_TASKS + i;
+        model_add(&fixture, author[i], "task.add",
+                  "{'on': 'proposal/P', 'title': 'T', 'owner': 'bob', 'due': %u}",
+                  9000000 + due[i]);
+    }
+    model_apply_batch(&fixture, NULL);
+    for (unsigned i = 0; i < RANDOM_TASKS; i++) {
+        unsigned sooner = 0;
+        for (unsigned j = 0; j < RANDOM_TASKS; j++) {
+            sooner += strcmp(author[i], author[j]) == 0 && due[j] < due[i] ? 1 : 0;
+        }
+        order[i] = sooner / 10 * 1000000 + due[i];
+    }
+    for (unsigned i = 0; i < RANDOM_TASKS; i++) {
+        char id[16];
+        unsigned before = 0;
+        for (unsigned j = 0; j < RANDOM_TASKS; j++) {
+            before += order[j] < order[i] ? 1 : 0;
+        }
+        (void)snprintf(id, sizeof id, "%u", i + 1);
+        assert_int_equal(listed("bob", before + 1, "id", id), 1);
+        assert_true(before == 0 || listed("bob", before, "id", id) == 0);
+    }
+}
+
 /* --- Version 4 --- */
 
 static void version_4_has_no_shares_but_fair_lists(void **state)
@@ -235,6 +278,7 @@ int main(void)
         cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
         cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
         cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(authors_take_turns, close_fixture),
         cmocka_unit_test_teardown(version_4_has_no_shares_but_fair_lists, close_fixture),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
