@@ -107,6 +107,31 @@ void model_check_filters(struct model_fixture *fixture)
     check_filter(fixture, "member.list", "applicants", is_applicant);
 }
 
+static bool is_vote(const json_t *item)
+{
+    return strcmp(convert_text(item, "kind"), "vote") == 0;
+}
+
+/* Returns what a list with a limit of at most ten keeps: votes, and then the soonest other items.
+ */
+static json_t *shorten(const json_t *whole, size_t limit)
+{
+    json_t *kept = json_array();
+    size_t votes = 0;
+    for (size_t i = 0; i < json_array_size(whole); i++) {
+        votes += is_vote(json_array_get(whole, i)) && votes < limit ? 1 : 0;
+    }
+    size_t others = limit - votes;
+    for (size_t i = 0; i < json_array_size(whole); i++) {
+        size_t *left = is_vote(json_array_get(whole, i)) ? &votes : &others;
+        if (*left > 0) {
+            (*left)--;
+            assert_int_equal(json_array_append(kept, json_array_get(whole, i)), 0);
+        }
+    }
+    return kept;
+}
+
 void model_check_short_todo(struct model_fixture *fixture, const char *member)
 {
     json_t *whole = model_ask(fixture, "todo", "{'member': '%s', 'limit': 1000}", member);
@@ -116,10 +141,9 @@ void model_check_short_todo(struct model_fixture *fixture, const char *member)
         const json_t *items = model_at(part, "items");
         assert_int_equal(json_array_size(items), count < limit ? count : limit);
         assert_int_equal(json_is_true(model_at(part, "more")), count > limit);
-        for (size_t i = 0; i < json_array_size(items); i++) {
-            assert_true(
-                json_equal(json_array_get(items, i), json_array_get(model_at(whole, "items"), i)));
-        }
+        json_t *expected = shorten(model_at(whole, "items"), limit);
+        assert_true(json_equal(items, expected));
+        json_decref(expected);
         json_decref(part);
     }
     json_decref(whole);

@@ -7,7 +7,7 @@
 /* Compares the proposals that are underway, and the applicants, with the lists of all. */
 void model_check_filters(struct model_fixture *fixture);
 
-/* Expects short to-do lists of the member to be the beginning of the long one. */
+/* Expects short to-do lists of the member to be the first votes and items of the long one. */
 void model_check_short_todo(struct model_fixture *fixture, const char *member);
 
 /* Compares the report of a period that ended `ago_ms` before now with one that is made from all
