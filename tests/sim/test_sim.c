@@ -14,9 +14,9 @@
 
 #define SEEDS 60u
 
-/* Ballots and seeds of both cluster sizes. The ballots of one size vary too much to be compared
- * with a limit near the average. */
-static uint64_t all_ballots, all_seeds;
+/* The counts of both cluster sizes. Those of one size vary too much to be compared with a limit
+ * near the average. */
+static struct sim_report all;
 
 static void run_seeds(unsigned node_count)
 {
@@ -33,8 +33,7 @@ static void run_seeds(unsigned node_count)
         }
         sim_report_add(&sum, &result.report);
     }
-    all_ballots += sum.counts[SIM_ballots_accepted];
-    all_seeds += seeds;
+    sim_report_add(&all, &sum);
     /* A simulator that does nothing must fail this test. */
     assert_true(sum.counts[SIM_reads_checked] > 20 * seeds);
     assert_true(sum.counts[SIM_crash] > seeds);
@@ -60,7 +59,30 @@ static void test_five_nodes(void **state)
 static void test_members_vote(void **state)
 {
     (void)state;
-    assert_true(all_ballots > 50 * all_seeds);
+    assert_true(all.counts[SIM_ballots_accepted] > 50 * all.counts[SIM_seeds]);
+}
+
+/* A checker proves nothing about a rule that no run reaches. */
+static void test_the_rules_are_reached(void **state)
+{
+    (void)state;
+    static const enum sim_count marks[] = {SIM_began_under_2,
+                                           SIM_began_under_5,
+                                           SIM_went_over_to_latest,
+                                           SIM_vote_carried,
+                                           SIM_vote_lost_too_far,
+                                           SIM_delegation_by_category,
+                                           SIM_option_proposal_accepted,
+                                           SIM_option_proposal_rejected,
+                                           SIM_option_proposal_unchosen,
+                                           SIM_track_poll_passed,
+                                           SIM_track_poll_by_category,
+                                           SIM_track_poll_carried};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        if (all.counts[marks[i]] == 0) {
+            fail_msg("no run has reached %s", sim_report_name(marks[i]));
+        }
+    }
 }
 
 /* A seed gives the same run when repeated in this process, and in every build of the same commit. A
@@ -104,6 +126,7 @@ int main(void)
         cmocka_unit_test(test_three_nodes),
         cmocka_unit_test(test_five_nodes),
         cmocka_unit_test(test_members_vote),
+        cmocka_unit_test(test_the_rules_are_reached),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
