@@ -13,7 +13,7 @@
 
 #define SIM_MEMBERS   40u
 #define SIM_KEYS      40u  /* limit for all keys that a member ever has */
-#define SIM_POLLS     24u  /* limit for polls opened by the chair */
+#define SIM_POLLS     40u  /* limit for polls opened by the chair */
 #define SIM_VOTES     400u /* limit for polls opened by tracks */
 #define SIM_ALL_POLLS (SIM_POLLS + SIM_VOTES)
 #define SIM_QUESTIONS 3u
