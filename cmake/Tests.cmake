@@ -63,6 +63,16 @@ target_link_libraries(conclave_test_support ${SCOPE}
 
 include(Simulator)
 
+# Seeded faults (src/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
+# which also contain the two files of src/. Never installed.
+add_library(conclave_seeded_faults OBJECT "${TEST_DIR}/faults/seeded.c"
+    "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/consensus/read/query.c")
+target_compile_definitions(conclave_seeded_faults PRIVATE CONCLAVE_SEEDED_FAULTS)
+target_include_directories(conclave_seeded_faults PRIVATE "${TEST_DIR}")
+target_link_libraries(conclave_seeded_faults PRIVATE conclave_daemon PkgConfig::RAFT)
+add_executable(conclaved-with-faults "${PROJECT_SOURCE_DIR}/src/daemon/main.c")
+target_link_libraries(conclaved-with-faults PRIVATE conclave_seeded_faults conclave_daemon)
+
 file(GLOB TEST_SOURCES CONFIGURE_DEPENDS
     "${TEST_DIR}/unit/test_*.c" "${TEST_DIR}/regress/test_*.c" "${TEST_DIR}/sim/test_*.c")
 if(CONCLAVE_SANITIZE) # this test replaces malloc, and so do the sanitizers
@@ -85,6 +95,9 @@ foreach(SOURCE IN LISTS TEST_SOURCES)
     endif()
     if(NAME MATCHES "^test_web")
         target_link_libraries(${NAME} PRIVATE conclave_web)
+    endif()
+    if(NAME MATCHES "^test_halt")
+        target_link_libraries(${NAME} PRIVATE conclave_seeded_faults)
     endif()
     if(NAME MATCHES "^test_cli")
         target_link_libraries(${NAME} PRIVATE conclave_cli)

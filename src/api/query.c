@@ -57,6 +57,8 @@ static void refuse_unread(struct api_request *request, enum conclave_code code)
                          "has",
                          request->timeout_ms);
         answer_error_add_u64(&error, "timeout_ms", request->timeout_ms);
+    } else if (code == CONCLAVE_HALTED) {
+        view_halted(request->api, &error, "`stale: true` reads the state before that entry");
     } else if (code == CONCLAVE_DISK_FULL) {
         view_disk_full(
             request->api, &error,

@@ -227,6 +227,23 @@ static void write_catch_up(struct buffer *answer, const struct replica_status *s
     write_optional(answer, "left_s", catchup->seconds_left != UINT64_MAX, catchup->seconds_left);
 }
 
+/* Writes where and why this node is halted, or nil. */
+static void write_halt(struct buffer *answer, const struct replica_halt *halt)
+{
+    char part[PART_TEXT_BYTES];
+    codec_write_text(answer, "halted");
+    if (halt->place.entry == 0) {
+        codec_write_nil(answer);
+        return;
+    }
+    codec_write_map(answer, 3);
+    write_u64(answer, "entry", halt->place.entry);
+    codec_write_text(answer, "part");
+    codec_write_text(answer, part_text(halt->place.part, part));
+    codec_write_text(answer, "cause");
+    codec_write_text(answer, halt->cause);
+}
+
 void status_handle(struct api_request *request)
 {
     ASSERT(request != NULL);
@@ -247,7 +264,7 @@ void status_handle(struct api_request *request)
     api->host->health(api->host->context, &health);
 
     struct buffer *answer = answer_start(request);
-    codec_write_map(answer, 32);
+    codec_write_map(answer, 33);
     codec_write_text(answer, "cluster");
     codec_write_bytes(answer, slice_of(status.cluster_id, sizeof status.cluster_id));
     write_u64(answer, "node", status.node_id);
@@ -273,6 +290,7 @@ void status_handle(struct api_request *request)
     codec_write_bytes(answer, slice_of(status.digest, sizeof status.digest));
     write_record(answer, &status);
     write_catch_up(answer, &status);
+    write_halt(answer, &status.halt);
     codec_write_text(answer, "ready");
     codec_write_bool(answer, status.ready);
     write_u64(answer, "uptime_ms", api_now_ms(api) - api->opened_at_ms);

@@ -72,6 +72,23 @@ void view_disk_full(struct api *api, struct answer_error *error, const char *wha
     answer_error_add_u64(error, "node", status.disk_full ? status.node_id : status.leader_id);
 }
 
+void view_halted(struct api *api, struct answer_error *error, const char *what)
+{
+    ASSERT(what != NULL);
+    struct replica_status status;
+    api->operations->status(api->replica, &status);
+    uint64_t entry = status.halt.place.entry;
+    if (entry == 0) {
+        answer_error_set(error, CONCLAVE_HALTED,
+                         "most nodes cannot apply an entry of the log, and are halted: %s", what);
+        return;
+    }
+    answer_error_set(error, CONCLAVE_HALTED,
+                     "the nodes cannot apply entry %" PRIu64 " of the log, and are halted: %s",
+                     entry, what);
+    answer_error_add_u64(error, "entry", entry);
+}
+
 static enum conclave_code decode_cluster(struct view_cluster *cluster)
 {
     static const struct codec_field fields[] = {

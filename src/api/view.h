@@ -21,6 +21,9 @@ void view_disk_full(struct api *api, struct answer_error *error, const char *wha
 void view_wrong_cluster(struct api *api, struct answer_error *error, const char *subject,
                         struct slice cluster);
 
+/* Sets the error for a halted cluster. `what` is the consequence. */
+void view_halted(struct api *api, struct answer_error *error, const char *what);
+
 /* The cluster in this node's current state, an answer of `cluster.get`. Before genesis is applied,
  * the name is empty and nodes is NULL. */
 struct view_cluster {

@@ -427,7 +427,9 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
     audit->replayed.within_entry = true;
     code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
-        code = audit_take_link(audit, entry->internal_commands[i], false);
+        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
+            code = audit_take_link(audit, entry->internal_commands[i], false);
+        }
     }
     if (code == CONCLAVE_OK) { /* before the tree, because their errors are more specific */
         code = take_commands(audit, entry);

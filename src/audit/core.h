@@ -152,8 +152,8 @@ enum conclave_code audit_reviews_take(struct audit_case *command) MUST_USE;
 enum conclave_code audit_journey_vote(struct audit *audit, struct audit_authorship *proposal,
                                       const struct audit_matter *matter, const char *outcome)
     MUST_USE;
-enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command)
-    MUST_USE;
+enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command,
+                                        uint32_t *timers) MUST_USE;
 enum conclave_code audit_journey_command(struct audit *audit, struct slice kind, uint32_t position)
     MUST_USE;
 enum conclave_code audit_journey_finish(struct audit *audit) MUST_USE;

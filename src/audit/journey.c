@@ -309,7 +309,7 @@ static size_t find_due(struct audit_rights *rights, uint64_t now_ms, struct audi
 }
 
 /* Handles at most `most` deadlines, the earliest first. */
-static enum conclave_code run_timers(struct audit *audit, uint64_t most)
+static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_t *timers)
 {
     size_t count = find_due(&audit->rights, audit->times.now_ms, NULL);
     enum conclave_code code = CONCLAVE_OK;
@@ -323,13 +323,18 @@ static enum conclave_code run_timers(struct audit *audit, uint64_t most)
     (void)find_due(&audit->rights, audit->times.now_ms, due);
     qsort(due, count, sizeof *due, compare_timers);
     for (size_t i = 0; code == CONCLAVE_OK && i < count && i < most; i++) {
-        code = run_timer(audit, due[i]);
+        if (parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
+            due[i]->journey.timer_ms = UINT64_MAX;
+        } else {
+            code = run_timer(audit, due[i]);
+        }
     }
     memory_free(due);
     return code;
 }
 
-enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command)
+enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command,
+                                        uint32_t *timers)
 {
     struct codec_tree tree;
     enum conclave_code code = codec_parse(&tree, internal_command);
@@ -339,7 +344,7 @@ enum conclave_code audit_journey_timers(struct audit *audit, struct slice intern
     uint64_t most = value_u64(value_item(&tree.root, 1), 0);
     if (value_u64(value_item(&tree.root, 0), 0) == TIMERS && value_count(&tree.root) == 2 &&
         most <= TIMERS_MOST) {
-        code = run_timers(audit, most);
+        code = run_timers(audit, most, timers);
     }
     codec_tree_close(&tree);
     return code;

@@ -8,6 +8,7 @@ static const struct {
     {"ballot.cast", AUDIT_SENDERS_ROLL},
     {"cluster.archive", AUDIT_SENDERS_CHAIRS},
     {"cluster.set", AUDIT_SENDERS_CHAIRS},
+    {"cluster.set-aside", AUDIT_SENDERS_CHAIRS},
     {"cluster.signers", AUDIT_SENDERS_CHAIRS},
     {"cluster.time", AUDIT_SENDERS_CHAIRS},
     {"cluster.upgrade", AUDIT_SENDERS_CHAIRS},

@@ -176,10 +176,14 @@ enum conclave_code audit_opinion_before(const struct audit_case *command)
 /* --- Entries --- */
 
 static enum conclave_code close_due(struct audit *audit, struct audit_moment moment,
-                                    struct slice id)
+                                    uint32_t number, struct slice id)
 {
-    const struct audit_poll *poll = audit_polls_find(&audit->polls, id);
+    struct audit_poll *poll = audit_polls_find(&audit->polls, id);
     if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
+        return CONCLAVE_OK;
+    }
+    poll->waits |= parts_is_aside(&audit->replay.parts, (struct part){PART_CLOSING, number});
+    if (poll->waits) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = audit_polls_close_due(&audit->polls, moment, id);
@@ -192,10 +196,13 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
     audit_times_enter(&audit->times, entry->time_ms);
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
-        code = close_due(audit, moment, entry->closes[i]);
+        code = close_due(audit, moment, i, entry->closes[i]);
     }
+    uint32_t timers = 0;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
-        code = audit_journey_timers(audit, entry->internal_commands[i]);
+        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
+            code = audit_journey_timers(audit, entry->internal_commands[i], &timers);
+        }
     }
     return code;
 }

@@ -256,7 +256,7 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
     struct slice id = value_bytes(value_get(body, "id"));
     struct audit_poll *poll = audit_polls_find(polls, id);
     if (poll == NULL || poll->state != AUDIT_POLL_OPEN ||
-        (cancel && moment.time_ms > poll->closes_ms)) {
+        (cancel && moment.time_ms > poll->closes_ms && !poll->waits)) {
         codec_error_set(error, "poll \"%.*s\" was closed or cancelled, but is not open", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }

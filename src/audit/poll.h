@@ -47,6 +47,7 @@ struct audit_poll {
     uint64_t opened_ms, closes_ms;
     uint64_t cast_ms;                 /* log time of the last ballot */
     uint64_t closed_index, closed_ms; /* set when the poll is no longer open */
+    bool waits;                       /* its closing was set aside, so only a chair can end it */
     bool imported;
     /* The chair who closed or cancelled the poll early. Empty if nobody did, and if the state
      * machine version does not record it. */

@@ -236,10 +236,12 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
                                     .begin = on_begin,
                                     .reply = on_reply,
                                     .event = on_event,
+                                    .parts = &replay->parts,
                                     .vouch = vouch};
     struct kv_digest digest;
     memcpy(replay->digest_before, replay->digest, sizeof replay->digest);
     replay->tree_before = replay->tree;
+    replay->parts = (struct parts){0};
     replay->opened.count = 0;
     replay->opened.taken = 0;
     replay->travels.count = 0;

@@ -10,6 +10,7 @@
 
 #include "audit/expect.h"
 #include "auth/auth.h"
+#include "codec/part.h"
 #include "kv/kv.h"
 #include "kv/kv_digest.h"
 #include "record/leaf.h"
@@ -65,8 +66,9 @@ struct audit_replay {
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
-    uint64_t entry_ms; /* log time of the entry */
-    uint64_t time_ms;  /* log time after the entry */
+    uint64_t entry_ms;  /* log time of the entry */
+    uint64_t time_ms;   /* log time after the entry */
+    struct parts parts; /* has those that are set aside, by warrants that the replay has checked */
     struct audit_opened opened;
     struct audit_travels travels;
 

@@ -12,6 +12,7 @@
 #ifndef CODEC_REFUSALS_H
 #define CODEC_REFUSALS_H
 
+#include "codec/refusals_halt.h"
 #include "codec/refusals_options.h"
 #include "codec/refusals_shares.h"
 
@@ -691,6 +692,7 @@
       "cluster.restore: member \"{member}\" is not a chair")                                       \
     X(RESTORE_KEY, "restore_key", KEY_REVOKED, WITH_MEMBER, "member \"{member}\" has another key") \
     REFUSALS_OF_SHARES(X)                                                                          \
+    REFUSALS_OF_HALTS(X)                                                                           \
     REFUSALS_OF_OPTIONS(X)
 
 #endif

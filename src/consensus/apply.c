@@ -5,6 +5,9 @@
 #include "base/mutant.h"
 #include "codec/envelope.h"
 #include "consensus/catchup/archived.h"
+#include "consensus/checkpoint/checkpoint_kept.h"
+#include "consensus/halt/lookahead.h"
+#include "consensus/halt/store_watch.h"
 #include "consensus/propose/batch.h"
 #include "consensus/propose/forward.h"
 #include "consensus/propose/upgrade.h"
@@ -43,12 +46,24 @@ struct applying {
     enum conclave_code failure; /* error of a sink function */
 
     const struct batch *batch; /* the entry being applied */
-    uint64_t term;             /* of that entry */
+    struct slice data;         /* its bytes, or those of the amended entry */
+    struct buffer amended;
+    struct store_watch watch;
+    struct kv_digest digest;
+    struct parts parts;
+    struct guard_failure assertion;
+    uint64_t warrant_index; /* of its last warrant; 0: none */
+    bool buggy;             /* it has failed, and the store is not the cause */
+    bool emptied;           /* an entry was set aside as a whole */
+    uint64_t term;          /* of that entry */
 
     struct decision *first;
     struct decision **last;
     struct buffer events; /* each event is preceded by its size */
 };
+
+/* Set while this thread runs the state machine, for replica_applying. */
+static _Thread_local const struct applying *volatile running;
 
 /* False only in conclaved-without-record, with which bench/record compares. */
 #ifdef CONCLAVE_WITHOUT_RECORD
@@ -154,36 +169,101 @@ static void sink_event(void *context, struct slice event)
 {
     struct applying *applying = context;
     uint64_t size = event.size;
+    if (applying->state.applied_index + 1 < applying->replica->halt.quiet_index) {
+        return;
+    }
     buffer_append(&applying->events, &size, sizeof size);
     buffer_append(&applying->events, event.data, event.size);
 }
 
-static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
+/* Replaces applying->data by the amended entry, if valid warrants name the entry. */
+static enum conclave_code amend(struct applying *applying, uint64_t index)
 {
-    struct kv_digest digest;
-    enum conclave_code rv = kv_digest_open(&digest, applying->transaction, applying->state.digest);
-    if (rv != CONCLAVE_OK) {
+    struct replica *replica = applying->replica;
+    struct kv_transaction *transaction = &applying->watch.base;
+    buffer_clear(&applying->amended);
+    enum conclave_code rv = warrants_amend(&replica->halt.warrants, transaction, index,
+                                           applying->data, &applying->amended);
+    if (rv != CONCLAVE_OK || applying->amended.size == 0) {
         return rv;
     }
+    applying->data = buffer_slice(&applying->amended);
+    replica->halt.amended_index = index;
+    replica->halt.warrant_index = applying->warrant_index;
+    checkpoint_amending(replica, applying->tree.size);
+    return amended_save(transaction, index, applying->warrant_index, applying->data);
+}
+
+/* Runs the state machine on the next entry, within a guard. */
+static enum conclave_code run_batch(void *context)
+{
+    struct applying *applying = context;
+    uint64_t index = applying->state.applied_index + 1;
     const struct model_sink sink = {
         .context = applying,
         .begin = sink_begin,
         .reply = sink_reply,
         .event = sink_event,
         .vouch = sink_vouch,
+        .parts = &applying->parts,
         .state_version_max = applying->replica->config.state_version_max};
-    rv = model_apply(&digest.base, index, data, &sink);
+    enum conclave_code rv = applying->warrant_index == 0 ? CONCLAVE_OK : amend(applying, index);
+    if (rv == CONCLAVE_OK) {
+        rv = model_apply(&applying->digest.base, index, applying->data, &sink);
+    }
     if (rv == CONCLAVE_OK) {
         rv = applying->failure;
     }
     if (rv == CONCLAVE_OK && KEEPS_RECORD) {
-        rv = tree_append_finish(&applying->replica->tree_append, &digest.base);
+        rv = tree_append_finish(&applying->replica->tree_append, &applying->digest.base);
     }
-    if (rv == CONCLAVE_OK) {
-        kv_digest_value(&digest, applying->state.digest);
-    }
-    kv_digest_close(&digest);
     return rv;
+}
+
+static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
+{
+    struct store_watch *watch = &applying->watch;
+    store_watch_open(watch, applying->transaction);
+    enum conclave_code rv = kv_digest_open(&applying->digest, &watch->base, applying->state.digest);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    applying->data = data;
+    applying->parts = (struct parts){0};
+    applying->warrant_index = warrants_last_for(&applying->replica->halt.warrants, index);
+    running = applying;
+    rv = guard_run(run_batch, applying, &applying->assertion);
+    running = NULL;
+    if (rv == CONCLAVE_OK) {
+        kv_digest_value(&applying->digest, applying->state.digest);
+        applying->emptied |= applying->parts.aside_count > 0 &&
+                             parts_is_aside(&applying->parts, (struct part){.kind = PART_ENTRY});
+    } else if (watch->failure != CONCLAVE_OK) {
+        rv = watch->failure;
+    }
+    applying->buggy = rv != CONCLAVE_BAD_VERSION && store_watch_blames_code(watch, rv);
+    kv_digest_close(&applying->digest);
+    return rv;
+}
+
+static struct replica_place place_of(const struct applying *applying)
+{
+    struct replica_place place = {.entry = applying->state.applied_index + 1,
+                                  .warrant_index = applying->warrant_index};
+    if (applying->parts.aside_count < PARTS_ASIDE_MOST) {
+        place.part = applying->parts.current;
+    }
+    return place;
+}
+
+bool replica_applying(struct replica_place *place)
+{
+    const struct applying *applying = running;
+    if (applying == NULL || applying->watch.failure != CONCLAVE_OK) {
+        return false;
+    }
+    *place = place_of(applying);
+    return true;
 }
 
 static enum conclave_code apply_entry(void *context, uint64_t index, const struct log_entry *entry)
@@ -344,6 +424,18 @@ static void step_configuration(struct replica *replica)
     driver_must_step(replica, &event, "the raft core refused a committed configuration");
 }
 
+/* Handles an error of a store at this entry. */
+static void fail_at(struct replica *replica, enum conclave_code code, uint64_t index)
+{
+    if (code == CONCLAVE_DISK_FULL || (code == CONCLAVE_CORRUPT && repair_take(replica, index))) {
+        return;
+    }
+    if (code == CONCLAVE_ARCHIVED) {
+        archived_log(replica, index);
+    }
+    replica_fail(replica, code, replica_reason(code));
+}
+
 static void apply_some(struct replica *replica, uint64_t last_index, unsigned entries_max,
                        uint64_t begun_us)
 {
@@ -351,6 +443,7 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     uint64_t started_us = clock_monotonic_us(replica->config.clock);
     applying.last = &applying.first;
     buffer_init(&applying.events, EVENT_BYTES);
+    buffer_init(&applying.amended, WARRANTS_AMENDED_BYTES);
     enum conclave_code rv = apply_transaction(&applying, last_index, entries_max, begun_us);
     if (rv == CONCLAVE_OK) {
         metric_observe(&replica->metrics.apply_us,
@@ -361,19 +454,21 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
         log_note_committed(replica->config.log, replica->state.applied_index);
         batch_applied(replica);
         send_events(replica, &applying.events);
-    } else if (rv != CONCLAVE_DISK_FULL &&
-               (rv != CONCLAVE_CORRUPT ||
-                !repair_take(replica, applying.state.applied_index + 1))) {
-        if (rv == CONCLAVE_ARCHIVED) {
-            archived_log(replica, applying.state.applied_index + 1);
-        }
-        replica_fail(replica, rv, replica_reason(rv));
+    } else if (applying.buggy) {
+        const struct replica_place place = place_of(&applying);
+        halt_failed(replica, &place, rv, &applying.assertion);
+    } else {
+        fail_at(replica, rv, applying.state.applied_index + 1);
     }
     end_decisions(&applying, rv == CONCLAVE_OK);
-    if (phase_allows(replica, PHASE_STEPS) && rv != CONCLAVE_CORRUPT) {
+    if (rv == CONCLAVE_OK && applying.emptied) {
+        pending_requeue(&replica->pending); /* its commands would wait for ever */
+    }
+    if (phase_allows(replica, PHASE_STEPS) && rv != CONCLAVE_CORRUPT && !applying.buggy) {
         disk_space_applied(replica, rv == CONCLAVE_OK);
     }
     buffer_close(&applying.events);
+    buffer_close(&applying.amended);
     if (rv == CONCLAVE_OK && applying.configured && phase_allows(replica, PHASE_STEPS)) {
         step_configuration(replica);
     }
@@ -409,6 +504,23 @@ uint64_t apply_deadline_ms(const struct replica *replica)
     return replica->collect_ms == 0 ? UINT64_MAX : replica->collect_ms;
 }
 
+/* Returns the last entry that may be applied, of the committed ones up to `last_index`. None may be
+ * before all of them have been searched for warrants. */
+static uint64_t look_ahead(struct replica *replica, uint64_t last_index)
+{
+    const struct halt *halt = &replica->halt;
+    if (halt->scanned_index < last_index && replica->repair.index == 0) {
+        enum conclave_code rv = lookahead_run(replica, last_index);
+        if (rv != CONCLAVE_OK) {
+            fail_at(replica, rv, halt->scanned_index + 1);
+        }
+        replica->work_pending |= rv == CONCLAVE_OK && halt->scanned_index < last_index;
+    }
+    return halt->scanned_index < last_index || !phase_allows(replica, PHASE_STEPS)
+               ? replica->state.applied_index
+               : halt_limit(replica, last_index);
+}
+
 void apply_run(struct replica *replica)
 {
     uint64_t begun_us = clock_monotonic_us(replica->config.clock);
@@ -418,6 +530,7 @@ void apply_run(struct replica *replica)
         if (last_index > replica->raft.last_stored) {
             last_index = replica->raft.last_stored;
         }
+        last_index = look_ahead(replica, last_index);
         if (last_index > ahead_ready_index(replica)) {
             last_index = ahead_ready_index(replica);
         }

@@ -13,6 +13,7 @@
 #include "consensus/checkpoint/checkpoint.h"
 #include "consensus/checkpoint/signer_set.h"
 #include "consensus/disk_space.h"
+#include "consensus/halt/halt.h"
 #include "consensus/membership/contact.h"
 #include "consensus/membership/lost_log.h"
 #include "consensus/membership/members.h"
@@ -102,6 +103,8 @@ struct replica {
     struct model_times times; /* log time of the last entry */
     uint32_t state_version;   /* version in force (base/state_version.h) */
     uint64_t next_due_ms;     /* log time of the next poll deadline or timer; UINT64_MAX: none */
+
+    struct halt halt;
 
     struct pending pending;
     uint64_t incarnation; /* random number of this process, sent with forwarded commands */

@@ -8,6 +8,7 @@
 #include "codec/writer.h"
 #include "consensus/apply.h"
 #include "consensus/core.h"
+#include "consensus/halt/endorse.h"
 #include "consensus/membership/known_progress.h"
 #include "consensus/propose/batch.h"
 #include "consensus/propose/forward.h"
@@ -171,6 +172,8 @@ static void (*const work[])(struct replica *replica) = {
     apply_run,
     signatures_applied,
     update_leader, /* an applied configuration may remove this leader */
+    halt_run,
+    endorse_run,
     signing_run,
     checkpoint_run,
     repair_run,
@@ -209,6 +212,7 @@ static void free_parts(struct replica *replica)
 {
     checkpoint_close(replica);
     signing_close(&replica->signing);
+    warrants_close(&replica->halt.warrants);
     signatures_close(replica);
     catchup_close(&replica->catchup);
     read_close(&replica->reads);
@@ -507,6 +511,10 @@ enum conclave_code replica_submit(struct replica *replica, struct slice command,
     if (command.size == 0 || command.size > COMMAND_BYTES_MAX) {
         return CONCLAVE_TOO_LARGE;
     }
+    rv = halt_refusal(replica);
+    if (rv != CONCLAVE_OK && !endorse_is_wanted(command)) {
+        return rv;
+    }
     update_leader(replica);
     if (replica->leader_id == 0) {
         return CONCLAVE_NO_LEADER;
@@ -544,6 +552,7 @@ enum conclave_code replica_read(struct replica *replica, uint64_t token, uint64_
     ASSERT(replica != NULL);
     replica_advance(replica);
     enum conclave_code rv = check_phase(replica);
+    rv = rv == CONCLAVE_OK ? halt_refusal(replica) : rv;
     if (rv != CONCLAVE_OK) {
         return rv;
     }

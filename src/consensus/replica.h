@@ -16,6 +16,7 @@
  * - The leader is lost after the command was sent: the command is kept and sent to the next leader
  *   until its deadline. Sending it again is safe. After the deadline the result is UNKNOWN_OUTCOME.
  * - The disk is full: see disk_space.h.
+ * - A bug keeps an entry from being applied: the replica halts (halt/halt.h).
  * - A write fails: the replica calls host->failed and then does nothing more.
  *
  * Host functions are called from inside replica functions. They may queue work, but must not call
@@ -29,7 +30,7 @@
 
 #include "base/buffer.h"
 #include "base/clock.h"
-#include "codec/reader.h"
+#include "codec/part.h"
 #include "codec/reader.h"
 #include "kv/kv.h"
 #include "log/log.h"
@@ -143,6 +144,25 @@ struct replica_checked {
     struct replica_range except[REPLICA_CHECKED_RANGES];
 };
 
+/* A part of a log entry at which the state machine works, or has failed. */
+struct replica_place {
+    uint64_t entry; /* 0: none */
+    struct part part;
+    uint64_t warrant_index; /* of the last warrant for the entry that was known then; 0: none */
+};
+
+/* Gets the place that the calling thread is applying. Returns false if there is none, or if the
+ * store is at work. A signal handler may call this. */
+bool replica_applying(struct replica_place *place);
+
+#define REPLICA_CAUSE_BYTES 64u
+
+/* Where and why a node is halted. */
+struct replica_halt {
+    struct replica_place place;
+    char cause[REPLICA_CAUSE_BYTES];
+};
+
 struct replica_config {
     uint64_t node_id;
     unsigned heartbeat_ms; /* 50 by default */
@@ -156,6 +176,8 @@ struct replica_config {
     /* latest state machine version that the node may use; 0: STATE_VERSION_MAX */
     uint32_t state_version_max;
     struct slice kept; /* the bytes last given to host->keep; copied */
+    /* where this very program has crashed before: the replica halts there without trying */
+    struct replica_place crashed;
     struct replica_catchup_config catchup;
     /* an earlier value of replica_checked for this log; copied. NULL: none */
     const struct replica_checked *checked;
@@ -304,10 +326,10 @@ const struct replica_checked *replica_checked(const struct replica *replica);
  * by the host and unique among the pending ones. The result arrives through host->decided within
  * `timeout_ms`, and never before this function returns.
  *
- * Returns BUSY (limits), NO_LEADER, TOO_LARGE, NO_MEMORY, SHUTTING_DOWN (the replica has failed) or
- * DISK_FULL (this node could not store the command). After any of these host->decided is not
- * called. It can also report DISK_FULL itself: then the leader's disk is full, and the command is
- * not in the log. */
+ * Returns BUSY (limits), NO_LEADER, HALTED, TOO_LARGE, NO_MEMORY, SHUTTING_DOWN (the replica has
+ * failed) or DISK_FULL (this node could not store the command). After any of these host->decided is
+ * not called. It can also report DISK_FULL itself: then the leader's disk is full, and the command
+ * is not in the log. */
 enum conclave_code replica_submit(struct replica *replica, struct slice command, uint64_t token,
                                   uint64_t timeout_ms) MUST_USE;
 
@@ -456,6 +478,8 @@ struct replica_status {
     bool disk_full;     /* new commands are refused because the disk is full */
     /* corrupt entry under repair, during which the node does not vote; 0: none */
     uint64_t repairing;
+    struct replica_halt halt;
+    uint64_t failed_queries; /* queries that a bug has kept from being answered */
     struct replica_catchup catchup;
     uint64_t messages_malformed, messages_dropped;
     /* how often each mitigation acted (M1 to M8 of docs/CONSENSUS.md, index 1 to 8) */

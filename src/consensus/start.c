@@ -76,6 +76,9 @@ static enum conclave_code load_state(struct replica *replica, bool joined)
     if (rv == CONCLAVE_OK) {
         rv = tree_load(transaction, &replica->tree);
     }
+    if (rv == CONCLAVE_OK) {
+        rv = halt_open(replica, transaction);
+    }
 
 out:
     kv_abort(transaction);

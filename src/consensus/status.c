@@ -113,6 +113,8 @@ void replica_status(struct replica *replica, struct replica_status *status)
         .in_flight = replica->pending.local_count,
         .disk_full = replica_disk_full(replica),
         .repairing = replica->repair.index,
+        .halt = replica->halt.at,
+        .failed_queries = replica->halt.failed_query_count,
         .messages_malformed = replica->messages_malformed,
         .messages_dropped = replica->messages_dropped,
     };

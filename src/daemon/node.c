@@ -8,6 +8,7 @@
  * replica that cannot continue. The second ends the process immediately, because after a failed
  * write no request may be answered.
  */
+#include "daemon/crash_note.h"
 #include "daemon/node_internal.h"
 
 #include <inttypes.h>
@@ -403,6 +404,7 @@ static enum conclave_code open_replica(struct node *node)
         .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,
         .checked = &node->checked_file.saved,
         .kept = buffer_slice(&node->signing_store.kept),
+        .crashed = crash_note_open(settings_text(&node->config->settings, SETTING_DATA_DIR)),
         .catchup = {.behind_entries = node->config->catch_up_entries,
                     .bytes_a_second = node->config->catch_up_bytes_a_second},
     };

@@ -21,6 +21,7 @@
 #include "codec/envelope.h"
 #include "codec/writer.h"
 #include "consensus/checkpoint/signer_set.h"
+#include "daemon/recover_amend.h"
 #include "governance/model.h"
 #include "record/tree.h"
 
@@ -105,6 +106,7 @@ struct reading {
     struct recover_record *record;
     struct settings_error *error;
     uint64_t index; /* of the last entry read */
+    struct warrants warrants;
 };
 
 static enum conclave_code other_record(struct reading *reading, const char *what)
@@ -176,7 +178,14 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
     record->entries++;
     enum conclave_code code = CONCLAVE_OK;
     if (entry->type == LOG_ENTRY_COMMAND) {
-        code = replay_batch(reading, index, entry->data);
+        struct buffer amended;
+        buffer_init(&amended, WARRANTS_AMENDED_BYTES);
+        code = recover_amend(&reading->warrants, record->replay.kv, index, entry->data, &amended);
+        if (code == CONCLAVE_OK) {
+            code = replay_batch(reading, index,
+                                amended.size > 0 ? buffer_slice(&amended) : entry->data);
+        }
+        buffer_close(&amended);
     } else if (index > record->decided_index) {
         record->tail.entries++;
     }
@@ -234,8 +243,13 @@ enum conclave_code recover_record_read(struct recover_record *record, struct set
         record->decided_index = survivor->applied_index < record->last_index
                                     ? survivor->applied_index
                                     : record->last_index;
-        code = log_read(survivor->log, 1, record->last_index, replay_entry, &reading);
+        /* Warrants count also beyond `last_index`. The replay reports what cannot be read. */
+        code = log_read(survivor->log, 1, survivor->last_index, warrants_find, &reading.warrants);
+        if (code != CONCLAVE_NO_MEMORY) {
+            code = log_read(survivor->log, 1, record->last_index, replay_entry, &reading);
+        }
     }
+    warrants_close(&reading.warrants);
     if (code == CONCLAVE_OK) {
         code = load_name(record, error);
     }
@@ -449,7 +463,9 @@ static enum conclave_code write_entry(void *context, uint64_t index, const struc
     enum conclave_code code = CONCLAVE_OK;
     bool is_batch = entry->type == LOG_ENTRY_COMMAND;
     if (is_batch) {
-        code = batch_decode(&batch, entry->data);
+        struct slice data = entry->data;
+        code = amended_load(writing->transaction, index, &data);
+        code = code == CONCLAVE_OK ? batch_decode(&batch, data) : code;
     }
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;

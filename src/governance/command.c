@@ -44,9 +44,11 @@
 #include "base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
+#include "governance/cluster/set_aside.h"
 #include "governance/state/body.h"
 #include "governance/member/member.h"
 #include "governance/member/member_signature.h"
+#include "governance/state/parts.h"
 #include "governance/state/replies.h"
 #include "schema/schema.h"
 
@@ -172,7 +174,15 @@ static enum conclave_code decide(struct model_context *context, struct command *
         command->schema = schema_find_command(envelope->kind);
         ASSERT(command->schema != NULL);
         command->rule = &command->schema->rule;
-        if (is_known(context, command)) {
+        bool known = is_known(context, command);
+        if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
+            /* After a warrant, every program that can follow the log knows this kind. */
+            enum conclave_code code = set_aside_any(context->transaction, &known);
+            if (code != CONCLAVE_OK) {
+                return code;
+            }
+        }
+        if (known) {
             enum conclave_code code = load_author(context, command);
             if (code == CONCLAVE_OK) {
                 code = check_author(context, command);
@@ -189,13 +199,25 @@ static enum conclave_code decide(struct model_context *context, struct command *
 /* Runs checks 8 and 9 on a new command, and stores its reply. */
 static enum conclave_code decide_and_keep(struct model_context *context, struct command *command)
 {
-    enum conclave_code decided = decide(context, command);
+    enum conclave_code decided =
+        part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
+    if (decided == CONCLAVE_OK) {
+        decided = decide(context, command);
+    } else if (decided == CONCLAVE_SET_ASIDE) {
+        decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);
+    }
     if (store_failed(decided)) {
         return decided;
     }
     enum conclave_code code = conclude(context, command->envelope, decided);
-    return code == CONCLAVE_OK ? reply_save(context, command, context->envelope_hash, decided)
-                               : code;
+    if (code == CONCLAVE_OK) {
+        code = reply_save(context, command, context->envelope_hash, decided);
+    }
+    if (code == CONCLAVE_OK) {
+        code = part_end(context, decided);
+        code = store_failed(code) ? code : CONCLAVE_OK;
+    }
+    return code;
 }
 
 /* Answers a command whose author and nonce are in the table of replies: the same command gets the

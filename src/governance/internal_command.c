@@ -1,10 +1,12 @@
 /* See internal_command.h. */
 #include "governance/internal_command.h"
 
+#include "auth/set_aside.h"
 #include "base/state_version.h"
 #include "governance/cluster/node_lost.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
+#include "governance/state/parts.h"
 #include "governance/timer_command.h"
 
 /* A type of internal command. `apply` returns OK if the command had an effect. If the command is
@@ -34,8 +36,8 @@ static const struct internal_type *find_type(const struct model_context *context
     return NULL;
 }
 
-static enum conclave_code apply_decoded(struct model_context *context, struct slice bytes,
-                                        const msgpack_object *object)
+static enum conclave_code apply_decoded(struct model_context *context, uint32_t number,
+                                        struct slice bytes, const msgpack_object *object)
 {
     const msgpack_object *items;
     uint32_t count;
@@ -50,7 +52,8 @@ static enum conclave_code apply_decoded(struct model_context *context, struct sl
     if (type == NULL) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = type->apply(context, &internal_command);
+    enum conclave_code code = part_begin(context, PART_INTERNAL, number, bytes);
+    code = part_end(context, code == CONCLAVE_OK ? type->apply(context, &internal_command) : code);
     if (store_failed(code)) {
         return code;
     }
@@ -59,9 +62,13 @@ static enum conclave_code apply_decoded(struct model_context *context, struct sl
     return CONCLAVE_OK;
 }
 
-enum conclave_code internal_apply(struct model_context *context, struct slice bytes)
+enum conclave_code internal_apply(struct model_context *context, uint32_t number,
+                                  struct slice bytes)
 {
     struct codec_tree tree;
+    if (warrant_is(bytes)) {
+        return CONCLAVE_OK; /* it acts before the entry that it names (cluster/set_aside.h) */
+    }
     if (context->head.state_version < STATE_VERSION_3) {
         return CONCLAVE_CORRUPT; /* version 2 has no internal commands */
     }
@@ -69,7 +76,7 @@ enum conclave_code internal_apply(struct model_context *context, struct slice by
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
     }
-    code = apply_decoded(context, bytes, &tree.root);
+    code = apply_decoded(context, number, bytes, &tree.root);
     codec_tree_close(&tree);
     return code;
 }

@@ -23,7 +23,9 @@ struct internal_command {
     uint32_t item_count;
 };
 
-/* Applies one packed internal command. Returns only failures (store_failed). */
-enum conclave_code internal_apply(struct model_context *context, struct slice bytes) MUST_USE;
+/* Applies the packed internal command that has this `number` in its batch. Returns only failures
+ * (store_failed). */
+enum conclave_code internal_apply(struct model_context *context, uint32_t number,
+                                  struct slice bytes) MUST_USE;
 
 #endif

@@ -7,11 +7,13 @@
 #include "base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
+#include "governance/cluster/set_aside.h"
 #include "governance/command.h"
 #include "governance/internal_command.h"
 #include "governance/member/member_key.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/state/head.h"
+#include "governance/state/parts.h"
 #include "governance/state/replies.h"
 #include "governance/state/timer.h"
 
@@ -70,6 +72,18 @@ static void context_close(struct model_context *context)
     buffer_close(&context->refusals);
 }
 
+static enum conclave_code apply_closing(struct model_context *context, uint32_t number,
+                                        struct slice id)
+{
+    enum conclave_code code = part_begin(context, PART_CLOSING, number, id);
+    if (code == CONCLAVE_OK) {
+        code = poll_close_due(context, id);
+    } else if (code == CONCLAVE_SET_ASIDE) {
+        code = poll_let_wait(context, id);
+    }
+    return part_end(context, code);
+}
+
 static enum conclave_code apply_batch(struct model_context *context, const struct batch *batch)
 {
     if (batch->time_ms > TIME_MS_MAX) {
@@ -83,22 +97,26 @@ static enum conclave_code apply_batch(struct model_context *context, const struc
     if (context->sink->begin != NULL) {
         context->sink->begin(context->sink->context, context->head.time_ms, batch);
     }
-    enum conclave_code code = replies_drop_old(context);
+    enum conclave_code code = set_aside_begin(context, batch);
+    if (code == CONCLAVE_OK) {
+        code = replies_drop_old(context);
+    }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->close_count; i++) {
         struct slice id;
         code = codec_get_string(&batch->closes[i], &id);
-        code = code == CONCLAVE_OK ? poll_close_due(context, id) : CONCLAVE_CORRUPT;
+        code = code == CONCLAVE_OK ? apply_closing(context, i, id) : CONCLAVE_CORRUPT;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->internal_count; i++) {
         struct slice bytes;
         code = codec_get_bytes(&batch->internal_commands[i], &bytes);
-        code = code == CONCLAVE_OK ? internal_apply(context, bytes) : CONCLAVE_CORRUPT;
+        code = code == CONCLAVE_OK ? internal_apply(context, i, bytes) : CONCLAVE_CORRUPT;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->command_count; i++) {
         struct slice bytes;
         context->position = i;
         code = codec_get_bytes(&batch->commands[i], &bytes);
-        code = code == CONCLAVE_OK ? command_apply(context, bytes) : CONCLAVE_CORRUPT;
+        code = code == CONCLAVE_OK ? part_outside(context, bytes) : CONCLAVE_CORRUPT;
+        code = code == CONCLAVE_OK ? command_apply(context, bytes) : code;
         if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
             code = CONCLAVE_BAD_VERSION; /* a command switched to an unknown version */
         }
@@ -126,6 +144,8 @@ enum conclave_code model_apply(struct kv_transaction *transaction, uint64_t inde
     struct model_context context;
     code = context_open(&context, transaction, index, sink);
     context.batch_version = decoded.version;
+    struct parts own_parts = {0};
+    context.parts = sink->parts != NULL ? sink->parts : &own_parts;
     if (code == CONCLAVE_OK && decoded.version >= BATCH_WITH_INTERNAL_COMMANDS &&
         context.state_version_max < STATE_VERSION_3) {
         code = CONCLAVE_BAD_VERSION; /* programs that know only version 2 cannot read this batch */

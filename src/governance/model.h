@@ -38,6 +38,7 @@
 #include "auth/roles.h"
 #include "base/buffer.h"
 #include "codec/envelope.h"
+#include "codec/part.h"
 #include "kv/kv.h"
 
 /* A decided command. A command that cannot be decoded has no author, nonce, hash or signature. */
@@ -75,6 +76,9 @@ struct model_sink {
     /* Returns true if the signature passes the check, because the caller knows that or takes the
      * check over. After false the state machine checks by itself. May be NULL. */
     bool (*vouch)(void *context, const struct model_signature *signature);
+    /* Receives the parts that are set aside and, after a failure, the part that has failed. Must
+     * begin as zeros. May be NULL. */
+    struct parts *parts;
     /* The latest state machine version that the node may use. 0 means STATE_VERSION_MAX. */
     uint32_t state_version_max;
 };
@@ -90,8 +94,8 @@ struct model_sink {
  * Returns OK if every command has a reply, also if commands were refused. Returns BAD_VERSION if
  * the batch or the state needs a later state machine version than the sink's state_version_max; a
  * newer program can continue from there. Every other code is a failure of the store or the log
- * (NO_MEMORY, IO, DISK_FULL, CORRUPT). After an error the caller aborts the transaction and stops
- * the node. */
+ * (NO_MEMORY, IO, DISK_FULL, CORRUPT), or a bug (CORRUPT, INTERNAL). After an error the caller
+ * aborts the transaction, and stops or halts the node (consensus/halt/halt.h). */
 enum conclave_code model_apply(struct kv_transaction *transaction, uint64_t index,
                                struct slice batch, const struct model_sink *sink) MUST_USE;
 

@@ -107,7 +107,8 @@ enum conclave_code model_screen(struct kv_transaction *transaction, struct slice
                                 struct buffer *reply)
 {
     ASSERT(reply != NULL);
-    struct model_context context = {.transaction = transaction};
+    struct parts parts = {0};
+    struct model_context context = {.transaction = transaction, .parts = &parts};
     struct stored_reply first = {.packed = slice_of("", 0)};
     struct envelope envelope;
     enum conclave_code code = head_load(transaction, &context.head);

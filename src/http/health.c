@@ -157,7 +157,12 @@ static void check_applied(const struct http_view *view, struct health_report *re
                           ? replica->commit_index - replica->applied_index
                           : 0;
     const struct replica_catchup *catchup = &replica->catchup;
-    if (catchup->active) {
+    if (replica->halt.place.entry != 0) {
+        char part[PART_TEXT_BYTES];
+        add(report, "applied", HEALTH_NOT_READY, "halted at entry %" PRIu64 ", part %s (%s)",
+            replica->halt.place.entry, part_text(replica->halt.place.part, part),
+            replica->halt.cause);
+    } else if (catchup->active) {
         char left[48] = "";
         if (catchup->seconds_left != UINT64_MAX) {
             (void)snprintf(left, sizeof left, ", some %" PRIu64 " s left", catchup->seconds_left);
@@ -278,7 +283,8 @@ void health_judge(const struct http_view *view, uint64_t now_ms, struct health_r
     if (view->certificate_ends_ms != 0) {
         check_certificates(view, report);
     }
-    bool behind = view->replica.catchup.active; /* catching up prevents reads, so report it first */
+    /* Catching up and a halt prevent reads, so report them first. */
+    bool behind = view->replica.catchup.active || view->replica.halt.place.entry != 0;
     if (behind) {
         check_applied(view, report);
     }

@@ -316,6 +316,14 @@ static void write_overview(struct exposition *to, const struct model_overview *o
     gauge(to, "conclave_polls_open_voted", "Voters of open polls who have voted.", overview->voted);
 }
 
+static void write_bugs(struct exposition *to, const struct replica_status *replica)
+{
+    gauge(to, "conclave_halted_entry", "The log entry that this node cannot apply; 0: none.",
+          replica->halt.place.entry);
+    counter(to, "conclave_query_failures_total", "Queries that failed because of a bug.",
+            replica->failed_queries);
+}
+
 static void write_stores(struct exposition *to, const struct http_config *config, bool disk_full)
 {
     struct log_usage log = {0};
@@ -388,6 +396,7 @@ void metrics_write(struct exposition *exposition, const struct metrics_source *s
     if (source->overview != NULL) {
         write_overview(exposition, source->overview);
     }
+    write_bugs(exposition, &source->view->replica);
     write_stores(exposition, source->config, source->view->replica.disk_full);
     write_scrub(exposition, source->config->instruments);
     write_process(exposition, source->process);

@@ -13,6 +13,10 @@
       "Seconds without contact until a voter is replaced; 0: never") \
     F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver")
 
+#define CLUSTER_SET_ASIDE(F) \
+    F(entry, INDEX, REQUIRED, 1, UINT64_MAX, "The entry at which the nodes are halted") \
+    F(part, TEXT, REQUIRED, 1, 23, "Its faulty part, as `status` names it: command:0")
+
 #define CLUSTER_SIGNERS(F) \
     F(number, NUMBER, REQUIRED, 0, 0, "The number of the signer set") \
     F(nodes, LIST, REQUIRED, 0, 0, "[[node id, key: bin 32], ...]")
@@ -48,6 +52,13 @@
                  "version 5 begins with `every_node`, an upgraded one with `receiver`. " \
                  "Version 2 has only `reads`, and `ballot_checks` needs version 5.", \
       .example = "{'reads': 'members'}") \
+    C(cluster_set_aside, CLUSTER_SET_ASIDE, "cluster.set-aside", STATE_VERSION_5, CHAIRS, \
+      .summary = "Set aside what the nodes cannot apply", \
+      .details = "Ends a halt, under any state machine version. `conclave status` names entry " \
+                 "and part. A majority of the signers must be halted at this very part " \
+                 "(`not_supported`), so nothing that has a receipt can be set aside.", \
+      .example = "{'entry': 7, 'part': 'command:0'}", \
+      .done = "{part} of entry {entry} was set aside: the cluster goes on") \
     C(cluster_signers, CLUSTER_SIGNERS, "cluster.signers", STATE_VERSION_4, CHAIRS, \
       .summary = "Put a signer set in force", \
       .details = "Puts a [signer set](RECORD.md#signers) in force without the signatures of the " \

@@ -25,6 +25,9 @@ static const struct {
     {"as other nodes say",
      "The node works, but this server cannot reach it. Allow connections to it",
      "conclave cluster status", false},
+    {"halted at entry",
+     "It has met a bug. Please report it, and upgrade the node when a release has mended it",
+     "journalctl -u conclaved -n 50", true},
     {"catching up", "It fetches the entries that it has missed. Wait until it is done",
      "conclave top", false},
     {"record: ", "Too few nodes sign the transparency log, so voters get no receipts",
@@ -111,6 +114,20 @@ static void add_quorum(json_t *list, const struct cluster_view *view)
     }
 }
 
+static void add_halt(json_t *list, const struct cluster_view *view)
+{
+    const json_t *halt = cluster_view_halted(view);
+    if (halt != NULL) {
+        char command[COMMAND_BYTES];
+        (void)snprintf(command, sizeof command, "conclave cluster set-aside %s --part %s",
+                       convert_text(halt, "entry"), convert_text(halt, "part"));
+        add(list, "critical", NULL,
+            "The nodes cannot apply an entry, and nobody can vote until its faulty part is set "
+            "aside. Nothing that was confirmed is lost.",
+            command, "as a chair");
+    }
+}
+
 static void add_leaving(json_t *list, const struct cluster_view *view)
 {
     size_t place = 0;
@@ -170,6 +187,7 @@ json_t *advice_list(const struct cluster_view *view)
 {
     json_t *list = json_array();
     add_quorum(list, view);
+    add_halt(list, view);
     for (size_t i = 0; i < view->node_count && view->named; i++) {
         if (view->nodes[i].why[0] != '\0') {
             add_node(list, &view->nodes[i]);

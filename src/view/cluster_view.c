@@ -145,6 +145,27 @@ static bool is_of_itself(const char *why)
     return begins_with(why, "record: ") || begins_with(why, "tls: ");
 }
 
+const json_t *cluster_view_halt(const struct cluster_node *node)
+{
+    const json_t *halt = json_object_get(node->status, "halted");
+    return node->up && json_is_object(halt) ? halt : NULL;
+}
+
+const json_t *cluster_view_halted(const struct cluster_view *view)
+{
+    const json_t *halt = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < view->node_count; i++) {
+        const struct cluster_node *node = &view->nodes[i];
+        if (cluster_view_halt(node) != NULL &&
+            strcmp(convert_text(node->status, "seat"), "voter") == 0) {
+            halt = halt == NULL || i == view->leader ? cluster_view_halt(node) : halt;
+            count++;
+        }
+    }
+    return count * 2 > view->voters ? halt : NULL;
+}
+
 static void take_status(const struct cluster_view *view, struct cluster_node *node)
 {
     if (strcmp(convert_text(node->status, "cluster"), view->cluster) != 0) {
@@ -159,6 +180,7 @@ static void take_status(const struct cluster_view *view, struct cluster_node *no
             snprintf(node->why, sizeof node->why, "takes no part: %s", refusal);
         } else if (!convert_bool(node->status, "ready") ||
                    begins_with(convert_text(node->status, "why"), "disk: ") ||
+                   cluster_view_halt(node) != NULL ||
                    json_is_object(json_object_get(node->status, "catch_up"))) {
             const char *why = convert_text(node->status, "why");
             snprintf(node->why, sizeof node->why, "not ready%s%s", why[0] == '\0' ? "" : ": ", why);
@@ -479,7 +501,9 @@ void cluster_view_judge(struct cluster_view *view)
         view->health = "no quorum";
         return;
     }
-    view->health = well == view->node_count ? "healthy" : "degraded";
+    view->health = cluster_view_halted(view) != NULL ? "halted"
+                   : well == view->node_count        ? "healthy"
+                                                     : "degraded";
     if (well != view->node_count) {
         view->up = serving; /* do not count a node that answers but does not work */
     }

@@ -61,6 +61,11 @@ void cluster_view_judge(struct cluster_view *view);
 
 bool cluster_view_no_quorum(const struct cluster_view *view);
 
+/* Return {entry, part, cause} if the node is halted, or if a majority of the voters is. Otherwise
+ * they return NULL. */
+const json_t *cluster_view_halt(const struct cluster_node *node);
+const json_t *cluster_view_halted(const struct cluster_view *view);
+
 /* Returns the node's role, such as "leader" or "follower", or "repairs" or "down" if it does not
  * answer. */
 const char *cluster_view_state(const struct cluster_node *node);

@@ -60,9 +60,9 @@ static const struct {
     char letter;
     const char *code;
 } letters[] = {
-    {'Y', "ok"},          {'u', "unknown_author"}, {'k', "key_revoked"},
-    {'a', "not_active"},  {'c', "not_chair"},      {'o', "not_author"},
-    {'r', "not_on_roll"}, {'d', "duplicate_id"},   {'n', "not_reviewer"},
+    {'Y', "ok"},           {'u', "unknown_author"}, {'k', "key_revoked"}, {'a', "not_active"},
+    {'c', "not_chair"},    {'o', "not_author"},     {'r', "not_on_roll"}, {'d', "duplicate_id"},
+    {'n', "not_reviewer"}, {'v', "bad_value"},
 };
 
 #define TWICE(text)  text text
@@ -442,6 +442,8 @@ static void later_commands_by_everybody(void **state)
                                                          : NULL;
         if (expected_of(kind) != NULL) {
             found++;
+        } else if (strcmp(kind, "cluster.set-aside") == 0) { /* accepted only after a halt */
+            (void)try_all(kind, "ukaaccccvaakaa", schema[i].example, schema[i].since);
         } else if (like == NULL) {
             fail_msg("%s is for roles of its own: give it a line in `commands`", kind);
         } else {

@@ -98,7 +98,7 @@ _conclave() {
     key/remove) options+=" --member --reason" ;;
     top) options+=" --interval --once" ;;
     watch) options+=" --from --poll --mine --count --for" ;;
-    cluster) words="show status add replace promote demote remove transfer address ticket upgrade signers time archive set" ;;
+    cluster) words="show status add replace promote demote remove transfer address ticket upgrade signers time archive set set-aside" ;;
     cluster/add) options+=" --peer --client --standby --out" ;;
     cluster/replace) options+=" --peer --client --out" ;;
     cluster/demote) options+=" --force --spare" ;;
@@ -110,6 +110,7 @@ _conclave() {
     cluster/time) options+=" --yes" ;;
     cluster/archive) options+=" --before" ;;
     cluster/set) options+=" --reads --auto-replace --ballot-checks" ;;
+    cluster/set-aside) options+=" --part" ;;
     init) options+=" --name --chair --chair-name --node --tls --out --reads --passphrase" ;;
     certs) words="ca node client renew rotate retire list show" ;;
     certs/ca) options+=" --dir --cluster --name --days --algorithm" ;;

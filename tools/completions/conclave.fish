@@ -376,6 +376,8 @@ complete -c conclave -n '__fish_seen_subcommand_from cluster' -a set -d 'Change 
 complete -c conclave -n '__fish_seen_subcommand_from cluster; and __fish_seen_subcommand_from set' -l reads -x -d 'Who may read: public (everybody who can connect) or members'
 complete -c conclave -n '__fish_seen_subcommand_from cluster; and __fish_seen_subcommand_from set' -l auto-replace -x -d 'Replace a voter automatically after it has been unreachable for this long (10s to 30d), or off'
 complete -c conclave -n '__fish_seen_subcommand_from cluster; and __fish_seen_subcommand_from set' -l ballot-checks -x -d 'Which nodes check the signature of a ballot: every_node, or only its receiver'
+complete -c conclave -n '__fish_seen_subcommand_from cluster' -a set-aside -d 'Set aside what the nodes cannot apply (chairs only)'
+complete -c conclave -n '__fish_seen_subcommand_from cluster; and __fish_seen_subcommand_from set-aside' -l part -x -d 'Its faulty part, as `status` names it: command:0'
 complete -c conclave -n __fish_use_subcommand -a init -d 'Make a new cluster'
 complete -c conclave -n '__fish_seen_subcommand_from init' -l name -x -d 'The cluster\'s name, shown to users'
 complete -c conclave -n '__fish_seen_subcommand_from init' -l chair -x -d 'The member id of the first chair'

@@ -11,6 +11,7 @@
 #include "consensus/checkpoint/checkpoint_signers.h"
 #include "consensus/checkpoint/checkpoint_spread.h"
 #include "consensus/core.h"
+#include "consensus/halt/lookahead.h"
 
 /* how long a proposal waits for a majority before a newer one replaces it */
 #define PATIENCE_MS 5000u
@@ -85,10 +86,28 @@ static bool holds(struct replica *replica, const struct checkpoint_claim *claim,
 {
     struct checkpoint_claim own;
     bool same = compare(replica, claim, &own);
-    if (!same && phase_allows(replica, PHASE_STEPS)) {
+    if (!same && phase_allows(replica, PHASE_STEPS) && !lookahead_expects(replica)) {
         quarantine(replica, &own, claim, whose);
     }
     return same;
+}
+
+/* Compares the last signed root with the tree. If this node had signed an entry that was amended
+ * afterwards, the root can never become final. It is replaced by zeros, so that only its size still
+ * limits what the node signs. */
+static bool check_signed(struct replica *replica)
+{
+    static const struct merkle_hash zeros;
+    struct checkpoints *checkpoints = &replica->checkpoints;
+    struct checkpoint_claim own;
+    if (checkpoints->signed_excused && !compare(replica, &checkpoints->signed_last, &own) &&
+        phase_allows(replica, PHASE_STEPS)) {
+        checkpoints->signed_last.root = zeros;
+        checkpoint_keep(replica);
+    }
+    checkpoints->signed_excused = false;
+    return merkle_hash_equal(&checkpoints->signed_last.root, &zeros) ||
+           holds(replica, &checkpoints->signed_last, "a checkpoint signed by this node");
 }
 
 /* Compares the roots saved before the restart with the tree, once the tree has reached their sizes
@@ -105,9 +124,7 @@ static void check_kept(struct replica *replica)
     }
     if (phase_allows(replica, PHASE_STEPS) && !checkpoints->signed_checked &&
         replica->tree.size >= checkpoints->signed_last.size) {
-        checkpoints->signed_checked =
-            checkpoints->signed_last.size == 0 ||
-            holds(replica, &checkpoints->signed_last, "a checkpoint signed by this node");
+        checkpoints->signed_checked = checkpoints->signed_last.size == 0 || check_signed(replica);
     }
 }
 
@@ -130,13 +147,14 @@ static enum conclave_code sign(struct replica *replica, enum note_key_type type,
 }
 
 /* Returns true if this node may sign the root: signed sizes never decrease, and each size has one
- * root. */
-static bool may_sign(const struct checkpoints *checkpoints, uint64_t size,
-                     const struct merkle_hash *root)
+ * root. A warrant in the log must be looked at first, because it may change the root. */
+static bool may_sign(struct replica *replica, uint64_t size, const struct merkle_hash *root)
 {
+    const struct checkpoints *checkpoints = &replica->checkpoints;
     const struct checkpoint_claim *last = &checkpoints->signed_last;
     return checkpoints->signed_checked &&
-           (size > last->size || (size == last->size && merkle_hash_equal(root, &last->root)));
+           (size > last->size || (size == last->size && merkle_hash_equal(root, &last->root))) &&
+           !lookahead_expects(replica);
 }
 
 static void note_signed(struct replica *replica, uint64_t size, const struct merkle_hash *root)
@@ -165,7 +183,8 @@ static void ask_others(struct replica *replica)
         .signature = slice_of(proposal->log_signature, NOTE_ED25519_BYTES),
     };
     for (unsigned i = 0; i < checkpoints->nodes.count; i++) {
-        if (i != checkpoints->position && !proposal->cosigned[i].there && in_cluster(replica, i)) {
+        if (i != checkpoints->position && !proposal->cosigned[i].there && in_cluster(replica, i) &&
+            !lookahead_lacks(replica, checkpoints->nodes.nodes[i].id)) {
             message_write_checkpoint(&replica->message, MESSAGE_CHECKPOINT, &ask);
             replica_send(replica, checkpoints->nodes.nodes[i].id);
         }
@@ -181,7 +200,7 @@ static void propose(struct replica *replica)
     };
     checkpoint_pace_began(replica);
     merkle_root(&replica->tree, &proposal.root);
-    if (!may_sign(checkpoints, proposal.size, &proposal.root)) {
+    if (!may_sign(replica, proposal.size, &proposal.root)) {
         return;
     }
     uint64_t time_s = clock_wall_ms(replica->config.clock) / 1000u;
@@ -345,13 +364,21 @@ void checkpoint_cosigned(struct replica *replica, uint64_t node_id,
 
 /* --- Cosigning --- */
 
+/* Returns true if a request may be for a root from before an entry was amended. Then only a final
+ * checkpoint proves that this node's tree is wrong. */
+static bool may_be_outdated(const struct replica *replica)
+{
+    return replica->halt.warrant_index != 0;
+}
+
 void checkpoint_asked(struct replica *replica, uint64_t node_id,
                       const struct message_checkpoint *ask)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     unsigned i = checkpoint_position_of(checkpoints, node_id);
     if (i == checkpoints->nodes.count || !checkpoint_signs(replica) ||
-        ask->size < checkpoints->asked.size || ask->size < checkpoints->signed_last.size) {
+        (ask->size < checkpoints->asked.size && !may_be_outdated(replica)) ||
+        ask->size < checkpoints->signed_last.size) {
         return;
     }
     struct checkpoint_claim claim = {.size = ask->size};
@@ -404,15 +431,15 @@ static void answer_asked(struct replica *replica)
     checkpoints->asked = (struct checkpoint_claim){0};
     struct checkpoint_claim own;
     if (!compare(replica, &claim, &own)) {
-        if (phase_allows(replica, PHASE_STEPS)) {
+        if (phase_allows(replica, PHASE_STEPS) && !lookahead_expects(replica)) {
             send_cosignature(replica, node_id, &own, 0, slice_of(NULL, 0));
-            if (!blame_explains_root(replica, node_id)) {
+            if (!blame_explains_root(replica, node_id) && !may_be_outdated(replica)) {
                 quarantine(replica, &own, &claim, "a checkpoint signed by the leader");
             }
         }
         return;
     }
-    if (!may_sign(checkpoints, claim.size, &claim.root)) {
+    if (!may_sign(replica, claim.size, &claim.root)) {
         return;
     }
     struct buffer text;
@@ -604,6 +631,7 @@ void checkpoint_kept(struct replica *replica, enum conclave_code code)
         proposal->active &= proposal->kept;
         return;
     }
+    checkpoints->promise.durable = true;
     if (answer.node_id != 0) {
         send_cosignature(replica, answer.node_id, &checkpoints->signed_last, answer.time_s,
                          slice_of(answer.signature, sizeof answer.signature));

@@ -63,6 +63,13 @@ struct checkpoint_holder {
     uint64_t size;
 };
 
+/* This node's promise not to apply an entry unless this part is set aside (halt/endorse.h). */
+struct checkpoint_promise {
+    uint64_t entry; /* 0: none */
+    struct part part;
+    bool durable;
+};
+
 struct checkpoint_waiter {
     struct checkpoint_waiter *next;
     uint64_t token;
@@ -78,6 +85,9 @@ struct checkpoints {
 
     struct checkpoint_claim signed_last;
     bool signed_checked; /* compared with the tree since the start */
+    /* it may be a root over an entry that was amended afterwards, and so differ from the tree */
+    bool signed_excused;
+    struct checkpoint_promise promise;
     struct checkpoint_claim final;
     struct buffer final_note;
     bool diverged;                      /* `own` and `other` differ; saved across restarts */

@@ -2,6 +2,8 @@
  *
  * The saved bytes are [1, payload: bin, SHA-256 of the payload: bin]. The payload is [cluster id:
  * bin, signed size, signed root: bin, final note: bin or nil, [size, own root, other root] or nil].
+ * While the node has a promise, [entry, part: str] follows. Releases that could not keep the
+ * promise refuse such bytes.
  */
 #include "consensus/checkpoint/checkpoint_kept.h"
 
@@ -27,7 +29,8 @@ static void write_root(struct buffer *buffer, const struct merkle_hash *root)
 
 static void write_payload(struct buffer *payload, const struct checkpoints *checkpoints)
 {
-    codec_write_array(payload, PAYLOAD_ELEMENTS);
+    const struct checkpoint_promise *promise = &checkpoints->promise;
+    codec_write_array(payload, PAYLOAD_ELEMENTS + (promise->entry != 0));
     codec_write_bytes(payload, slice_of(checkpoints->nodes.cluster_id, CHECKPOINT_CLUSTER_BYTES));
     codec_write_u64(payload, MUTANT(47) ? 0 : checkpoints->signed_last.size);
     write_root(payload, &checkpoints->signed_last.root);
@@ -43,6 +46,12 @@ static void write_payload(struct buffer *payload, const struct checkpoints *chec
         write_root(payload, &checkpoints->other.root);
     } else {
         codec_write_nil(payload);
+    }
+    if (promise->entry != 0) {
+        char part[PART_TEXT_BYTES];
+        codec_write_array(payload, 2);
+        codec_write_u64(payload, promise->entry);
+        codec_write_text(payload, part_text(promise->part, part));
     }
 }
 
@@ -111,13 +120,26 @@ static bool load_note(struct checkpoints *checkpoints, struct slice bytes)
     return good && checkpoints->final_note.status == CONCLAVE_OK;
 }
 
+static bool load_promise(struct checkpoint_promise *promise, const msgpack_object *object)
+{
+    const msgpack_object *items;
+    uint32_t count;
+    struct slice part;
+    promise->durable = true;
+    return codec_get_array(object, 2, 2, &items, &count) == CONCLAVE_OK &&
+           codec_get_u64(&items[0], &promise->entry) == CONCLAVE_OK &&
+           codec_get_string(&items[1], &part) == CONCLAVE_OK && part_parse(part, &promise->part);
+}
+
 static bool load_payload(struct checkpoints *checkpoints, const msgpack_object *root)
 {
     const msgpack_object *items;
     const msgpack_object *parts;
     uint32_t count;
     struct slice bytes;
-    if (codec_get_array(root, PAYLOAD_ELEMENTS, PAYLOAD_ELEMENTS, &items, &count) != CONCLAVE_OK ||
+    if (codec_get_array(root, PAYLOAD_ELEMENTS, PAYLOAD_ELEMENTS + 1, &items, &count) !=
+            CONCLAVE_OK ||
+        (count > PAYLOAD_ELEMENTS && !load_promise(&checkpoints->promise, &items[5])) ||
         codec_get_bytes(&items[0], &bytes) != CONCLAVE_OK ||
         !slice_equal(bytes, slice_of(checkpoints->nodes.cluster_id, CHECKPOINT_CLUSTER_BYTES)) ||
         codec_get_u64(&items[1], &checkpoints->signed_last.size) != CONCLAVE_OK ||
@@ -224,6 +246,7 @@ enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUS
         facts->signed_last = checkpoints->signed_last;
         facts->final = checkpoints->final;
         facts->diverged = checkpoints->diverged;
+        facts->promise = checkpoints->promise;
         buffer_append(&facts->note, checkpoints->final_note.data, checkpoints->final_note.size);
         rv = facts->note.status;
     }

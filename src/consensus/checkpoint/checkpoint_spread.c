@@ -1,6 +1,8 @@
 /* Sends final checkpoints. Nodes that joined after genesis and do not sign get them too. */
 #include "consensus/checkpoint/checkpoint_spread.h"
 
+#include "consensus/halt/lookahead.h"
+
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 
 static const struct checkpoint_holder *find(const struct checkpoints *checkpoints, uint64_t node_id)
@@ -39,6 +41,9 @@ bool checkpoint_spread_lacking(const struct replica *replica)
 
 void checkpoint_spread_to(struct replica *replica, uint64_t node_id)
 {
+    if (lookahead_lacks(replica, node_id)) {
+        return;
+    }
     message_write_checkpoint_final(&replica->message,
                                    buffer_slice(&replica->checkpoints.final_note));
     replica_send(replica, node_id);

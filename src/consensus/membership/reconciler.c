@@ -181,7 +181,7 @@ void reconciler_run(struct replica *replica)
     }
     /* Wait for a state that lags or is being rebuilt: it wants an outdated configuration. */
     if (!replica_can_propose(replica) || !replica_leads_ready(replica) ||
-        replica->state.applied_index < replica->ready_index ||
+        replica->state.applied_index < replica->ready_index || replica->halt.at.place.entry != 0 ||
         replica->now_ms < replica->reconciler.next_ms) {
         return;
     }

@@ -40,7 +40,8 @@ static bool may_propose_due(struct replica *replica)
 {
     return replica_can_propose(replica) && replica_leads_ready(replica) &&
            replica->state.applied_index >= replica->ready_index &&
-           replica->state.applied_index >= replica->due_index;
+           replica->state.applied_index >= replica->due_index &&
+           halt_refusal(replica) == CONCLAVE_OK;
 }
 
 static bool anything_due(struct replica *replica, uint64_t stamp_ms)
@@ -293,6 +294,32 @@ static bool propose_one(struct replica *replica)
     return true;
 }
 
+bool batch_propose_alone(struct replica *replica, struct pending_record *record,
+                         struct slice internal_command)
+{
+    const struct slice command = slice_of(record->bytes, record->size);
+    const struct batch_parts parts = {.version = BATCH_WITH_INTERNAL_COMMANDS,
+                                      .time_ms = batch_stamp_ms(replica),
+                                      .commands = &command,
+                                      .command_count = 1,
+                                      .internal_commands = &internal_command,
+                                      .internal_count = 1};
+    if (replica->disk_space.full || clocks_awaited(replica)) {
+        return false;
+    }
+    buffer_clear(&replica->batch);
+    batch_write_parts(&replica->batch, &parts);
+    if (replica->batch.status != CONCLAVE_OK || !submit(replica)) {
+        return false;
+    }
+    replica->stamp_ms = parts.time_ms;
+    replica->work_pending = true; /* the next event writes the entry */
+    record->proposed = true;
+    record->sent_ms = 0;
+    pending_mark_sent(&replica->pending, record);
+    return true;
+}
+
 enum conclave_code batch_internal_command(struct replica *replica, struct slice internal_command)
 {
     ASSERT(internal_command.size > 0 && internal_command.size <= LIMIT_NOTICE_BYTES);
@@ -334,7 +361,7 @@ void batch_propose(struct replica *replica)
     }
     if (!phase_allows(replica, PHASE_STEPS) || replica->disk_space.full ||
         !replica_can_propose(replica) || !writer_idle(replica) || clocks_awaited(replica) ||
-        should_wait(replica)) {
+        should_wait(replica) || halt_refusal(replica) != CONCLAVE_OK) {
         return;
     }
     while (!batch_capped(replica) && propose_one(replica)) {

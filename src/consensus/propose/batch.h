@@ -41,4 +41,9 @@ void batch_applied(struct replica *replica);
  * not close polls now. */
 uint64_t batch_deadline_ms(struct replica *replica);
 
+/* Proposes an entry with only this waiting command and this internal command, also while the node
+ * is halted. Returns false if that is not possible now. */
+bool batch_propose_alone(struct replica *replica, struct pending_record *record,
+                         struct slice internal_command);
+
 #endif

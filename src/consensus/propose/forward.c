@@ -3,6 +3,7 @@
 
 #include "base/mutant.h"
 #include "base/state_version.h"
+#include "consensus/halt/endorse.h"
 #include "consensus/propose/batch.h"
 #include "consensus/propose/upgrade.h"
 
@@ -177,7 +178,8 @@ void forward_accept(struct replica *replica, uint64_t node_id,
     bool known = pending_find(&replica->pending, id) != NULL;
     bool full = replica->disk_space.full;
     bool capped = batch_capped(replica);
-    if (!known && (full || capped || !forward_fits(replica, forward->command.size))) {
+    bool halted = halt_refusal(replica) != CONCLAVE_OK && !endorse_is_wanted(forward->command);
+    if (!known && (full || capped || halted || !forward_fits(replica, forward->command.size))) {
         replica->mitigations[8] += capped; /* M8 */
         refuse(replica, node_id, forward, full ? CONCLAVE_DISK_FULL : CONCLAVE_BUSY,
                slice_of(NULL, 0));

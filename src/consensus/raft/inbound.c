@@ -3,6 +3,7 @@
 
 #include "base/log_repeat.h"
 #include "base/mutant.h"
+#include "consensus/halt/endorse.h"
 #include "consensus/membership/known_progress.h"
 #include "consensus/propose/forward.h"
 #include "consensus/raft/driver.h"
@@ -346,6 +347,12 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         break;
     case MESSAGE_SIGNERS:
         signing_received(replica, node_id, &message->signers);
+        break;
+    case MESSAGE_HALTED:
+        halt_reported(replica, node_id, message->halted_index);
+        break;
+    case MESSAGE_ENDORSEMENT:
+        endorse_received(replica, node_id, &message->endorsement);
         break;
     }
 }

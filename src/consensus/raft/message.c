@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 #include <xxhash.h>
 
+#include "auth/set_aside.h"
 #include "auth/signers.h"
 #include "base/memory.h"
 #include "codec/utf8.h"
@@ -79,6 +80,14 @@ static struct slice next_bytes(struct elements *elements, size_t size_min, size_
         return (struct slice){0};
     }
     return value;
+}
+
+/* Reads a signature, or the empty bytes that request one. */
+static struct slice next_optional_signature(struct elements *elements)
+{
+    struct slice signature = next_bytes(elements, 0, NOTE_ED25519_BYTES);
+    elements->bad |= signature.size != 0 && signature.size != NOTE_ED25519_BYTES;
+    return signature;
 }
 
 /* --- Decoding --- */
@@ -432,9 +441,14 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         break;
     case MESSAGE_SIGNERS:
         message->signers.set = next_bytes(elements, 1, SIGNERS_SET_BYTES);
-        message->signers.signature = next_bytes(elements, 0, NOTE_ED25519_BYTES);
-        elements->bad |= message->signers.signature.size != 0 &&
-                         message->signers.signature.size != NOTE_ED25519_BYTES;
+        message->signers.signature = next_optional_signature(elements);
+        break;
+    case MESSAGE_HALTED:
+        message->halted_index = next_index(elements);
+        break;
+    case MESSAGE_ENDORSEMENT:
+        message->endorsement.command = next_bytes(elements, 1, SET_ASIDE_COMMAND_BYTES);
+        message->endorsement.signature = next_optional_signature(elements);
         break;
     default:
         rv = CONCLAVE_BAD_REQUEST;
@@ -464,7 +478,7 @@ enum conclave_code message_decode(struct message *message, uint64_t sender, stru
     }
     uint64_t version = next_u64(&elements);
     uint64_t type = next_u64(&elements);
-    if (elements.bad || type > MESSAGE_CHECKPOINT_WANTED) {
+    if (elements.bad || type > MESSAGE_ENDORSEMENT) {
         rv = CONCLAVE_BAD_REQUEST;
         goto err_after_parse;
     }

@@ -35,9 +35,13 @@
  *  27 signers                [1, 27, set: bin, signature: bin 64]; an empty signature requests one
  *  28 log held               [1, 28, term, index] (known_progress.h)
  *  29 checkpoint wanted      [1, 29, size]: a client waits for a receipt (checkpoint_pace.h)
+ *  30 halted                 [1, 30, index]: the sender is halted despite the log up to this entry;
+ *                             0: it goes on (halt.h)
+ *  31 endorsement            [1, 31, command: bin, signature: bin 64]; an empty signature requests
+ *                             one (endorse.h)
  *
- * Messages 24 to 29 are sent only to nodes that support state machine version 4. Earlier releases
- * do not know them and count them as malformed.
+ * Messages 24 to 29 are sent only to nodes that support state machine version 4, and 30 and 31 to
+ * those that support version 5. Earlier releases do not know them and count them as malformed.
  *
  * Messages 1 to 6 are those of Raft (Ongaro, "Consensus: Bridging Theory and Practice", figure
  * 3.1); 9 and 10 are its ReadIndex round (section 6.4). The sender is known from the connection.
@@ -88,7 +92,9 @@ enum message_type {
     MESSAGE_NODE_KEY = 26,
     MESSAGE_SIGNERS = 27,
     MESSAGE_LOG_HELD = 28,
-    MESSAGE_CHECKPOINT_WANTED = 29
+    MESSAGE_CHECKPOINT_WANTED = 29,
+    MESSAGE_HALTED = 30,
+    MESSAGE_ENDORSEMENT = 31
 };
 
 struct message_forward {
@@ -180,6 +186,11 @@ struct message_signers {
     struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
 };
 
+struct message_endorsement {
+    struct slice command;   /* a cluster.set-aside */
+    struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
+};
+
 /* A decoded message. Slices and entry data point into the decoded bytes. */
 struct message {
     enum message_type type;
@@ -201,6 +212,8 @@ struct message {
         struct message_node_key node_key;
         struct message_signers signers;
         struct message_log_held log_held;
+        uint64_t halted_index; /* 30 */
+        struct message_endorsement endorsement;
     };
     struct raft_entry *entries; /* owned; entries of an append or a chunk */
     struct codec_tree tree;
@@ -245,6 +258,9 @@ void message_write_clock(struct buffer *buffer, enum message_type type,
                          const struct message_clock *clock);
 void message_write_node_key(struct buffer *buffer, const struct message_node_key *node_key);
 void message_write_signers(struct buffer *buffer, const struct message_signers *signers);
+void message_write_halted(struct buffer *buffer, uint64_t index);
+void message_write_endorsement(struct buffer *buffer,
+                               const struct message_endorsement *endorsement);
 void message_write_log_held(struct buffer *buffer, const struct message_log_held *held);
 
 /* Write a chunk in two steps: first its body, with entries packed as for an append, then the

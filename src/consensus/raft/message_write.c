@@ -253,3 +253,15 @@ void message_write_signers(struct buffer *buffer, const struct message_signers *
     ASSERT(signers != NULL && signers->set.size > 0);
     write_pair(buffer, MESSAGE_SIGNERS, signers->set, signers->signature);
 }
+
+void message_write_halted(struct buffer *buffer, uint64_t index)
+{
+    write_head(buffer, MESSAGE_HALTED, 1);
+    codec_write_u64(buffer, index);
+}
+
+void message_write_endorsement(struct buffer *buffer, const struct message_endorsement *endorsement)
+{
+    ASSERT(endorsement != NULL && endorsement->command.size > 0);
+    write_pair(buffer, MESSAGE_ENDORSEMENT, endorsement->command, endorsement->signature);
+}

@@ -52,6 +52,7 @@ static enum conclave_code find_entry(struct command_reader *reader, uint64_t ind
     buffer_clear(&reader->copy);
     enum conclave_code rv = log_read(replica->config.log, index, index, copy_entry, &reader->copy);
     replica->archived_index = rv == CONCLAVE_ARCHIVED ? index : replica->archived_index;
+    replica->halt.log_damaged |= rv == CONCLAVE_CORRUPT;
     *bytes = buffer_slice(&reader->copy);
     return rv;
 }

@@ -1,13 +1,18 @@
 /* Answers queries from the state, and log.read from the log. */
 #include <stddef.h>
+#include <stdio.h>
 
+#include "base/log_repeat.h"
 #include "base/memory.h"
+#include "base/seeded.h"
 #include "codec/envelope.h"
 #include "codec/writer.h"
 #include "consensus/catchup/archived.h"
 #include "consensus/core.h"
+#include "consensus/halt/store_watch.h"
 #include "consensus/propose/batch.h"
 #include "consensus/read/command_reader.h"
+#include "consensus/read/entry_read.h"
 #include "consensus/read/record.h"
 #include "governance/model.h"
 
@@ -196,7 +201,7 @@ static enum conclave_code fill_page(struct replica *replica, struct page *page,
         last_index = params->from + params->limit - 1;
     }
     enum conclave_code rv =
-        log_read(replica->config.log, params->from, last_index, page_entry, page);
+        entry_read(replica, page->transaction, params->from, last_index, page_entry, page);
     replica->archived_index = rv == CONCLAVE_ARCHIVED ? params->from + page->count
                                                       : replica->archived_index;
     if (rv == CONCLAVE_ARCHIVED && page->count > 0) {
@@ -271,6 +276,79 @@ static enum conclave_code read_log(struct replica *replica, struct kv_transactio
     return rv;
 }
 
+/* --- Answering. A query changes nothing, so a bug in it need not stop the node. --- */
+
+/* A failed assertion leaks memory, so a query may have only so many. */
+#define ASSERTIONS_MOST 100u
+
+struct answering {
+    struct replica *replica;
+    struct store_watch watch;
+    struct command_reader reader;
+    struct slice method;
+    const msgpack_object *params;
+    struct buffer *answer;
+    struct codec_error *error;
+};
+
+static enum conclave_code answer_query(void *context)
+{
+    struct answering *answering = context;
+    struct replica *replica = answering->replica;
+    struct kv_transaction *transaction = &answering->watch.base;
+    struct slice method = answering->method;
+    enum conclave_code rv = SEEDED_FAULT("query", method, transaction, answering->answer);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    if (slice_is_text(method, LOG_READ_METHOD)) {
+        return read_log(replica, transaction, answering->params, answering->answer,
+                        answering->error);
+    }
+    if (record_is_query(method)) {
+        return record_query(replica, transaction, method, answering->params, answering->answer,
+                            answering->error);
+    }
+    const struct model_log log = {.context = &answering->reader,
+                                  .read_command = command_reader_read,
+                                  .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms};
+    return model_query(transaction, &log, method, answering->params, replica->state.applied_index,
+                       slice_of(replica->state.digest, sizeof replica->state.digest),
+                       answering->answer, answering->error);
+}
+
+/* Returns the query's count of failed assertions, or the free place for it. */
+static struct failed_query *find_failed(struct halt *halt, struct slice method)
+{
+    struct failed_query *failed = halt->failed_queries;
+    while (failed < &halt->failed_queries[HALT_FAILED_QUERIES - 1] && failed->count > 0 &&
+           !slice_is_text(method, failed->method)) {
+        failed++;
+    }
+    return failed;
+}
+
+static enum conclave_code report_bug(const struct answering *answering, enum conclave_code code)
+{
+    struct halt *halt = &answering->replica->halt;
+    char method[sizeof halt->failed_queries[0].method];
+    char cause[REPLICA_CAUSE_BYTES];
+    (void)snprintf(method, sizeof method, "%.*s", (int)answering->method.size,
+                   (const char *)answering->method.data);
+    halt_cause(cause, code, &halt->assertion);
+    if (halt->assertion.file != NULL) {
+        struct failed_query *failed = find_failed(halt, answering->method);
+        memcpy(failed->method, method, sizeof method);
+        failed->count++;
+    }
+    halt->failed_query_count++;
+    LOG_REPEATING(LOGGER_ERROR, 0, "a query failed because of a bug", FIELD_TEXT("method", method),
+                  FIELD_TEXT("cause", cause));
+    codec_error_set(answering->error, "%s failed because of a bug (%s): please report it", method,
+                    cause);
+    return CONCLAVE_INTERNAL;
+}
+
 /* --- Public functions --- */
 
 enum conclave_code replica_query(struct replica *replica, struct slice method,
@@ -278,40 +356,47 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
                                  struct codec_error *error)
 {
     ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
+    struct halt *halt = &replica->halt;
     error->text[0] = 0;
-    bool is_log_read = slice_is_text(method, LOG_READ_METHOD);
-    bool is_record = record_is_query(method);
-    if (!is_log_read && !is_record && !model_is_query(method)) {
+    if (!slice_is_text(method, LOG_READ_METHOD) && !record_is_query(method) &&
+        !model_is_query(method)) {
         return CONCLAVE_UNKNOWN_METHOD;
+    }
+    if (find_failed(halt, method)->count >= ASSERTIONS_MOST) {
+        codec_error_set(error,
+                        "this query has failed %u times because of a bug, and this node "
+                        "refuses it until it is restarted",
+                        ASSERTIONS_MOST);
+        halt->failed_query_count++;
+        return CONCLAVE_INTERNAL;
     }
     struct kv_transaction *transaction;
     enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    if (is_log_read) {
-        rv = read_log(replica, transaction, params, answer, error);
-    } else if (is_record) {
-        rv = record_query(replica, transaction, method, params, answer, error);
-    } else {
-        struct command_reader reader;
-        command_reader_open(&reader, replica);
-        const struct model_log log = {.context = &reader,
-                                      .read_command = command_reader_read,
-                                      .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms};
-        rv = model_query(transaction, &log, method, params, replica->state.applied_index,
-                         slice_of(replica->state.digest, sizeof replica->state.digest), answer,
-                         error);
-        command_reader_close(&reader);
-    }
+    struct answering answering = {
+        .replica = replica, .method = method, .params = params, .answer = answer, .error = error};
+    size_t size_before = answer->size;
+    store_watch_open(&answering.watch, transaction);
+    command_reader_open(&answering.reader, replica);
+    halt->log_damaged = false;
+    halt->assertion.file = NULL;
+    rv = guard_run(answer_query, &answering, &halt->assertion);
+    command_reader_close(&answering.reader);
     kv_abort(transaction);
     if (rv == CONCLAVE_ARCHIVED) {
         archived_error(replica, replica->archived_index, error);
     }
-    if (rv == CONCLAVE_CORRUPT) {
-        replica_fail(replica, rv, "data that a query reads is corrupt");
+    if (rv != CONCLAVE_CORRUPT && rv != CONCLAVE_INTERNAL) {
+        return rv;
     }
-    return rv;
+    answer->size = size_before;
+    if (answering.watch.failure != CONCLAVE_CORRUPT && !halt->log_damaged) {
+        return report_bug(&answering, rv);
+    }
+    replica_fail(replica, CONCLAVE_CORRUPT, "data that a query reads is corrupt");
+    return CONCLAVE_CORRUPT;
 }
 
 enum conclave_code replica_author(struct replica *replica, struct slice author,

@@ -2,6 +2,7 @@
 #include "base/logger.h"
 #include "base/memory.h"
 #include "codec/envelope.h"
+#include "consensus/read/entry_read.h"
 #include "consensus/read/record.h"
 #include "governance/model.h"
 
@@ -153,15 +154,9 @@ enum conclave_code record_read_leaves(struct replica *replica, struct kv_transac
         return CONCLAVE_NO_MEMORY;
     }
     buffer_init(&reading.leaf, LEAF_BYTES_MAX);
-    struct cache_entry *cached = cache_get(&replica->cache, index);
-    if (cached != NULL) {
-        struct log_entry view = cache_entry_view(cached);
-        rv = read_entry(&reading, index, &view);
-    } else {
-        rv = log_read(replica->config.log, index, index, read_entry, &reading);
-        rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
-        replica->archived_index = rv == CONCLAVE_ARCHIVED ? index : replica->archived_index;
-    }
+    rv = entry_read(replica, transaction, index, index, read_entry, &reading);
+    rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
+    replica->archived_index = rv == CONCLAVE_ARCHIVED ? index : replica->archived_index;
     buffer_close(&reading.leaf);
     memory_free(reading.codes);
     return rv;

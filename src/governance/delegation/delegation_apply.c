@@ -63,20 +63,19 @@ static enum conclave_code emit(struct model_context *context, const struct comma
     return event_emit(context, "delegation.changed", &event);
 }
 
-/* Refuses a change while any poll is past its deadline, but has no closing entry yet. The ballots
- * are public by then, so choosing a delegate would be a vote after the deadline. */
-static enum conclave_code check_closing(struct model_context *context)
+/* Refuses a change if a poll under `prefix` in DUE is past its deadline. With `waiting` the prefix
+ * has the due time, and otherwise the keys begin with it. */
+static enum conclave_code check_due(struct model_context *context, const struct key *prefix,
+                                    bool waiting)
 {
     const uint64_t now_ms = context->head.time_ms;
-    struct key prefix;
     struct scan scan;
     struct slice rest;
     struct slice id;
-    key_begin(&prefix, KEY_DUE);
-    scan_begin(&scan, &prefix);
+    scan_begin(&scan, prefix);
     enum conclave_code code;
     while ((code = scan_next(context->transaction, &scan, &rest, &id)) == CONCLAVE_OK &&
-           load_be64(rest.data) <= now_ms) {
+           (waiting || load_be64(rest.data) <= now_ms)) {
         struct poll *poll;
         code = poll_hold(context, id, &poll);
         if (code != CONCLAVE_OK) {
@@ -88,6 +87,17 @@ static enum conclave_code check_closing(struct model_context *context)
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Refuses a change while any poll is past its deadline, but not closed yet. The ballots are public
+ * by then, so choosing a delegate would be a vote after the deadline. */
+static enum conclave_code check_closing(struct model_context *context)
+{
+    struct key prefix;
+    key_begin(&prefix, KEY_DUE);
+    enum conclave_code code = check_due(context, &prefix, false);
+    key_u64(&prefix, POLL_DUE_NEVER);
+    return code == CONCLAVE_OK ? check_due(context, &prefix, true) : code;
 }
 
 /* --- delegation.set --- */

@@ -230,4 +230,12 @@ enum conclave_code poll_put_due(struct kv_transaction *transaction, const struct
 enum conclave_code poll_remove_due(struct kv_transaction *transaction, const struct poll *poll)
     MUST_USE;
 
+/* The due time of an open poll whose closing was set aside. It waits until a chair ends it. */
+#define POLL_DUE_NEVER UINT64_MAX
+
+static inline bool poll_waits(const struct poll *poll)
+{
+    return poll->due_ms == POLL_DUE_NEVER;
+}
+
 #endif

@@ -50,6 +50,7 @@ enum conclave_code poll_hold(struct model_context *context, struct slice id, str
     struct poll *held = context->poll;
     *poll = held;
     if (held->held && slice_equal(held->id, id)) {
+        context->parts->uses_poll = true;
         return CONCLAVE_OK;
     }
     uint32_t number;
@@ -61,6 +62,7 @@ enum conclave_code poll_hold(struct model_context *context, struct slice id, str
         code = poll_flush(context);
     }
     if (code == CONCLAVE_OK) {
+        context->parts->uses_poll = true;
         code = poll_load(context->transaction, number, held);
     }
     return code;
@@ -96,7 +98,7 @@ static bool all_settled(const struct poll *poll)
  * than its deadline. */
 static enum conclave_code note_settled(struct model_context *context, struct poll *poll)
 {
-    if (poll->state != POLL_STATE_OPEN || !poll->early_close || poll->settled ||
+    if (poll->state != POLL_STATE_OPEN || !poll->early_close || poll->settled || poll_waits(poll) ||
         !all_settled(poll)) {
         return CONCLAVE_OK;
     }
@@ -111,12 +113,8 @@ static enum conclave_code note_settled(struct model_context *context, struct pol
     return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
 }
 
-enum conclave_code poll_flush(struct model_context *context)
+static enum conclave_code save(struct model_context *context, struct poll *poll)
 {
-    struct poll *poll = context->poll;
-    if (!poll->held || !poll->dirty) {
-        return CONCLAVE_OK;
-    }
     enum conclave_code code = note_settled(context, poll);
     if (code != CONCLAVE_OK) {
         return code;
@@ -130,5 +128,24 @@ enum conclave_code poll_flush(struct model_context *context)
         code = poll_save_sums(context, poll);
     }
     poll->dirty = code != CONCLAVE_OK;
+    return code;
+}
+
+enum conclave_code poll_flush(struct model_context *context)
+{
+    struct parts *parts = context->parts;
+    if (!context->poll->held || !context->poll->dirty) {
+        return CONCLAVE_OK;
+    }
+    /* If earlier commands made the changes, a failure belongs to the last of them. */
+    const struct part current = parts->current;
+    if (!parts->uses_poll && parts->unsaved.kind == PART_COMMAND) {
+        parts->current = parts->unsaved;
+    }
+    enum conclave_code code = save(context, context->poll);
+    if (code == CONCLAVE_OK) {
+        parts->current = current;
+        parts->unsaved = (struct part){.kind = PART_ENTRY};
+    }
     return code;
 }

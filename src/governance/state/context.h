@@ -4,7 +4,7 @@
  * A handler returns one of three kinds of codes:
  *
  * - OK: the command had its effect.
- * - A failure (store_failed) ends the batch and stops the node.
+ * - A failure (store_failed) ends the batch, and halts or stops the node.
  * - Any other code is a refusal, which `error` explains. A refused command must not have written
  *   anything. So every handler finishes its checks before its first write.
  *
@@ -63,6 +63,7 @@ struct model_context {
     uint32_t state_version_max; /* the latest version that this node may use */
     uint32_t batch_version;     /* of the current batch */
     uint32_t position;          /* of the current command in the batch */
+    struct parts *parts;        /* which part is being applied (parts.h) */
     struct model_head head;
     bool has_cluster; /* false before genesis */
     uint8_t cluster_id[ENVELOPE_CLUSTER_BYTES];

@@ -17,6 +17,7 @@ struct query;
     H("ballot.cast", ballot_apply_cast)             \
     H("cluster.archive", cluster_apply_archive)     \
     H("cluster.set", cluster_apply_set)             \
+    H("cluster.set-aside", set_aside_apply)         \
     H("cluster.signers", signers_apply_command)     \
     H("cluster.time", cluster_apply_time)           \
     H("cluster.upgrade", cluster_apply_upgrade)     \

@@ -23,6 +23,7 @@
  *   EVENTS                                      first index with stored events   events.c
  *   NODE_KEY        node u64                    key of a node not in genesis     signers.c
  *   SIGNERS         number u64                  signer set (0: number in force)  signers.c
+ *   SET_ASIDE       index u64, kind u8, u32     hash of the chair's envelope     set_aside.c
  *   MEMBER_ID       id                          member u32, a key has ended u8   member.c
  *   MEMBER          member u32                  a member                         member.c
  *   MEMBER_KEY      public key 32               member u32; never removed        member.c
@@ -119,6 +120,7 @@ enum key_space {
     KEY_EVENTS = 0x19,
     KEY_NODE_KEY = 0x1a,
     KEY_SIGNERS = 0x1b,
+    KEY_SET_ASIDE = 0x1f,
     KEY_MEMBER_ID = 0x20,
     KEY_MEMBER = 0x21,
     KEY_MEMBER_KEY = 0x22,

@@ -84,7 +84,7 @@ enum conclave_code reply_pack(struct model_context *context, enum conclave_code 
     struct buffer *reply = &context->reply;
     enum conclave_code code = CONCLAVE_OK;
     if (context->result.status != CONCLAVE_OK) {
-        return CONCLAVE_NO_MEMORY;
+        return store_buffer_failure(&context->result);
     }
     buffer_clear(reply);
     if (decided == CONCLAVE_OK) {
@@ -108,7 +108,7 @@ enum conclave_code reply_pack(struct model_context *context, enum conclave_code 
     } else {
         codec_write_map(reply, 0);
     }
-    return code == CONCLAVE_OK ? reply->status : code;
+    return code == CONCLAVE_OK && reply->status != CONCLAVE_OK ? store_buffer_failure(reply) : code;
 }
 
 /* --- Storing --- */
@@ -249,9 +249,11 @@ enum conclave_code batch_save(struct model_context *context, uint32_t count)
     if (has_events) {
         event_list_encode(record, &context->events, 0, context->head.time_ms);
     }
-    if (context->refusals.status != CONCLAVE_OK || context->replies.status != CONCLAVE_OK ||
-        context->events.stored.status != CONCLAVE_OK) {
-        return CONCLAVE_NO_MEMORY;
+    const struct buffer *lists[] = {&context->refusals, &context->replies, &context->events.stored};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        if (lists[i]->status != CONCLAVE_OK) {
+            return store_buffer_failure(lists[i]);
+        }
     }
     key_of_u64(&key, KEY_BATCH, context->index);
     enum conclave_code code = store_put(context->transaction, &key, record);

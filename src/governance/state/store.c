@@ -24,8 +24,7 @@ enum conclave_code store_put(struct kv_transaction *transaction, const struct ke
                              const struct buffer *record)
 {
     if (record->status != CONCLAVE_OK) {
-        /* limits.h bounds every record, so one that is too large is a bug. */
-        return record->status == CONCLAVE_NO_MEMORY ? CONCLAVE_NO_MEMORY : CONCLAVE_INTERNAL;
+        return store_buffer_failure(record);
     }
     return kv_put(transaction, key_slice(key), buffer_slice(record));
 }

@@ -17,6 +17,13 @@ static inline bool store_failed(enum conclave_code code)
            code == CONCLAVE_CORRUPT || code == CONCLAVE_INTERNAL;
 }
 
+/* Returns the failure for a buffer whose status is not OK. limits.h bounds everything that the
+ * state machine writes, so a full buffer is a bug, and not a lack of memory. */
+static inline enum conclave_code store_buffer_failure(const struct buffer *buffer)
+{
+    return buffer->status == CONCLAVE_NO_MEMORY ? CONCLAVE_NO_MEMORY : CONCLAVE_INTERNAL;
+}
+
 static inline MUST_USE enum conclave_code store_get(struct kv_transaction *transaction,
                                                     const struct key *key, struct slice *value)
 {

@@ -3,6 +3,7 @@
 
 #include "base/mutant.h"
 #include "base/state_version.h"
+#include "governance/state/parts.h"
 
 #define TIMER_KEY_BYTES (8u + 1u + 4u) /* after the key space */
 
@@ -124,7 +125,8 @@ enum conclave_code timer_run_due(struct model_context *context, uint32_t max, ui
             code = MUTANT(77) && *ran > 0 ? CONCLAVE_OK : store_remove(context->transaction, &key);
         }
         if (code == CONCLAVE_OK) {
-            code = call_handler(context, &timer);
+            code = part_begin(context, PART_TIMER, context->parts->timer_count++, slice_of("", 0));
+            code = part_end(context, code == CONCLAVE_OK ? call_handler(context, &timer) : code);
         }
         if (store_failed(code)) {
             return code;

@@ -48,7 +48,9 @@ enum conclave_code model_direct(struct model_fixture *fixture,
         const struct model_sink sink = {.context = fixture->events, .event = keep_event};
         struct kv_transaction *transaction;
         assert_int_equal(kv_begin(fixture->stores[i], true, &transaction), CONCLAVE_OK);
+        struct parts parts = {0};
         struct model_context context = {.transaction = transaction,
+                                        .parts = &parts,
                                         .sink = &sink,
                                         .index = fixture->index,
                                         .has_cluster = true};

@@ -105,11 +105,12 @@ void cluster_view_print(const struct output *output, const struct cluster_view *
         output_print(output, OUTPUT_DIM, " (%s)", view->cluster);
         output_print(output, OUTPUT_PLAIN, ": ");
     }
+    const json_t *halt = cluster_view_halted(view);
     bool degraded = strcmp(view->health, "degraded") == 0;
     output_print(output,
-                 cluster_view_no_quorum(view) ? OUTPUT_BAD
-                 : degraded                   ? OUTPUT_NOTICE
-                                              : OUTPUT_GOOD,
+                 cluster_view_no_quorum(view) || halt != NULL ? OUTPUT_BAD
+                 : degraded                                   ? OUTPUT_NOTICE
+                                                              : OUTPUT_GOOD,
                  "%s", view->health);
     if (degraded || (cluster_view_no_quorum(view) && view->named)) {
         output_print(output, OUTPUT_PLAIN, ", %zu of %zu", view->up, view->node_count);
@@ -118,6 +119,13 @@ void cluster_view_print(const struct output *output, const struct cluster_view *
     print_table(output, view);
     if (cluster_view_no_quorum(view)) {
         print_next(output, view);
+    } else if (halt != NULL) {
+        output_print(output, OUTPUT_PLAIN,
+                     "\nnobody can vote until a chair sets the faulty part aside: conclave cluster "
+                     "set-aside %" PRIu64 " --part ",
+                     convert_u64(halt, "entry"));
+        output_safe(output, OUTPUT_PLAIN, convert_text(halt, "part"));
+        output_print(output, OUTPUT_PLAIN, "\n");
     }
 }
 

@@ -67,7 +67,9 @@ static int run_status(struct cli *cli)
             cluster_view_print_security(&cli->output, &view);
             own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
         }
-        status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER) : 0;
+        status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER)
+                 : cluster_view_halted(&view) != NULL ? conclave_code_exit_status(CONCLAVE_HALTED)
+                                                      : 0;
     }
     if (view.client == cli->client) {
         view.client = NULL;
@@ -82,8 +84,8 @@ static int run_status(struct cli *cli)
 static const struct command status_commands[] = {
     {.summary = "Show the cluster's health, and each node's role, lag and problem",
      .details = "Finds all nodes through one endpoint, and asks each of them. The first line says "
-                "healthy, degraded or no quorum. Exit status: 0 if healthy or degraded, 5 without "
-                "a quorum or if no node answers.",
+                "healthy, degraded, halted or no quorum. Exit status: 0 if healthy or degraded, "
+                "otherwise 5.",
      .examples = "conclave status\nconclave status --endpoint 127.0.0.1:7202\n"
                  "conclave status --json | jq -r .health\n",
      .run = run_status},

@@ -92,6 +92,9 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
     case CONCLAVE_LAST_VOTER:
         return "first add a voter (`conclave cluster add`), or replace the node (`conclave cluster "
                "replace`)";
+    case CONCLAVE_HALTED:
+        return "`conclave status` shows how a chair can end the halt. With --stale you can read "
+               "the state before it";
     case CONCLAVE_DISK_FULL:
         return "`conclave status` shows which node's disk is full: free some space there";
     case CONCLAVE_UNKNOWN_AUTHOR:

@@ -1,0 +1,305 @@
+/* See halt.h. */
+#include "consensus/halt/halt.h"
+
+#include <stdio.h>
+
+#include "base/logger.h"
+#include "base/state_version.h"
+#include "consensus/apply.h"
+#include "consensus/checkpoint/checkpoint_kept.h"
+#include "consensus/halt/lookahead.h"
+#include "consensus/membership/membership.h"
+#include "consensus/propose/upgrade.h"
+
+/* Returns how long a report counts, and how long a leader stays on the minority's side. */
+static uint64_t patience_ms(const struct replica *replica)
+{
+    return 2u * (uint64_t)replica->config.election_ms;
+}
+
+enum conclave_code halt_open(struct replica *replica, struct kv_transaction *transaction)
+{
+    struct halt *halt = &replica->halt;
+    halt->scanned_index = replica->state.applied_index;
+    enum conclave_code rv = checkpoint_load_promise(replica);
+    return rv == CONCLAVE_OK ? amended_last(transaction, &halt->amended_index, &halt->warrant_index)
+                             : rv;
+}
+
+/* --- Reports --- */
+
+static void send_reports(struct replica *replica)
+{
+    const struct raft_configuration *configuration = &replica->raft.configuration;
+    struct halt *halt = &replica->halt;
+    halt->report_ms = replica->now_ms + replica->config.election_ms / 3u;
+    for (unsigned i = 0; i < configuration->n; i++) {
+        uint64_t node_id = configuration->servers[i].id;
+        if (node_id != replica->config.node_id &&
+            upgrade_runs(replica, node_id) >= STATE_VERSION_5) {
+            message_write_halted(&replica->message,
+                                 halt->at.place.entry == 0 ? 0 : halt->scanned_index);
+            replica_send(replica, node_id);
+        }
+    }
+}
+
+void halt_reported(struct replica *replica, uint64_t node_id, uint64_t scanned_index)
+{
+    struct halt *halt = &replica->halt;
+    struct halt_report *place = &halt->reports[0];
+    for (size_t i = 0; i < LIMIT_NODES && place->node_id != node_id; i++) {
+        struct halt_report *report = &halt->reports[i];
+        place = report->node_id == node_id || report->until_ms < place->until_ms ? report : place;
+    }
+    halt->reported_ms = replica->now_ms + patience_ms(replica);
+    *place = (struct halt_report){.node_id = node_id,
+                                  .scanned_index = scanned_index,
+                                  .until_ms = scanned_index == 0 ? 0 : halt->reported_ms};
+}
+
+static bool is_halted(const struct replica *replica, uint64_t node_id)
+{
+    const struct halt *halt = &replica->halt;
+    for (size_t i = 0; i < LIMIT_NODES; i++) {
+        if (halt->reports[i].node_id == node_id) {
+            /* A node that has not found the newest warrant yet is about to go on. */
+            return replica->now_ms < halt->reports[i].until_ms &&
+                   halt->reports[i].scanned_index >= halt->warrant_index;
+        }
+    }
+    return node_id == replica->config.node_id && halt->at.place.entry != 0;
+}
+
+/* Returns true if the node is a reachable voter that is `halted`, or that is not. */
+static bool is_on_side(const struct replica *replica, uint64_t node_id, bool halted)
+{
+    return configuration_is_voter(&replica->raft.configuration, node_id) &&
+           is_halted(replica, node_id) == halted &&
+           (node_id == replica->config.node_id ||
+            contact_within(replica, node_id, patience_ms(replica)));
+}
+
+static bool is_majority(const struct replica *replica, bool halted)
+{
+    const struct raft_configuration *configuration = &replica->raft.configuration;
+    unsigned voters = 0;
+    unsigned count = 0;
+    for (unsigned i = 0; i < configuration->n; i++) {
+        voters += configuration->servers[i].role == RAFT_VOTER;
+        count += is_on_side(replica, configuration->servers[i].id, halted);
+    }
+    return count > voters / 2;
+}
+
+enum conclave_code halt_refusal(struct replica *replica)
+{
+    bool halted = replica->halt.at.place.entry != 0;
+    if (!halted && replica->now_ms >= replica->halt.reported_ms) {
+        return CONCLAVE_OK;
+    }
+    if (!is_majority(replica, true)) {
+        return halted ? CONCLAVE_NO_LEADER : CONCLAVE_OK;
+    }
+    return lookahead_expects(replica) ? CONCLAVE_NO_LEADER : CONCLAVE_HALTED;
+}
+
+/* Transfers leadership if the majority is on the other side. A halted leader would stop nodes that
+ * can go on. A leader that has applied the entry no longer has the state by which a warrant is
+ * checked. */
+static void follow_majority(struct replica *replica)
+{
+    struct halt *halt = &replica->halt;
+    bool others_halted = halt->at.place.entry == 0;
+    if (!replica_can_propose(replica) || !is_majority(replica, others_halted)) {
+        halt->minority_ms = 0;
+        return;
+    }
+    halt->minority_ms = halt->minority_ms == 0 ? replica->now_ms : halt->minority_ms;
+    if (replica->now_ms < halt->minority_ms + patience_ms(replica)) {
+        return;
+    }
+    const struct raft_configuration *configuration = &replica->raft.configuration;
+    unsigned first = (unsigned)(random_next(replica->config.random) % configuration->n);
+    for (unsigned i = 0; i < configuration->n; i++) {
+        uint64_t node_id = configuration->servers[(first + i) % configuration->n].id;
+        if (is_on_side(replica, node_id, others_halted)) {
+            LOG_WARN(others_halted ? "a majority is halted: transferring leadership"
+                                   : "a majority is not halted: transferring leadership",
+                     FIELD_U64("peer", node_id));
+            halt->minority_ms = 0;
+            membership_transfer(replica, node_id);
+            return;
+        }
+    }
+}
+
+/* --- Halting and resuming --- */
+
+static void halt_at(struct replica *replica, const struct replica_place *place, const char *cause)
+{
+    struct halt *halt = &replica->halt;
+    char part[PART_TEXT_BYTES];
+    halt->at.place = *place;
+    (void)snprintf(halt->at.cause, sizeof halt->at.cause, "%s", cause);
+    halt->report_ms = 0;
+    LOG_ERROR("this node cannot apply an entry, and is halted: see conclave cluster set-aside",
+              FIELD_U64("entry", place->entry), FIELD_TEXT("part", part_text(place->part, part)),
+              FIELD_TEXT("cause", cause));
+}
+
+void halt_cause(char cause[REPLICA_CAUSE_BYTES], enum conclave_code code,
+                const struct guard_failure *assertion)
+{
+    if (assertion->file != NULL) {
+        (void)snprintf(cause, REPLICA_CAUSE_BYTES, "assertion at %s:%d", assertion->file,
+                       assertion->line);
+    } else {
+        (void)snprintf(cause, REPLICA_CAUSE_BYTES, "error %s", conclave_code_name(code));
+    }
+}
+
+void halt_failed(struct replica *replica, const struct replica_place *place,
+                 enum conclave_code code, const struct guard_failure *assertion)
+{
+    ASSERT(place->entry > replica->state.applied_index);
+    if (replica->halt.suspect_index != place->entry) {
+        replica->halt.suspect_index = place->entry;
+        return;
+    }
+    char cause[REPLICA_CAUSE_BYTES];
+    halt_cause(cause, code, assertion);
+    halt_at(replica, place, cause);
+}
+
+void halt_resume(struct replica *replica)
+{
+    struct halt *halt = &replica->halt;
+    halt->suspect_index = 0;
+    if (halt->at.place.entry != 0) {
+        LOG_INFO("this node tries the entry again", FIELD_U64("entry", halt->at.place.entry));
+        halt->at = (struct replica_halt){0};
+        replica->work_pending = true;
+        send_reports(replica);
+    }
+}
+
+/* Limits `last_index` so that the entry `index` begins a transaction. Returns true if it is the
+ * next entry. */
+static bool stop_before(const struct replica *replica, uint64_t index, uint64_t *last_index)
+{
+    uint64_t next_index = replica->state.applied_index + 1;
+    if (index > next_index && index <= *last_index) {
+        *last_index = index - 1;
+    }
+    return index == next_index;
+}
+
+uint64_t halt_limit(struct replica *replica, uint64_t last_index)
+{
+    struct halt *halt = &replica->halt;
+    const struct checkpoint_promise *promise = &replica->checkpoints.promise;
+    const struct replica_place *crashed = &replica->config.crashed;
+    if (halt->at.place.entry == 0 && stop_before(replica, promise->entry, &last_index)) {
+        if (lookahead_has_valid(replica, promise->entry, promise->part)) {
+            checkpoint_end_promise(replica);
+        } else {
+            const struct replica_place place = {.entry = promise->entry, .part = promise->part};
+            halt_at(replica, &place, "it has agreed to set this aside");
+        }
+    }
+    if (halt->at.place.entry == 0 && stop_before(replica, crashed->entry, &last_index) &&
+        warrants_last_for(&halt->warrants, crashed->entry) <= crashed->warrant_index) {
+        halt_at(replica, crashed, "the process crashed");
+    }
+    if (stop_before(replica, halt->suspect_index, &last_index)) {
+        last_index = halt->suspect_index;
+    }
+    return halt->at.place.entry != 0 ? replica->state.applied_index : last_index;
+}
+
+/* --- Rebuilding --- */
+
+/* Removes every key, in one transaction, so that a crash leaves either state whole. */
+static enum conclave_code empty_store(struct replica *replica)
+{
+    struct kv_transaction *transaction;
+    struct slice key;
+    enum conclave_code rv = kv_begin(replica->config.kv, true, &transaction);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    while (rv == CONCLAVE_OK &&
+           (rv = kv_seek(transaction, slice_of("", 0), &key, NULL)) == CONCLAVE_OK) {
+        rv = kv_remove(transaction, key);
+        rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
+    }
+    rv = rv == CONCLAVE_NOT_FOUND ? apply_refresh(replica, transaction) : rv;
+    if (rv != CONCLAVE_OK) {
+        kv_abort(transaction);
+        return rv;
+    }
+    return kv_commit(transaction);
+}
+
+void halt_rebuild(struct replica *replica, uint64_t index)
+{
+    struct halt *halt = &replica->halt;
+    enum conclave_code rv = empty_store(replica);
+    if (rv != CONCLAVE_OK) {
+        replica_fail(replica, rv, "cannot empty the state in order to rebuild it");
+        return;
+    }
+    replica->state = (struct state){0};
+    replica->tree = (struct merkle_tree){0};
+    /* A leader must not act on the state before it is as new as it was. */
+    if (replica->ready_index < replica->commit_index) {
+        replica->ready_index = replica->commit_index;
+    }
+    replica->signing.links_size = 0;
+    replica->signatures.ahead.index = 0;
+    checkpoint_forget_tree(replica);
+    warrants_close(&halt->warrants);
+    halt->scanned_index = 0;
+    halt->amended_index = 0;
+    halt->quiet_index = index;
+    replica->work_pending = true;
+    halt_resume(replica);
+}
+
+/* Reacts to a final checkpoint beyond this node's tree: a majority has applied the entry. It may be
+ * the amended entry, so a warrant that is about to be found goes first. */
+static void follow_checkpoint(struct replica *replica)
+{
+    struct halt *halt = &replica->halt;
+    uint64_t entry = halt->at.place.entry;
+    bool promised = replica->checkpoints.promise.entry == entry;
+    if ((!promised && halt->rebuilt_index == entry) || lookahead_expects(replica)) {
+        return;
+    }
+    if (promised) {
+        checkpoint_end_promise(replica);
+        halt_resume(replica);
+        return;
+    }
+    LOG_WARN("a majority has applied the entry: rebuilding the state, which may be damaged",
+             FIELD_U64("entry", entry));
+    halt->rebuilt_index = entry;
+    halt_rebuild(replica, entry);
+}
+
+void halt_run(struct replica *replica)
+{
+    struct halt *halt = &replica->halt;
+    if (halt->at.place.entry == 0 && replica->now_ms >= halt->reported_ms) {
+        halt->minority_ms = 0;
+        return;
+    }
+    follow_majority(replica);
+    if (halt->at.place.entry != 0 && replica->now_ms >= halt->report_ms) {
+        send_reports(replica);
+    }
+    if (halt->at.place.entry != 0 && checkpoint_final_is_ahead(replica)) {
+        follow_checkpoint(replica);
+    }
+}
