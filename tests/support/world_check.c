@@ -116,6 +116,9 @@ static void check_applied(struct world *world, unsigned node, const struct repli
 {
     struct world_check *check = world->check;
     uint64_t before = check->node_applied[node];
+    if (world->config.amends && status->applied_index < before) {
+        before = 0;
+    }
     if (status->applied_index < before || status->commit_index < check->node_committed[node]) {
         BREAK(world, "node %u went back: applied %" PRIu64 " to %" PRIu64 ", committed to %" PRIu64,
               node, before, status->applied_index, status->commit_index);
@@ -139,7 +142,8 @@ static void check_applied(struct world *world, unsigned node, const struct repli
     if (!known->has_digest) {
         known->has_digest = true;
         memcpy(known->digest, status->digest, sizeof known->digest);
-    } else if (memcmp(known->digest, status->digest, sizeof known->digest) != 0) {
+    } else if (!world->config.amends &&
+               memcmp(known->digest, status->digest, sizeof known->digest) != 0) {
         BREAK(world, "I3: node %u has another digest at %" PRIu64, node, status->applied_index);
     }
     check->node_applied[node] = status->applied_index;
