@@ -25,8 +25,8 @@ struct checking_node {
 struct sim_signatures {
     struct sim_random random;
     uint32_t results;  /* that each node keeps */
-    unsigned careless; /* 0: none */
-    bool repaired;
+    unsigned careless; /* 0: none yet */
+    bool repaired;     /* no node is careless any more, or ever will be */
     uint64_t next_ms;
     struct {
         uint64_t hash;
@@ -47,9 +47,8 @@ void sim_signatures_open(struct sim *sim, uint64_t seed)
     struct sim_signatures *made = sim->signatures = sim_checked(calloc(1, sizeof *made));
     made->random.state = seed;
     made->results = results[draw(sim, sizeof results / sizeof results[0])];
-    if (sim->node_count >= 3 && draw(sim, 2) == 0) {
-        made->careless = 1 + (unsigned)draw(sim, sim->node_count);
-    }
+    made->repaired = sim->node_count < 3 || draw(sim, 2) == 0;
+    made->next_ms = draw(sim, 5000);
 }
 
 void sim_signatures_close(struct sim *sim)
@@ -247,14 +246,20 @@ static void repair(struct sim *sim, struct sim_node *node)
 void sim_signatures_run(struct sim *sim)
 {
     struct sim_signatures *signatures = sim->signatures;
-    if (signatures->careless == 0 || signatures->repaired) {
+    if (signatures->repaired || sim->model->rules < CHECKS_FROM) {
         return;
+    }
+    if (signatures->careless == 0) {
+        unsigned leader = sim->now_ms < signatures->next_ms ? 0 : sim_leader(sim);
+        if (leader == 0) {
+            return;
+        }
+        signatures->careless = draw(sim, 2) == 0 ? leader : 1 + leader % sim->node_count;
     }
     /* A node that makes final checkpoints alone is no minority. */
     if (sim->faults_over || sim_record_signs_alone(sim, signatures->careless)) {
         repair(sim, &sim->nodes[signatures->careless]);
-    } else if (sim->model->rules >= CHECKS_FROM && sim->now_ms >= signatures->next_ms &&
-               signatures->forgery_count < FORGERIES) {
+    } else if (sim->now_ms >= signatures->next_ms && signatures->forgery_count < FORGERIES) {
         signatures->next_ms = sim->now_ms + 200 + draw(sim, 3000);
         forge(sim, signatures->careless);
     }
