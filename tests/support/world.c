@@ -390,6 +390,7 @@ enum conclave_code world_start(struct world *world, unsigned id)
                                           .signer = node->signs ? &node->signer : NULL,
                                           .state_version_max = node->state_version_max,
                                           .kept = slice_of(node->kept, node->kept_size),
+                                          .checked = &node->checked,
                                           .catchup = world->config.catchup};
     node->life++;
     node->failure = CONCLAVE_OK;

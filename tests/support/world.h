@@ -81,7 +81,8 @@ struct world_node {
     uint32_t state_version_max;
     uint8_t *kept, *keeping; /* bytes of host->keep: durable, and being written */
     size_t kept_size, keeping_size;
-    enum conclave_code keep_fault; /* result of the next host->keep */
+    enum conclave_code keep_fault;  /* result of the next host->keep */
+    struct replica_checked checked; /* for the next start; a test may save it */
     struct clock clock;
     struct random random;
     uint64_t random_state;

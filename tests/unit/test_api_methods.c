@@ -188,10 +188,12 @@ static void test_status(void **state)
     status->state_version_max = 3;
     status->peer_count = 3;
     status->peers[0] =
-        (struct replica_peer){1, "127.0.0.1:7101", true, 3, true, 10, 4, true, -7200020};
+        (struct replica_peer){1, "127.0.0.1:7101", true, 3, true, 10, 4, true, -7200020, 5};
     /* itself */
-    status->peers[1] = (struct replica_peer){2, "127.0.0.1:7102", true, 3, true, 14, 0, true, 40};
-    status->peers[2] = (struct replica_peer){3, "127.0.0.1:7103", true, 0, false, 0, 0, false, 0};
+    status->peers[1] =
+        (struct replica_peer){2, "127.0.0.1:7102", true, 3, true, 14, 0, true, 40, 0};
+    status->peers[2] =
+        (struct replica_peer){3, "127.0.0.1:7103", true, 0, false, 0, 0, false, 0, 0};
     fixture->peers[0] = (struct api_peer){3, false, "refused", "", true, 900};
     fixture->peers[1] = (struct api_peer){7, true, "", "", false, 0}; /* not in the configuration */
     fixture->peer_count = 2;
@@ -201,7 +203,7 @@ static void test_status(void **state)
     fixture_request(fixture, 2, 5, "status", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
     const msgpack_object *answer = fixture_expect_result(fixture, 2, 5, &message);
-    assert_int_equal(answer->via.map.size, 31);
+    assert_int_equal(answer->via.map.size, 32);
     expect_nil(answer, "tls");
     expect_nil(answer, "catch_up");
     expect_text(answer, "refusal", "");
@@ -239,7 +241,7 @@ static void test_status(void **state)
     const msgpack_object *peers = fixture_get(answer, "peers");
     assert_int_equal(peers->via.array.size, 3);
     const msgpack_object *peer = peers->via.array.ptr;
-    assert_int_equal(peer[0].via.map.size, 11);
+    assert_int_equal(peer[0].via.map.size, 12);
     expect_text(&peer[0], "seat", "voter");
     expect_u64(&peer[0], "node", 1); /* in the configuration, without a connection */
     expect_text(&peer[0], "address", "127.0.0.1:7101");
@@ -250,6 +252,7 @@ static void test_status(void **state)
     expect_u64(&peer[0], "match", 10);
     expect_u64(&peer[0], "lag", 4);
     expect_u64(&peer[0], "rules", 3);
+    expect_u64(&peer[0], "forgeries", 5);
     assert_int_equal(fixture_get(&peer[0], "clock_offset_ms")->via.i64, -7200020);
     expect_nil(&peer[1], "clock_offset_ms");
     expect_nil(&peer[1], "rules");

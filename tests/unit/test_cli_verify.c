@@ -280,6 +280,40 @@ static void an_ended_key_cannot_use_a_nonce_again(void **state)
     expect_fault(6, "\"ok\"", "\"ok\"", "log 6, command 0: the signature");
 }
 
+/* From version 5 on, a forgery in the log is the fault of a leader, not of the log. */
+static void a_refused_forgery_is_confirmed(void **state)
+{
+    (void)state;
+    struct actor forger = maker.chair, zed;
+    actor_init(&zed, "zed");
+    forger.key = zed.key;
+    forger.nonces = 100;
+    actor_upgrade(&maker.chair, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                  5);
+    export_maker_entry(&maker);
+    actor_admit(&forger, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms, &zed);
+    export_maker_entry(&maker);
+    actor_admit(&maker.chair, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                &zed);
+    end_export();
+    assert_int_equal(verify_changed(5, "\"bad_signature\"", "\"bad_signature\""), VERIFY_IN_PART);
+    expect_fault(5, "\"bad_signature\"", "\"ok\"", "log 5, command 0: the signature");
+    expect_fault(6, "\"ok\"", "\"bad_signature\"",
+                 "log 6, command 0: the export says \"bad_signature\"");
+}
+
+static void a_ballot_that_its_receiver_forged_fails_the_audit(void **state)
+{
+    (void)state;
+    struct actor forger = voters[0];
+    forger.key = voters[1].key;
+    actor_upgrade(&maker.chair, export_maker_command(&maker), maker.cluster_id, maker.not_after_ms,
+                  5);
+    vote(&forger, "lunch");
+    end_export();
+    expect_fault(4, "", "", "log 4, command 1: the signature");
+}
+
 /* --- Threads --- */
 
 /* Defers `count` checks, of which those from `wrong` on fail. Returns the index of the reported
@@ -331,6 +365,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_new_command_with_an_old_nonce_counts, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_ended_key_cannot_use_a_nonce_again, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_stranger_cannot_sign_the_addition_of_their_key, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_refused_forgery_is_confirmed, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_ballot_that_its_receiver_forged_fails_the_audit, set_up,
                                         tear_down),
         cmocka_unit_test(threads_find_the_first_failure),
     };

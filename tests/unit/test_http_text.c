@@ -467,7 +467,7 @@ static void test_series_bounded(void **state)
         view.replica.peers[i].has_clock = true;
     }
     unsigned most = count_series(&view, &overview);
-    assert_int_equal(most, quiet - 2 + 3 * (LIMIT_NODES - 1));
+    assert_int_equal(most, quiet - 2 + 4 * (LIMIT_NODES - 1));
     assert_true(most < 500);
 }
 
