@@ -179,3 +179,29 @@ foreach(MUTANT IN LISTS UNIT_MUTANTS)
     add_custom_command(TARGET unit-mutants POST_BUILD VERBATIM
         COMMAND sh -c "if ./${NAME} >${NAME}.log 2>&1; then echo '${TEST} does not find bug ${NUMBER}' >&2; exit 1; fi")
 endforeach()
+
+# Faults of a release, which the generator of histories must find (Generator.cmake). The test generator-mutant-N runs it with bug N until the first
+# fault, and expects this text in the report.
+#
+# number | file | text | what the bug is
+set(GENERATOR_MUTANTS
+    "200|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read"
+    "201|audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight"
+    "202|audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time"
+    "203|audit/rights_meeting.c|the meeting was over|for the auditor a meeting without an end is over"
+    "204|audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category"
+)
+foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
+    string(REPLACE "|" ";" MUTANT "${MUTANT}")
+    list(GET MUTANT 0 NUMBER)
+    list(GET MUTANT 1 FILE)
+    list(GET MUTANT 2 TEXT)
+    set(NAME conclave-generate-mutant-${NUMBER})
+    add_executable(${NAME} "${PROJECT_SOURCE_DIR}/src/${FILE}")
+    target_compile_definitions(${NAME} PRIVATE CONCLAVE_MUTANT=${NUMBER})
+    set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
+    target_link_libraries(${NAME} PRIVATE conclave_generator)
+    add_test(NAME generator-mutant-${NUMBER} COMMAND ${NAME} --seeds 500)
+    set_tests_properties(generator-mutant-${NUMBER} PROPERTIES
+        TIMEOUT 900 LABELS process PASS_REGULAR_EXPRESSION "${TEXT}" ENVIRONMENT "${TEST_ENVIRONMENT};TMPDIR=${PROJECT_BINARY_DIR}")
+endforeach()

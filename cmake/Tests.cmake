@@ -185,6 +185,7 @@ foreach(FOLDER web mcp)
 endforeach()
 
 include(Chaos)
+include(Generator)
 
 if(CONCLAVE_FUZZ)
     # Do not trace comparisons of integers, because this takes up to half of the time. In these layers, they hardly help libFuzzer to find new inputs.

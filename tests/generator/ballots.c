@@ -1,0 +1,135 @@
+/* See ballots.h. */
+#include "generator/ballots.h"
+
+#include "codec/writer.h"
+#include "generator/queries.h"
+
+struct question {
+    struct sim_random *random;
+    const msgpack_object *rule, *options;
+    uint32_t option_count;
+};
+
+static void write_option(const struct question *question, uint32_t place, struct buffer *out)
+{
+    const msgpack_object *option = value_item(question->options, place);
+    codec_write_string(out, option == NULL ? slice_of_text("none")
+                                           : value_bytes(value_get(option, "id")));
+}
+
+static void write_score(const struct question *question, struct buffer *out)
+{
+    uint64_t min = value_u64(value_get(question->rule, "min"), 0);
+    uint64_t max = value_u64(value_get(question->rule, "max"), 0);
+    codec_write_u64(
+        out, chance(question->random, 40) ? max : sim_random_between(question->random, min, max));
+}
+
+/* Writes some of the options in a random order. In a ranking, the first two may be equal. */
+static void write_options(const struct question *question, struct buffer *out)
+{
+    uint32_t places[LIMIT_OPTIONS + 1] = {0};
+    bool is_ranked = value_is(value_get(question->rule, "method"), "ranked");
+    uint32_t count = question->option_count + value_true(value_get(question->rule, "none"));
+    uint64_t most = value_u64(value_get(question->rule, "most"), count);
+    ASSERT(count <= LIMIT_OPTIONS + 1);
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t other = sim_random_below(question->random, i + 1);
+        places[i] = places[other];
+        places[other] = i;
+    }
+    count =
+        (uint32_t)sim_random_between(question->random, 1, most > 0 && most < count ? most : count);
+    bool has_equals = is_ranked && count >= 2 && chance(question->random, 25);
+    codec_write_array(out, count - has_equals);
+    if (has_equals) {
+        codec_write_array(out, 2);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        write_option(question, places[i], out);
+    }
+}
+
+static void write_choice(const struct question *question, struct buffer *out)
+{
+    const msgpack_object *method = value_get(question->rule, "method");
+    if (chance(question->random, 8)) {
+        codec_write_text(out, "abstain");
+    } else if (value_is(method, "yesno")) {
+        codec_write_text(out, chance(question->random, 75) ? "yes" : "no");
+    } else if (!value_is(method, "score")) {
+        write_options(question, out);
+    } else if (question->option_count == 0) {
+        write_score(question, out);
+    } else {
+        codec_write_map(out, question->option_count);
+        for (uint32_t i = 0; i < question->option_count; i++) {
+            write_option(question, i, out);
+            write_score(question, out);
+        }
+    }
+}
+
+static bool has_map(const msgpack_object *map, const char *key)
+{
+    const msgpack_object *value = value_get(map, key);
+    return value != NULL && value->type == MSGPACK_OBJECT_MAP;
+}
+
+static void write_answer(struct sim_random *random, const msgpack_object *tally, struct buffer *out)
+{
+    const struct question question = {.random = random,
+                                      .rule = value_get(tally, "rule"),
+                                      .options = value_get(tally, "options"),
+                                      .option_count = value_count(value_get(tally, "options"))};
+    const msgpack_object *mode = value_get(value_get(question.rule, "rationale"), "mode");
+    bool vetoes = has_map(question.rule, "veto") && chance(random, 20);
+    bool reviews = has_map(question.rule, "experts") && chance(random, 50);
+    bool explains = vetoes || value_is(mode, "required") ||
+                    (value_is(mode, "optional") && chance(random, 30));
+    codec_write_map(out, 2u + vetoes + reviews + explains);
+    codec_write_text(out, "q");
+    codec_write_string(out, value_bytes(value_get(tally, "question")));
+    codec_write_text(out, "a");
+    write_choice(&question, out);
+    if (explains) {
+        codec_write_text(out, "why");
+        codec_write_text(out, "Because it is better for all of us in the long run, I think.");
+    }
+    if (vetoes) {
+        codec_write_text(out, "veto");
+        if (question.option_count == 0) {
+            codec_write_bool(out, true);
+        } else {
+            codec_write_array(out, 1);
+            write_option(&question, 0, out);
+        }
+    }
+    if (reviews) {
+        codec_write_text(out, "review");
+        if (question.option_count > 0) {
+            codec_write_map(out, 1);
+            write_option(&question, 0, out);
+        }
+        codec_write_text(out, chance(random, 75) ? "approve" : "object");
+    }
+}
+
+bool ballots_write_answers(struct draft *draft, struct buffer *out)
+{
+    struct answer answer;
+    if (draft->subject == NULL) {
+        return false;
+    }
+    const msgpack_object *poll =
+        queries_get(draft->history, "poll.get", draft->subject->id, &answer);
+    const msgpack_object *questions = value_get(poll, "questions");
+    uint32_t count = value_count(questions);
+    count -= count > 1 && chance(&draft->random, 10);
+    codec_write_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        write_answer(&draft->random, value_item(questions, i), out);
+    }
+    queries_close(&answer);
+    return true;
+}

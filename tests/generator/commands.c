@@ -1,0 +1,366 @@
+/* See commands.h. */
+#include "generator/commands.h"
+
+#include <inttypes.h>
+
+#include "codec/writer.h"
+#include "generator/draft.h"
+#include "generator/queries.h"
+#include "json/convert.h"
+
+#define USUAL_WEIGHT  4u
+#define FIRST_MEMBERS 6u
+#define TRIES         6u
+#define HOUR_MS       UINT64_C(3600000)
+
+/* Kinds that are sent more or less often than usual. */
+static const struct {
+    const char *kind;
+    uint32_t weight;
+} weights[] = {{"ballot.cast", 60}, {"proposal.review", 24},  {"proposal.submit", 12},
+               {"poll.open", 14},   {"comment.add", 10},      {"policy.put", 12},
+               {"track.put", 6},    {"delegation.set", 8},    {"task.add", 6},
+               {"task.update", 8},  {"proposal.revise", 8},   {"poll.cancel", 1},
+               {"poll.close", 2},   {"member.revoke", 1},     {"proposal.withdraw", 2},
+               {"cluster.time", 1}, {"cluster.archive", 1},   {"genesis", 4},
+               {"node.lead", 2},    {"member.rotate-key", 2}, {"cluster.signers", 2}};
+
+static void learn_presets(struct history *history, const char *method)
+{
+    struct answer answer;
+    const msgpack_object *items = value_get(queries_get(history, method, NULL, &answer), "items");
+    for (uint32_t i = 0; i < value_count(items); i++) {
+        names_add(&history->names, method, value_bytes(value_get(value_item(items, i), "id")), 0);
+    }
+    queries_close(&answer);
+}
+
+static void add_numbered(struct history *history, const char *topic, uint64_t number,
+                         uint32_t author)
+{
+    char id[24];
+    (void)snprintf(id, sizeof id, "%" PRIu64, number);
+    names_add(&history->names, topic, slice_of_text(id), author);
+}
+
+/* Returns whether the history prefers the topic of this kind. A history gets deeper in a few topics
+ * than it could in all of them. */
+static bool is_favourite(const struct history *history, const char *kind)
+{
+    struct sim_random random = {history->options.seed};
+    for (const char *at = kind; *at != '.' && *at != '\0'; at++) {
+        random.state = sim_random_next(&random) + (uint8_t)*at;
+    }
+    return chance(&random, 25);
+}
+
+void commands_begin(struct history *history)
+{
+    size_t count;
+    const struct schema_command *commands = schema_commands(&count);
+    for (size_t i = 0; i < count; i++) {
+        history->weights[i] = USUAL_WEIGHT;
+        for (size_t j = 0; j < sizeof weights / sizeof weights[0]; j++) {
+            if (same(weights[j].kind, commands[i].rule.name)) {
+                history->weights[i] = weights[j].weight;
+            }
+        }
+        history->weights[i] *= is_favourite(history, commands[i].rule.name) ? 5 : 1;
+    }
+    for (uint64_t node_id = 1; node_id <= HISTORY_NODES; node_id++) {
+        add_numbered(history, "node", node_id, 0);
+    }
+    learn_presets(history, "policy.list");
+    learn_presets(history, "track.list");
+}
+
+/* --- Making --- */
+
+static const struct schema_command *choose_kind(struct history *history)
+{
+    size_t count;
+    uint64_t sum = 0;
+    const struct schema_command *commands = schema_commands(&count);
+    if (history->people.count < FIRST_MEMBERS && chance(&history->random, 70)) {
+        return schema_find_command(slice_of_text("member.admit"));
+    }
+    for (size_t i = 0; i < count; i++) {
+        sum += history->weights[i];
+    }
+    size_t chosen = 0;
+    for (uint64_t at = sim_random_below(&history->random, sum); at >= history->weights[chosen];) {
+        at -= history->weights[chosen++];
+    }
+    return &commands[chosen];
+}
+
+static void set_author(struct draft *draft, const struct person *author)
+{
+    struct sim_random *random = &draft->history->random;
+    draft->author = author;
+    draft->signer = author->ended_key != NULL && chance(random, 4)
+                        ? author->ended_key
+                        : author->keys[sim_random_below(random, author->key_count)];
+}
+
+/* Writes a body, and chooses an author who usually has the right to send it. */
+static void write_body(struct draft *draft, role_set allowed, struct buffer *body)
+{
+    struct history *history = draft->history;
+    set_author(draft,
+               people_pick(&history->people, allowed == ROLES_VOTERS ? ROLES_MEMBERS : allowed,
+                           &history->random));
+    draft_make(draft, body);
+    bool for_owners = allowed == ROLES_EDITORS || allowed == ROLES_CONTRIBUTORS;
+    if (for_owners && draft->subject != NULL && chance(&history->random, 60)) {
+        set_author(draft, &history->people.all[draft->subject->author]);
+    }
+}
+
+static uint64_t choose_not_after(struct history *history)
+{
+    if (!chance(&history->random, 2)) {
+        return history->now_ms + HOUR_MS;
+    }
+    enum edge edge = (enum edge)sim_random_below(&history->random, EDGE_OTHER + 1);
+    return edges_number(edge, history->now_ms, history->now_ms + LIMIT_NOT_AFTER_AHEAD_MS,
+                        &history->random);
+}
+
+static void sign(const struct draft *draft, struct slice body, struct buffer *command)
+{
+    struct history *history = draft->history;
+    uint8_t nonce[ENVELOPE_NONCE_BYTES] = {0};
+    uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct buffer envelope;
+    uint64_t serial = chance(&history->random, 1) ? 0 : history->serial; /* 0 is used again */
+    memcpy(nonce, &serial, sizeof serial);
+    if (chance(&history->random, 99)) {
+        memcpy(nonce + sizeof nonce - MODEL_EPOCH_BYTES, history->times.epoch, MODEL_EPOCH_BYTES);
+    }
+    const struct envelope head = {.cluster = slice_of(history->cluster_id, ENVELOPE_CLUSTER_BYTES),
+                                  .author = slice_of_text(draft->author->id),
+                                  .nonce = slice_of(nonce, sizeof nonce),
+                                  .not_after_ms = choose_not_after(history),
+                                  .kind = slice_of_text(draft->name)};
+    buffer_init(&envelope, command->limit);
+    envelope_write_head(&envelope, &head);
+    buffer_append(&envelope, body.data, body.size);
+    auth_sign(draft->signer, buffer_slice(&envelope), signature);
+    buffer_clear(command);
+    envelope_write_command(command, buffer_slice(&envelope), slice_of(signature, sizeof signature));
+    buffer_close(&envelope);
+    if (history->options.verbose) {
+        printf("  draft by %s: ", draft->author->id);
+        history_show(draft->name, body);
+    }
+}
+
+/* Returns whether nodes would let the command into the log. They refuse one that cannot be decoded,
+ * and an upgrade to a version that they do not all know. Log time goes back to 1970 only near the
+ * end of a history, because no deadline passes after that. */
+static bool is_admitted(const struct history *history, const struct buffer *command)
+{
+    struct envelope envelope;
+    struct codec_error error;
+    if (envelope_decode(&envelope, buffer_slice(command), &error) != CONCLAVE_OK) {
+        return false;
+    }
+    uint64_t version = value_u64(value_get(envelope.body, "rules"), 0);
+    bool admitted = !slice_is_text(envelope.kind, "cluster.upgrade") ||
+                    version <= history->version_most || version > UINT32_MAX;
+    admitted &= !slice_is_text(envelope.kind, "cluster.time") ||
+                value_u64(value_get(envelope.body, "time"), UINT64_MAX) != 1 ||
+                history->command_total > history->options.commands / 10 * 9;
+    envelope_close(&envelope);
+    return admitted;
+}
+
+/* Copies a command of a recent entry, as a client does that got no reply. */
+static void copy_earlier(struct history *history, struct buffer *command)
+{
+    uint64_t first = history->index > 50 ? history->index - 47 : 3;
+    uint64_t index = sim_random_between(&history->random, first, history->index);
+    if (queries_read_command(history, index, 0, command) != CONCLAVE_OK) {
+        buffer_clear(command); /* the entry has no commands */
+    }
+}
+
+enum prospect {
+    PROSPECT_DULL,
+    PROSPECT_ACCEPTED,
+    PROSPECT_NEW_REFUSAL /* no command of this kind was refused for this reason in the history */
+};
+
+/* Decides a command on trial, without keeping its effect. */
+static enum prospect try_command(struct history *history, const struct schema_command *schema,
+                                 const struct buffer *command)
+{
+    size_t count;
+    struct kv_transaction *transaction;
+    const struct slice bytes = buffer_slice(command);
+    bool later_format = history->version >= STATE_VERSION_3 ||
+                        slice_is_text(envelope_kind(bytes), "cluster.upgrade");
+    const struct batch_parts parts = {.version = later_format ? BATCH_WITH_INTERNAL_COMMANDS
+                                                              : BATCH_FIRST,
+                                      .time_ms = history->now_ms + history->times.offset_ms,
+                                      .commands = &bytes,
+                                      .command_count = 1};
+    if (!is_admitted(history, command)) {
+        return PROSPECT_DULL;
+    }
+    history_expect(history, kv_begin(history->replay.kv, true, &transaction), "trying a command");
+    struct outcome outcome = history_try(history, transaction, history->index + 1, &parts);
+    kv_abort(transaction);
+    bool *met = &history->refusals[schema - schema_commands(&count)][outcome.reason];
+    bool is_new = !*met;
+    *met = true;
+    return outcome.code == CONCLAVE_OK ? PROSPECT_ACCEPTED
+           : is_new                    ? PROSPECT_NEW_REFUSAL
+                                       : PROSPECT_DULL;
+}
+
+/* Tries several edges. Stops at a new refusal, and at an accepted value beyond the limits, which is
+ * the most likely to do harm later. */
+static void choose_edge(struct draft *draft, const struct schema_command *schema,
+                        struct buffer *body, struct buffer *command)
+{
+    for (unsigned i = 0; i < TRIES; i++) {
+        draft_move_to_edge(draft, body);
+        sign(draft, buffer_slice(body), command);
+        enum prospect prospect = try_command(draft->history, schema, command);
+        if (prospect == PROSPECT_NEW_REFUSAL ||
+            (prospect == PROSPECT_ACCEPTED && draft->edge > EDGE_LIMIT)) {
+            return;
+        }
+    }
+}
+
+/* Makes a command of one kind. Most commands are drafted several times, until the state would
+ * accept one or refuse it for a new reason. Some accepted ones then get an edge or another author.
+ * Leaves `command` empty if the kind is better left out for now. */
+static void make_of_kind(struct history *history, const struct schema_command *schema,
+                         struct buffer *body, struct buffer *command)
+{
+    bool has_edge = chance(&history->random, 25);
+    struct draft draft = {.history = history,
+                          .name = schema->rule.name,
+                          .described = schema->fields(),
+                          .rich = chance(&history->random, has_edge ? 50 : 5)};
+    bool is_picky = chance(&history->random, 90);
+    enum prospect prospect = PROSPECT_DULL;
+    for (unsigned i = 0; i < TRIES && prospect == PROSPECT_DULL; i++) {
+        write_body(&draft, schema->rule.allowed, body);
+        sign(&draft, buffer_slice(body), command);
+        prospect = is_picky ? try_command(history, schema, command) : PROSPECT_ACCEPTED;
+    }
+    if (prospect == PROSPECT_DULL && chance(&history->random, 80)) {
+        buffer_clear(command);
+        return;
+    }
+    if (prospect != PROSPECT_NEW_REFUSAL && has_edge) {
+        choose_edge(&draft, schema, body, command);
+    } else if (prospect != PROSPECT_NEW_REFUSAL && chance(&history->random, 20)) {
+        role_set status = ROLE_SET(sim_random_between(&history->random, ROLE_REVOKED, ROLE_MEMBER));
+        set_author(&draft, people_pick(&history->people, status, &history->random));
+        sign(&draft, buffer_slice(body), command);
+    }
+    people_use_keys(&history->people, draft.key_count);
+}
+
+void commands_make(struct history *history, struct buffer *command)
+{
+    struct buffer body;
+    buffer_init(&body, command->limit);
+    do {
+        buffer_clear(command);
+        if (chance(&history->random, 2)) {
+            copy_earlier(history, command);
+        } else {
+            make_of_kind(history, choose_kind(history), &body, command);
+        }
+    } while (!is_admitted(history, command));
+    buffer_close(&body);
+}
+
+/* --- Learning --- */
+
+/* Remembers the object that an accepted command made. Its id is in the body, or its number is in
+ * the result, under the name of the topic. */
+static void learn_object(struct history *history, const struct schema_command *schema,
+                         const struct envelope *envelope, const msgpack_object *result)
+{
+    const char *kind = schema->rule.name;
+    char topic[LIMIT_ID_BYTES + 1];
+    uint32_t author = people_place(&history->people, envelope->author);
+    author = author == history->people.count ? 0 : author;
+    ASSERT(value_copy_id(topic, slice_of(kind, strcspn(kind, "."))));
+    uint64_t number = value_u64(value_get(result, topic), 0);
+    if (number > 0) {
+        add_numbered(history, topic, number, author);
+    }
+    for (const struct schema_field *field = schema->fields(); field->name != NULL; field++) {
+        const msgpack_object *value = value_get(envelope->body, field->name);
+        if (value != NULL && same(topic, "member") && same(field->name, "id")) {
+            people_refresh(history, value_bytes(value));
+        } else if (value != NULL && field->type == SCHEMA_NEW_ID) {
+            names_add(&history->names, topic, value_bytes(value), author);
+        } else if (value != NULL && field->type == SCHEMA_NODE) {
+            add_numbered(history, "node", value_u64(value, 0), author);
+        }
+    }
+}
+
+/* Loads the stored reply. It is empty if the command was refused before it got one. */
+static void load_reply(const struct history *history, const struct envelope *envelope,
+                       struct answer *reply)
+{
+    struct kv_transaction *transaction;
+    *reply = (struct answer){0};
+    buffer_init(&reply->bytes, LIMIT_ANSWER_BYTES);
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    enum conclave_code code =
+        model_reply(transaction, envelope->author, envelope->nonce, envelope->bytes, &reply->bytes);
+    kv_abort(transaction);
+    if (code != CONCLAVE_NOT_FOUND) {
+        history_expect(history, code, "reading a reply");
+        history_expect(history, codec_parse(&reply->tree, buffer_slice(&reply->bytes)),
+                       "decoding a reply");
+    }
+}
+
+void commands_learn(struct history *history, struct slice command, enum conclave_code code)
+{
+    struct envelope envelope;
+    struct codec_error error;
+    struct answer reply;
+    size_t count;
+    history_expect(history, envelope_decode(&envelope, command, &error), "decoding a command");
+    const struct schema_command *schema = schema_find_command(envelope.kind);
+    struct counts_pair *pair = &history->counts->commands[schema - schema_commands(&count)];
+    ++*(code == CONCLAVE_OK ? &pair->accepted : &pair->refused);
+    load_reply(history, &envelope, &reply);
+    history->counts
+        ->refusals[refusal_from_name(value_bytes(value_get(&reply.tree.root, "reason")))] = true;
+    if (history->options.verbose) {
+        json_t *body = convert_to_json(envelope.body);
+        printf("  = %.*s: %s ", (int)envelope.author.size, (const char *)envelope.author.data,
+               schema->rule.name);
+        (void)json_dumpf(body, stdout, JSON_ENCODE_ANY);
+        json_decref(body);
+        printf(" -> ");
+        history_show(conclave_code_name(code), buffer_slice(&reply.bytes));
+    }
+    uint32_t place = people_place(&history->people, envelope.author);
+    if (place < history->people.count) { /* otherwise this is genesis */
+        for (unsigned role = 0; role < ROLE_COUNT; role++) {
+            history->counts->authors[role] += (history->people.all[place].roles >> role) & 1u;
+        }
+        if (code == CONCLAVE_OK) {
+            learn_object(history, schema, &envelope, value_get(&reply.tree.root, "result"));
+        }
+        people_refresh(history, envelope.author);
+    }
+    queries_close(&reply);
+    envelope_close(&envelope);
+}

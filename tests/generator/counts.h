@@ -1,0 +1,39 @@
+/* What histories have played, to show that they reach every command, query and limit. */
+#ifndef TESTS_GENERATOR_COUNTS_H
+#define TESTS_GENERATOR_COUNTS_H
+
+#include "schema/schema.h"
+
+#define COUNTS_NAMES  128u  /* commands, queries or events in src/schema, at most */
+#define COUNTS_FIELDS 1024u /* fields of all commands, queries and parts, at most */
+
+struct counts_pair {
+    uint64_t accepted, refused;
+};
+
+/* The arrays are in the order of src/schema. */
+struct counts {
+    uint64_t histories, closings, timers, records;
+    struct counts_pair commands[COUNTS_NAMES], queries[COUNTS_NAMES];
+    bool refusals[REFUSAL_COUNT]; /* the reasons in stored replies */
+    uint64_t events[COUNTS_NAMES];
+    uint64_t authors[ROLE_COUNT];  /* commands by the roles of their authors */
+    uint32_t edges[COUNTS_FIELDS]; /* a bit for each enum edge that the field has had */
+};
+
+/* Numbers the fields. Call it once, before all other functions. */
+void counts_init(void);
+
+/* Returns the number of a field, which is less than COUNTS_FIELDS. */
+uint32_t counts_field(const struct schema_field *field);
+
+void counts_add(struct counts *sum, const struct counts *counts);
+void counts_print(const struct counts *counts);
+
+/* Print what the histories never reached, and return true if there is nothing. The first expects
+ * each kind of command to be accepted and each query to be answered. The second expects every field
+ * to have had its values at the limits (edges.h). */
+bool counts_have_all_kinds(const struct counts *counts);
+bool counts_have_all_limits(const struct counts *counts);
+
+#endif

@@ -1,0 +1,46 @@
+/* Writes the body of a command, or the params of a query, from its description in src/schema.
+ *
+ * Values fit the state as far as fitting.h knows how, so that many commands are accepted. A draft
+ * can then be written again from the same random numbers, with exactly one value at an edge
+ * (edges.h). So no earlier check hides that value. */
+#ifndef TESTS_GENERATOR_DRAFT_H
+#define TESTS_GENERATOR_DRAFT_H
+
+#include "generator/edges.h"
+#include "generator/history.h"
+#include "schema/parts.h"
+
+#define DRAFT_VALUES 128u
+
+struct draft {
+    struct history *history;
+    const char *name; /* kind of the command, or method of the query */
+    bool is_query;
+    const struct person *author;
+    const struct auth_key *signer;        /* one of the author's keys */
+    const struct schema_field *described; /* the fields of the command or the query */
+    bool rich;                            /* optional fields are likely */
+
+    /* Set while the draft is written: */
+    uint64_t seed;
+    struct sim_random random;
+    const char *owner;                 /* `name`, or the name of the part that is being written */
+    const struct schema_field *fields; /* of that owner */
+    uint32_t position;                 /* of the item in the innermost list */
+    bool plain;                        /* within a long list: leave out all that is optional */
+    const struct name *subject;        /* the first object that the draft refers to, or NULL */
+    const struct auth_key *new_key;    /* the last key that the draft introduced, or NULL */
+    uint32_t key_count;                /* new keys so far */
+    uint32_t value_count;              /* values so far */
+    uint32_t edge_value;               /* the one at an edge; UINT32_MAX: none */
+    enum edge edge;
+    const struct schema_field *values[DRAFT_VALUES]; /* the fields of the first values, or NULL */
+};
+
+/* Replaces the content of `out` with a new map. The caller has set the first group of members. */
+void draft_make(struct draft *draft, struct buffer *out);
+
+/* Writes the same map again, with one value at an edge. Prefers fields that have had few edges. */
+void draft_move_to_edge(struct draft *draft, struct buffer *out);
+
+#endif

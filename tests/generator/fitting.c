@@ -1,0 +1,207 @@
+/* Chooses numbers, lists and optional fields. fitting_texts.c has the rest of fitting.h. */
+#include "generator/fitting.h"
+
+#include <stdlib.h>
+
+#include "codec/writer.h"
+#include "generator/ballots.h"
+#include "governance/cluster/signers.h"
+
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+#define MINUTE_MS        UINT64_C(60000)
+
+struct range {
+    const char *owner; /* NULL: any */
+    const char *field;
+    uint64_t low, high;
+};
+
+/* Percentages for optional fields that exclude others, or that few states accept. */
+static const struct range presences[] = {
+    {"ballot.cast", "by", 6, 0},
+    {NULL, "imported", 6, 0},
+    {"poll.open", "closes_at", 12, 0},
+    {"poll.open", "open_for_ms", 88, 0},
+    {"poll.open", "classes", 15, 0},
+    {NULL, "supersedes", 10, 0},
+    {"option", "proposal", 12, 0},
+    {"question", "none", 10, 0},
+    {NULL, "replaces", 12, 0},
+    {"proposal.submit", "track", 70, 0},
+    {"comment.add", "kind", 80, 0},
+    {"comment.add", "reply_to", 20, 0},
+    {"comment.add", "voter", 8, 0},
+    {"member.admit", "classes", 90, 0},
+    {"member.admit", "roles", 50, 0},
+    {"member.admit", "model", 60, 0},
+    {"member.update", "classes", 8, 0},
+    {"member.update", "roles", 8, 0},
+    {NULL, "remove_classes", 8, 0},
+    {NULL, "remove_roles", 8, 0},
+    {"proposal.review", "reason", 80, 0},
+    {"proposal.review", "revision", 15, 0},
+    {"task.update", "status", 70, 0},
+    {"track", "admits", 20, 0},
+    {"track", "categories", 15, 0},
+    {"step", "late", 70, 0},
+    {NULL, "early_close", 20, 0},
+    {NULL, "experts", 15, 0},
+    {"policy", "by", 10, 0},
+    {NULL, "after", 25, 0},
+    {"cluster.set", "auto_replace_s", 70, 0},
+};
+
+/* Ranges for numbers that depend on each other. */
+static const struct range ranges[] = {
+    {"revise", "denominator", 4, 6},  {NULL, "denominator", 2, 3},    {NULL, "numerator", 1, 2},
+    {"rationale", "max", 60, 200},    {NULL, "max", 3, 10},           {NULL, "min", 0, 2},
+    {NULL, "at_least", 0, MINUTE_MS}, {NULL, "min_open_ms", 0, 5000}, {NULL, "weight", 1, 5},
+    {"experts", "approvals", 0, 1},   {NULL, "approvals", 1, 2},      {NULL, "winners", 1, 2},
+    {NULL, "auto_replace_s", 9, 60},  {NULL, "revision", 1, 2},       {NULL, "version", 1, 2},
+};
+
+static const struct range *find(const struct range *table, size_t count, const struct draft *draft,
+                                const struct schema_field *field)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (same(table[i].field, field->name) &&
+            (table[i].owner == NULL || same(table[i].owner, draft->owner))) {
+            return &table[i];
+        }
+    }
+    return NULL;
+}
+
+unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
+{
+    const struct range *known = find(presences, COUNT_OF(presences), draft, field);
+    unsigned percent = known == NULL ? 35 : (unsigned)known->low;
+    return draft->rich && percent < 50 ? 2 * percent + 10 : percent;
+}
+
+uint32_t fitting_list_size(struct draft *draft)
+{
+    bool is_long = same(draft->owner, "options") || same(draft->owner, "steps");
+    return (uint32_t)(is_long ? sim_random_between(&draft->random, 2, 5)
+                              : 1u + chance(&draft->random, 35));
+}
+
+/* --- Numbers --- */
+
+static bool is_duration(const struct schema_field *field)
+{
+    const char *unit = strrchr(field->name, '_');
+    return field->max == LIMIT_STEP_MS || (unit != NULL && same(unit, "_ms"));
+}
+
+static uint64_t duration(struct draft *draft)
+{
+    uint64_t most_ms = (chance(&draft->random, 80) ? 30 : 3000) * MINUTE_MS;
+    return sim_random_between(&draft->random, MINUTE_MS, most_ms);
+}
+
+/* Returns the topic of the objects whose number the field has, or NULL. */
+static const char *numbered_topic(const struct draft *draft, const struct schema_field *field)
+{
+    const char *topic = field->type == SCHEMA_NODE      ? "node"
+                        : same(field->name, "reply_to") ? "comment"
+                                                        : field->name;
+    return names_of(&draft->history->names, topic) == NULL ? NULL : topic;
+}
+
+static void load_wanted_signers(const struct history *history, struct signer_set *set)
+{
+    struct kv_transaction *transaction;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    history_expect(history, signers_wanted(transaction, set), "reading the wanted signers");
+    kv_abort(transaction);
+}
+
+uint64_t fitting_number(struct draft *draft, const struct schema_field *field)
+{
+    const struct history *history = draft->history;
+    const struct range *range = find(ranges, COUNT_OF(ranges), draft, field);
+    const char *topic = numbered_topic(draft, field);
+    if (range != NULL) {
+        return sim_random_between(&draft->random, range->low, range->high);
+    }
+    if (same(draft->name, "node.add") && same(field->name, "id")) {
+        return names_of(&history->names, "node")->count + 1;
+    }
+    if (topic != NULL) {
+        const struct name *name = names_pick(&history->names, topic, &draft->random);
+        draft->subject = draft->subject == NULL ? name : draft->subject;
+        return strtoull(name->id, NULL, 10);
+    }
+    if (same(field->name, "rules")) {
+        return history->version + (history->version < history->version_most);
+    }
+    if (same(draft->name, "cluster.signers")) {
+        struct signer_set set;
+        load_wanted_signers(history, &set);
+        return set.number;
+    }
+    if (field->type == SCHEMA_TIME) {
+        bool is_past = draft->is_query ? chance(&draft->random, 70)
+                                       : same(draft->name, "cluster.time");
+        return is_past ? history->now_ms - duration(draft) : history->now_ms + duration(draft);
+    }
+    if (field->type == SCHEMA_INDEX) {
+        return sim_random_between(&draft->random, (history->index + 1) / 2, history->index);
+    }
+    return is_duration(field) ? duration(draft) : field->min + sim_random_below(&draft->random, 4);
+}
+
+uint64_t fitting_limit(struct draft *draft, const struct schema_field *field)
+{
+    static const uint64_t horizons_ms[] = {0, LIMIT_POLL_DURATION_MS, LIMIT_MEETING_AHEAD_MS};
+    static const uint64_t sizes[] = {LIMIT_ID_BYTES, 2 * LIMIT_ID_BYTES + 10, KV_KEY_BYTES, 3000};
+    const struct history *history = draft->history;
+    if (field->max != 0 && field->max != UINT64_MAX) {
+        return field->max;
+    }
+    if (field->type == SCHEMA_ID || field->type == SCHEMA_NEW_ID) {
+        return LIMIT_ID_BYTES;
+    }
+    if (schema_is_slice(field->type)) {
+        return sizes[sim_random_below(&draft->random, COUNT_OF(sizes))];
+    }
+    if (field->type == SCHEMA_TIME) {
+        return history->now_ms +
+               horizons_ms[sim_random_below(&draft->random, COUNT_OF(horizons_ms))];
+    }
+    if (field->type == SCHEMA_INDEX) {
+        return history->index + !draft->is_query;
+    }
+    if (is_duration(field)) {
+        return LIMIT_POLL_DURATION_MS;
+    }
+    const char *topic = numbered_topic(draft, field);
+    return topic == NULL ? UINT32_MAX : names_of(&history->names, topic)->count;
+}
+
+/* --- Whole lists --- */
+
+static void write_wanted_signers(const struct history *history, struct buffer *out)
+{
+    struct signer_set set;
+    load_wanted_signers(history, &set);
+    codec_write_array(out, set.count);
+    for (unsigned i = 0; i < set.count; i++) {
+        codec_write_array(out, 2);
+        codec_write_u64(out, set.nodes[i].node_id);
+        codec_write_bytes(out, slice_of(set.nodes[i].key, sizeof set.nodes[i].key));
+    }
+}
+
+bool fitting_whole(struct draft *draft, const struct schema_field *field, struct buffer *out)
+{
+    if (field->type != SCHEMA_LIST || draft->rich) {
+        return false;
+    }
+    if (same(draft->owner, "cluster.signers")) {
+        write_wanted_signers(draft->history, out);
+        return true;
+    }
+    return same(field->name, "answers") && ballots_write_answers(draft, out);
+}

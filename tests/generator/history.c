@@ -1,0 +1,330 @@
+/* Plays the leader of a history. See history.h. */
+#include "generator/history.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "codec/writer.h"
+#include "generator/backup.h"
+#include "generator/commands.h"
+#include "generator/queries.h"
+#include "generator/records.h"
+#include "governance/cluster/node_lost.h"
+#include "governance/cluster/replacement.h"
+#include "governance/cluster/signers.h"
+#include "governance/timer_command.h"
+#include "json/convert.h"
+#include "support/actors.h"
+
+#define START_MS    UINT64_C(1767225600000)
+#define DAY_MS      UINT64_C(86400000)
+#define CLOSES_MOST 8u
+#define SHOWN_BYTES 1500
+
+/* The first and the last state machine version of a history, by its seed. */
+static const uint32_t versions[][2] = {
+    {STATE_VERSION_4, STATE_VERSION_4},     {STATE_VERSION_MAX, STATE_VERSION_MAX},
+    {STATE_VERSION_4, STATE_VERSION_MAX},   {STATE_VERSION_4, STATE_VERSION_4},
+    {STATE_VERSION_MAX, STATE_VERSION_MAX}, {STATE_VERSION_2, STATE_VERSION_MAX}};
+
+/* The batch that is being made. */
+struct pending {
+    struct batch_parts parts;
+    struct buffer commands[HISTORY_BATCH_COMMANDS];
+    struct buffer internal_commands[2];
+    struct slice command_slices[HISTORY_BATCH_COMMANDS], internal_slices[2];
+    struct slice closes[CLOSES_MOST];
+    char close_ids[CLOSES_MOST][LIMIT_ID_BYTES + 1];
+};
+
+void history_fail(const struct history *history, const char *format, ...)
+{
+    va_list arguments;
+    (void)fflush(stdout);
+    (void)fprintf(stderr, "seed %" PRIu64 ", entry %" PRIu64 ", version %" PRIu32 ": ",
+                  history->options.seed, history->index, history->version);
+    va_start(arguments, format);
+    (void)vfprintf(stderr, format, arguments);
+    va_end(arguments);
+    (void)fputc('\n', stderr);
+    _exit(1);
+}
+
+void history_expect(const struct history *history, enum conclave_code code, const char *what)
+{
+    if (code != CONCLAVE_OK) {
+        history_fail(history, "%s failed: %s", what, conclave_code_name(code));
+    }
+}
+
+void history_show(const char *label, struct slice packed)
+{
+    json_t *json = convert_packed_to_json(packed);
+    char *text = json == NULL ? NULL : json_dumps(json, JSON_ENCODE_ANY);
+    printf("%s %.*s\n", label, SHOWN_BYTES, text == NULL ? "(not JSON)" : text);
+    (void)fflush(stdout);
+    free(text);
+    json_decref(json);
+}
+
+static void note_outcome(void *context, const struct model_decided *decided)
+{
+    struct outcome *outcome = context;
+    struct codec_tree reply;
+    *outcome = (struct outcome){.code = decided->code};
+    if (decided->code != CONCLAVE_OK) {
+        ASSERT(codec_parse(&reply, decided->reply) == CONCLAVE_OK);
+        outcome->reason = refusal_from_name(value_bytes(value_get(&reply.root, "reason")));
+        codec_tree_close(&reply);
+    }
+}
+
+static void ignore_event(void *context, struct slice event)
+{
+    (void)context;
+    (void)event;
+}
+
+struct outcome history_try(const struct history *history, struct kv_transaction *transaction,
+                           uint64_t index, const struct batch_parts *parts)
+{
+    struct outcome decided = {0};
+    const struct model_sink sink = {
+        .context = &decided, .reply = note_outcome, .event = ignore_event};
+    struct buffer batch;
+    buffer_init(&batch, LIMIT_BATCH_BYTES);
+    batch_write_parts(&batch, parts);
+    history_expect(history, batch.status, "writing a batch");
+    history_expect(history, model_apply(transaction, index, buffer_slice(&batch), &sink),
+                   "every node would halt: applying a further entry");
+    buffer_close(&batch);
+    return decided;
+}
+
+/* --- What a leader adds to a batch --- */
+
+/* Lets time pass: usually a moment, sometimes up to the next deadline or for days. */
+static uint64_t next_stamp(struct history *history, struct kv_transaction *transaction)
+{
+    const struct model_times *times = &history->times;
+    uint64_t due_ms;
+    if (sim_random_happens(&history->random, 20)) {
+        return times->stamp_ms + sim_random_below(&history->random, 40 * DAY_MS);
+    }
+    if (chance(&history->random, 4) && model_next_due(transaction, &due_ms) == CONCLAVE_OK &&
+        due_ms > times->time_ms && due_ms - times->time_ms < 40 * DAY_MS) {
+        return due_ms + times->offset_ms - 1 + sim_random_below(&history->random, 3);
+    }
+    return times->stamp_ms + sim_random_below(&history->random, 2000);
+}
+
+static struct buffer *add_internal_command(struct pending *pending)
+{
+    struct buffer *buffer = &pending->internal_commands[pending->parts.internal_count++];
+    buffer_clear(buffer);
+    return buffer;
+}
+
+static void add_due(struct history *history, struct kv_transaction *transaction,
+                    struct pending *pending)
+{
+    uint32_t timers = 0;
+    history_expect(history,
+                   model_due(transaction, history->now_ms, pending->closes, CLOSES_MOST,
+                             &pending->parts.close_count),
+                   "finding the polls that are due");
+    for (uint32_t i = 0; i < pending->parts.close_count; i++) { /* they point into the store */
+        ASSERT(value_copy_id(pending->close_ids[i], pending->closes[i]));
+        pending->closes[i] = slice_of_text(pending->close_ids[i]);
+    }
+    uint32_t most = chance(&history->random, 20) ? 1 : TIMER_RUN_MOST;
+    history_expect(history, model_timers_due(transaction, history->now_ms, most, &timers),
+                   "finding the timers that are due");
+    if (timers > 0) {
+        timer_write_internal_command(add_internal_command(pending), most);
+    }
+    history->counts->closings += pending->parts.close_count;
+    history->counts->timers += timers;
+}
+
+/* Reports a lost log, a replaced voter or the key of a node, whether or not it fits the state. */
+static void add_node_report(struct history *history, struct pending *pending)
+{
+    uint64_t node_id = 1 + sim_random_below(&history->random, LIMIT_NODES);
+    uint64_t other_id = 1 + sim_random_below(&history->random, LIMIT_NODES);
+    uint64_t choice =
+        sim_random_below(&history->random, history->version < STATE_VERSION_4 ? 2 : 4);
+    struct buffer *command = add_internal_command(pending);
+    if (choice == 0) {
+        uint8_t token_hash[AUTH_SHA256_BYTES];
+        auth_sha256(slice_of(&history->serial, sizeof history->serial), token_hash);
+        node_lost_write(command, node_id, token_hash);
+    } else if (choice == 1) {
+        replacement_write_internal_command(command, node_id, other_id);
+    } else {
+        struct auth_key key;
+        uint8_t proof[AUTH_SIGNATURE_BYTES];
+        actor_node_key(&key, node_id);
+        signers_key_statement(command, history->cluster_id, node_id);
+        auth_sign(&key, buffer_slice(command), proof);
+        buffer_clear(command);
+        signers_write_key_internal_command(command, node_id, key.public_key, proof);
+    }
+}
+
+static void begin_batch(struct history *history, struct pending *pending)
+{
+    struct kv_transaction *transaction;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    pending->parts = (struct batch_parts){.time_ms = next_stamp(history, transaction)};
+    history->now_ms = pending->parts.time_ms - history->times.offset_ms;
+    if (chance(&history->random, 85)) { /* otherwise the leader is late */
+        add_due(history, transaction, pending);
+    }
+    if (history->version >= STATE_VERSION_3 && chance(&history->random, 8)) {
+        add_node_report(history, pending);
+    }
+    kv_abort(transaction);
+}
+
+/* --- Entries --- */
+
+static void read_head(struct history *history)
+{
+    struct kv_transaction *transaction;
+    struct model_cluster cluster;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    history_expect(history, model_times(transaction, &history->times), "reading log time");
+    history_expect(history, model_state_version(transaction, &history->version),
+                   "reading the version");
+    history_expect(history, model_cluster(transaction, &cluster), "reading the cluster");
+    memcpy(history->cluster_id, cluster.id, sizeof history->cluster_id);
+    kv_abort(transaction);
+}
+
+static void apply_batch(struct history *history, struct pending *pending)
+{
+    struct batch_parts *parts = &pending->parts;
+    bool later_format = history->version >= STATE_VERSION_3;
+    for (uint32_t i = 0; i < parts->command_count; i++) {
+        pending->command_slices[i] = buffer_slice(&pending->commands[i]);
+        later_format |= slice_is_text(envelope_kind(pending->command_slices[i]), "cluster.upgrade");
+    }
+    for (uint32_t i = 0; i < parts->internal_count; i++) {
+        pending->internal_slices[i] = buffer_slice(&pending->internal_commands[i]);
+    }
+    parts->version = later_format ? BATCH_WITH_INTERNAL_COMMANDS : BATCH_FIRST;
+    parts->closes = pending->closes;
+    parts->commands = pending->command_slices;
+    parts->internal_commands = pending->internal_slices;
+
+    struct buffer *batch = &history->batches[++history->index];
+    buffer_init(batch, LIMIT_BATCH_BYTES);
+    batch_write_parts(batch, parts);
+    history_expect(history, batch->status, "writing a batch");
+    if (history->options.verbose) {
+        printf("entry %" PRIu64 " at %" PRIu64 ": %" PRIu32 " closings, %" PRIu32 " internal\n",
+               history->index, history->now_ms, parts->close_count, parts->internal_count);
+    }
+    if (audit_replay_batch(&history->replay, history->index, buffer_slice(batch)) != CONCLAVE_OK) {
+        history_fail(history, "the entry cannot be applied, so every node halts");
+    }
+    read_head(history);
+    backup_add_entry(history, parts);
+    for (uint32_t i = 0; i < parts->command_count; i++) {
+        commands_learn(history, parts->commands[i], history->replay.codes[i]);
+    }
+    for (size_t i = 0; i < history->replay.opened.count; i++) {
+        names_add(&history->names, "poll", slice_of_text(history->replay.opened.polls[i].id), 0);
+    }
+    history->command_total += parts->command_count;
+}
+
+static void found(struct history *history, struct pending *pending, uint32_t version)
+{
+    struct actor chair;
+    actor_init(&chair, "chair");
+    actor_genesis_of(&chair, &pending->commands[0], HISTORY_NODES, START_MS,
+                     version == STATE_VERSION_2 ? 0 : version);
+    pending->parts = (struct batch_parts){.time_ms = START_MS, .command_count = 1};
+    history->index = 1; /* Raft's first configuration */
+    history->version = version;
+    history->now_ms = START_MS;
+    apply_batch(history, pending);
+    people_found(history, &chair.key);
+    commands_begin(history);
+}
+
+static void play_batch(struct history *history, struct pending *pending)
+{
+    uint64_t left = history->options.commands - history->command_total;
+    uint64_t most = chance(&history->random, 3) ? HISTORY_BATCH_COMMANDS : 3;
+    uint64_t count = sim_random_between(&history->random, 1, most < left ? most : left);
+    size_t size = 0;
+    begin_batch(history, pending);
+    if (pending->parts.close_count + pending->parts.internal_count > 0 &&
+        chance(&history->random, 50)) {
+        count = 0;
+    }
+    while (pending->parts.command_count < count &&
+           size < LIMIT_BATCH_BYTES - 2 * LIMIT_COMMAND_BYTES) {
+        struct buffer *command = &pending->commands[pending->parts.command_count++];
+        commands_make(history, command);
+        size += command->size;
+    }
+    apply_batch(history, pending);
+}
+
+static void play(struct history *history, struct pending *pending, size_t entries_most)
+{
+    const uint32_t *range = versions[history->options.seed % (sizeof versions / sizeof *versions)];
+    found(history, pending, range[0]);
+    while (history->command_total < history->options.commands && history->index < entries_most) {
+        history->version_most = range[0] +
+                                (uint32_t)((range[1] - range[0] + 1) * history->command_total /
+                                           history->options.commands);
+        play_batch(history, pending);
+        queries_play(history);
+        queries_play(history);
+    }
+}
+
+void history_play(const struct history_options *options, struct counts *counts)
+{
+    struct history *history = calloc(1, sizeof *history);
+    struct pending pending;
+    size_t entries_most = 2 * (size_t)options->commands + 2;
+    ASSERT(history != NULL);
+    history->options = *options;
+    history->random.state = options->seed;
+    history->counts = counts;
+    history->batches = calloc(entries_most + 1, sizeof *history->batches);
+    history->entries = tmpfile();
+    ASSERT(history->batches != NULL && history->entries != NULL);
+    history_expect(history, audit_replay_open(&history->replay), "opening the state");
+    for (size_t i = 0; i < HISTORY_BATCH_COMMANDS; i++) {
+        buffer_init(&pending.commands[i], 2 * LIMIT_COMMAND_BYTES);
+    }
+    buffer_init(&pending.internal_commands[0], LIMIT_NOTICE_BYTES);
+    buffer_init(&pending.internal_commands[1], LIMIT_NOTICE_BYTES);
+
+    play(history, &pending, entries_most);
+    records_check(history);
+    backup_check_all(history);
+    counts->histories++;
+
+    for (size_t i = 0; i < HISTORY_BATCH_COMMANDS; i++) {
+        buffer_close(&pending.commands[i]);
+    }
+    buffer_close(&pending.internal_commands[0]);
+    buffer_close(&pending.internal_commands[1]);
+    for (size_t i = 2; i <= history->index; i++) {
+        buffer_close(&history->batches[i]);
+    }
+    (void)fclose(history->entries);
+    audit_replay_close(&history->replay);
+    free(history->batches);
+    free(history);
+}

@@ -1,0 +1,95 @@
+/* One generated history: a log of commands by all kinds of members, and the state that it leads to.
+ * docs/HACKING.md, "The generator of histories", says how to run it.
+ *
+ * history.c plays the leader: it stamps batches, closes polls and runs timers. commands.c chooses
+ * commands and authors, and draft.h writes their bodies. At the end records.c reads the whole
+ * state, and backup.c verifies the export and restores the backup.
+ *
+ * Each history has a process of its own. So a fault ends the process with a message, and so does a
+ * failed assertion of the product.
+ */
+#ifndef TESTS_GENERATOR_HISTORY_H
+#define TESTS_GENERATOR_HISTORY_H
+
+#include <stdio.h>
+
+#include "audit/replay.h"
+#include "audit/value.h"
+#include "generator/counts.h"
+#include "generator/names.h"
+#include "generator/people.h"
+#include "governance/model.h"
+#include "sim/sim_random.h"
+
+#define HISTORY_BATCH_COMMANDS 24u
+#define HISTORY_PATH_BYTES     512u
+#define HISTORY_NODES          3u
+
+struct history_options {
+    uint64_t seed;
+    uint32_t commands;
+    bool verbose;          /* print each command with its result */
+    const char *directory; /* an empty one for the export, the backup and the restored cluster */
+};
+
+struct history {
+    struct history_options options;
+    struct sim_random random;
+    struct counts *counts;
+    uint32_t played_edges[COUNTS_FIELDS];       /* by field, in this history alone */
+    uint32_t weights[COUNTS_NAMES];             /* how often each kind of command is chosen */
+    bool refusals[COUNTS_NAMES][REFUSAL_COUNT]; /* the reasons that each kind has met */
+    uint64_t serial;                            /* makes ids, addresses and nonces unique */
+    struct people people;
+    struct names names;
+
+    struct audit_replay replay; /* has the state */
+    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    uint64_t index;           /* of the last entry */
+    uint64_t now_ms;          /* log time of the batch that is being made */
+    struct model_times times; /* after the last entry */
+    uint32_t version;         /* the state machine version in force */
+    uint32_t version_most;    /* the latest one to which the leader allows an upgrade */
+    struct buffer *batches;   /* owned; by log index */
+    uint64_t command_total;
+    FILE *entries; /* the lines of the export that have the entries */
+
+    struct kv_transaction *reading; /* queries use it if it is not NULL */
+    struct world *restored;         /* queries go to its node if it is not NULL */
+};
+
+/* Plays a history, checks it, and adds to `counts`. Returns only if there was no fault. */
+void history_play(const struct history_options *options, struct counts *counts);
+
+/* How a command was decided. Versions before 4 give no reason. */
+struct outcome {
+    enum conclave_code code;
+    enum refusal_reason reason;
+};
+
+/* Applies a batch in a transaction that the caller aborts. Returns the outcome of its last command.
+ */
+struct outcome history_try(const struct history *history, struct kv_transaction *transaction,
+                           uint64_t index, const struct batch_parts *parts);
+
+/* Prints the seed, the entry and the text, and ends the process with status 1. */
+_Noreturn void history_fail(const struct history *history, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Does the same unless `code` is OK. `what` is the action that failed. */
+void history_expect(const struct history *history, enum conclave_code code, const char *what);
+
+/* Prints a packed value as JSON after `label`. */
+void history_show(const char *label, struct slice packed);
+
+static inline bool chance(struct sim_random *random, unsigned percent)
+{
+    return sim_random_below(random, 100) < percent;
+}
+
+static inline bool same(const char *a, const char *b)
+{
+    return strcmp(a, b) == 0;
+}
+
+#endif

@@ -1,0 +1,195 @@
+/* See loaders.h. governance/state/keys.h has the parts of the keys. */
+#include "generator/loaders.h"
+
+#include "governance/cluster/signers.h"
+#include "governance/meeting/meeting.h"
+#include "governance/member/member.h"
+#include "governance/member/member_table.h"
+#include "governance/poll/roll_change.h"
+#include "governance/state/labels.h"
+#include "governance/state/replies.h"
+#include "governance/task/task_record.h"
+#include "governance/track/track_store.h"
+
+struct record {
+    struct kv_transaction *transaction;
+    struct slice rest; /* the key without its key space */
+    struct slice value;
+};
+
+static enum conclave_code expect(bool valid)
+{
+    return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code load_batch(const struct record *record)
+{
+    enum conclave_code codes[LIMIT_BATCH_COMMANDS];
+    uint32_t count;
+    return model_codes(record->transaction, load_be64(record->rest.data), codes,
+                       LIMIT_BATCH_COMMANDS, &count);
+}
+
+static enum conclave_code load_reply(const struct record *record)
+{
+    struct stored_reply reply;
+    return reply_load(record->transaction, slice_of(record->rest.data, ENVELOPE_NONCE_BYTES),
+                      load_be32(record->rest.data + ENVELOPE_NONCE_BYTES), &reply);
+}
+
+static enum conclave_code load_signers(const struct record *record)
+{
+    struct signer_set set;
+    uint64_t number = load_be64(record->rest.data);
+    return number == 0 ? signers_load(record->transaction, &set)
+                       : signers_load_number(record->transaction, number, &set);
+}
+
+static enum conclave_code load_member_key(const struct record *record)
+{
+    struct key key;
+    struct member member;
+    uint32_t number;
+    key_of_id(&key, KEY_MEMBER_KEY, record->rest);
+    enum conclave_code code = store_get_u32(record->transaction, &key, &number);
+    return code == CONCLAVE_OK ? member_load(record->transaction, number, &member) : code;
+}
+
+static enum conclave_code load_class_set_hash(const struct record *record)
+{
+    struct key key;
+    struct labels labels;
+    uint32_t number;
+    key_of_id(&key, KEY_CLASS_SET_HASH, record->rest);
+    enum conclave_code code = store_get_u32(record->transaction, &key, &number);
+    return code == CONCLAVE_OK ? class_set_load(record->transaction, number, &labels) : code;
+}
+
+static enum conclave_code load_class_set(const struct record *record)
+{
+    struct labels labels;
+    return class_set_load(record->transaction, load_be32(record->rest.data), &labels);
+}
+
+static enum conclave_code load_member_table(const struct record *record)
+{
+    struct member_rows rows;
+    return member_table_read(record->transaction, load_be32(record->rest.data), &rows);
+}
+
+static enum conclave_code load_roll_change(const struct record *record)
+{
+    struct roll_change change;
+    uint32_t sequence = 0;
+    enum conclave_code code;
+    do {
+        code =
+            roll_change_next(record->transaction, load_be32(record->rest.data), &sequence, &change);
+    } while (code == CONCLAVE_OK);
+    return code == CONCLAVE_NOT_FOUND ? expect(sequence > 0) : code;
+}
+
+/* Only a poll with the same electorate can decode this record. It has a version, 28 bytes, and a
+ * number for each class and domain. */
+static enum conclave_code load_shared_roll(const struct record *record)
+{
+    return expect(record->value.size >= 29 && (record->value.size - 29) % 8 == 0);
+}
+
+static enum conclave_code load_open_roll(const struct record *record)
+{
+    return expect(record->value.size == sizeof(uint32_t) && load_be32(record->value.data) > 0);
+}
+
+static enum conclave_code load_due(const struct record *record)
+{
+    struct key key;
+    uint32_t number;
+    key_of_id(&key, KEY_POLL_ID, record->value);
+    enum conclave_code code = store_get_u32(record->transaction, &key, &number);
+    return code == CONCLAVE_OK ? expect(number == load_be32(record->rest.data + 8)) : code;
+}
+
+/* Queries read the tasks and their changes. This leaves the number of the latest task. */
+static enum conclave_code load_task_number(const struct record *record)
+{
+    uint32_t number;
+    return record->rest.size == 0 ? task_next_number(record->transaction, &number)
+                                  : CONCLAVE_NOT_SUPPORTED;
+}
+
+static enum conclave_code load_task_subject(const struct record *record)
+{
+    struct task_subject subject;
+    return task_subject_load(record->transaction, record->rest, &subject);
+}
+
+static enum conclave_code load_task_due(const struct record *record)
+{
+    struct task_subject subject;
+    enum conclave_code code = task_subject_load(record->transaction, record->value, &subject);
+    return code == CONCLAVE_OK ? expect(subject.due_ms == load_be64(record->rest.data)) : code;
+}
+
+static enum conclave_code load_track_category(const struct record *record)
+{
+    struct track_version track;
+    return track_load(record->transaction, record->value, 0, NULL, &track);
+}
+
+static enum conclave_code load_meetings(const struct record *record)
+{
+    uint32_t count;
+    return meeting_count_coming(record->transaction, 0, &count);
+}
+
+static enum conclave_code load_comment_waiting(const struct record *record)
+{
+    return expect(record->value.size == sizeof(uint32_t));
+}
+
+static enum conclave_code load_share(const struct record *record)
+{
+    struct key key;
+    uint32_t count;
+    key_of_id(&key, KEY_SHARE, record->rest);
+    return store_get_u32(record->transaction, &key, &count);
+}
+
+static enum conclave_code load_share_item(const struct record *record)
+{
+    struct slice share;
+    enum conclave_code code = expect(record->value.size > 0 && record->value.data[0] == KEY_SHARE);
+    return code == CONCLAVE_OK ? kv_get(record->transaction, record->value, &share) : code;
+}
+
+enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
+{
+    static enum conclave_code (*const loaders[UINT8_MAX + 1])(const struct record *) = {
+        [KEY_BATCH] = load_batch,
+        [KEY_REPLY] = load_reply,
+        [KEY_SIGNERS] = load_signers,
+        [KEY_MEMBER_KEY] = load_member_key,
+        [KEY_CLASS_SET_HASH] = load_class_set_hash,
+        [KEY_CLASS_SET] = load_class_set,
+        [KEY_MEMBER_TABLE] = load_member_table,
+        [KEY_ROLL_CHANGE] = load_roll_change,
+        [KEY_ROLL_SHARED] = load_shared_roll,
+        [KEY_ROLL_OPEN] = load_open_roll,
+        [KEY_DUE] = load_due,
+        [KEY_TASK] = load_task_number,
+        [KEY_TASK_SUBJECT] = load_task_subject,
+        [KEY_TASK_DUE] = load_task_due,
+        [KEY_TRACK_CATEGORY] = load_track_category,
+        [KEY_MEETING_COMING] = load_meetings,
+        [KEY_COMMENT_WAITING] = load_comment_waiting,
+        [KEY_SHARE] = load_share,
+        [KEY_SHARE_ITEM] = load_share_item,
+    };
+    struct record record = {transaction, slice_of(key.data + 1, key.size - 1), {0}};
+    enum conclave_code code = kv_get(transaction, key, &record.value);
+    if (code != CONCLAVE_OK || was_read || record.value.size == 0) {
+        return code;
+    }
+    return loaders[key.data[0]] == NULL ? CONCLAVE_NOT_SUPPORTED : loaders[key.data[0]](&record);
+}

@@ -1,0 +1,87 @@
+/* See people.h. */
+#include "generator/people.h"
+
+#include "generator/history.h"
+
+void people_found(struct history *history, const struct auth_key *key)
+{
+    history->people.keys[history->people.key_count++] = *key;
+    people_use_keys(&history->people, 1);
+    people_refresh(history, slice_of_text("chair"));
+}
+
+const struct auth_key *people_new_key(struct history *history, uint32_t number)
+{
+    struct people *people = &history->people;
+    uint32_t place = people->used_key_count + number;
+    place = place < PEOPLE_KEYS ? place : PEOPLE_KEYS - 1;
+    while (people->key_count <= place) {
+        uint8_t seed[32] = {0};
+        memcpy(seed, &people->key_count, sizeof people->key_count);
+        auth_key_from_seed(&people->keys[people->key_count++], seed);
+    }
+    return &people->keys[place];
+}
+
+void people_use_keys(struct people *people, uint32_t count)
+{
+    people->used_key_count += count;
+}
+
+static const struct auth_key *secret_of(const struct history *history, const uint8_t *public_key)
+{
+    for (uint32_t i = 0; i < history->people.key_count; i++) {
+        if (memcmp(history->people.keys[i].public_key, public_key, AUTH_PUBLIC_KEY_BYTES) == 0) {
+            return &history->people.keys[i];
+        }
+    }
+    history_fail(history, "a member has a key that no command gave to anybody");
+}
+
+uint32_t people_place(const struct people *people, struct slice id)
+{
+    uint32_t place = 0;
+    while (place < people->count && !slice_is_text(id, people->all[place].id)) {
+        place++;
+    }
+    return place;
+}
+
+void people_refresh(struct history *history, struct slice id)
+{
+    struct people *people = &history->people;
+    struct kv_transaction *transaction;
+    struct model_author author;
+    uint32_t place = people_place(people, id);
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    enum conclave_code code = model_author(transaction, id, &author);
+    kv_abort(transaction);
+    if (code == CONCLAVE_UNKNOWN_AUTHOR || place == PEOPLE_MOST) {
+        return;
+    }
+    history_expect(history, code, "reading a member");
+    struct person *person = &people->all[place];
+    people->count += place == people->count;
+    ASSERT(value_copy_id(person->id, id));
+    person->roles = author.roles;
+    person->keys[0] = secret_of(history, author.public_key);
+    person->key_count = 1 + author.more_key_count;
+    for (unsigned i = 0; i < author.more_key_count; i++) {
+        person->keys[1 + i] = secret_of(history, author.more_keys[i]);
+    }
+    person->ended_key = author.old_key_count == 0 ? NULL : secret_of(history, author.old_keys[0]);
+    names_add(&history->names, "member", id, place);
+}
+
+const struct person *people_pick(const struct people *people, role_set roles,
+                                 struct sim_random *random)
+{
+    uint64_t first = sim_random_below(random, people->count);
+    for (uint32_t i = 0; i < people->count; i++) {
+        const struct person *person = &people->all[(first + i) % people->count];
+        if ((person->roles & roles) != 0) {
+            return person;
+        }
+    }
+    return &people->all[first];
+}

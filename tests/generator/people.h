@@ -1,0 +1,48 @@
+/* The members of a history, with their secret keys. */
+#ifndef TESTS_GENERATOR_PEOPLE_H
+#define TESTS_GENERATOR_PEOPLE_H
+
+#include <conclave/limits.h>
+
+#include "auth/auth.h"
+#include "auth/roles.h"
+#include "sim/sim_random.h"
+
+#define PEOPLE_MOST 512u
+#define PEOPLE_KEYS 2048u
+
+struct history;
+
+struct person {
+    char id[LIMIT_ID_BYTES + 1];
+    role_set roles;
+    uint32_t key_count;
+    const struct auth_key *keys[LIMIT_KEYS_IN_FORCE]; /* in force, or ended by the revocation */
+    const struct auth_key *ended_key;                 /* the latest one that ended, or NULL */
+};
+
+struct people {
+    uint32_t count, key_count, used_key_count;
+    struct person all[PEOPLE_MOST];
+    struct auth_key keys[PEOPLE_KEYS];
+};
+
+/* Adds the chair of genesis. */
+void people_found(struct history *history, const struct auth_key *key);
+
+/* Returns one of the keys that no command has had, as long as there are any. people_use_keys takes
+ * the first `count` of them away. */
+const struct auth_key *people_new_key(struct history *history, uint32_t number);
+void people_use_keys(struct people *people, uint32_t count);
+
+/* Reads the roles and keys of a member from the state, if there is such a member. */
+void people_refresh(struct history *history, struct slice id);
+
+/* Returns the place of a member, or people->count. */
+uint32_t people_place(const struct people *people, struct slice id);
+
+/* Returns a member with one of the roles, or any member if nobody has one. */
+const struct person *people_pick(const struct people *people, role_set roles,
+                                 struct sim_random *random);
+
+#endif
