@@ -35,7 +35,7 @@ struct sim_answered {
 };
 
 /* Sends a query with one parameter, which the node must be able to answer. If it returns true, call
- * sim_query_close. Otherwise the node's state is damaged, or the run is broken. */
+ * sim_query_close. Otherwise the node's disk is damaged, or the run is broken. */
 bool sim_query_open(struct sim *sim, unsigned node, const char *method, const char *name,
                     const char *value, struct sim_answered *answer) MUST_USE;
 void sim_query_close(struct sim_answered *answer);
