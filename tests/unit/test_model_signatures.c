@@ -6,12 +6,25 @@
 
 #include <cmocka.h>
 
+#include <sodium.h>
+#include <stdio.h>
+
 #include "auth/statement.h"
 #include "unit/support/model_fixture.h"
 
 #define BALLOT "{'poll': 'none', 'answers': [{'q': 'q', 'a': 'yes'}]}"
 
 static struct model_fixture fixture;
+
+static unsigned verifications;
+
+/* Replaces the function of libsodium by one that also counts its calls. */
+int crypto_sign_verify_detached(const unsigned char *sig, const unsigned char *m,
+                                unsigned long long mlen, const unsigned char *pk)
+{
+    verifications++;
+    return crypto_sign_ed25519_verify_detached(sig, m, mlen, pk);
+}
 
 static void admit_ann(void)
 {
@@ -123,6 +136,43 @@ static void the_oldest_key_is_no_forgery(void **state)
     EXPECT_CODES("key_revoked", "ok", "key_revoked", "bad_signature");
 }
 
+static void add_second_key(const char *seed_text)
+{
+    struct auth_key key;
+    uint8_t seed[32] = {0};
+    struct buffer text;
+    memcpy(seed, seed_text, strlen(seed_text));
+    auth_key_from_seed(&key, seed);
+    buffer_init(&text, 256);
+    statement_new_key(&text, fixture.cluster, slice_of_text("ann"), key.public_key);
+    model_sign_with(&fixture, "ann", "ann-0");
+    model_ok(&fixture, "ann", "member.add-key", "{'key': '%s', 'proof': '%s'}",
+             model_real_key(seed_text), model_signature(seed_text, buffer_slice(&text)));
+    buffer_close(&text);
+}
+
+/* Honest nodes let in the commands that arrive together with the end of their key. If each of them
+ * cost a check for every key that the author ever had, one member could stall all nodes. */
+static void the_key_that_ended_last_is_tried_first(void **state)
+{
+    (void)state;
+    admit_ann();
+    add_second_key("ann-1");
+    for (unsigned i = 1; i < LIMIT_KEYS_EVER - 1; i++) {
+        char seeds[2][16];
+        (void)snprintf(seeds[0], sizeof seeds[0], "ann-%u", i);
+        (void)snprintf(seeds[1], sizeof seeds[1], "ann-%u", i + 1);
+        add_rotation(seeds[0], seeds[1]);
+        EXPECT_CODES("ok");
+    }
+    model_sign_with(&fixture, "ann", "ann-0");
+    model_ok(&fixture, "ann", "member.remove-key", "{'key': '%s'}", model_real_key("ann-0"));
+    add_proposal("ann-0", 1);
+    verifications = 0;
+    EXPECT_CODES("key_revoked");
+    assert_in_range(verifications, 2, LIMIT_KEYS_IN_FORCE);
+}
+
 static void only_ballots_can_be_left_to_their_receiver(void **state)
 {
     (void)state;
@@ -168,6 +218,7 @@ int main(void)
         MODEL_TEST(a_forgery_uses_no_nonce_and_gets_no_stored_reply, &fixture, 5),
         MODEL_TEST(keys_count_from_their_place_in_the_batch, &fixture, 5),
         MODEL_TEST(the_oldest_key_is_no_forgery, &fixture, 5),
+        MODEL_TEST(the_key_that_ended_last_is_tried_first, &fixture, 5),
         MODEL_TEST(only_ballots_can_be_left_to_their_receiver, &fixture, 5),
         MODEL_TEST(the_rule_begins_with_the_upgrade, &fixture, 4),
     };

@@ -20,7 +20,46 @@ static enum conclave_code load(struct kv_transaction *transaction, uint32_t numb
                                : code;
 }
 
-/* Tries the keys in force, then the keys that have ended, the newest first. */
+struct ended_key {
+    uint8_t public_key[MEMBER_KEY_BYTES];
+    uint64_t until_index;
+};
+
+struct ended_keys {
+    struct ended_key items[LIMIT_KEYS_EVER];
+    uint32_t count;
+};
+
+/* Loads the keys that have ended, the latest end first. */
+static enum conclave_code load_ended(struct kv_transaction *transaction,
+                                     const struct member *member, struct ended_keys *keys)
+{
+    keys->count = 0;
+    if (member->keys > LIMIT_KEYS_EVER) {
+        return CONCLAVE_CORRUPT;
+    }
+    for (uint32_t number = member->keys; number > 0; number--) {
+        struct member_old_key old;
+        enum conclave_code code = member_old_key_load(transaction, member->number, number, &old);
+        if (code == CONCLAVE_NOT_FOUND) {
+            continue; /* this key is in force */
+        }
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        uint32_t place = keys->count++;
+        for (; place > 0 && keys->items[place - 1].until_index < old.until_index; place--) {
+            keys->items[place] = keys->items[place - 1];
+        }
+        keys->items[place].until_index = old.until_index;
+        memcpy(keys->items[place].public_key, old.public_key, MEMBER_KEY_BYTES);
+    }
+    return CONCLAVE_OK;
+}
+
+/* Tries the keys in force, then the keys that have ended. An honest node accepts a key only if it
+ * has not seen its end yet. So the latest ends come first, or a member with many keys could stall
+ * all nodes. */
 static enum conclave_code find_signer(struct kv_transaction *transaction,
                                       const struct signatory *author,
                                       const struct envelope *envelope, enum model_signer *signer)
@@ -29,21 +68,16 @@ static enum conclave_code find_signer(struct kv_transaction *transaction,
         *signer = MODEL_SIGNER_IN_FORCE;
         return CONCLAVE_OK;
     }
-    for (uint32_t number = author->member.keys; number > 0; number--) {
-        struct member_old_key old;
-        enum conclave_code code =
-            member_old_key_load(transaction, author->member.number, number, &old);
-        if (code == CONCLAVE_NOT_FOUND) {
-            continue; /* this key is in force */
-        }
-        if (code != CONCLAVE_OK ||
-            auth_verify(old.public_key, envelope->bytes, envelope->signature.data)) {
+    struct ended_keys ended;
+    enum conclave_code code = load_ended(transaction, &author->member, &ended);
+    *signer = MODEL_SIGNER_NONE;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < ended.count; i++) {
+        if (auth_verify(ended.items[i].public_key, envelope->bytes, envelope->signature.data)) {
             *signer = MODEL_SIGNER_ENDED;
-            return code;
+            break;
         }
     }
-    *signer = MODEL_SIGNER_NONE;
-    return CONCLAVE_OK;
+    return code;
 }
 
 enum conclave_code model_signer(struct kv_transaction *transaction, const struct envelope *envelope,
