@@ -193,6 +193,29 @@ static void followers_name_and_replace_a_leader_that_proposes_a_forgery(void **s
     expect_reply(admit(follower, &world->chair, &ann), "ok");
 }
 
+/* Every member can get the code of a forgery into the log, by a wrong proof for a new key. */
+static void only_a_forgery_explains_another_root(void **state)
+{
+    (void)state;
+    static const uint8_t proof[AUTH_SIGNATURE_BYTES];
+    struct replica *replica = world->nodes[leader].replica;
+    struct buffer body;
+    buffer_init(&body, 256);
+    codec_write_map(&body, 2);
+    codec_write_text(&body, "key");
+    codec_write_bytes(&body, slice_of(ann.key.public_key, AUTH_PUBLIC_KEY_BYTES));
+    codec_write_text(&body, "proof");
+    codec_write_bytes(&body, slice_of(proof, sizeof proof));
+    actor_command(&world->chair, &command, world->cluster_id, not_after_ms(), "member.add-key",
+                  buffer_slice(&body));
+    buffer_close(&body);
+    expect_reply(submit(leader, &world->chair), "bad_signature");
+    assert_true(replica->checkpoints.final.size < replica->tree.size);
+    assert_false(blame_explains_root(replica, follower));
+    expect_reply(admit(leader, &forger, &ann), "bad_signature");
+    assert_true(blame_explains_root(replica, follower));
+}
+
 /* Restarts a node with an empty state, and returns the number of its checks. */
 static uint64_t rebuild(unsigned node)
 {
@@ -263,6 +286,7 @@ int main(void)
         TEST(a_leader_that_lags_blames_nobody, 5),
         TEST(a_ballot_behind_a_change_of_the_setting_is_checked, 5),
         TEST(followers_name_and_replace_a_leader_that_proposes_a_forgery, 5),
+        TEST(only_a_forgery_explains_another_root, 5),
         TEST(a_rebuild_checks_only_forgeries_again, 5),
         TEST(a_forgery_that_was_not_saved_is_checked_again, 5),
         cmocka_unit_test(no_forgery_is_forgotten_if_there_are_many),

@@ -108,7 +108,8 @@ bool blame_ignores(const struct replica *replica, uint64_t node_id)
 }
 
 /* Searches the entries that no final checkpoint covers for a command with a bad signature. It reads
- * the state, because the node may have restarted since it applied them. */
+ * the state, because the node may have restarted since it applied them. The code alone is not
+ * enough, because a wrong proof for a new key has it too. */
 static enum conclave_code find_uncovered(const struct replica *replica,
                                          struct kv_transaction *transaction, bool *found)
 {
@@ -117,6 +118,7 @@ static enum conclave_code find_uncovered(const struct replica *replica,
     uint64_t leaves = replica->checkpoints.final.size; /* and one for each searched command */
     for (unsigned i = 0; i < SEARCHED_ENTRIES && index > 0 && leaves < replica->tree.size; i++) {
         uint32_t count;
+        bool suspect = checked_suspects(&replica->signatures.checked, index);
         enum conclave_code rv =
             model_codes(transaction, index--, codes, LIMIT_BATCH_COMMANDS, &count);
         if (rv == CONCLAVE_NOT_FOUND) {
@@ -125,7 +127,7 @@ static enum conclave_code find_uncovered(const struct replica *replica,
         if (rv != CONCLAVE_OK) {
             return rv;
         }
-        for (uint32_t position = 0; position < count; position++) {
+        for (uint32_t position = 0; suspect && position < count; position++) {
             *found = *found || codes[position] == CONCLAVE_BAD_SIGNATURE;
         }
         leaves += count;

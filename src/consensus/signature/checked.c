@@ -51,9 +51,14 @@ void checked_except(struct signature_checked *checked, uint64_t first_index, uin
     saved->except[saved->except_count++] = (struct replica_range){first_index, last_index};
 }
 
+bool checked_suspects(const struct signature_checked *checked, uint64_t index)
+{
+    return is_excepted(&checked->saved, index, index);
+}
+
 bool checked_covers(const struct signature_checked *checked, uint64_t index)
 {
-    return index <= checked->saved.index && !is_excepted(&checked->saved, index, index);
+    return index <= checked->saved.index && !checked_suspects(checked, index);
 }
 
 void checked_open(struct replica *replica)
