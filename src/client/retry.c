@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "base/clock.h"
+#include "codec/reply.h"
 #include "codec/writer.h"
 
 /* The timeout of one try. In the first round it is TRY_FIRST_MS at most, because a node may hang
@@ -270,6 +271,30 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
     return code;
 }
 
+/* Fails with an unknown outcome, because a refusal says nothing about an earlier try. */
+static enum conclave_code fail_unsettled(struct conclave_client *client,
+                                         const struct client_endpoint *endpoint,
+                                         const char *refusal)
+{
+    char message[REFUSAL_SENTENCE_BYTES + 80];
+    snprintf(message, sizeof message,
+             "the command was sent without an answer; sent again, a node answered: %s", refusal);
+    return client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, endpoint->address.text, message);
+}
+
+static enum conclave_code fail_provisional(struct conclave_client *client,
+                                           const struct client_endpoint *endpoint,
+                                           struct slice reply)
+{
+    char sentence[REFUSAL_SENTENCE_BYTES] = "a reply that cannot be read";
+    struct codec_tree tree;
+    if (codec_parse(&tree, reply) == CONCLAVE_OK) {
+        reply_sentence(&tree.root, sentence);
+        codec_tree_close(&tree);
+    }
+    return fail_unsettled(client, endpoint, sentence);
+}
+
 static enum conclave_code final_answer(struct conclave_client *client,
                                        const struct client_call *call, const struct seen *seen,
                                        const struct client_endpoint *endpoint,
@@ -280,11 +305,7 @@ static enum conclave_code final_answer(struct conclave_client *client,
         !depends_on_bytes_only(outcome->code)) {
         /* An earlier try may have been decided. The refusal may be a consequence of that
          * decision. */
-        char message[sizeof outcome->message + 80];
-        snprintf(message, sizeof message,
-                 "the command was sent without an answer; sent again, a node answered: %s",
-                 outcome->message);
-        return client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, endpoint->address.text, message);
+        return fail_unsettled(client, endpoint, outcome->message);
     }
     return client_fail(client, outcome->code, endpoint->address.text, outcome->message);
 }
@@ -351,6 +372,9 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         if (judge(client, call, &outcome, &seen)) {
             if (outcome.code != CONCLAVE_OK) {
                 return final_answer(client, call, &seen, endpoint, &outcome);
+            }
+            if (call->command && seen.taken && reply_is_provisional(outcome.result)) {
+                return fail_provisional(client, endpoint, outcome.result);
             }
             *result = outcome.result;
             client->round_trip_ms = outcome.round_trip_ms;

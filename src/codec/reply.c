@@ -90,6 +90,25 @@ void reply_sentence(const msgpack_object *reply, char text[REFUSAL_SENTENCE_BYTE
     write_sentence(&head, text);
 }
 
+bool reply_is_provisional(struct slice reply)
+{
+    static const struct codec_field field = {"index", CODEC_U64, true, 0, 0, 0};
+    struct codec_tree tree;
+    struct codec_error error;
+    uint64_t index = 0;
+    enum conclave_code code = find_code(reply);
+    if (code == CONCLAVE_OK || code == CONCLAVE_EXPIRED || code == CONCLAVE_NONCE_REUSED) {
+        return false;
+    }
+    enum conclave_code rv = codec_parse(&tree, reply);
+    if (rv != CONCLAVE_OK) {
+        return true; /* a reply that cannot be read settles nothing */
+    }
+    rv = codec_decode_map(&tree.root, &field, 1, false, &index, &error);
+    codec_tree_close(&tree);
+    return rv == CONCLAVE_OK && index == 0;
+}
+
 /* Appends a refusal, with its sentence if it has none. */
 static void write_refusal(struct buffer *answer, struct slice reply)
 {

@@ -41,6 +41,10 @@ static const uint8_t expired[] = "\x81\xa4"
 static const uint8_t reused[] = "\x81\xa4"
                                 "code\xac"
                                 "nonce_reused";
+static const uint8_t unstored[] = "\x82\xa4"
+                                  "code\xac"
+                                  "unknown_poll\xa5"
+                                  "index\x00";
 static const uint8_t absent[] = "\x81\xa5"
                                 "state\xa6"
                                 "absent";
@@ -285,6 +289,19 @@ static void an_unknown_outcome_is_settled_by_the_same_bytes(void **state)
     assert_true(again.is_accepted && again.is_repeated);
     assert_int_equal(again.submit_count, 1);
     assert_string_equal(again.submits[0], first.submits[0]);
+}
+
+/* Such a refusal uses up no nonce, so the first attempt could still take effect. */
+static void a_refusal_that_is_not_stored_leads_to_a_withdrawal(void **state)
+{
+    (void)state;
+    struct done first, again;
+    is_in_force = true;
+    CALL(&first, "yes", HELLO, NO_OUTCOME);
+    CALL(&again, "yes", HELLO, ANSWER(unstored), ANSWER(reused), ANSWER(committed));
+    assert_int_equal(again.submit_count, 2);
+    expect_withdrawal(again.submits[1], first.submits[0]);
+    assert_true(again.is_accepted && again.is_repeated); /* the first attempt was faster */
 }
 
 static void another_command_withdraws_the_last_one(void **state)
@@ -548,6 +565,7 @@ int main(void)
         cmocka_unit_test_setup(a_repeated_call_sends_nothing, forget),
         cmocka_unit_test_setup(only_the_last_command_is_repeated, forget),
         cmocka_unit_test_setup(an_unknown_outcome_is_settled_by_the_same_bytes, forget),
+        cmocka_unit_test_setup(a_refusal_that_is_not_stored_leads_to_a_withdrawal, forget),
         cmocka_unit_test_setup(another_command_withdraws_the_last_one, forget),
         cmocka_unit_test_setup(a_newer_command_is_not_replaced_by_sending_again, forget),
         cmocka_unit_test_setup(a_refused_command_leaves_the_last_one, forget),

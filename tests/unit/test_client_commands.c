@@ -242,6 +242,32 @@ static void refusals_carry_the_reply(void **state)
     fake_node_stop(node);
 }
 
+/* A refusal with the index 0 uses up no nonce, so a node that got an earlier try can still have the
+ * command accepted when the author's status has changed. */
+static void an_unstored_refusal_does_not_settle_an_earlier_try(void **state)
+{
+    (void)state;
+    /* {"code": "not_chair", "index": 0} */
+    static const uint8_t unstored[] = {0x82, 0xa4, 'c', 'o', 'd', 'e', 0xa9, 'n',
+                                       'o',  't',  '_', 'c', 'h', 'a', 'i',  'r',
+                                       0xa5, 'i',  'n', 'd', 'e', 'x', 0};
+    static const struct fake_script script[] = {{.step = FAKE_HELLO},
+                                                {.step = FAKE_HANG_UP},
+                                                {.step = FAKE_ANSWER, .result = PACKED(unstored)}};
+    struct fake_node *node = fake_node_start(SCRIPT(script));
+    struct conclave_client *client = client_of_one(node, ENOUGH_MS);
+    uint8_t nonce[16];
+    struct conclave_bytes reply;
+    assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_UNKNOWN_OUTCOME);
+    assert_int_equal(reply.size, 0);
+    assert_non_null(
+        strstr(conclave_last_failure(client)->message, conclave_code_text(CONCLAVE_NOT_CHAIR)));
+    assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_NOT_CHAIR);
+    assert_bytes(reply, unstored, sizeof unstored);
+    conclave_close(client);
+    fake_node_stop(node);
+}
+
 static void commands_have_a_limit(void **state)
 {
     (void)state;
@@ -275,6 +301,7 @@ int main(void)
         cmocka_unit_test(unknown_outcomes_are_reported),
         cmocka_unit_test(commands_that_were_never_sent_have_a_known_outcome),
         cmocka_unit_test(refusals_carry_the_reply),
+        cmocka_unit_test(an_unstored_refusal_does_not_settle_an_earlier_try),
         cmocka_unit_test(commands_have_a_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

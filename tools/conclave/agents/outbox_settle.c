@@ -5,6 +5,7 @@
 
 #include "auth/auth.h"
 #include "codec/envelope.h"
+#include "codec/reply.h"
 #include "codec/writer.h"
 #include "json/convert.h"
 
@@ -80,8 +81,12 @@ enum outbox_settled outbox_settle(struct agent *agent, struct outbox_entry *entr
         entry->reply = convert_packed_to_json(slice_of(reply.data, reply.size));
         return OUTBOX_ACCEPTED;
     }
-    /* A reply with a refusal is final, with one exception: `expired` can hide an earlier reply,
-     * because the cluster checks the expiry before it looks for that. */
+    if (reply.size > 0 && reply_is_provisional(slice_of(reply.data, reply.size))) {
+        return outbox_withdraw(agent, entry, result) ? ask_reply(agent, entry, code, result)
+                                                     : OUTBOX_UNKNOWN;
+    }
+    /* Any other reply with a refusal is final, with one exception: `expired` can hide an earlier
+     * reply, because the cluster checks the expiry before it looks for that. */
     if (reply.size > 0 && code != CONCLAVE_EXPIRED) {
         return OUTBOX_NOTHING;
     }
