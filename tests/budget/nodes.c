@@ -33,6 +33,7 @@ struct node {
     struct kv *kv;
     struct replica_host host;
     struct replica *replica;
+    struct auth_verification *verifications; /* that the replica waits for */
     const struct replica_write *write;
     struct random random;
     uint64_t random_state;
@@ -110,14 +111,25 @@ static void do_request(struct node *node, const void *argument)
 
 static void do_verified(struct node *node, const void *argument)
 {
-    (void)node;
     (void)argument;
     while (verifications != NULL) {
         struct auth_verification *verification = verifications;
         verifications = verification->next;
+        replica_note_signature(node->replica, verification);
         api_verified(api, verification);
     }
     api_run(api);
+}
+
+static void do_verified_ahead(struct node *node, const void *argument)
+{
+    (void)argument;
+    while (node->verifications != NULL) {
+        struct auth_verification *verification = node->verifications;
+        node->verifications = verification->next;
+        verification->valid = true; /* not counted, and slow under callgrind */
+        replica_verified(node->replica, verification);
+    }
 }
 
 /* --- The hosts --- */
@@ -203,6 +215,13 @@ static void api_hang_up(void *context, uint64_t connection_id)
     must(false, "the api hung up");
 }
 
+static void host_verify(void *context, struct auth_verification *verification)
+{
+    struct node *node = context;
+    verification->next = node->verifications;
+    node->verifications = verification;
+}
+
 static void api_verify(void *context, struct auth_verification *verification)
 {
     (void)context;
@@ -274,6 +293,12 @@ static bool write_one(void)
 
 static bool verify_all(void)
 {
+    for (unsigned id = 1; id <= NODES; id++) {
+        if (nodes[id].verifications != NULL) {
+            on_node(&nodes[id], do_verified_ahead, NULL);
+            return true;
+        }
+    }
     if (verifications == NULL) {
         return false;
     }
@@ -326,6 +351,7 @@ static void open_node(unsigned id, const char *directory, struct slice genesis)
                                        .readable = host_readable,
                                        .event = host_event,
                                        .members_changed = host_roles_changed,
+                                       .verify = host_verify,
                                        .failed = host_failed};
     (void)snprintf(path, sizeof path, "%s/state%u", directory, id);
     must(log_memory_open(&node->log) == CONCLAVE_OK, "no log");
