@@ -11,9 +11,11 @@ import { Cluster, binaryDirectory, run, until, visibleFiles } from './support/cl
 
 const forge = path.join(binaryDirectory, 'forge');
 
-// Starts a cluster in which ada and bob vote in a poll, saves both receipts, and stops all nodes.
-async function voted(t, closed) {
+// Starts a cluster in which ada and bob vote in a poll, saves both receipts, and stops all nodes. With `receiver`, honest programs
+// accept a ballot that was changed in their logs, so the tests need no programs that lie.
+async function voted(t, closed, ballotChecks = 'receiver') {
   const cluster = await Cluster.start(t, 3);
+  await cluster.json(['cluster', 'set', '--ballot-checks', ballotChecks]);
   const held = path.join(cluster.directory, 'receipts');
   const keys = { ada: await cluster.admit('ada'), bob: await cluster.admit('bob') };
   for (const poll of ['one', 'two']) await cluster.json(['poll', 'open', poll, '--title', poll, '--for', '1h', '--question', 'q,policy=simple-majority,title=Shall we?']);
@@ -38,7 +40,7 @@ async function rewrite(cluster, nodes, { index, position }, ...words) {
     const forged = await run(forge, [path.join(directory, 'log'), String(index), String(position), ...words]);
     assert.equal(forged.status, 0, forged.error);
     // The signing state has two copies.
-    for (const name of ['state', 'checkpoint', 'checkpoint.new']) fs.rmSync(path.join(directory, name), { recursive: true, force: true });
+    for (const name of ['state', 'checked', 'checkpoint', 'checkpoint.new']) fs.rmSync(path.join(directory, name), { recursive: true, force: true });
   }
 }
 
@@ -80,6 +82,15 @@ test('a ballot is changed in all logs', { timeout: 1_500_000 }, async (t) => {
   assert.deepEqual(tally.questions[0].no.map(Number), [2, 2], 'the lie is what all nodes say');
   caught(t, 'changed, the export', await verifyExport(world.cluster), /log \d+, command \d+: the signature of this ballot.cast is not by the key of its author "ada"/);
   caught(t, 'changed, the receipts', await audit(world), /ada/);
+});
+
+test('a ballot is changed in all logs, and every node checks ballots', { timeout: 1_500_000 }, async (t) => {
+  const world = await voted(t, true, 'every_node');
+  await rewrite(world.cluster, [1, 2, 3], world.places.ada, 'replace', 'yes', 'no');
+  await serve(world.cluster);
+  const tally = await world.cluster.json(['tally', 'one']);
+  assert.deepEqual(tally.questions[0].no.map(Number), [1, 1], 'the changed ballot is refused');
+  caught(t, 'refused, the receipts', await audit(world), /ada/);
 });
 
 test('a ballot is moved to another poll in all logs', { timeout: 1_500_000 }, async (t) => {

@@ -608,11 +608,6 @@ bool world_run_until(struct world *world, bool (*done)(struct world *world, void
     }
 }
 
-void world_run(struct world *world, uint64_t duration_ms)
-{
-    (void)world_run_until(world, NULL, NULL, duration_ms);
-}
-
 /* --- Clients --- */
 
 static uint64_t new_token(struct world *world, unsigned node)

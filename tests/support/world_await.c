@@ -50,3 +50,8 @@ const struct world_answer *world_await(struct world *world, uint64_t token)
     (void)world_run_until(world, is_answered, &token, WORLD_AWAIT_MS);
     return world_answer(world, token);
 }
+
+void world_run(struct world *world, uint64_t duration_ms)
+{
+    (void)world_run_until(world, NULL, NULL, duration_ms);
+}

@@ -3,6 +3,7 @@
  *
  * An entry counts only when a final checkpoint agrees with this node about it. So a node that has
  * accepted a forgery checks it again, and refuses it, when it is rebuilt with a correct program.
+ * An entry that was altered on disk since then changes the root, which the next checkpoint finds.
  */
 #ifndef CONSENSUS_SIGNATURE_CHECKED_H
 #define CONSENSUS_SIGNATURE_CHECKED_H
