@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/guard.h"
 #include "base/log_repeat.h"
 #include "base/memory.h"
 #include "base/tree_walk.h"
@@ -48,6 +49,7 @@ struct http {
     bool overview_known;
     uint64_t overview_ms;
     struct model_overview overview;
+    struct guard_failure overview_failure;
 
     /* Held while a request is answered, so that the stores, the replica and the api stay open. Also
      * guards the stores in `config`. Lock it before `lock`. */
@@ -78,6 +80,18 @@ static uint64_t now_ms_of(const struct http *http)
 
 /* --- Pages --- */
 
+struct overview_reading {
+    struct http *http;
+    struct kv_transaction *transaction;
+};
+
+static enum conclave_code run_overview(void *context)
+{
+    const struct overview_reading *reading = context;
+    struct http *http = reading->http;
+    return model_overview(reading->transaction, clock_wall_ms(http->config.clock), &http->overview);
+}
+
 /* Reads the overview from the state. Caches it for a short time, because many clients may poll. */
 static const struct model_overview *read_overview(struct http *http)
 {
@@ -85,11 +99,14 @@ static const struct model_overview *read_overview(struct http *http)
     if (http->overview_known && now_ms - http->overview_ms < HTTP_OVERVIEW_AGE_MS) {
         return &http->overview;
     }
-    struct kv_transaction *transaction;
-    enum conclave_code code = kv_begin(http->config.kv, false, &transaction);
+    struct overview_reading reading = {.http = http};
+    /* A failed assertion leaks memory, so it is not risked again. */
+    enum conclave_code code = http->overview_failure.file != NULL
+                                  ? CONCLAVE_INTERNAL
+                                  : kv_begin(http->config.kv, false, &reading.transaction);
     if (code == CONCLAVE_OK) {
-        code = model_overview(transaction, clock_wall_ms(http->config.clock), &http->overview);
-        kv_abort(transaction);
+        code = guard_run(run_overview, &reading, &http->overview_failure);
+        kv_abort(reading.transaction);
     }
     http->overview_known = code == CONCLAVE_OK;
     http->overview_ms = now_ms;

@@ -320,7 +320,7 @@ static void write_bugs(struct exposition *to, const struct replica_status *repli
 {
     gauge(to, "conclave_halted_entry", "The log entry that this node cannot apply; 0: none.",
           replica->halt.place.entry);
-    counter(to, "conclave_query_failures_total", "Queries that failed because of a bug.",
+    counter(to, "conclave_query_failures", "Queries that failed because of a bug.",
             replica->failed_queries);
 }
 

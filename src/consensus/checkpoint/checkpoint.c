@@ -92,21 +92,19 @@ static bool holds(struct replica *replica, const struct checkpoint_claim *claim,
     return same;
 }
 
-/* Compares the last signed root with the tree. If this node had signed an entry that was amended
- * afterwards, the root can never become final. It is replaced by zeros, so that only its size still
- * limits what the node signs. */
+/* Compares the last signed root with the tree. Withdraws it if it differs because an entry was
+ * amended. */
 static bool check_signed(struct replica *replica)
 {
-    static const struct merkle_hash zeros;
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct checkpoint_claim own;
     if (checkpoints->signed_excused && !compare(replica, &checkpoints->signed_last, &own) &&
         phase_allows(replica, PHASE_STEPS)) {
-        checkpoints->signed_last.root = zeros;
+        checkpoints->signed_last.root = (struct merkle_hash){{0}};
         checkpoint_keep(replica);
     }
     checkpoints->signed_excused = false;
-    return merkle_hash_equal(&checkpoints->signed_last.root, &zeros) ||
+    return checkpoint_is_withdrawn(&checkpoints->signed_last) ||
            holds(replica, &checkpoints->signed_last, "a checkpoint signed by this node");
 }
 

@@ -243,7 +243,9 @@ enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUS
     buffer_init(&checkpoints->final_note, CHECKPOINT_NOTE_BYTES_MAX);
     enum conclave_code rv = load_bytes(checkpoints, bytes);
     if (rv == CONCLAVE_OK) {
-        facts->signed_last = checkpoints->signed_last;
+        if (!checkpoint_is_withdrawn(&checkpoints->signed_last)) {
+            facts->signed_last = checkpoints->signed_last;
+        }
         facts->final = checkpoints->final;
         facts->diverged = checkpoints->diverged;
         facts->promise = checkpoints->promise;

@@ -28,6 +28,10 @@ enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUS
 /* Returns true if a final checkpoint has more leaves than this node's tree. */
 bool checkpoint_final_is_ahead(const struct replica *replica);
 
+/* Returns true for a signed root that was replaced by zeros, because it covered an entry that was
+ * amended afterwards. Such a root can never become final. Its size still limits what is signed. */
+bool checkpoint_is_withdrawn(const struct checkpoint_claim *claim);
+
 /* Promises not to apply the next entry unless this part is set aside. Returns true once the promise
  * is durable, so call it again. Always returns false if this node has signed a root that covers the
  * entry, or has promised something else. */

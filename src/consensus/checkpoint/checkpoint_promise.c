@@ -9,6 +9,12 @@ bool checkpoint_final_is_ahead(const struct replica *replica)
            checkpoints->offered.size > replica->tree.size;
 }
 
+bool checkpoint_is_withdrawn(const struct checkpoint_claim *claim)
+{
+    static const struct merkle_hash zeros;
+    return merkle_hash_equal(&claim->root, &zeros);
+}
+
 bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part part)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;

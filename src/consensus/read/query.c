@@ -286,7 +286,8 @@ struct answering {
     struct store_watch watch;
     struct command_reader reader;
     struct slice method;
-    const msgpack_object *params;
+    const msgpack_object *params; /* of a query */
+    struct slice command;         /* to be screened */
     struct buffer *answer;
     struct codec_error *error;
 };
@@ -349,23 +350,16 @@ static enum conclave_code report_bug(const struct answering *answering, enum con
     return CONCLAVE_INTERNAL;
 }
 
-/* --- Public functions --- */
-
-enum conclave_code replica_query(struct replica *replica, struct slice method,
-                                 const msgpack_object *params, struct buffer *answer,
-                                 struct codec_error *error)
+/* Calls `run` with a read transaction. Stops the replica only if the disk is damaged. */
+static enum conclave_code answer_guarded(struct answering *answering,
+                                         enum conclave_code (*run)(void *context))
 {
-    ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
+    struct replica *replica = answering->replica;
     struct halt *halt = &replica->halt;
-    error->text[0] = 0;
-    if (!slice_is_text(method, LOG_READ_METHOD) && !record_is_query(method) &&
-        !model_is_query(method)) {
-        return CONCLAVE_UNKNOWN_METHOD;
-    }
-    if (find_failed(halt, method)->count >= ASSERTIONS_MOST) {
-        codec_error_set(error,
-                        "this query has failed %u times because of a bug, and this node "
-                        "refuses it until it is restarted",
+    if (find_failed(halt, answering->method)->count >= ASSERTIONS_MOST) {
+        codec_error_set(answering->error,
+                        "this query has failed %u times because of a bug, and this node refuses it "
+                        "until it is restarted",
                         ASSERTIONS_MOST);
         halt->failed_query_count++;
         return CONCLAVE_INTERNAL;
@@ -375,28 +369,44 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    struct answering answering = {
-        .replica = replica, .method = method, .params = params, .answer = answer, .error = error};
-    size_t size_before = answer->size;
-    store_watch_open(&answering.watch, transaction);
-    command_reader_open(&answering.reader, replica);
+    size_t size_before = answering->answer->size;
+    store_watch_open(&answering->watch, transaction);
+    command_reader_open(&answering->reader, replica);
     halt->log_damaged = false;
     halt->assertion.file = NULL;
-    rv = guard_run(answer_query, &answering, &halt->assertion);
-    command_reader_close(&answering.reader);
+    rv = guard_run(run, answering, &halt->assertion);
+    command_reader_close(&answering->reader);
     kv_abort(transaction);
-    if (rv == CONCLAVE_ARCHIVED) {
-        archived_error(replica, replica->archived_index, error);
-    }
     if (rv != CONCLAVE_CORRUPT && rv != CONCLAVE_INTERNAL) {
         return rv;
     }
-    answer->size = size_before;
-    if (answering.watch.failure != CONCLAVE_CORRUPT && !halt->log_damaged) {
-        return report_bug(&answering, rv);
+    answering->answer->size = size_before;
+    if (answering->watch.failure != CONCLAVE_CORRUPT && !halt->log_damaged) {
+        return report_bug(answering, rv);
     }
     replica_fail(replica, CONCLAVE_CORRUPT, "data that a query reads is corrupt");
     return CONCLAVE_CORRUPT;
+}
+
+/* --- Public functions --- */
+
+enum conclave_code replica_query(struct replica *replica, struct slice method,
+                                 const msgpack_object *params, struct buffer *answer,
+                                 struct codec_error *error)
+{
+    ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
+    error->text[0] = 0;
+    if (!slice_is_text(method, LOG_READ_METHOD) && !record_is_query(method) &&
+        !model_is_query(method)) {
+        return CONCLAVE_UNKNOWN_METHOD;
+    }
+    struct answering answering = {
+        .replica = replica, .method = method, .params = params, .answer = answer, .error = error};
+    enum conclave_code rv = answer_guarded(&answering, answer_query);
+    if (rv == CONCLAVE_ARCHIVED) {
+        archived_error(replica, replica->archived_index, error);
+    }
+    return rv;
 }
 
 enum conclave_code replica_author(struct replica *replica, struct slice author,
@@ -427,18 +437,23 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
     return rv;
 }
 
+static enum conclave_code screen_command(void *context)
+{
+    struct answering *answering = context;
+    return model_screen(&answering->watch.base, answering->command, answering->answer);
+}
+
 enum conclave_code replica_screen(struct replica *replica, struct slice command,
                                   struct buffer *reply)
 {
     ASSERT(replica != NULL && reply != NULL);
-    struct kv_transaction *transaction;
-    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
-    if (rv != CONCLAVE_OK) {
-        return rv;
-    }
-    rv = model_screen(transaction, command, reply);
-    kv_abort(transaction);
-    return rv;
+    struct codec_error error;
+    struct answering answering = {.replica = replica,
+                                  .method = slice_of_text("submit"),
+                                  .command = command,
+                                  .answer = reply,
+                                  .error = &error};
+    return answer_guarded(&answering, screen_command);
 }
 
 enum conclave_code replica_reads_public(struct replica *replica, bool *reads_public)

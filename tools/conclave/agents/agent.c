@@ -38,6 +38,7 @@ static const char *advice_on(enum conclave_code code)
         return ". Choose another id";
     case CONCLAVE_UNREACHABLE:
     case CONCLAVE_NO_LEADER:
+    case CONCLAVE_HALTED:
     case CONCLAVE_BUSY:
     case CONCLAVE_RATE_LIMITED:
     case CONCLAVE_SHUTTING_DOWN:

@@ -19,6 +19,7 @@ const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 function sentenceOf({ health, up, of }) {
   if (health === 'healthy') return [`Healthy: all ${of} nodes are up`, 'good'];
   if (health === 'degraded') return [`Degraded, ${up} of ${of} nodes are well: votes are counted, but something is wrong`, 'warn'];
+  if (health === 'halted') return ['Halted: the nodes cannot apply an entry, and nobody can vote until a chair sets it aside', 'bad'];
   return [`No quorum, ${up} of ${of} nodes are up: nothing can be decided`, 'bad'];
 }
 
