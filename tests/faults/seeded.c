@@ -27,8 +27,9 @@ __attribute__((constructor)) static void read_environment(void)
 }
 
 /* A failed assertion leaks memory by design (base/guard.h). */
-const char *__lsan_default_suppressions(void); // NOLINT(bugprone-reserved-identifier,cert-dcl*)
-const char *__lsan_default_suppressions(void)  // NOLINT(bugprone-reserved-identifier,cert-dcl*)
+__attribute__((visibility("default"))) const char *__lsan_default_suppressions(
+    void);                                    // NOLINT(bugprone-reserved-identifier,cert-dcl*)
+const char *__lsan_default_suppressions(void) // NOLINT(bugprone-reserved-identifier,cert-dcl*)
 {
     return "leak:guard_run\n";
 }

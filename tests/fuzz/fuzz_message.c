@@ -140,6 +140,12 @@ static void write_again(const struct message *message)
     case MESSAGE_SIGNERS:
         message_write_signers(&written, &message->signers);
         break;
+    case MESSAGE_HALTED:
+        message_write_halted(&written, message->halted_index);
+        break;
+    case MESSAGE_ENDORSEMENT:
+        message_write_endorsement(&written, &message->endorsement);
+        break;
     case MESSAGE_CLOCK_ASK:
     case MESSAGE_CLOCK_ANSWER:
         message_write_clock(&written, message->type, &message->clock);
@@ -284,6 +290,10 @@ static void seed_checkpoints(struct buffer *seed)
     fuzz_seed_buffer("held", "", seed);
     message_write_checkpoint_size(seed, MESSAGE_CHECKPOINT_WANTED, 5);
     fuzz_seed_buffer("wanted", "", seed);
+    message_write_halted(seed, 5);
+    fuzz_seed_buffer("halted", "", seed);
+    message_write_endorsement(seed, &(struct message_endorsement){.command = slice_of_text("x")});
+    fuzz_seed_buffer("endorsement", "", seed);
 }
 
 void fuzz_seeds(void)

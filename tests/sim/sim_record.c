@@ -422,6 +422,11 @@ void sim_record_check(struct sim_node *node, const struct replica_status *status
     struct sim *sim = node->sim;
     struct sim_record *record = sim->record;
     struct signing_node *signer = signing(node);
+    if (status->halt.place.entry != 0 || status->failed_queries > 0) {
+        sim_break(sim, "node %u has met a bug in %s %s", node->id,
+                  status->failed_queries > 0 ? "a query" : "an entry:", status->halt.cause);
+        return;
+    }
     if (status->diverged_size != 0 && !sim_signatures_misled(sim, node->id)) {
         sim_break(sim, "record: node %u finds its record to be another, of %" PRIu64 " leaves",
                   node->id, status->diverged_size);

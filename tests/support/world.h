@@ -28,8 +28,8 @@ struct world_config {
     unsigned election_ms;  /* 0: use 300 */
     unsigned rules;        /* state machine version at the start; 0: the first */
     struct replica_catchup_config catchup;
-    /* Parts of entries may be set aside. A node may then rebuild its state while it runs, and the
-     * test must compare the digests itself. */
+    /* Nodes may meet bugs, and parts of entries may be set aside. A node may then rebuild its state
+     * while it runs, and the test must compare the digests itself. */
     bool amends;
 };
 

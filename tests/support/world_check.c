@@ -174,6 +174,9 @@ void world_check_node(struct world *world, unsigned node)
     replica_status(world->nodes[node].replica, &status);
     check_applied(world, node, &status);
     check_leader(world, node, &status);
+    if (!world->config.amends && (status.halt.place.entry != 0 || status.failed_queries > 0)) {
+        BREAK(world, "node %u has met a bug in an entry or a query", node);
+    }
 }
 
 uint64_t world_check_applied(const struct world *world)

@@ -454,6 +454,22 @@ static void test_checkpoint_wanted(void **state)
     assert_int_equal(decode(BYTES("\x92\x01\x1d")), CONCLAVE_BAD_REQUEST); /* without a size */
 }
 
+static void test_halting(void **state)
+{
+    (void)state;
+    struct buffer buffer;
+    buffer_init(&buffer, 1024);
+    message_write_halted(&buffer, 300);
+    assert_bytes(&buffer, BYTES("\x93\x01\x1e\xcd\x01\x2c"));
+    assert_robust(buffer_slice(&buffer));
+    buffer_clear(&buffer);
+    message_write_endorsement(&buffer, &(struct message_endorsement){.command = BYTES("x")});
+    assert_bytes(&buffer, BYTES("\x94\x01\x1f\xc4\x01x\xc4\x00"));
+    assert_robust(buffer_slice(&buffer));
+    buffer_close(&buffer);
+    assert_int_equal(decode(BYTES("\x94\x01\x1f\xc4\x01x\xc4\x01y")), CONCLAVE_BAD_REQUEST);
+}
+
 static void test_signers(void **state)
 {
     (void)state;
@@ -611,6 +627,7 @@ int main(void)
         cmocka_unit_test(test_catchup),
         cmocka_unit_test(test_log_held),
         cmocka_unit_test(test_checkpoint_wanted),
+        cmocka_unit_test(test_halting),
         cmocka_unit_test(test_signers),
         cmocka_unit_test(test_clock),
         cmocka_unit_test(test_catchup_chunk),

@@ -457,6 +457,8 @@ static const struct {
      "{'member':'ann','limit':64}"},
     {REFUSAL_SHARE_TASK_CHANGES, "limit_reached", "share_task_changes",
      "{'member':'ann','limit':64,'task':14}"},
+    {REFUSAL_COMMAND_SET_ASIDE, "set_aside", "command_set_aside", "{'entry':88}"},
+    {REFUSAL_NOT_HALTED, "bad_value", "not_halted", "{'entry':88}"},
     {REFUSAL_POLICY_FIELD_METHOD, "bad_value", "policy_field_method",
      "{'field':'title','value':'mauve'}"},
     {REFUSAL_POLICY_UNRANKED_MISSING, "bad_value", "policy_unranked_missing", "{}"},
