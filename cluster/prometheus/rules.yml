@@ -67,6 +67,14 @@ groups:
           summary: '{{ $labels.instance }} is down or not ready'
           description: For 5 minutes it could not be scraped, or said that it was not ready. /readyz?verbose says why.
 
+      - alert: ConclaveHalted
+        expr: conclave_halted_entry > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: '{{ $labels.instance }} cannot apply an entry of the log'
+          description: It has met a bug. If most nodes are halted, nobody can vote until a chair runs the command that conclave status shows.
+
       - alert: ConclaveWebDown
         expr: up{job="conclave-web"} == 0 or conclave_web_ready == 0
         for: 5m

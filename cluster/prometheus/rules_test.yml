@@ -249,3 +249,18 @@ tests:
             exp_annotations:
               summary: Node 3 has sent forged commands
               description: The other nodes have refused them. Stop that node, and check its program and its machine.
+
+  - name: a node that is halted for a minute is critical, until it goes on
+    interval: 1m
+    input_series:
+      - { series: 'conclave_halted_entry{job="conclave",instance="n1"}', values: '0 0 57 57 57 0' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: ConclaveHalted, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: ConclaveHalted
+        exp_alerts:
+          - exp_labels: { severity: critical, job: conclave, instance: n1 }
+            exp_annotations:
+              summary: n1 cannot apply an entry of the log
+              description: It has met a bug. If most nodes are halted, nobody can vote until a chair runs the command that conclave status shows.
+      - { eval_time: 5m, alertname: ConclaveHalted, exp_alerts: [] }
