@@ -182,7 +182,8 @@ enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint,
  * cluster's id and nothing was signed.
  *
  * OK: the command was decided and accepted, and `reply` is the reply map. Another code with
- * reply->size > 0: decided, and refused by a rule. With reply->size 0, the code is one of:
+ * reply->size > 0: refused by a rule. If the reply's `index` is 0, the refusal is not in the log,
+ * and the same bytes may be accepted later. With reply->size 0, the code is one of:
  *
  *   UNKNOWN_OUTCOME  may be decided: query `request`, or send the same bytes again
  *   UNREACHABLE      not decided: the command reached no node
