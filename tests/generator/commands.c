@@ -220,15 +220,24 @@ static enum prospect try_command(struct history *history, const struct schema_co
                                        : PROSPECT_DULL;
 }
 
-/* Tries several edges. Stops at a new refusal, and at an accepted value beyond the limits, which is
- * the most likely to do harm later. */
+/* Tries several edges, and stops at a new refusal or an accepted value beyond the limits. Such a
+ * value is the most likely to do harm later, so half of the commands search for a number of this
+ * kind first. */
 static void choose_edge(struct draft *draft, const struct schema_command *schema,
                         struct buffer *body, struct buffer *command)
 {
+    struct history *history = draft->history;
+    bool searches = chance(&history->random, 50);
+    for (unsigned i = 0; searches && i < 2 * TRIES && draft_move_number_beyond(draft, body); i++) {
+        sign(draft, buffer_slice(body), command);
+        if (try_command(history, schema, command) == PROSPECT_ACCEPTED) {
+            return;
+        }
+    }
     for (unsigned i = 0; i < TRIES; i++) {
         draft_move_to_edge(draft, body);
         sign(draft, buffer_slice(body), command);
-        enum prospect prospect = try_command(draft->history, schema, command);
+        enum prospect prospect = try_command(history, schema, command);
         if (prospect == PROSPECT_NEW_REFUSAL ||
             (prospect == PROSPECT_ACCEPTED && draft->edge > EDGE_LIMIT)) {
             return;

@@ -228,3 +228,22 @@ void draft_move_to_edge(struct draft *draft, struct buffer *out)
     history->played_edges[number]++;
     history->counts->edges[number] |= 1u << draft->edge;
 }
+
+bool draft_move_number_beyond(struct draft *draft, struct buffer *out)
+{
+    struct history *history = draft->history;
+    uint32_t numbers = 0;
+    for (uint32_t i = 0; i < DRAFT_VALUES && draft->values[i] != NULL; i++) {
+        if (schema_is_number(draft->values[i]->type) &&
+            sim_random_below(&history->random, ++numbers) == 0) {
+            draft->edge_value = i;
+        }
+    }
+    if (numbers == 0) {
+        return false;
+    }
+    draft->edge = (enum edge)sim_random_between(&history->random, EDGE_OVER, EDGE_LARGEST);
+    write_draft(draft, out);
+    history->counts->edges[counts_field(draft->values[draft->edge_value])] |= 1u << draft->edge;
+    return true;
+}

@@ -43,4 +43,7 @@ void draft_make(struct draft *draft, struct buffer *out);
 /* Writes the same map again, with one value at an edge. Prefers fields that have had few edges. */
 void draft_move_to_edge(struct draft *draft, struct buffer *out);
 
+/* Does the same with a random number beyond its limit. Returns false if the map has no numbers. */
+bool draft_move_number_beyond(struct draft *draft, struct buffer *out);
+
 #endif
