@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "auth/genesis.h"
 #include "codec/writer.h"
 #include "generator/draft.h"
 #include "generator/queries.h"
@@ -157,8 +158,8 @@ static void sign(const struct draft *draft, struct slice body, struct buffer *co
 }
 
 /* Returns whether nodes would let the command into the log. They refuse one that cannot be decoded,
- * and an upgrade to a version that they do not all know. Log time goes back to 1970 only near the
- * end of a history, because no deadline passes after that. */
+ * one that founds a cluster, and an upgrade to a version that they do not all know. Log time goes
+ * back to 1970 only near the end of a history, because no deadline passes after that. */
 static bool is_admitted(const struct history *history, const struct buffer *command)
 {
     struct envelope envelope;
@@ -172,6 +173,7 @@ static bool is_admitted(const struct history *history, const struct buffer *comm
     admitted &= !slice_is_text(envelope.kind, "cluster.time") ||
                 value_u64(value_get(envelope.body, "time"), UINT64_MAX) != 1 ||
                 history->command_total > history->options.commands / 10 * 9;
+    admitted &= !genesis_founds(&envelope);
     envelope_close(&envelope);
     return admitted;
 }
@@ -256,6 +258,7 @@ static void make_of_kind(struct history *history, const struct schema_command *s
                           .name = schema->rule.name,
                           .described = schema->fields(),
                           .rich = chance(&history->random, has_edge ? 50 : 5)};
+    draft.full = chance(&history->random, has_edge ? 12 : 2);
     bool is_picky = chance(&history->random, 90);
     enum prospect prospect = PROSPECT_DULL;
     for (unsigned i = 0; i < TRIES && prospect == PROSPECT_DULL; i++) {
@@ -346,6 +349,11 @@ void commands_learn(struct history *history, struct slice command, enum conclave
     size_t count;
     history_expect(history, envelope_decode(&envelope, command, &error), "decoding a command");
     const struct schema_command *schema = schema_find_command(envelope.kind);
+    if (schema == NULL) { /* cluster.restore has no description, because clients cannot send it */
+        history_expect(history, code, "restoring the cluster within the history");
+        envelope_close(&envelope);
+        return;
+    }
     struct counts_pair *pair = &history->counts->commands[schema - schema_commands(&count)];
     ++*(code == CONCLAVE_OK ? &pair->accepted : &pair->refused);
     load_reply(history, &envelope, &reply);

@@ -153,6 +153,8 @@ static void write_slice(struct draft *draft, const struct schema_field *field, e
     fitting_slice(draft, field, &text);
     if (edge != EDGE_NONE) {
         edges_text(edge, fitting_limit(draft, field), &text, &draft->random);
+    } else if (fitting_is_full(draft, field)) {
+        edges_text(EDGE_LIMIT, fitting_limit(draft, field), &text, &draft->random);
     }
     (field->type == SCHEMA_BYTES ? codec_write_bytes : codec_write_string)(out,
                                                                            buffer_slice(&text));

@@ -86,6 +86,16 @@ uint32_t fitting_list_size(struct draft *draft)
                               : 1u + chance(&draft->random, 35));
 }
 
+bool fitting_is_full(const struct draft *draft, const struct schema_field *field)
+{
+    if (field->type == SCHEMA_NEW_ID) {
+        return draft->full ||
+               (draft->owner == draft->name && draft->history->options.seed % 7 == 0);
+    }
+    return draft->full && field->max >= LIMIT_NAME_BYTES &&
+           (field->type == SCHEMA_TEXT || field->type == SCHEMA_PROSE);
+}
+
 /* --- Numbers --- */
 
 static bool is_duration(const struct schema_field *field)

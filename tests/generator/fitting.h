@@ -27,6 +27,10 @@ void fitting_label(const struct schema_field *field, uint32_t number,
  * none, returns a limit that follows from the state or from limits.h. */
 uint64_t fitting_limit(struct draft *draft, const struct schema_field *field);
 
+/* Returns whether a text that is not at an edge is padded to its limit nevertheless. Some histories
+ * have long ids throughout, and some drafts many long texts at once. */
+bool fitting_is_full(const struct draft *draft, const struct schema_field *field);
+
 /* Writes a whole list that must match the state, such as the answers of a ballot. Returns false if
  * the value is left to its description. */
 bool fitting_whole(struct draft *draft, const struct schema_field *field, struct buffer *out);

@@ -257,6 +257,25 @@ static void found(struct history *history, struct pending *pending, uint32_t ver
     commands_begin(history);
 }
 
+/* Continues the log under a new cluster id, as after `conclave restore`. */
+static void restore(struct history *history, struct pending *pending)
+{
+    const struct person *person = people_pick(&history->people, ROLES_CHAIRS, &history->random);
+    struct actor chair = {.key = *person->keys[0], .nonces = UINT32_MAX};
+    struct genesis_former former = {
+        .count = 1, .index = history->index, .leaves = history->replay.tree.size};
+    struct merkle_hash root;
+    merkle_root(&history->replay.tree, &root);
+    memcpy(chair.id, person->id, sizeof chair.id);
+    memcpy(former.clusters[0], history->cluster_id, sizeof former.clusters[0]);
+    memcpy(former.digest, history->replay.digest, sizeof former.digest);
+    memcpy(former.root, root.bytes, sizeof former.root);
+    history->now_ms = history->times.time_ms;
+    actor_restore(&chair, &pending->commands[0], HISTORY_NODES, history->now_ms, &former);
+    pending->parts = (struct batch_parts){.time_ms = history->times.stamp_ms, .command_count = 1};
+    apply_batch(history, pending);
+}
+
 static void play_batch(struct history *history, struct pending *pending)
 {
     uint64_t left = history->options.commands - history->command_total;
@@ -280,12 +299,13 @@ static void play_batch(struct history *history, struct pending *pending)
 static void play(struct history *history, struct pending *pending, size_t entries_most)
 {
     const uint32_t *range = versions[history->options.seed % (sizeof versions / sizeof *versions)];
+    uint64_t restore_index = 3 + sim_random_below(&history->random, history->options.commands);
     found(history, pending, range[0]);
     while (history->command_total < history->options.commands && history->index < entries_most) {
         history->version_most = range[0] +
                                 (uint32_t)((range[1] - range[0] + 1) * history->command_total /
                                            history->options.commands);
-        play_batch(history, pending);
+        (history->index == restore_index ? restore : play_batch)(history, pending);
         queries_play(history);
         queries_play(history);
     }
