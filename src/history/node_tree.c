@@ -126,7 +126,11 @@ enum conclave_code node_tree_continues(struct client_probe *probe, const struct 
                                        const struct known *now, bool *continues)
 {
     ASSERT(probe != NULL && before != NULL && before->size > 0 && now != NULL);
-    bool is_signed = now->size >= before->size;
+    if (now->size == before->size) {
+        *continues = merkle_hash_equal(&before->root, &now->root);
+        return CONCLAVE_OK;
+    }
+    bool is_signed = now->size > before->size;
     uint64_t to = is_signed ? now->size : before->size;
     const struct question question = {
         "record.proof", true, 2, {{"from", before->size}, {"to", to}}};
