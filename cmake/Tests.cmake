@@ -64,9 +64,10 @@ target_link_libraries(conclave_test_support ${SCOPE}
 include(Simulator)
 
 # Seeded faults (src/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
-# which also contain the two files of src/. Never installed.
+# which also contain these files of src/. Never installed.
 add_library(conclave_seeded_faults OBJECT "${TEST_DIR}/faults/seeded.c"
-    "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/consensus/read/query.c")
+    "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/consensus/read/query.c"
+    "${PROJECT_SOURCE_DIR}/src/governance/poll/poll_hold.c")
 target_compile_definitions(conclave_seeded_faults PRIVATE CONCLAVE_SEEDED_FAULTS)
 target_include_directories(conclave_seeded_faults PRIVATE "${TEST_DIR}")
 target_link_libraries(conclave_seeded_faults PRIVATE conclave_daemon PkgConfig::RAFT)

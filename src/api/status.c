@@ -292,7 +292,7 @@ void status_handle(struct api_request *request)
     write_catch_up(answer, &status);
     write_halt(answer, &status.halt);
     codec_write_text(answer, "ready");
-    codec_write_bool(answer, status.ready);
+    codec_write_bool(answer, status.ready && status.halt.place.entry == 0);
     write_u64(answer, "uptime_ms", api_now_ms(api) - api->opened_at_ms);
     write_peers(answer, &status, links, link_count);
     write_security(answer, api->host);

@@ -13,8 +13,8 @@
 
 struct kv_transaction;
 
-/* `place` is "query" or the kind of a part (codec/part.h), and `subject` the bytes being handled.
- * `output` is a buffer that the fault may fill. */
+/* `place` is "query", "saving" (of a poll) or the kind of a part (codec/part.h), and `subject` the
+ * bytes being handled. `output` is a buffer that the fault may fill. */
 enum conclave_code seeded_fault(const char *place, struct slice subject,
                                 struct kv_transaction *transaction, struct buffer *output);
 

@@ -462,7 +462,9 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     }
     end_decisions(&applying, rv == CONCLAVE_OK);
     if (rv == CONCLAVE_OK && applying.emptied) {
-        pending_requeue(&replica->pending); /* its commands would wait for ever */
+        /* Its commands would wait for ever. Peers send theirs again while their clients wait. */
+        pending_requeue(&replica->pending);
+        pending_drop_remote(&replica->pending);
     }
     if (phase_allows(replica, PHASE_STEPS) && rv != CONCLAVE_CORRUPT && !applying.buggy) {
         disk_space_applied(replica, rv == CONCLAVE_OK);

@@ -18,7 +18,7 @@ enum seeded_effect {
 };
 
 struct seeded {
-    /* "query", or the kind of a part. "entry" is the common checks of a command. NULL:
+    /* "query", "saving", or the kind of a part. "entry" is the common checks of a command. NULL:
      * there is no fault. */
     const char *place;
     enum seeded_effect effect;

@@ -224,12 +224,10 @@ static void in_an_internal_command(enum seeded_effect effect)
 static void in_the_entry(enum seeded_effect effect)
 {
     seed("entry", effect, "poison");
-    (void)vote("long");
-    uint64_t innocent = vote("long");
-    uint64_t poison = SEND(&ann, "proposal.submit", POISON);
+    uint64_t poison =
+        halt_send(world, world_leader(world) % 3 + 1, &ann, "proposal.submit", POISON);
     const struct replica_place place = expect_halt("entry");
     EXPECT("unknown_outcome", poison); /* its client gives up */
-    EXPECT("unknown_outcome", innocent);
     EXPECT("ok", halt_set_aside(world, 1, place));
     halt_expect_equal(world);
     assert_int_equal(ask("log.read", "from", NULL, place.entry), CONCLAVE_OK);
@@ -258,6 +256,61 @@ static void under_the_first_versions_and_alone(void **state)
         in_a_command(SEEDED_ERROR);
         end();
     }
+}
+
+/* The poll is saved after the last command of the entry, but the ballot is to blame. */
+static void a_failed_save_belongs_to_the_ballot(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    seed("saving", SEEDED_ERROR, "long");
+    (void)SEND(&ann, "proposal.submit", "{'id': 'a', 'title': 'A', 'body': ''}");
+    uint64_t before = SEND(&ann, "proposal.submit", "{'id': 'b', 'title': 'B', 'body': ''}");
+    uint64_t ballot = vote("long");
+    uint64_t after = SEND(&ann, "proposal.submit", "{'id': 'c', 'title': 'C', 'body': ''}");
+    set_aside("command:1");
+    EXPECT("ok", before);
+    EXPECT("set_aside", ballot);
+    EXPECT("ok", after);
+    seeded.place = NULL;
+    end();
+}
+
+static void a_copy_gets_the_same_reply(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    seed("command", SEEDED_ERROR, "ballot.cast");
+    const struct actor before = ann; /* with the same nonce */
+    uint64_t not_after_ms = world_wall_ms(world) + 60000;
+    for (unsigned i = 0; i < 2; i++) {
+        struct buffer command;
+        buffer_init(&command, LIMIT_FRAME_BYTES);
+        ann = before;
+        actor_vote(&ann, &command, world->cluster_id, not_after_ms, "long", "yes");
+        uint64_t token = send_signed(&command);
+        if (i == 0) {
+            set_aside("command:0");
+        }
+        EXPECT("set_aside", token);
+    }
+    seeded.place = NULL;
+    end();
+}
+
+/* The entry is set aside as a whole while a client still waits for its command in it. */
+static void a_waiting_command_is_proposed_again(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    seed("entry", SEEDED_ERROR, "ballot.cast");
+    uint64_t ballot = vote("long");
+    const struct replica_place place = expect_halt("entry");
+    seeded.place = NULL;
+    EXPECT("ok", halt_set_aside(world, 1, place));
+    EXPECT("ok", ballot);
+    assert_true(packed_u64(world_answer(world, ballot)->reply, "index") > place.entry);
+    end();
 }
 
 /* --- A halted cluster --- */
@@ -525,6 +578,29 @@ static void a_warrant_needs_a_chair_and_a_majority(void **state)
     end();
 }
 
+/* Nodes 1 to 3 sign, and nodes 4 and 5 are about to join them. Nodes 3 to 5 could then sign a
+ * checkpoint without nodes 1 and 2. */
+static void the_next_signers_count_too(void **state)
+{
+    (void)state;
+    struct set_aside_signers signers = {.in_force.count = 3, .next.count = 5};
+    struct warrant warrant = {.envelope = slice_of_text("envelope")};
+    uint8_t statement[WARRANT_STATEMENT_BYTES];
+    for (unsigned i = 0; i < 5; i++) {
+        struct auth_key key;
+        actor_node_key(&key, i + 1);
+        signers.next.nodes[i].node_id = i + 1;
+        memcpy(signers.next.nodes[i].key, key.public_key, sizeof key.public_key);
+        signers.in_force.nodes[i] = signers.next.nodes[i];
+        warrant.endorsements[i].node_id = i + 1;
+        auth_sign(&key, warrant_statement(&warrant, statement), warrant.endorsements[i].signature);
+    }
+    warrant.endorsement_count = 2;
+    assert_false(set_aside_endorsed(&warrant, &signers));
+    warrant.endorsement_count = 3;
+    assert_true(set_aside_endorsed(&warrant, &signers));
+}
+
 /* --- Queries --- */
 
 static void a_failed_query_ends_no_node(void **state)
@@ -552,6 +628,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_part_with_every_fault),
         cmocka_unit_test(under_the_first_versions_and_alone),
+        cmocka_unit_test(a_failed_save_belongs_to_the_ballot),
+        cmocka_unit_test(a_copy_gets_the_same_reply),
+        cmocka_unit_test(a_waiting_command_is_proposed_again),
         cmocka_unit_test(refuses_all_but_the_right_command),
         cmocka_unit_test(too_many_parts_become_the_entry),
         cmocka_unit_test(a_halted_minority_lets_the_others_go_on),
@@ -561,6 +640,7 @@ int main(void)
         cmocka_unit_test(who_has_signed_does_not_endorse),
         cmocka_unit_test(a_promise_outlives_the_faulty_build),
         cmocka_unit_test(a_warrant_needs_a_chair_and_a_majority),
+        cmocka_unit_test(the_next_signers_count_too),
         cmocka_unit_test(a_failed_query_ends_no_node),
     };
     assert_int_equal(auth_init(), CONCLAVE_OK);

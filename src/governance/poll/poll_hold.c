@@ -1,5 +1,6 @@
 /* Manages the current poll while a batch is applied, and the keys of polls in POLL_STATE and
  * DUE. */
+#include "base/seeded.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
@@ -142,7 +143,9 @@ enum conclave_code poll_flush(struct model_context *context)
     if (!parts->uses_poll && parts->unsaved.kind == PART_COMMAND) {
         parts->current = parts->unsaved;
     }
-    enum conclave_code code = save(context, context->poll);
+    enum conclave_code code =
+        SEEDED_FAULT("saving", context->poll->id, context->transaction, &context->refusals);
+    code = code == CONCLAVE_OK ? save(context, context->poll) : code;
     if (code == CONCLAVE_OK) {
         parts->current = current;
         parts->unsaved = (struct part){.kind = PART_ENTRY};
