@@ -18,7 +18,7 @@
 static const struct {
     const char *kind;
     uint32_t weight;
-} weights[] = {{"ballot.cast", 60}, {"proposal.review", 24},  {"proposal.submit", 12},
+} weights[] = {{"ballot.cast", 36}, {"proposal.review", 24},  {"proposal.submit", 12},
                {"poll.open", 14},   {"comment.add", 10},      {"policy.put", 12},
                {"track.put", 6},    {"delegation.set", 8},    {"task.add", 6},
                {"task.update", 8},  {"proposal.revise", 8},   {"poll.cancel", 1},
@@ -108,9 +108,11 @@ static void set_author(struct draft *draft, const struct person *author)
 static void write_body(struct draft *draft, role_set allowed, struct buffer *body)
 {
     struct history *history = draft->history;
-    set_author(draft,
-               people_pick(&history->people, allowed == ROLES_VOTERS ? ROLES_MEMBERS : allowed,
-                           &history->random));
+    role_set roles = allowed == ROLES_VOTERS ? ROLES_MEMBERS : allowed;
+    if (allowed == ROLES_CONTRIBUTORS && chance(&history->random, 20)) {
+        roles = ROLE_SET(ROLE_APPLICANT);
+    }
+    set_author(draft, people_pick(&history->people, roles, &history->random));
     draft_make(draft, body);
     bool for_owners = allowed == ROLES_EDITORS || allowed == ROLES_CONTRIBUTORS;
     if (for_owners && draft->subject != NULL && chance(&history->random, 60)) {
@@ -278,6 +280,26 @@ static void make_of_kind(struct history *history, const struct schema_command *s
         sign(&draft, buffer_slice(body), command);
     }
     people_use_keys(&history->people, draft.key_count);
+    if (prospect == PROSPECT_ACCEPTED && same(draft.name, "ballot.cast") &&
+        chance(&history->random, 15)) {
+        history->rally = draft.subject;
+        history->voters_left = history->people.count;
+    }
+}
+
+static void make_rally_ballot(struct history *history, struct buffer *body, struct buffer *command)
+{
+    const struct schema_command *schema = schema_find_command(slice_of_text("ballot.cast"));
+    const struct person *voter = &history->people.all[--history->voters_left];
+    struct draft draft = {.history = history,
+                          .name = schema->rule.name,
+                          .described = schema->fields(),
+                          .given = history->rally};
+    if ((voter->roles & ROLES_MEMBERS) != 0 && chance(&history->random, 85)) {
+        set_author(&draft, voter);
+        draft_make(&draft, body);
+        sign(&draft, buffer_slice(body), command);
+    }
 }
 
 void commands_make(struct history *history, struct buffer *command)
@@ -286,7 +308,9 @@ void commands_make(struct history *history, struct buffer *command)
     buffer_init(&body, command->limit);
     do {
         buffer_clear(command);
-        if (chance(&history->random, 2)) {
+        if (history->voters_left > 0) {
+            make_rally_ballot(history, &body, command);
+        } else if (chance(&history->random, 2)) {
             copy_earlier(history, command);
         } else {
             make_of_kind(history, choose_kind(history), &body, command);
@@ -351,6 +375,7 @@ void commands_learn(struct history *history, struct slice command, enum conclave
     const struct schema_command *schema = schema_find_command(envelope.kind);
     if (schema == NULL) { /* cluster.restore has no description, because clients cannot send it */
         history_expect(history, code, "restoring the cluster within the history");
+        history->counts->restores++;
         envelope_close(&envelope);
         return;
     }

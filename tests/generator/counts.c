@@ -59,6 +59,7 @@ uint32_t counts_field(const struct schema_field *field)
 void counts_add(struct counts *sum, const struct counts *counts)
 {
     sum->histories += counts->histories;
+    sum->restores += counts->restores;
     sum->closings += counts->closings;
     sum->timers += counts->timers;
     sum->records += counts->records;
@@ -108,6 +109,7 @@ void counts_print(const struct counts *counts)
     for (size_t i = 0; i < count; i++) {
         print_pair(commands[i].rule.name, counts->commands[i], &decided);
     }
+    print_pair("cluster.restore", (struct counts_pair){.accepted = counts->restores}, &decided);
     const struct schema_query *queries = schema_queries(&count);
     printf("\n%-22s %10s %10s\n", "query", "answered", "refused");
     for (size_t i = 0; i < count; i++) {

@@ -13,7 +13,7 @@ struct counts_pair {
 
 /* The arrays are in the order of src/schema. */
 struct counts {
-    uint64_t histories, closings, timers, records;
+    uint64_t histories, restores, closings, timers, records;
     struct counts_pair commands[COUNTS_NAMES], queries[COUNTS_NAMES];
     bool refusals[REFUSAL_COUNT]; /* the reasons in stored replies */
     uint64_t events[COUNTS_NAMES];

@@ -20,7 +20,8 @@ struct draft {
     const struct auth_key *signer;        /* one of the author's keys */
     const struct schema_field *described; /* the fields of the command or the query */
     bool rich;                            /* optional fields are likely */
-    bool full; /* all new ids and texts for people are as long as they may be */
+    bool full;                /* all new ids and texts for people are as long as they may be */
+    const struct name *given; /* the first object to refer to; NULL: any */
 
     /* Set while the draft is written: */
     uint64_t seed;

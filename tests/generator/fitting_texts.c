@@ -78,6 +78,10 @@ static bool suits(struct draft *draft, const char *topic, const struct name *nam
 
 static const char *pick_id(struct draft *draft, const char *topic, bool suitable)
 {
+    if (draft->subject == NULL && draft->given != NULL) {
+        draft->subject = draft->given;
+        return draft->given->id;
+    }
     const struct name *name = names_pick(&draft->history->names, topic, &draft->random);
     for (unsigned i = 0; name != NULL && suitable && i < TRIES && !suits(draft, topic, name); i++) {
         name = names_pick(&draft->history->names, topic, &draft->random);

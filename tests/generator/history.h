@@ -40,6 +40,10 @@ struct history {
     uint32_t weights[COUNTS_NAMES];             /* how often each kind of command is chosen */
     bool refusals[COUNTS_NAMES][REFUSAL_COUNT]; /* the reasons that each kind has met */
     uint64_t serial;                            /* makes ids, addresses and nonces unique */
+    /* The poll in which the first `voters_left` members vote next, so that it reaches its quorum.
+     */
+    const struct name *rally;
+    uint32_t voters_left;
     struct people people;
     struct names names;
 
