@@ -410,7 +410,7 @@ void replica_receive(struct replica *replica, uint64_t node_id, struct slice mes
 {
     ASSERT(replica != NULL);
     replica_advance(replica);
-    if (!phase_allows(replica, PHASE_MESSAGES) || blame_ignores(replica, node_id)) {
+    if (!phase_allows(replica, PHASE_MESSAGES)) {
         replica->messages_dropped++;
         settle(replica);
         return;

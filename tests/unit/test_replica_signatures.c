@@ -216,6 +216,25 @@ static void only_a_forgery_explains_another_root(void **state)
     assert_true(blame_explains_root(replica, follower));
 }
 
+/* The culprit's request may arrive after a final checkpoint has covered the forgery, and after the
+ * honest node has restarted. */
+static void a_late_false_checkpoint_quarantines_nobody(void **state)
+{
+    (void)state;
+    expect_reply(admit(leader, &forger, &ann), "bad_signature");
+    world_run(world, FINAL_MS);
+    world_crash(world, follower);
+    assert_int_equal(world_start(world, follower), CONCLAVE_OK);
+    world_run(world, FINAL_MS);
+    struct replica *replica = world->nodes[follower].replica;
+    assert_int_equal(replica->checkpoints.final.size, replica->tree.size);
+    replica->checkpoints.asked = (struct checkpoint_claim){.size = replica->tree.size};
+    replica->checkpoints.asked_by = leader;
+    world_run(world, FINAL_MS);
+    assert_int_equal(replica->checkpoints.asked.size, 0);
+    assert_false(replica->checkpoints.diverged);
+}
+
 /* Restarts a node with an empty state, and returns the number of its checks. */
 static uint64_t rebuild(unsigned node)
 {
@@ -287,6 +306,7 @@ int main(void)
         TEST(a_ballot_behind_a_change_of_the_setting_is_checked, 5),
         TEST(followers_name_and_replace_a_leader_that_proposes_a_forgery, 5),
         TEST(only_a_forgery_explains_another_root, 5),
+        TEST(a_late_false_checkpoint_quarantines_nobody, 5),
         TEST(a_rebuild_checks_only_forgeries_again, 5),
         TEST(a_forgery_that_was_not_saved_is_checked_again, 5),
         cmocka_unit_test(no_forgery_is_forgotten_if_there_are_many),

@@ -17,7 +17,7 @@
  * - The signed root cannot be saved: the signature is not sent, and the node tries again after a
  *   second.
  * - The roots differ: this node is quarantined (replica_quarantine), and stays so while its tree
- *   differs. After a forged command only a final checkpoint does that (signature/blame.h).
+ *   differs. Soon after a forged command only a final checkpoint does that (signature/blame.h).
  */
 #ifndef CONSENSUS_CHECKPOINT_H
 #define CONSENSUS_CHECKPOINT_H

@@ -101,22 +101,22 @@ void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
                   FIELD_TEXT("author", id_text(decided->author, text)));
 }
 
-bool blame_ignores(const struct replica *replica, uint64_t node_id)
+bool blame_ignores(const struct replica *replica, uint64_t node_id, enum message_type type)
 {
     const struct blame_culprit *culprit = find(&replica->signatures.blame, node_id);
-    return culprit != NULL && replica->now_ms < culprit->ignored_until_ms;
+    return culprit != NULL && replica->now_ms < culprit->ignored_until_ms &&
+           type != MESSAGE_CHECKPOINT_FINAL;
 }
 
-/* Searches the entries that no final checkpoint covers for a command with a bad signature. It reads
- * the state, because the node may have restarted since it applied them. The code alone is not
+/* Searches the last entries for a command with a bad signature. It reads the state, because the
+ * node may have restarted since it applied them. The code alone is not
  * enough, because a wrong proof for a new key has it too. */
-static enum conclave_code find_uncovered(const struct replica *replica,
-                                         struct kv_transaction *transaction, bool *found)
+static enum conclave_code find_recent(const struct replica *replica,
+                                      struct kv_transaction *transaction, bool *found)
 {
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     uint64_t index = replica->state.applied_index;
-    uint64_t leaves = replica->checkpoints.final.size; /* and one for each searched command */
-    for (unsigned i = 0; i < SEARCHED_ENTRIES && index > 0 && leaves < replica->tree.size; i++) {
+    for (unsigned i = 0; i < SEARCHED_ENTRIES && index > 0 && !*found; i++) {
         uint32_t count;
         bool suspect = checked_suspects(&replica->signatures.checked, index);
         enum conclave_code rv =
@@ -130,7 +130,6 @@ static enum conclave_code find_uncovered(const struct replica *replica,
         for (uint32_t position = 0; suspect && position < count; position++) {
             *found = *found || codes[position] == CONCLAVE_BAD_SIGNATURE;
         }
-        leaves += count;
     }
     return CONCLAVE_OK;
 }
@@ -138,13 +137,13 @@ static enum conclave_code find_uncovered(const struct replica *replica,
 bool blame_explains_root(struct replica *replica, uint64_t node_id)
 {
     struct kv_transaction *transaction;
-    bool found = false;
+    bool found = blame_forgeries(replica, node_id) > 0;
     if (replica->state_version < STATE_VERSION_5 || MUTANT(142)) {
         return false;
     }
     enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
     if (rv == CONCLAVE_OK) {
-        rv = find_uncovered(replica, transaction, &found);
+        rv = find_recent(replica, transaction, &found);
         kv_abort(transaction);
     }
     if (rv != CONCLAVE_OK) {

@@ -6,13 +6,15 @@
  * messages, so it elects another leader.
  *
  * That leader may have accepted the forgery. Its Merkle tree then differs, and its next checkpoint
- * would quarantine the honest nodes. So until a final checkpoint covers the forgery, a node that is
- * asked to sign another root ignores the asker instead. The final checkpoint then quarantines the
- * culprit.
+ * would quarantine the honest nodes. It can ask for one later too, as long as it is not quarantined
+ * itself. So a node that is asked to sign another root ignores the asker instead, if it has named
+ * the asker or the recent entries have a forgery. A final checkpoint then quarantines the node that
+ * differs from the majority.
  */
 #ifndef CONSENSUS_SIGNATURE_BLAME_H
 #define CONSENSUS_SIGNATURE_BLAME_H
 
+#include "consensus/raft/message.h"
 #include "consensus/replica.h"
 #include "governance/model.h"
 
@@ -43,8 +45,9 @@ void blame_sender(struct replica *replica, uint64_t node_id, struct slice author
 void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
                  const struct model_decided *decided);
 
-/* Returns true if the messages of the node must be dropped. */
-bool blame_ignores(const struct replica *replica, uint64_t node_id);
+/* Returns true if this message of the node must be dropped. A final checkpoint never is, because
+ * it has the signatures of a majority. */
+bool blame_ignores(const struct replica *replica, uint64_t node_id, enum message_type type);
 
 /* Handles a node that has signed another root than this node has. Returns true, and ignores the
  * node, if a forgery explains the difference. */
