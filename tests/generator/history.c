@@ -98,7 +98,7 @@ struct outcome history_try(const struct history *history, struct kv_transaction 
     batch_write_parts(&batch, parts);
     history_expect(history, batch.status, "writing a batch");
     history_expect(history, model_apply(transaction, index, buffer_slice(&batch), &sink),
-                   "every node would halt: applying a further entry");
+                   "every node would halt: applying an entry");
     buffer_close(&batch);
     return decided;
 }
@@ -229,7 +229,12 @@ static void apply_batch(struct history *history, struct pending *pending)
                history->index, history->now_ms, parts->close_count, parts->internal_count);
     }
     if (audit_replay_batch(&history->replay, history->index, buffer_slice(batch)) != CONCLAVE_OK) {
-        history_fail(history, "the entry cannot be applied, so every node halts");
+        /* The replay hides the state machine's code, so apply the entry again for the report. */
+        struct kv_transaction *transaction;
+        history_expect(history, kv_begin(history->replay.kv, true, &transaction),
+                       "trying an entry");
+        (void)history_try(history, transaction, history->index, parts);
+        history_fail(history, "the leaves of the entry cannot be written, so every node halts");
     }
     read_head(history);
     backup_add_entry(history, parts);

@@ -146,6 +146,7 @@ int main(int argc, char **argv)
                       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     ASSERT(run.counts != MAP_FAILED && auth_init() == CONCLAVE_OK);
     logger_configure(LOGGER_WARN, LOGGER_LOGFMT, 0);
+    ASSERT(unsetenv("CONCLAVE_CLUSTER") == 0); /* `conclave verify` would expect this cluster */
     counts_init();
     play_all(&run);
     if (run.faults > 0) {
