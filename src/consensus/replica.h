@@ -151,6 +151,11 @@ struct replica_place {
     uint64_t warrant_index; /* of the last warrant for the entry that was known then; 0: none */
 };
 
+struct replica_crash {
+    struct replica_place place;
+    bool again; /* the crash before it was in the same entry */
+};
+
 /* Gets the place that the calling thread is applying. Returns false if there is none, or if the
  * store is at work. A signal handler may call this. */
 bool replica_applying(struct replica_place *place);
@@ -177,7 +182,7 @@ struct replica_config {
     uint32_t state_version_max;
     struct slice kept; /* the bytes last given to host->keep; copied */
     /* where this very program has crashed before: the replica halts there without trying */
-    struct replica_place crashed;
+    struct replica_crash crashed;
     struct replica_catchup_config catchup;
     /* an earlier value of replica_checked for this log; copied. NULL: none */
     const struct replica_checked *checked;

@@ -18,7 +18,7 @@ static const int crash_signals[] = {SIGSEGV, SIGABRT, SIGFPE, SIGILL};
 /* The content of the file. Only the same program reads it, so the layout may change. */
 struct note {
     uint64_t program[3]; /* size and modification time of the program file */
-    struct replica_place place;
+    struct replica_crash last;
 };
 
 static struct {
@@ -33,7 +33,10 @@ static struct {
  * written, the node crashes again at its next start. */
 static void on_crash(int number)
 {
-    if (replica_applying(&crash.note.place)) {
+    struct replica_crash *last = &crash.note.last;
+    const uint64_t entry_before = last->place.entry;
+    if (replica_applying(&last->place)) {
+        last->again = last->place.entry == entry_before;
         int file = open(crash.path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
         if (file >= 0 && write(file, &crash.note, sizeof crash.note) > 0) {
             (void)fsync(file);
@@ -58,9 +61,9 @@ static void install(void)
     crash.installed = true;
 }
 
-struct replica_place crash_note_open(const char *data_dir)
+struct replica_crash crash_note_open(const char *data_dir)
 {
-    const struct replica_place none = {.entry = 0};
+    const struct replica_crash none = {.again = false};
     struct stat program;
     struct note note;
     if (stat("/proc/self/exe", &program) != 0) {
@@ -81,7 +84,8 @@ struct replica_place crash_note_open(const char *data_dir)
     }
     bool ours = read(file, &note, sizeof note) == (ssize_t)sizeof note &&
                 memcmp(note.program, crash.note.program, sizeof note.program) == 0 &&
-                note.place.part.kind <= PART_INTERNAL;
+                note.last.place.part.kind <= PART_INTERNAL;
     (void)close(file);
-    return ours ? note.place : none;
+    crash.note.last = ours ? note.last : none;
+    return crash.note.last;
 }

@@ -11,6 +11,6 @@
 
 /* Returns the place at which this program crashed with this data directory, with entry 0 if there
  * is none, and installs the handler. Call it on the thread that runs the replica. */
-struct replica_place crash_note_open(const char *data_dir);
+struct replica_crash crash_note_open(const char *data_dir);
 
 #endif

@@ -242,6 +242,9 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
     checkpoints->final_note = kept;
     checkpoint_pace_finished(replica, claim->size - checkpoints->final.size);
     checkpoints->final = *claim;
+    if (checkpoints->signed_excused) { /* after a restart, this checkpoint would hide the excuse */
+        checkpoints->signed_last.root = (struct merkle_hash){{0}};
+    }
     checkpoints->patient_ms = replica->now_ms;
     checkpoint_keep(replica);
     if (checkpoints->waiters != NULL) {

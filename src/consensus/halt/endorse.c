@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/log_repeat.h"
 #include "base/logger.h"
 #include "base/state_version.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
@@ -87,12 +88,13 @@ static struct pending_record *find_command(struct replica *replica)
 static void refuse_command(struct replica *replica, struct pending_record *record, const char *why)
 {
     bool maybe = record->proposed || record->forwards > 0; /* it may be in the log already */
-    LOG_WARN("nothing is set aside", FIELD_TEXT("why", why));
+    LOG_REPEATING(LOGGER_WARN, 0, "nothing is set aside", FIELD_TEXT("why", why));
     pending_remove(&replica->pending, record);
     forward_refused(replica, record, maybe ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_NOT_SUPPORTED,
                     slice_of_text(why));
     pending_record_free(record);
     replica->halt.endorsing = (struct endorsing){0};
+    replica->work_pending = true; /* any member can put such commands before a chair's */
 }
 
 /* Stores an endorsement in place of the node's earlier one. */

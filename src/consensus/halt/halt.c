@@ -22,8 +22,19 @@ enum conclave_code halt_open(struct replica *replica, struct kv_transaction *tra
     struct halt *halt = &replica->halt;
     halt->scanned_index = replica->state.applied_index;
     enum conclave_code rv = checkpoint_load_promise(replica);
-    return rv == CONCLAVE_OK ? amended_last(transaction, &halt->amended_index, &halt->warrant_index)
-                             : rv;
+    if (rv == CONCLAVE_OK) {
+        rv = amended_last(transaction, &halt->amended_index, &halt->warrant_index);
+    }
+    if (rv != CONCLAVE_OK || halt->amended_index == 0) {
+        return rv;
+    }
+    /* The node may have stopped before it withdrew a root over the original entry. */
+    struct tree_entry amended;
+    rv = tree_entry_of_index(transaction, halt->amended_index, &amended);
+    if (rv == CONCLAVE_OK) {
+        checkpoint_amending(replica, amended.first);
+    }
+    return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
 }
 
 /* --- Reports --- */
@@ -199,7 +210,7 @@ uint64_t halt_limit(struct replica *replica, uint64_t last_index)
 {
     struct halt *halt = &replica->halt;
     const struct checkpoint_promise *promise = &replica->checkpoints.promise;
-    const struct replica_place *crashed = &replica->config.crashed;
+    const struct replica_place *crashed = &replica->config.crashed.place;
     if (halt->at.place.entry == 0 && stop_before(replica, promise->entry, &last_index)) {
         if (lookahead_has_valid(replica, promise->entry, promise->part)) {
             checkpoint_end_promise(replica);
@@ -258,6 +269,8 @@ void halt_rebuild(struct replica *replica, uint64_t index)
     }
     replica->signing.links_size = 0;
     replica->signatures.ahead.index = 0;
+    replica->signatures.checked.next_index = 0; /* these two describe the old tree */
+    replica->signatures.checked.next_size = 0;
     checkpoint_forget_tree(replica);
     warrants_close(&halt->warrants);
     halt->scanned_index = 0;
@@ -285,6 +298,9 @@ static void follow_checkpoint(struct replica *replica)
     LOG_WARN("a majority has applied the entry: rebuilding the state, which may be damaged",
              FIELD_U64("entry", entry));
     halt->rebuilt_index = entry;
+    if (!replica->config.crashed.again) { /* otherwise the node would crash after every start */
+        replica->config.crashed.place.entry = 0;
+    }
     halt_rebuild(replica, entry);
 }
 

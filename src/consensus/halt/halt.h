@@ -14,7 +14,8 @@
  *   nodes that a majority has applied the entry. They rebuild their states once, in case these were
  *   damaged, and otherwise wait for a release without the bug.
  * - Only a minority can apply the entry: it refuses commands, and leadership goes to a halted node.
- * - The process crashes in the entry: the host saves the place, and the node starts halted.
+ * - The process crashes in the entry: the host saves the place, and the node starts halted. It
+ *   tries the entry again in a rebuild, unless it has crashed there twice.
  */
 #ifndef CONSENSUS_HALT_H
 #define CONSENSUS_HALT_H
