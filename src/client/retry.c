@@ -36,7 +36,14 @@ struct seen {
     /* the first node that the guard refused, and why; NULL: none */
     const struct client_endpoint *forked;
     struct client_rpc_outcome fork;
+    bool passed; /* a node has passed the guard */
 };
+
+/* Returns true if the guard has refused a node, and no other node has passed it. */
+static bool is_forked(const struct seen *seen)
+{
+    return seen->forked != NULL && !seen->passed;
+}
 
 bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes)
 {
@@ -241,7 +248,7 @@ static bool is_hopeless(const struct conclave_client *client, const struct seen 
 static enum conclave_code give_up(struct conclave_client *client, const struct client_call *call,
                                   const struct seen *seen)
 {
-    if (seen->forked != NULL) {
+    if (is_forked(seen)) {
         return client_fail(client,
                            seen->taken && call->command ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_FORK,
                            seen->forked->address.text, seen->fork.message);
@@ -327,7 +334,7 @@ static uint64_t try_ms(const struct conclave_client *client, const struct client
 
 /* Tries the current endpoint, after the guard if the call needs it. */
 static void try_current(struct conclave_client *client, const struct client_call *call,
-                        uint64_t wait_ms, struct client_rpc_outcome *outcome)
+                        uint64_t wait_ms, struct seen *seen, struct client_rpc_outcome *outcome)
 {
     struct client_endpoint *endpoint = &client->endpoints[client->current];
     if (call->guarded) {
@@ -341,6 +348,7 @@ static void try_current(struct conclave_client *client, const struct client_call
         uint64_t now_ms = client_now_ms();
         wait_ms = least(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
     }
+    seen->passed = true;
     client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
 }
 
@@ -367,7 +375,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         struct client_endpoint *endpoint = &client->endpoints[client->current];
         struct client_rpc_outcome outcome;
         try_current(client, call,
-                    least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms),
+                    least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms), &seen,
                     &outcome);
         if (judge(client, call, &outcome, &seen)) {
             if (outcome.code != CONCLAVE_OK) {
@@ -388,7 +396,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         client->current = (client->current + 1) % client->endpoint_count;
         seen.failures++;
         if (seen.failures % client->endpoint_count == 0) {
-            if (seen.forked != NULL) {
+            if (is_forked(&seen)) {
                 return give_up(client, call, &seen);
             }
             back_off(client, &seen, call->deadline_ms);

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -11,6 +12,7 @@
 #include <sodium.h>
 
 #include "base/clock.h"
+#include "client/guard.h"
 #include "codec/envelope.h"
 #include "codec/writer.h"
 #include "unit/support/client_calls.h"
@@ -268,6 +270,40 @@ static void an_unstored_refusal_does_not_settle_an_earlier_try(void **state)
     fake_node_stop(node);
 }
 
+/* A guard that refuses the node at the address in `context`. */
+static enum conclave_code refuse_one(void *context, struct client_probe *probe)
+{
+    static const uint8_t no_params[] = {0x80};
+    struct slice answer;
+    if (strcmp(client_probe_endpoint(probe), context) == 0) {
+        return client_probe_refuse(probe, "another history");
+    }
+    return client_probe_ask(probe, "hello", slice_of(no_params, sizeof no_params), &answer);
+}
+
+static void one_forked_node_does_not_end_the_wait_for_a_leader(void **state)
+{
+    (void)state;
+    static const struct fake_script lying[] = {{.step = FAKE_HELLO}};
+    static const struct fake_script electing[] = {
+        {.step = FAKE_HELLO},
+        {.step = FAKE_ERROR, .text = "no_leader"},
+        {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
+    struct fake_node *nodes[] = {fake_node_start(SCRIPT(lying)), fake_node_start(SCRIPT(electing))};
+    const char *endpoints[] = {fake_node_address(nodes[0]), fake_node_address(nodes[1])};
+    struct conclave_client *client = client_of(endpoints, 2, ENOUGH_MS);
+    char liar[64];
+    uint8_t nonce[16];
+    struct conclave_bytes reply;
+    (void)snprintf(liar, sizeof liar, "%s", endpoints[0]);
+    client_guard_set(client, (struct client_guard){.check = refuse_one, .context = liar});
+    assert_int_equal(client_submit(client, nonce, &reply), CONCLAVE_OK);
+    assert_int_equal(fake_node_request_count(nodes[0]), 1); /* only the hello before signing */
+    conclave_close(client);
+    fake_node_stop(nodes[0]);
+    fake_node_stop(nodes[1]);
+}
+
 static void commands_have_a_limit(void **state)
 {
     (void)state;
@@ -302,6 +338,7 @@ int main(void)
         cmocka_unit_test(commands_that_were_never_sent_have_a_known_outcome),
         cmocka_unit_test(refusals_carry_the_reply),
         cmocka_unit_test(an_unstored_refusal_does_not_settle_an_earlier_try),
+        cmocka_unit_test(one_forked_node_does_not_end_the_wait_for_a_leader),
         cmocka_unit_test(commands_have_a_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
