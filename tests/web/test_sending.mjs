@@ -1,7 +1,10 @@
-// Tests how pages send commands when answers are lost, with a server and a storage in this process.
+// Tests how pages send commands when answers are lost, with a storage in this process.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import test from 'node:test';
-import { readCommand } from '../chaos/lib/rpc.mjs';
+import { keyOf, readCommand } from '../chaos/lib/rpc.mjs';
+import { Cluster, until } from '../process/support/cluster.mjs';
+import { Team } from './support/world.mjs';
 
 const GIVE_UP_MS = 31_000; // pages send a command again for half a minute
 
@@ -13,10 +16,11 @@ const answerWith = (result) => {
   return request;
 };
 const store = { get: (name) => answerWith(stored.get(name)), put: (value, name) => answerWith(stored.set(name, value)), delete: (name) => answerWith(stored.delete(name)) };
-const kept = new Map();
+const newStorage = (kept = new Map()) => ({ getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value), removeItem: (name) => kept.delete(name) });
 Object.assign(globalThis, {
   indexedDB: { open: () => answerWith({ transaction: () => ({ objectStore: () => store }), close() {} }) },
-  sessionStorage: { getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value), removeItem: (name) => kept.delete(name) },
+  sessionStorage: newStorage(),
+  localStorage: newStorage(),
   BroadcastChannel: class { postMessage() {} }, // the one of Node.js would keep this process alive
 });
 globalThis.navigator ??= {};
@@ -55,4 +59,71 @@ test('pressing a button again sends the same command, unless somebody else signs
   lost = false;
   await suspend();
   assert.notEqual(sent.at(-1).sha256, sent.at(-2).sha256);
+});
+
+test('a refusal that is not stored does not leave an earlier copy to take effect', async (t) => {
+  const { useSeed } = await import('../../tools/conclave-web/pages/lib/keys.js');
+  const { cast } = await import('../../tools/conclave-web/pages/lib/cast.js');
+  const { readPending } = await import('../../tools/conclave-web/pages/lib/draft.js');
+  const { submitOnce } = await import('../../tools/conclave-web/pages/lib/submit_once.js');
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  const seed = randomBytes(32);
+  await team.submit('chair', 'member.admit', { id: 'dan', key: keyOf(seed).publicKey, status: 'suspended' });
+  await useSeed('dan', new Uint8Array(seed));
+  const become = (status) => team.submit('chair', 'member.update', { id: 'dan', status });
+  const open = (id) => cluster.json(['poll', 'open', id, '--title', id, '--for', '1h', '--question', 'q,policy=simple-majority,title=Pizza?']);
+  await open('lunch');
+
+  const { fetch: request } = globalThis;
+  const send = async (body) => (await request(`${cluster.webUrl()}/api/v1/commands`, { method: 'POST', body })).json();
+  let sent = [];
+  let before = () => {};
+  t.mock.method(globalThis, 'fetch', async (address, options) => {
+    if (options.body) await before(sent.push(options.body));
+    return request(new URL(address, cluster.webUrl()), options);
+  });
+  // The first attempt stays on the way. `overtake` runs before the third, which is the withdrawal.
+  const delayFirst = (overtake) => {
+    sent = [];
+    before = (count) => {
+      if (count === 1) throw new TypeError('the connection is lost');
+      return count === 3 && overtake?.();
+    };
+  };
+  const comment = () => submitOnce('comment.add', { on: 'poll/lunch', body: 'Why?' });
+
+  await t.test('a single attempt needs no withdrawal', async () => {
+    await assert.rejects(comment(), { code: 'not_active' });
+    assert.equal(sent.length, 1);
+  });
+
+  await t.test('a ballot is withdrawn before it is dropped', async () => {
+    delayFirst();
+    await cast({ member: 'dan', poll: 'dinner', title: 'Dinner', entries: {} }, [{ q: 'q', a: 'yes' }]);
+    await until('the ballot is settled', () => readPending('dan', 'dinner') === null);
+    await become('active');
+    await open('dinner');
+    assert.equal((await send(sent[0])).code, 'nonce_reused');
+  });
+
+  await t.test('the page reports the reason of the refusal', async () => {
+    await become('suspended');
+    delayFirst();
+    await assert.rejects(comment(), { code: 'not_active' });
+    await become('active');
+    assert.equal((await send(sent[0])).code, 'nonce_reused');
+  });
+
+  await t.test('a copy that is faster than the withdrawal counts', async () => {
+    await become('suspended');
+    let first;
+    delayFirst(async () => {
+      await become('active');
+      first = await send(sent[0]);
+    });
+    assert.deepEqual(await comment(), first);
+    assert.equal(first.code, 'ok');
+  });
 });

@@ -17,6 +17,11 @@ export class Problem extends Error {
   get isTemporary() {
     return this.status === 0 || this.status === 429 || this.status >= 500;
   }
+
+  /** Whether a command was refused for the present only. Its nonce is not used up, so another copy of it can still take effect. */
+  get isProvisional() {
+    return this.reply?.index === '0' && this.code !== 'expired' && this.code !== 'nonce_reused';
+  }
 }
 
 /** Returns the bearer token, if reads are for members (token.js). `refused` is the one that the gateway has refused, '' if it asks for one.

@@ -30,7 +30,8 @@ async function deliver(pending) {
   become({ state: 'sending', pending });
   for (;;) {
     try {
-      await submitSigned(commandOf(pending), () => become({ state: 'waiting', pending }));
+      // Other windows send a stored ballot too, so even the first attempt of this window may not be the only one.
+      await submitSigned(commandOf(pending), { hasCopies: true, onRetry: (problem) => become({ state: 'waiting', pending, problem }) });
       saveDraft(pending.member, pending.poll, null);
       dropPending(pending);
       become({ state: 'counted', pending });

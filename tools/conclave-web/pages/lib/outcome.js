@@ -1,13 +1,20 @@
-// Finds the outcome of a command that was refused as expired. The cluster may have accepted an earlier copy of the same bytes.
+// Finds the outcome of a command whose refusal says nothing about other copies of the same bytes.
 import { decode } from '@msgpack/msgpack';
 import { get, pathOf, Problem } from './api.js';
+import { identity } from './keys.js';
+import { post, signEnvelope } from './sign.js';
 import { toHex } from './verify/bytes.js';
+
+/** @param {Uint8Array} command */
+function envelopeOf(command) {
+  const [envelope] = /** @type {[Uint8Array]} */ (decode(command));
+  return /** @type {[number, Uint8Array, string, Uint8Array, number, string, unknown]} */ (decode(envelope));
+}
 
 /** Returns the first reply to the command. Throws `expired` if the command was never decided.
  * @param {Uint8Array} command @param {Problem} expired @returns {Promise<import('./api.js').Answer>} */
 export async function firstReply(command, expired) {
-  const [envelope] = /** @type {[Uint8Array]} */ (decode(command));
-  const [, , author, nonce] = /** @type {[number, Uint8Array, string, Uint8Array]} */ (decode(envelope));
+  const [, , author, nonce] = envelopeOf(command);
   const { state, reply } = await get(pathOf('commands', author, toHex(nonce))).catch((problem) => {
     if (problem.isTemporary) throw problem;
     return { state: 'unknown' }; // for example, a suspended member may not read
@@ -19,4 +26,24 @@ export async function firstReply(command, expired) {
   }
   if (reply.code !== 'ok') throw new Problem({ code: reply.code, status: 422, detail: reply.message, reply });
   return reply;
+}
+
+/** Settles a command whose refusal was not stored. Uses up its nonce by a command with an empty body, which the cluster refuses and stores.
+ * Then throws `refusal`, unless another copy was decided first: that reply counts.
+ * @param {Uint8Array<ArrayBuffer>} command @param {Problem} refusal @returns {Promise<import('./api.js').Answer>} */
+export async function withdraw(command, refusal) {
+  const envelope = envelopeOf(command);
+  const signer = await identity();
+  if (signer?.member === envelope[2]) {
+    await post(await signEnvelope(signer.key, [...envelope.slice(0, -1), {}])).catch((problem) => {
+      if (problem.isTemporary) throw problem; // after any other refusal, the next answer shows whether the nonce is used up
+    });
+  }
+  return post(command).catch((problem) => {
+    if (problem.code === 'nonce_reused') throw refusal;
+    if (problem.code === 'expired') return firstReply(command, refusal);
+    if (problem.isTemporary || (problem.reply && !problem.isProvisional)) throw problem;
+    throw new Problem({ code: 'unknown_outcome', status: 422,
+      detail: `This was refused, but an earlier attempt may still have an effect. The reason: ${refusal.message}` });
+  });
 }

@@ -38,27 +38,48 @@ export async function sign(kind, body) {
     throw problem;
   });
   const now = Math.round(time + performance.now() - at);
-  const envelope = encode([1, fromHex(cluster), signer.member, newNonce(now, epoch), now + LIFETIME_MS, kind, body]);
-  const signature = new Uint8Array(await crypto.subtle.sign('Ed25519', signer.key, new Uint8Array(envelope)));
+  return signEnvelope(signer.key, [1, fromHex(cluster), signer.member, newNonce(now, epoch), now + LIFETIME_MS, kind, body]);
+}
+
+/** Returns the command with this envelope. @param {CryptoKey} key @param {unknown[]} fields @returns {Promise<Uint8Array<ArrayBuffer>>} */
+export async function signEnvelope(key, fields) {
+  const envelope = encode(fields);
+  const signature = new Uint8Array(await crypto.subtle.sign('Ed25519', key, new Uint8Array(envelope)));
   return new Uint8Array(encode([envelope, signature]));
 }
 
+/** Sends a command once. Returns the reply, or throws a Problem. @param {Uint8Array<ArrayBuffer>} command @returns {Promise<import('./api.js').Answer>} */
+export async function post(command) {
+  const response = await request('commands', { method: 'POST', body: command, headers: { 'Content-Type': 'application/octet-stream' } });
+  if (!response.ok) throw await problemOf(response);
+  return response.json().catch(() => { throw new Problem({ code: 'unreachable', detail: 'The answer was cut off.' }); });
+}
+
+/** Sends a command once, and follows up a refusal that does not settle other copies of it.
+ * @param {Uint8Array<ArrayBuffer>} command @param {boolean} hasCopies */
+async function attempt(command, hasCopies) {
+  try {
+    return await post(command);
+  } catch (problem) {
+    if (!(problem instanceof Problem)) throw problem;
+    if (problem.code === 'expired') return (await import('./outcome.js')).firstReply(command, problem);
+    if (hasCopies && problem.isProvisional) return (await import('./outcome.js')).withdraw(command, problem);
+    throw problem;
+  }
+}
+
 /** Sends a signed command until the cluster has decided it. Returns the reply. Throws a Problem if a rule refused it.
- * Calls `onRetry` before it sends the same bytes again.
- * @param {Uint8Array<ArrayBuffer>} command @param {() => void} [onRetry] @returns {Promise<import('./api.js').Answer>} */
-export async function submitSigned(command, onRetry) {
-  for (const until = Date.now() + PATIENCE_MS; ;) {
-    let problem;
+ * `hasCopies`: the same bytes may have been sent by another call. Calls `onRetry` before it sends them again.
+ * @param {Uint8Array<ArrayBuffer>} command @param {{hasCopies?: boolean, onRetry?: (problem: Problem) => void}} [options]
+ * @returns {Promise<import('./api.js').Answer>} */
+export async function submitSigned(command, { hasCopies = false, onRetry } = {}) {
+  for (const until = Date.now() + PATIENCE_MS; ; hasCopies = true) {
     try {
-      const response = await request('commands', { method: 'POST', body: command, headers: { 'Content-Type': 'application/octet-stream' } });
-      if (response.ok) return await response.json();
-      problem = await problemOf(response);
-      if (problem.code === 'expired') return await (await import('./outcome.js')).firstReply(command, problem);
-    } catch (error) {
-      problem = error;
+      return await attempt(command, hasCopies);
+    } catch (problem) {
+      if (!(problem instanceof Problem) || !problem.isTemporary || Date.now() > until) throw problem;
+      onRetry?.(problem);
     }
-    if (!(problem instanceof Problem) || !problem.isTemporary || Date.now() > until) throw problem;
-    onRetry?.();
     await new Promise((resolve) => { setTimeout(resolve, 500 + Math.random() * 500); });
   }
 }

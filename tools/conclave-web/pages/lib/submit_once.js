@@ -22,7 +22,7 @@ export async function submitOnce(kind, body) {
   const command = kept ? fromBase64(kept) : await sign(kind, given);
   sessionStorage.setItem(name, toBase64(command));
   try {
-    const reply = await submitSigned(command);
+    const reply = await submitSigned(command, { hasCopies: kept !== null });
     sessionStorage.removeItem(name);
     return reply;
   } catch (error) {

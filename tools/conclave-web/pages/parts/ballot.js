@@ -95,6 +95,9 @@ function Form({ poll, voter, ballot, entries, change, done, cancel, refusal }) {
 
 /** @param {import('../lib/cast.js').Cast | undefined} sent */
 function stateWords(sent) {
+  if (sent?.problem?.code === 'fork') {
+    return 'The cluster has lost or changed its history, so your ballot is held back until this is repaired. Keep your receipts, and tell a chair.';
+  }
   switch (sent?.state) {
     case 'sending': return 'Your ballot is on its way. It is not counted yet.';
     case 'waiting': return `The cluster has not confirmed your ballot yet, so it is not known whether it counts. The same ballot is sent again until there is an
