@@ -21,7 +21,7 @@ static uint64_t draw(struct sim *sim, uint64_t bound)
 static struct auth_key make_key(const char *id, unsigned number)
 {
     struct actor actor;
-    char name[SIM_NAME + 16];
+    char name[LIMIT_ID_BYTES + 16];
     (void)snprintf(name, sizeof name, number == 0 ? "%s" : "%s/%u", id, number);
     actor_init(&actor, name);
     return actor.key;
