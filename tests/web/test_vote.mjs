@@ -82,6 +82,7 @@ async function changeWithoutLeader(page, cluster) {
 }
 
 // Changes a vote. The gateway is killed before the ballot is sent, and the window is closed before the gateway runs again.
+// In between, the page gets the answer of a gateway that has noticed a fork.
 async function changeWithoutGateway({ browser, page }, cluster) {
   await press(page, 'Change my vote');
   await choose(page, 'No');
@@ -89,6 +90,8 @@ async function changeWithoutGateway({ browser, page }, cluster) {
   process.kill(Number(fs.readFileSync(path.join(cluster.data, 'web.pid'), 'utf8')), 'SIGKILL');
   await press(page, 'Sign and send');
   await shows(page, 'has not confirmed your ballot yet');
+  await page.evaluate(() => { window.fetch = async () => Response.json({ code: 'fork' }, { status: 500 }); });
+  await shows(page, 'lost or changed its history');
   await page.close();
   await cluster.local('up');
   const next = await open(browser, `${cluster.webUrl()}/polls/tea`);
