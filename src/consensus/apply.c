@@ -461,6 +461,10 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
         fail_at(replica, rv, applying.state.applied_index + 1);
     }
     end_decisions(&applying, rv == CONCLAVE_OK);
+    if (replica->halt.at.place.entry != 0) {
+        /* The commands of peers never expire here, and may leave no room for the chair's. */
+        pending_drop_remote(&replica->pending);
+    }
     if (rv == CONCLAVE_OK && applying.emptied) {
         /* Its commands would wait for ever. Peers send theirs again while their clients wait. */
         pending_requeue(&replica->pending);

@@ -21,6 +21,24 @@ static void a_members_flood_does_not_delay_the_chair(void **state)
     end();
 }
 
+/* The leader has no room for another command when it halts. */
+static void forwarded_commands_leave_room_for_the_chair(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    unsigned leader = world_leader(world);
+    unsigned follower = leader % 3 + 1;
+    seed("command", SEEDED_ERROR, "poison");
+    world->network.delay_max_ms = world->network.delay_min_ms; /* they arrive at once */
+    (void)halt_send(world, follower, &ann, "proposal.submit", POISON);
+    for (unsigned i = 1; i < LIMIT_COMMANDS_IN_FLIGHT; i++) {
+        (void)halt_send(world, follower, &ann, "proposal.submit", "{}");
+    }
+    EXPECT("ok", halt_set_aside(world, leader, expect_halt("command:0")));
+    world_close(world);
+    buffer_close(&answer);
+}
+
 /* Lets one node apply an entry of eight commands, which the others cannot apply. Its tree shrinks
  * when the whole entry is set aside. */
 static struct replica_place halt_all_but(unsigned node)
@@ -130,6 +148,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_members_flood_does_not_delay_the_chair),
+        cmocka_unit_test(forwarded_commands_leave_room_for_the_chair),
         cmocka_unit_test(an_outdated_root_stays_excused_after_a_restart),
         cmocka_unit_test(a_rebuild_forgets_the_checks_of_the_old_tree),
         cmocka_unit_test(a_node_without_the_warrant_is_not_quarantined),
