@@ -123,6 +123,24 @@ static void a_node_without_the_warrant_is_not_quarantined(void **state)
     end();
 }
 
+/* The part of the log that is still missing may have a warrant that the node has endorsed. */
+static void a_node_that_fetches_its_lost_log_signs_nothing(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    struct replica *replica = world->nodes[world_leader(world) % 3 + 1].replica;
+    world_run(world, 2000);
+    uint64_t signed_size = replica->checkpoints.signed_last.size;
+    replica->votes_after = replica->state.applied_index + 2;
+    EXPECT("ok", vote("long"));
+    halt_expect_equal(world);
+    assert_int_equal(replica->checkpoints.signed_last.size, signed_size);
+    EXPECT("ok", vote("long"));
+    world_run(world, 2000);
+    assert_int_equal(replica->checkpoints.signed_last.size, signed_size + 2);
+    end();
+}
+
 /* One node has crashed in an entry that the others apply. */
 static void a_crashed_entry_is_tried_again_once(void **state)
 {
@@ -152,6 +170,7 @@ int main(void)
         cmocka_unit_test(an_outdated_root_stays_excused_after_a_restart),
         cmocka_unit_test(a_rebuild_forgets_the_checks_of_the_old_tree),
         cmocka_unit_test(a_node_without_the_warrant_is_not_quarantined),
+        cmocka_unit_test(a_node_that_fetches_its_lost_log_signs_nothing),
         cmocka_unit_test(a_crashed_entry_is_tried_again_once),
     };
     assert_int_equal(auth_init(), CONCLAVE_OK);

@@ -2,6 +2,7 @@
 #include "consensus/halt/lookahead.h"
 
 #include "base/logger.h"
+#include "consensus/membership/lost_log.h"
 #include "governance/cluster/set_aside.h"
 
 /* Limits of one call, because other events wait. */
@@ -113,6 +114,9 @@ bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part pa
 
 bool lookahead_expects(struct replica *replica)
 {
+    if (lost_log_withholds_vote(replica)) {
+        return true; /* the entries that it has lost may have one */
+    }
     struct warrants warrants = {0};
     struct scanning scanning = {.warrants = &warrants, .index = replica->halt.scanned_index};
     uint64_t last_index = cache_next_index(&replica->cache) - 1;

@@ -17,8 +17,9 @@ enum conclave_code lookahead_run(struct replica *replica, uint64_t last_index) M
 /* Returns true if a valid warrant for this part of the next entry to be applied is committed. */
 bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part part);
 
-/* Returns true if a stored entry that is not scanned yet has a warrant, or may have one. The state
- * may be about to be rebuilt then, so the node must not sign its tree, nor judge others by it. */
+/* Returns true if an entry that is not scanned yet has a warrant, or may have one because it was
+ * lost and is not fetched yet. The state may be about to be rebuilt then, so the node must not sign
+ * its tree, nor judge others by it. */
 bool lookahead_expects(struct replica *replica);
 
 /* Returns true if this node leads, and knows that the other node lacks the newest warrant. That
