@@ -141,7 +141,7 @@ static void write_again(const struct message *message)
         message_write_signers(&written, &message->signers);
         break;
     case MESSAGE_HALTED:
-        message_write_halted(&written, message->halted_index);
+        message_write_halted(&written, &message->halted);
         break;
     case MESSAGE_ENDORSEMENT:
         message_write_endorsement(&written, &message->endorsement);
@@ -290,7 +290,7 @@ static void seed_checkpoints(struct buffer *seed)
     fuzz_seed_buffer("held", "", seed);
     message_write_checkpoint_size(seed, MESSAGE_CHECKPOINT_WANTED, 5);
     fuzz_seed_buffer("wanted", "", seed);
-    message_write_halted(seed, 5);
+    message_write_halted(seed, &(struct message_halted){.entry = 5, .scanned_index = 6});
     fuzz_seed_buffer("halted", "", seed);
     message_write_endorsement(seed, &(struct message_endorsement){.command = slice_of_text("x")});
     fuzz_seed_buffer("endorsement", "", seed);

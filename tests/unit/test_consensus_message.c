@@ -459,8 +459,8 @@ static void test_halting(void **state)
     (void)state;
     struct buffer buffer;
     buffer_init(&buffer, 1024);
-    message_write_halted(&buffer, 300);
-    assert_bytes(&buffer, BYTES("\x93\x01\x1e\xcd\x01\x2c"));
+    message_write_halted(&buffer, &(struct message_halted){.entry = 9, .scanned_index = 300});
+    assert_bytes(&buffer, BYTES("\x94\x01\x1e\x09\xcd\x01\x2c"));
     assert_robust(buffer_slice(&buffer));
     buffer_clear(&buffer);
     message_write_endorsement(&buffer, &(struct message_endorsement){.command = BYTES("x")});

@@ -43,19 +43,20 @@ static void send_reports(struct replica *replica)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
     struct halt *halt = &replica->halt;
+    const struct message_halted report = {.entry = halt->at.place.entry,
+                                          .scanned_index = halt->scanned_index};
     halt->report_ms = replica->now_ms + replica->config.election_ms / 3u;
     for (unsigned i = 0; i < configuration->n; i++) {
         uint64_t node_id = configuration->servers[i].id;
         if (node_id != replica->config.node_id &&
             upgrade_runs(replica, node_id) >= STATE_VERSION_5) {
-            message_write_halted(&replica->message,
-                                 halt->at.place.entry == 0 ? 0 : halt->scanned_index);
+            message_write_halted(&replica->message, &report);
             replica_send(replica, node_id);
         }
     }
 }
 
-void halt_reported(struct replica *replica, uint64_t node_id, uint64_t scanned_index)
+void halt_reported(struct replica *replica, uint64_t node_id, const struct message_halted *halted)
 {
     struct halt *halt = &replica->halt;
     struct halt_report *place = &halt->reports[0];
@@ -64,43 +65,59 @@ void halt_reported(struct replica *replica, uint64_t node_id, uint64_t scanned_i
         place = report->node_id == node_id || report->until_ms < place->until_ms ? report : place;
     }
     halt->reported_ms = replica->now_ms + patience_ms(replica);
-    *place = (struct halt_report){.node_id = node_id,
-                                  .scanned_index = scanned_index,
-                                  .until_ms = scanned_index == 0 ? 0 : halt->reported_ms};
+    *place =
+        (struct halt_report){.node_id = node_id, .halted = *halted, .until_ms = halt->reported_ms};
 }
 
-static bool is_halted(const struct replica *replica, uint64_t node_id)
+/* Returns the entry at which a node is halted, or 0. */
+static uint64_t halted_at(const struct replica *replica, uint64_t node_id)
 {
     const struct halt *halt = &replica->halt;
     for (size_t i = 0; i < LIMIT_NODES; i++) {
-        if (halt->reports[i].node_id == node_id) {
-            /* A node that has not found the newest warrant yet is about to go on. */
-            return replica->now_ms < halt->reports[i].until_ms &&
-                   halt->reports[i].scanned_index >= halt->warrant_index;
+        const struct halt_report *report = &halt->reports[i];
+        /* A node that has not found the newest warrant yet is about to go on. */
+        if (report->node_id == node_id && replica->now_ms < report->until_ms &&
+            report->halted.scanned_index >= halt->warrant_index) {
+            return report->halted.entry;
         }
     }
-    return node_id == replica->config.node_id && halt->at.place.entry != 0;
+    return node_id == replica->config.node_id ? halt->at.place.entry : 0;
 }
 
-/* Returns true if the node is a reachable voter that is `halted`, or that is not. */
-static bool is_on_side(const struct replica *replica, uint64_t node_id, bool halted)
-{
-    return configuration_is_voter(&replica->raft.configuration, node_id) &&
-           is_halted(replica, node_id) == halted &&
-           (node_id == replica->config.node_id ||
-            contact_within(replica, node_id, patience_ms(replica)));
-}
+/* The reachable voters, and the entries at which they are halted. */
+struct sides {
+    unsigned count;
+    unsigned majority; /* of all voters */
+    uint64_t node_ids[LIMIT_NODES];
+    uint64_t entries[LIMIT_NODES];
+};
 
-static bool is_majority(const struct replica *replica, bool halted)
+static struct sides find_sides(const struct replica *replica)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
+    struct sides sides = {.count = 0};
     unsigned voters = 0;
-    unsigned count = 0;
-    for (unsigned i = 0; i < configuration->n; i++) {
-        voters += configuration->servers[i].role == RAFT_VOTER;
-        count += is_on_side(replica, configuration->servers[i].id, halted);
+    for (unsigned i = 0; i < configuration->n && sides.count < LIMIT_NODES; i++) {
+        uint64_t node_id = configuration->servers[i].id;
+        bool votes = configuration->servers[i].role == RAFT_VOTER;
+        voters += votes;
+        if (votes && (node_id == replica->config.node_id ||
+                      contact_within(replica, node_id, patience_ms(replica)))) {
+            sides.node_ids[sides.count] = node_id;
+            sides.entries[sides.count++] = halted_at(replica, node_id);
+        }
     }
-    return count > voters / 2;
+    sides.majority = voters / 2 + 1;
+    return sides;
+}
+
+static unsigned count_at(const struct sides *sides, uint64_t entry)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < sides->count; i++) {
+        count += sides->entries[i] == entry;
+    }
+    return count;
 }
 
 enum conclave_code halt_refusal(struct replica *replica)
@@ -109,39 +126,43 @@ enum conclave_code halt_refusal(struct replica *replica)
     if (!halted && replica->now_ms >= replica->halt.reported_ms) {
         return CONCLAVE_OK;
     }
-    if (!is_majority(replica, true)) {
+    const struct sides sides = find_sides(replica);
+    if (sides.count - count_at(&sides, 0) < sides.majority) {
         return halted ? CONCLAVE_NO_LEADER : CONCLAVE_OK;
     }
     return lookahead_expects(replica) ? CONCLAVE_NO_LEADER : CONCLAVE_HALTED;
 }
 
-/* Transfers leadership if the majority is on the other side. A halted leader would stop nodes that
- * can go on. A leader that has applied the entry no longer has the state by which a warrant is
- * checked. */
+/* Returns a random node of a majority that runs while this node is halted, or that is halted at an
+ * entry at which this node is not. Returns 0 if there is none. */
+static uint64_t find_other_side(const struct replica *replica)
+{
+    const struct sides sides = find_sides(replica);
+    uint64_t first = random_next(replica->config.random) % LIMIT_NODES;
+    for (unsigned i = 0; i < sides.count; i++) {
+        uint64_t at = (first + i) % sides.count;
+        if (sides.entries[at] != replica->halt.at.place.entry &&
+            count_at(&sides, sides.entries[at]) >= sides.majority) {
+            return sides.node_ids[at];
+        }
+    }
+    return 0;
+}
+
+/* Transfers leadership to the majority's side. A halted leader would stop nodes that can go on. A
+ * leader that has applied the entry no longer has the state by which a warrant is checked. */
 static void follow_majority(struct replica *replica)
 {
     struct halt *halt = &replica->halt;
-    bool others_halted = halt->at.place.entry == 0;
-    if (!replica_can_propose(replica) || !is_majority(replica, others_halted)) {
+    uint64_t node_id = replica_can_propose(replica) ? find_other_side(replica) : 0;
+    if (node_id == 0 || halt->minority_ms == 0) {
+        halt->minority_ms = node_id == 0 ? 0 : replica->now_ms;
+    } else if (replica->now_ms >= halt->minority_ms + patience_ms(replica)) {
+        LOG_WARN("this node and the majority are not halted alike: transferring leadership",
+                 FIELD_U64("peer", node_id),
+                 FIELD_U64("peer_halted_at", halted_at(replica, node_id)));
         halt->minority_ms = 0;
-        return;
-    }
-    halt->minority_ms = halt->minority_ms == 0 ? replica->now_ms : halt->minority_ms;
-    if (replica->now_ms < halt->minority_ms + patience_ms(replica)) {
-        return;
-    }
-    const struct raft_configuration *configuration = &replica->raft.configuration;
-    unsigned first = (unsigned)(random_next(replica->config.random) % configuration->n);
-    for (unsigned i = 0; i < configuration->n; i++) {
-        uint64_t node_id = configuration->servers[(first + i) % configuration->n].id;
-        if (is_on_side(replica, node_id, others_halted)) {
-            LOG_WARN(others_halted ? "a majority is halted: transferring leadership"
-                                   : "a majority is not halted: transferring leadership",
-                     FIELD_U64("peer", node_id));
-            halt->minority_ms = 0;
-            membership_transfer(replica, node_id);
-            return;
-        }
+        membership_transfer(replica, node_id);
     }
 }
 

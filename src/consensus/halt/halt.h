@@ -22,13 +22,14 @@
 
 #include "base/guard.h"
 #include "consensus/halt/warrants.h"
+#include "consensus/raft/message.h"
 #include "consensus/replica.h"
 
 /* The last report of another node. */
 struct halt_report {
-    uint64_t node_id;       /* 0: free */
-    uint64_t scanned_index; /* it is halted despite all warrants up to this entry */
-    uint64_t until_ms;      /* the node counts as halted until then */
+    uint64_t node_id; /* 0: free */
+    struct message_halted halted;
+    uint64_t until_ms; /* the report counts until then */
 };
 
 /* The leader's collection of endorsements for one command (endorse.c). */
@@ -103,7 +104,7 @@ enum conclave_code halt_refusal(struct replica *replica);
 /* Sends reports, moves leadership, and reacts to a final checkpoint that covers the entry. */
 void halt_run(struct replica *replica);
 
-/* Handles the report of another node. `scanned_index` 0 means that it is no longer halted. */
-void halt_reported(struct replica *replica, uint64_t node_id, uint64_t scanned_index);
+/* Handles the report of another node. */
+void halt_reported(struct replica *replica, uint64_t node_id, const struct message_halted *halted);
 
 #endif

@@ -349,7 +349,7 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         signing_received(replica, node_id, &message->signers);
         break;
     case MESSAGE_HALTED:
-        halt_reported(replica, node_id, message->halted_index);
+        halt_reported(replica, node_id, &message->halted);
         break;
     case MESSAGE_ENDORSEMENT:
         endorse_received(replica, node_id, &message->endorsement);

@@ -444,7 +444,8 @@ static enum conclave_code decode_body(struct message *message, struct elements *
         message->signers.signature = next_optional_signature(elements);
         break;
     case MESSAGE_HALTED:
-        message->halted_index = next_index(elements);
+        message->halted.entry = next_index(elements);
+        message->halted.scanned_index = next_index(elements);
         break;
     case MESSAGE_ENDORSEMENT:
         message->endorsement.command = next_bytes(elements, 1, SET_ASIDE_COMMAND_BYTES);

@@ -35,8 +35,7 @@
  *  27 signers                [1, 27, set: bin, signature: bin 64]; an empty signature requests one
  *  28 log held               [1, 28, term, index] (known_progress.h)
  *  29 checkpoint wanted      [1, 29, size]: a client waits for a receipt (checkpoint_pace.h)
- *  30 halted                 [1, 30, index]: the sender is halted despite the log up to this entry;
- *                             0: it goes on (halt.h)
+ *  30 halted                 [1, 30, entry, scanned index] (halt.h)
  *  31 endorsement            [1, 31, command: bin, signature: bin 64]; an empty signature requests
  *                             one (endorse.h)
  *
@@ -186,6 +185,11 @@ struct message_signers {
     struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
 };
 
+struct message_halted {
+    uint64_t entry;         /* at which the sender is halted; 0: it goes on */
+    uint64_t scanned_index; /* it knows the warrants up to this entry */
+};
+
 struct message_endorsement {
     struct slice command;   /* a cluster.set-aside */
     struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
@@ -212,7 +216,7 @@ struct message {
         struct message_node_key node_key;
         struct message_signers signers;
         struct message_log_held log_held;
-        uint64_t halted_index; /* 30 */
+        struct message_halted halted;
         struct message_endorsement endorsement;
     };
     struct raft_entry *entries; /* owned; entries of an append or a chunk */
@@ -258,7 +262,7 @@ void message_write_clock(struct buffer *buffer, enum message_type type,
                          const struct message_clock *clock);
 void message_write_node_key(struct buffer *buffer, const struct message_node_key *node_key);
 void message_write_signers(struct buffer *buffer, const struct message_signers *signers);
-void message_write_halted(struct buffer *buffer, uint64_t index);
+void message_write_halted(struct buffer *buffer, const struct message_halted *halted);
 void message_write_endorsement(struct buffer *buffer,
                                const struct message_endorsement *endorsement);
 void message_write_log_held(struct buffer *buffer, const struct message_log_held *held);

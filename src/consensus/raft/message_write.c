@@ -254,10 +254,11 @@ void message_write_signers(struct buffer *buffer, const struct message_signers *
     write_pair(buffer, MESSAGE_SIGNERS, signers->set, signers->signature);
 }
 
-void message_write_halted(struct buffer *buffer, uint64_t index)
+void message_write_halted(struct buffer *buffer, const struct message_halted *halted)
 {
-    write_head(buffer, MESSAGE_HALTED, 1);
-    codec_write_u64(buffer, index);
+    write_head(buffer, MESSAGE_HALTED, 2);
+    codec_write_u64(buffer, halted->entry);
+    codec_write_u64(buffer, halted->scanned_index);
 }
 
 void message_write_endorsement(struct buffer *buffer, const struct message_endorsement *endorsement)
