@@ -67,7 +67,9 @@ static bool endorse(struct replica *replica, const struct warrant *warrant,
 {
     const struct replica_signer *signer = replica->config.signer;
     uint8_t statement[WARRANT_STATEMENT_BYTES];
-    if (signer == NULL || !checkpoint_promise(replica, warrant->entry, warrant->part)) {
+    /* A promise that no majority can share would only keep this node from going on. */
+    if (signer == NULL || !halt_is_shared(replica) ||
+        !checkpoint_promise(replica, warrant->entry, warrant->part)) {
         return false;
     }
     signer->sign(signer->context, warrant_statement(warrant, statement), signature);

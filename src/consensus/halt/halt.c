@@ -120,6 +120,13 @@ static unsigned count_at(const struct sides *sides, uint64_t entry)
     return count;
 }
 
+bool halt_is_shared(const struct replica *replica)
+{
+    const struct sides sides = find_sides(replica);
+    ASSERT(replica->halt.at.place.entry != 0);
+    return count_at(&sides, replica->halt.at.place.entry) >= sides.majority;
+}
+
 enum conclave_code halt_refusal(struct replica *replica)
 {
     bool halted = replica->halt.at.place.entry != 0;

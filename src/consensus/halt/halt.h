@@ -96,6 +96,9 @@ void halt_resume(struct replica *replica);
  * `index`. */
 void halt_rebuild(struct replica *replica, uint64_t index);
 
+/* Returns true if a majority of the voters is halted at the same entry as this node. */
+bool halt_is_shared(const struct replica *replica);
+
 /* Returns the error for commands and linearizable reads: HALTED if a majority of the voters is
  * halted, and otherwise OK. It is NO_LEADER, so that clients try again elsewhere, if this node is
  * halted without a majority, or a warrant is about to be committed. */
