@@ -396,7 +396,8 @@ void commands_learn(struct history *history, struct slice command, enum conclave
     uint32_t place = people_place(&history->people, envelope.author);
     if (place < history->people.count) { /* otherwise this is genesis */
         for (unsigned role = 0; role < ROLE_COUNT; role++) {
-            history->counts->authors[role] += (history->people.all[place].roles >> role) & 1u;
+            history->counts->authors[role] += (history->people.all[place].roles & ROLE_SET(role)) !=
+                                              0;
         }
         if (code == CONCLAVE_OK) {
             learn_object(history, schema, &envelope, value_get(&reply.tree.root, "result"));
