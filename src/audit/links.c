@@ -68,8 +68,9 @@ void audit_links_take(struct audit_links *links, const struct envelope *envelope
     if (slice_is_text(envelope->kind, "genesis")) {
         links->rules = value_u64(rules, RULES_UNSAID);
     } else if (slice_is_text(envelope->kind, "cluster.upgrade")) {
+        bool had_other_matters = links->rules < RULES_UPHOLDING;
         links->rules = value_u64(rules, links->rules);
-        if (links->rules >= RULES_UPHOLDING) {
+        if (had_other_matters && links->rules >= RULES_UPHOLDING) {
             drop_other_matters(links);
         }
     }
