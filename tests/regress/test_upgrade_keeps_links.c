@@ -35,6 +35,10 @@ static void a_replaced_proposal_passes_the_audit_after_an_upgrade(void **state)
     json_t *decision = model_ask(&fixture, "decision.get", "{'poll': 'a', 'question': 'q'}");
     model_expect_at(decision, "superseded_by", "'b/q'");
     json_decref(decision);
+    const struct audit_matter *old =
+        audit_matter(fixture.auditor, slice_of_text("a"), slice_of_text("q"));
+    assert_non_null(old->superseded_by);
+    assert_string_equal(old->superseded_by->id, "b/q");
     model_audit_finish(&fixture);
     model_close(&fixture);
 }
