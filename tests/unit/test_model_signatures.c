@@ -39,8 +39,9 @@ static void add_proposal(const char *seed, uint8_t number)
     struct buffer command;
     buffer_init(&command, LIMIT_COMMAND_BYTES);
     model_sign_with(&fixture, "ann", seed);
-    model_command(&fixture, &command, "ann", nonce, 0, "proposal.submit",
-                  model_json("{'id': 'P-%u', 'title': 'T', 'body': ''}", number));
+    json_t *body = model_json("{'id': 'P-%u', 'title': 'T', 'body': ''}", number);
+    model_command(&fixture, &command, "ann", nonce, 0, "proposal.submit", body);
+    json_decref(body);
     model_add_bytes(&fixture, buffer_slice(&command));
     buffer_close(&command);
 }
