@@ -62,7 +62,7 @@ export async function until(what, condition, timeoutMs = 180_000, restMs = 20) {
   }
 }
 
-// The ports of a cluster are base+1..base+7, base+101..base+107, base+201..base+207 and base+250. An abstract socket reserves the base for this test
+// The ports of a cluster are base+1..base+7, base+101..base+107, base+201..base+207 and base+250. A socket that listens on the base reserves it for this test
 // until its process ends, even while a node is down. Shell tests use the ports above these (ports.sh).
 const FIRST_BASE = 12000;
 const BASE_PORTS = 300;
@@ -86,7 +86,7 @@ export async function takePortBase() {
   const first = Math.floor(Math.random() * BASES);
   for (let i = 0; i < BASES; i++) {
     const base = FIRST_BASE + ((first + i) % BASES) * BASE_PORTS;
-    const owner = await listen({ path: `\0conclave-test-ports-${base}` });
+    const owner = await listen({ port: base, host: '127.0.0.1' });
     if (owner === null) continue;
     owner.unref();
     const ports = [1, 2, 3, 4, 5, 6, 7].flatMap((n) => [base + n, base + 100 + n, base + 200 + n]).concat(base + 250);
