@@ -100,7 +100,7 @@ void cli_help_overview(const struct output *output)
          "0 done, 1 other failure, 2 usage or configuration, 3 not found, 4 not allowed, 5 no "
          "quorum "
          "or nobody reachable, 6 refused by a rule, 7 outcome unknown, 8 nothing is wrong and not "
-         "all of it is proven (verify)");
+         "all of it is proven (verify), 9 proven, but the auditor disagrees (verify)");
     output_print(output, OUTPUT_PLAIN,
                  "\n`conclave help COMMAND` tells more; so does conclave(1).\n");
 }
