@@ -84,7 +84,7 @@ function processorMs(pid) {
 }
 
 function latency(times) {
-  const sorted = times.toSorted((a, b) => a - b);
+  const sorted = [...times].sort((a, b) => a - b);
   const at = (part) => sorted[Math.floor((sorted.length - 1) * part)].toFixed(2);
   return `${at(0.5)} ms (median), ${at(0.99)} ms (99 %)`;
 }

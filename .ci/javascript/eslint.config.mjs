@@ -17,6 +17,14 @@ export default [
       'no-empty': ['error', { allowEmptyCatch: false }],
     },
   },
+  // Scripts must run with Debian 12's Node.js 18.
+  {
+    files: ['**/*.mjs'],
+    rules: {
+      'no-restricted-properties': ['error', ...['with', 'toSorted', 'toReversed', 'toSpliced', 'groupBy', 'withResolvers']
+        .map((property) => ({ property, message: 'Node.js 18 does not have it.' }))],
+    },
+  },
   // Pages run in browsers. Text that members write must never become HTML or script.
   {
     files: ['tools/conclave-web/pages/**/*.js'],

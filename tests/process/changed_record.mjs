@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { decode, encode } from './second-client/client.mjs';
-import { changeAll, parsed, sealed } from './support/changes.mjs';
+import { changeAll, parsed, sealed, withItem } from './support/changes.mjs';
 import { Cluster, until } from './support/cluster.mjs';
 import { lastEntryWithin } from './support/recount.mjs';
 
@@ -106,8 +106,8 @@ test('a changed log does not verify', { timeout: 1_500_000 }, async (t) => {
   await t.test('commands in entries that nodes do not read', async () => {
     const { commands: [ballot] } = lines.find(({ commands }) => Array.isArray(commands) && commands[0]?.kind === 'ballot.cast');
     const barrier = lines.findIndex(({ type }) => type === 'barrier');
-    await fails(new RegExp(`log ${lines[barrier].index}: this entry is no batch`), (all) => all.with(barrier, { ...all[barrier], commands: [ballot] }));
-    await fails(/unknown type of entry/, (all) => all.with(barrier, { ...all[barrier], type: 'note', commands: [ballot] }));
+    await fails(new RegExp(`log ${lines[barrier].index}: this entry is no batch`), (all) => withItem(all, barrier, { ...all[barrier], commands: [ballot] }));
+    await fails(/unknown type of entry/, (all) => withItem(all, barrier, { ...all[barrier], type: 'note', commands: [ballot] }));
   });
 
   await t.test('a text in the place of links', async () => {
@@ -120,7 +120,7 @@ test('a changed log does not verify', { timeout: 1_500_000 }, async (t) => {
       const kept = all.filter((line) => line.index === undefined || Number(line.index) < lastEntry);
       const count = (schema) => String(kept.filter((line) => line.schema === schema).length);
       const commands = String(kept.filter(isEntry).reduce((sum, line) => sum + line.commands.length, 0));
-      return kept.with(-1, { ...kept.at(-1), entries: count('conclave.entry.v1'), commands, decisions: count('conclave.decision.v1') });
+      return withItem(kept, -1, { ...kept.at(-1), entries: count('conclave.entry.v1'), commands, decisions: count('conclave.decision.v1') });
     });
   });
 
@@ -177,8 +177,8 @@ test('a changed log does not verify', { timeout: 1_500_000 }, async (t) => {
       const part = parts[i];
       const other = name === 'version' ? part + 1 : Buffer.from(part);
       if (name !== 'version') other[other.length >> 1] ^= 1;
-      assert.equal((await verifyParts(parts.with(i, other))).status, 1, `another ${name}`);
-      const { status, out } = await verifyParts(parts.with(i, null));
+      assert.equal((await verifyParts(withItem(parts, i, other))).status, 1, `another ${name}`);
+      const { status, out } = await verifyParts(withItem(parts, i, null));
       // Missing optional parts are not shown.
       if (name === 'command') assert.match(out, /a command whose bytes are not in the receipt/);
       else assert.equal(status, name === 'reply' ? 0 : 1, `no ${name}`);

@@ -95,7 +95,7 @@ test('a reader gets each event once, at any gateway', { timeout: 300_000 }, asyn
   t.after(() => team.close());
   const comment = async () => (await team.submit('ada', 'comment.add', { on: 'poll/lunch', body: 'Grüße an alle' })).comment;
 
-  await Promise.all([one.start(endpoints), two.start(endpoints.toReversed())]);
+  await Promise.all([one.start(endpoints), two.start([...endpoints].reverse())]);
   const reader = new Reader(t, [one.url, two.url], 0);
   await reader.has(await comment());
 

@@ -5,6 +5,9 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { inParallel } from './cluster.mjs';
 
+// Returns a copy of the list with another item at this place, or at the last one for -1.
+export const withItem = (list, place, item) => list.map((old, i) => (i === (place + list.length) % list.length ? item : old));
+
 const isNothing = (value) => value === null || (Array.isArray(value) && value.length === 0);
 
 // Returns another value in the same format, so that only a proof can detect the change.
@@ -55,7 +58,7 @@ function* changesOf(lines) {
       seen.add(`${how} ${place}`);
       const changed = structuredClone(line);
       change(changed);
-      yield { place, how, index: line.index, lines: lines.with(i, changed) };
+      yield { place, how, index: line.index, lines: withItem(lines, i, changed) };
     }
   }
 }
