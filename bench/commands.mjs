@@ -99,10 +99,10 @@ async function measure(options, undo) {
     voters = voters.reverse();
     return bench.voteMs(voters[0], true);
   }));
-  const loads = await repeat(options.rounds, async () => ({ without: await bench.underLoad(ada, false), with: await bench.underLoad(ada, true) }));
+  const loads = await repeat(options.rounds, async () => ({ without: await bench.underLoad(ada, false), taking: await bench.underLoad(ada, true) }));
   printTimes('vote under full load, without a receipt', loads.map((load) => load.without.times));
-  printTimes('vote under full load', loads.map((load) => load.with.times));
-  const ratios = loads.map((load) => load.with.perSecond / load.without.perSecond);
+  printTimes('vote under full load', loads.map((load) => load.taking.times));
+  const ratios = loads.map((load) => load.taking.perSecond / load.without.perSecond);
   console.log(`\nballots a second with receipts, of those without: ${median(ratios).toFixed(2)} (${ratios.map((ratio) => ratio.toFixed(2)).join(', ')})`);
 }
 
