@@ -212,6 +212,11 @@ static json_t *linked_decision(const struct verify *verify, const char *link)
     return readable_decision(verify->audit, poll, slash + 1);
 }
 
+static const char *proposal_of(const json_t *decision)
+{
+    return convert_text(json_object_get(decision, "tally"), "proposal");
+}
+
 /* Removes a link from the derived decision that the export does not have, if it is from another
  * matter. State machine version 3 made such links. Nodes do not show them after the upgrade to
  * version 4, which may be later than the export's last entry. */
@@ -222,8 +227,7 @@ static void drop_taken_link(struct verify *verify, const json_t *json, json_t *d
         return;
     }
     json_t *later = linked_decision(verify, convert_text(derived, "superseded_by"));
-    if (later != NULL &&
-        strcmp(convert_text(later, "proposal"), convert_text(derived, "proposal")) != 0) {
+    if (later != NULL && strcmp(proposal_of(later), proposal_of(derived)) != 0) {
         verify_doubt(verify, "decision %s: \"superseded_by\" does not name \"%s\"",
                      convert_text(json, "id"), convert_text(later, "id"));
         (void)json_object_del(derived, "superseded_by");
