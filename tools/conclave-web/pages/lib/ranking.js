@@ -9,7 +9,10 @@ export const placeOf = (ranking, id) => ranking.findIndex((place) => place.inclu
 export const without = (ranking, id) => ranking.map((place) => place.filter((each) => each !== id)).filter((place) => place.length > 0);
 
 /** Returns the ranking with the option alone at this place. @param {Ranking} ranking @param {string} id @param {number} place @returns {Ranking} */
-export const placeAt = (ranking, id, place) => without(ranking, id).toSpliced(Math.max(0, place), 0, [id]);
+export const placeAt = (ranking, id, place) => {
+  const others = without(ranking, id);
+  return [...others.slice(0, Math.max(0, place)), [id], ...others.slice(Math.max(0, place))];
+};
 
 /** Moves an option up by one place. If it shares its place, it gets the place before the others. @param {Ranking} ranking @param {string} id */
 export function moveUp(ranking, id) {
