@@ -1,13 +1,20 @@
 // Tests how pages follow the events (pages/lib/live.js), with streams and a clock that the test controls.
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import FakeTimers from '@sinonjs/fake-timers';
 import { readMessages } from '../../tools/conclave-web/pages/lib/event_stream.js';
 
 const bytes = new TextEncoder();
 
 async function messagesOf(pieces) {
   const messages = [];
-  for await (const message of readMessages(ReadableStream.from(pieces))) messages.push(message);
+  const stream = new ReadableStream({
+    start(controller) {
+      for (const piece of pieces) controller.enqueue(piece);
+      controller.close();
+    },
+  });
+  for await (const message of readMessages(stream)) messages.push(message);
   return messages;
 }
 
@@ -58,10 +65,11 @@ class Server {
 }
 
 test('a page gets each event once, whatever happens to its connections', async (t) => {
-  t.mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] });
+  const clock = FakeTimers.install({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
+  t.after(() => clock.uninstall());
   const pass = async (ms) => {
     for (let passed = 0; passed < ms; passed += 250) {
-      t.mock.timers.tick(250);
+      clock.tick(250);
       await settle();
     }
   };
@@ -99,7 +107,7 @@ test('a page gets each event once, whatever happens to its connections', async (
 
   // The computer sleeps. Afterwards the connection is dead, but the page gets no error.
   await server.send('id: 9\n\n');
-  t.mock.timers.setTime(Date.now() + 60_000);
+  clock.setSystemTime(Date.now() + 60_000);
   await pass(6000);
   assert.equal(server.requests.length, 5);
   assert.equal(server.latest.after, '9');
@@ -117,7 +125,7 @@ test('a page gets each event once, whatever happens to its connections', async (
   assert.equal(server.requests.length, count + 1);
   document.hidden = true;
   await pass(20_000);
-  t.mock.timers.setTime(Date.now() + 3_600_000);
+  clock.setSystemTime(Date.now() + 3_600_000);
   document.hidden = false;
   document.dispatchEvent(new Event('visibilitychange'));
   await settle();
