@@ -72,7 +72,8 @@ enum conclave_code task_share_take(struct model_context *context, const struct c
     bool limited = share_limits(context, command) && !only_finishes;
     enum conclave_code code = CONCLAVE_OK;
     if (limited) {
-        code = (was == NULL ? check_added : check_changed)(context, command, task, &used);
+        code = was == NULL ? check_added(context, command, task, &used)
+                           : check_changed(context, command, task, &used);
     }
     if (code == CONCLAVE_OK && limited && gives) {
         code = check_given(context, command, task, &given);
