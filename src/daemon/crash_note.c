@@ -38,8 +38,11 @@ static void on_crash(int number)
     if (replica_applying(&last->place)) {
         last->again = last->place.entry == entry_before;
         int file = open(crash.path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-        if (file >= 0 && write(file, &crash.note, sizeof crash.note) > 0) {
-            (void)fsync(file);
+        if (file >= 0) {
+            if (write(file, &crash.note, sizeof crash.note) > 0) {
+                (void)fsync(file);
+            }
+            (void)close(file);
         }
     }
     for (size_t i = 0; i < SIGNAL_COUNT; i++) {

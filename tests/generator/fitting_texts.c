@@ -267,7 +267,8 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
         buffer_append(bytes, hash, sizeof hash);
     } else {
         while (bytes->size < field->min) {
-            buffer_append(bytes, &(uint8_t){(uint8_t)sim_random_next(&draft->random)}, 1);
+            uint8_t byte = (uint8_t)sim_random_next(&draft->random);
+            buffer_append(bytes, &byte, 1);
         }
     }
 }

@@ -142,8 +142,9 @@ int main(int argc, char **argv)
         (void)fputs(usage, stderr);
         return 2;
     }
-    run.counts = mmap(NULL, run.jobs * sizeof *run.counts, PROT_READ | PROT_WRITE,
-                      MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    size_t bytes = run.jobs * sizeof *run.counts;
+    /* cppcheck-suppress invalidFunctionArg ; -1 is right for anonymous memory */
+    run.counts = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     ASSERT(run.counts != MAP_FAILED && auth_init() == CONCLAVE_OK);
     logger_configure(LOGGER_WARN, LOGGER_LOGFMT, 0);
     ASSERT(unsetenv("CONCLAVE_CLUSTER") == 0); /* `conclave verify` would expect this cluster */
