@@ -44,6 +44,17 @@ struct sim_event sim_queue_pop(struct sim *sim)
     return first;
 }
 
+uint64_t sim_queue_drained_ms(const struct sim *sim)
+{
+    uint64_t last_ms = sim->now_ms;
+    for (size_t i = 0; i < sim->queue_count; i++) {
+        if (sim->queue[i].type == SIM_MESSAGE && sim->queue[i].time_ms > last_ms) {
+            last_ms = sim->queue[i].time_ms;
+        }
+    }
+    return last_ms;
+}
+
 static void forget(struct sim_event *events, size_t count, unsigned node)
 {
     for (size_t i = 0; i < count; i++) {

@@ -34,6 +34,9 @@ void sim_queue_push(struct sim *sim, struct sim_event event);
 /* Removes the earliest event and returns it. The queue must not be empty. */
 struct sim_event sim_queue_pop(struct sim *sim);
 
+/* Returns the time at which the last queued message arrives, or the present time. */
+uint64_t sim_queue_drained_ms(const struct sim *sim);
+
 /* Drops all messages to and from this node, including the old ones that may be delivered again. */
 void sim_queue_forget(struct sim *sim, unsigned node);
 
