@@ -65,8 +65,11 @@ test('one member floods the others', { timeout: 600_000 }, async (t) => {
     const before = await commands();
     assert.ok(before > 200);
     for (const node of [1, 2, 3]) {
+      const endpoints = cluster.endpoint(node);
+      // A linearizable read, because a node that has not yet applied the suspension would store the command.
+      assert.equal((await cluster.json(['member', 'show', 'ann'], { endpoints })).status, 'suspended');
       const { status, error } = await cluster.conclave('proposal submit late --title Tea --body Tea --json --timeout 60s'.split(' '),
-        { key: ann, endpoints: cluster.endpoint(node) });
+        { key: ann, endpoints });
       assert.deepEqual([status, JSON.parse(error).code, JSON.parse(error).reply.index], [4, 'not_active', '0']);
     }
     await cluster.json(['vote', 'budget', 'q=yes', '--yes'], { key: ann });
