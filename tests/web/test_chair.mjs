@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { fieldOf, fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
 import { fill } from './support/world.mjs';
 
@@ -12,8 +12,7 @@ const TOKEN_MS = 600_000; // how long the tokens of the pages are valid
 
 // Sets the value of a list or of a time, which a keyboard types differently in each country.
 async function choose(page, label, value) {
-  const found = await page.waitForFunction((wanted) => [...document.querySelectorAll('label')]
-    .find((element) => element.checkVisibility() && element.innerText.trim() === wanted)?.control, { polling: 100 }, label);
+  const found = await fieldOf(page, label);
   await found.evaluate((field, text) => {
     field.value = text;
     for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));

@@ -10,7 +10,6 @@ import { Cluster, sourceDirectory, until } from '../process/support/cluster.mjs'
 import { fill, fillOptions } from './support/world.mjs';
 import { inspect, launch, open, press, shows, signIn } from './support/browser.mjs';
 
-const DEAD_NODE_MS = 20_000; // about two seconds on an idle machine
 const FIRST_PAGE_BYTES = 100_000;
 const FIRST_PAGE_MS = 30_000; // less than a second on an idle machine
 const TABS = process.env.CONCLAVE_SCREENSHOTS ? 1 : 3; // browsers paint only the tab in front
@@ -162,7 +161,7 @@ async function watchCluster(browser, site, cluster) {
   await shows(page, 'Healthy: all 3 nodes are up');
   process.kill(cluster.pid(3), 'SIGKILL');
   const killed = performance.now();
-  await shows(page, 'Degraded, 2 of 3', DEAD_NODE_MS);
+  await shows(page, 'Degraded, 2 of 3');
   const shownMs = Math.round(performance.now() - killed);
   await shows(page, 'systemctl start conclaved');
   await cluster.local('kill', '2');

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 
 const PASSPHRASE = 'correct horse';
 
@@ -61,7 +61,8 @@ async function addAndRemoveDevice({ page, device, site, id }) {
   await sees(phone, `Signed in as ${id}`);
   await press(page, 'Your keys');
   await sees(page, 'Old phone');
-  const remove = await page.waitForFunction(() => [...document.querySelectorAll('li')].find((row) => row.innerText.includes('Old phone'))?.querySelector('button.danger'));
+  const remove = await waitFor(page, 'the button that removes the old phone',
+    () => [...document.querySelectorAll('li')].find((row) => row.innerText.includes('Old phone'))?.querySelector('button.danger'));
   await page.bringToFront();
   await remove.focus();
   await page.keyboard.press('Enter');

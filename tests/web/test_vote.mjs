@@ -77,7 +77,7 @@ async function changeWithoutLeader(page, cluster) {
   await press(page, 'Continue');
   await cluster.local('kill', String(await cluster.leader()));
   await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.', 60_000);
+  await shows(page, 'Your vote is counted.');
   await cluster.local('up');
 }
 
@@ -95,7 +95,7 @@ async function changeWithoutGateway({ browser, page }, cluster) {
   await page.close();
   await cluster.local('up');
   const next = await open(browser, `${cluster.webUrl()}/polls/tea`);
-  await shows(next, 'Your vote is counted.', 60_000);
+  await shows(next, 'Your vote is counted.');
   return next;
 }
 

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import puppeteer from 'puppeteer-core';
+import { until } from '../../process/support/cluster.mjs';
 
+const PATIENCE_MS = 60_000;
 const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const programs = {
   chrome: { executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-gpu'] },
@@ -35,19 +37,33 @@ export async function open(browser, url, { width = 1280, height = 800, scheme } 
   return page;
 }
 
-// Waits until the page shows this text. Fails with the text that it shows instead. Checks at fixed intervals, because background windows draw no
-// frames.
-export async function shows(page, text, timeout = 30_000) {
-  await page.waitForFunction((wanted) => document.body.innerText.includes(wanted), { timeout, polling: 100 }, text)
-    .catch(async () => assert.fail(`the page does not show "${text}", but:\n${await page.evaluate(() => document.body.innerText)}\n${page.faults.join('\n')}`));
+// Waits until `find(...args)` returns a true value in the page, and returns a handle of that value. Fails with the text that the page shows.
+// Puppeteer's waitForFunction does not serve: it needs eval, which the pages' security policy forbids in Firefox 140.
+export async function waitFor(page, what, find, ...args) {
+  let failure = '';
+  const look = async () => {
+    const found = await page.evaluateHandle(find, ...args);
+    return await found.evaluate((value) => Boolean(value)) ? found : null;
+  };
+  const lookAgain = (error) => { failure = `the last error: ${error.message}`; }; // looks fail while the page navigates
+  return until(what, () => look().catch(lookAgain), PATIENCE_MS, 50).catch(async (error) => assert.fail(
+    [error.message, `${page.url()} shows:`, await page.evaluate(() => document.body.innerText), ...page.faults, failure].join('\n')));
 }
+
+// Waits until the page shows this text.
+export async function shows(page, text) {
+  await waitFor(page, `the text "${text}"`, (wanted) => document.body.innerText.includes(wanted), text);
+}
+
+// Returns the field with this label, as soon as there is one.
+export const fieldOf = (page, label) => waitFor(page, `the field "${label}"`, (wanted) => [...document.querySelectorAll('label')]
+  .find((element) => element.checkVisibility() && element.innerText.trim() === wanted)?.control, label);
 
 // Presses Enter on the link or button with this text, as soon as there is one. Firefox gives the keyboard only to the page in front.
 export async function press(page, text) {
   await page.bringToFront();
-  const found = await page.waitForFunction((wanted) => [...document.querySelectorAll('a, button, summary')]
-    .find((element) => element.checkVisibility() && !element.disabled && element.innerText.trim().split('\n')[0] === wanted), {}, text)
-    .catch(async () => assert.fail(`no "${text}" on the page, but:\n${await page.evaluate(() => document.body.innerText)}`));
+  const found = await waitFor(page, `the link or button "${text}"`, (wanted) => [...document.querySelectorAll('a, button, summary')]
+    .find((element) => element.checkVisibility() && !element.disabled && element.innerText.trim().split('\n')[0] === wanted), text);
   await found.focus();
   await page.keyboard.press('Enter');
 }
@@ -61,8 +77,7 @@ export async function sees(page, text) {
 // Types into the field with this label, in place of what it has.
 export async function fillIn(page, label, text) {
   await page.bringToFront();
-  const found = await page.waitForFunction((wanted) => [...document.querySelectorAll('label')]
-    .find((element) => element.checkVisibility() && element.innerText.trim() === wanted)?.control, {}, label);
+  const found = await fieldOf(page, label);
   await found.evaluate((field) => { field.focus(); field.select(); });
   await page.keyboard.type(text);
 }
@@ -70,7 +85,7 @@ export async function fillIn(page, label, text) {
 // Signs in with a key file, as a person does on the page /keys.
 export async function signIn(page, site, keyFile) {
   await page.goto(`${site}/keys`);
-  const input = await page.waitForSelector('input[type=file]');
+  const input = await waitFor(page, 'the field for a key file', () => document.querySelector('input[type=file]'));
   await input.uploadFile(keyFile);
   const [, member] = fs.readFileSync(keyFile, 'utf8').split(/\s+/);
   await shows(page, `Signed in as ${member}`);
