@@ -100,7 +100,7 @@ status=0
 "$source_dir/tests/process/support/install-package" "$package" || status=$?
 case $status in
 0) ;;
-77) echo "skipped: the package is not installed on a copy of this machine: that needs root and overlayfs" ;;
+77) echo "skipped: the package is not installed on a copy of this machine: that needs root, overlayfs and systemd" ;;
 *) fail "the package is not installed, started, removed and purged as it should be" ;;
 esac
 
@@ -120,6 +120,8 @@ if command -v systemd-analyze >/dev/null; then
         systemd-analyze security --offline=true --threshold=30 "$work/unit/$name.service" >"$work/security.log" 2>&1 || # an exposure of at most 3.0
             fail "systemd-analyze security: $(tail -n 1 "$work/security.log")"
     done
+else
+    echo "skipped: the units are not verified: that needs systemd"
 fi
 
 # --- Container and Kubernetes files ---
