@@ -6,7 +6,8 @@
 FROM debian:trixie-slim AS build
 WORKDIR /src
 COPY . .
-RUN tools/setup \
+RUN tools/setup --build \
+    && apt-get install -y --no-install-recommends dpkg-dev file \
     && cmake --preset release -DBUILD_TESTING=OFF \
     && cmake --build --preset release \
     && cpack --config build/release/CPackConfig.cmake -B /packages
