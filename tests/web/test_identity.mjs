@@ -24,6 +24,8 @@ globalThis.indexedDB = {
   },
 };
 
+globalThis.navigator ??= {};
+
 globalThis.BroadcastChannel = class {
   constructor() {
     tabs.push(this);

@@ -110,3 +110,25 @@ test('people join, bring their keys, and add and remove devices', { timeout: 600
     assert.deepEqual([page.faults, chair.faults], [[], []]);
   }));
 });
+
+test('a visitor who leaves the first page while it creates its database can sign in', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const site = cluster.webUrl();
+  const browser = await launch(t);
+  // Another tab begins to create the database and does not finish, so the request of the first page waits as it does on a slow disk.
+  const other = await browser.newPage();
+  await other.goto(`${site}/licenses.txt`);
+  await other.evaluate(() => new Promise((resolve) => {
+    indexedDB.open('conclave').onupgradeneeded = ({ target: { result, transaction } }) => {
+      const store = result.createObjectStore('busy');
+      const work = () => { store.count().onsuccess = work; };
+      work();
+      globalThis.giveUp = () => transaction.abort();
+      resolve();
+    };
+  }));
+  const page = await open(browser, site);
+  await page.goto(`${site}/keys`);
+  await other.evaluate(() => globalThis.giveUp());
+  await sees(page, 'I have a key file');
+});

@@ -3,6 +3,7 @@
 // The secret key is in IndexedDB, as a CryptoKey that cannot be exported. So no script can read it.
 // It is lost if the browser clears its storage, so members save a key file first.
 import { useEffect, useState } from 'preact/hooks';
+import { storeAccess } from './database.js';
 
 /** `key` signs, `publicKey` has 32 bytes, and `member` is the id of the key's owner.
  * @typedef {{member: string, publicKey: Uint8Array<ArrayBuffer>, key: CryptoKey, made: number}} Identity */
@@ -10,8 +11,6 @@ import { useEffect, useState } from 'preact/hooks';
  * `request` is the text with which a chair, or another device, adds the key to the cluster.
  * @typedef {Identity & {way: 'join' | 'device', name: string, request: string}} Waiting */
 
-const DATABASE = 'conclave';
-const STORE = 'identities';
 const CURRENT = 'current';
 const WAITING = 'waiting';
 const SEEN = 'seen';
@@ -20,23 +19,7 @@ const LOCKED_FILE_HEAD = 'conclave-secret-key-v2';
 /** The beginning of an Ed25519 private key in PKCS #8 (RFC 8410); the 32 bytes of the seed follow. */
 const PKCS8_HEAD = Uint8Array.of(0x30, 0x2e, 2, 1, 0, 0x30, 5, 6, 3, 0x2b, 0x65, 0x70, 4, 0x22, 4, 0x20);
 
-/** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
-const finished = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
-});
-
-/** @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => IDBRequest<any>} use @returns {Promise<any>} */
-async function withStore(mode, use) {
-  const opening = indexedDB.open(DATABASE, 1);
-  opening.onupgradeneeded = () => { opening.result.createObjectStore(STORE); };
-  const database = await finished(opening);
-  try {
-    return await finished(use(database.transaction(STORE, mode).objectStore(STORE)));
-  } finally {
-    database.close();
-  }
-}
+const withStore = storeAccess('conclave', 'identities');
 
 /** @param {Uint8Array} bytes */
 export const toBase64 = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');

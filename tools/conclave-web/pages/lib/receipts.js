@@ -1,29 +1,11 @@
 // The receipts of this browser's votes, in IndexedDB. docs/RECORD.md describes receipts.
 import { get } from './api.js';
+import { storeAccess } from './database.js';
 
 /** `index` and `position` are the place of the ballot in the log. @typedef {{id: string, poll: string, title: string, member: string, index: string,
  * position: string, time: string, text: string}} Receipt */
 
-const DATABASE = 'conclave-receipts';
-const STORE = 'receipts';
-
-/** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
-const finished = (request) => new Promise((resolve, reject) => {
-  request.onsuccess = () => resolve(request.result);
-  request.onerror = () => reject(request.error);
-});
-
-/** @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => IDBRequest<any>} use @returns {Promise<any>} */
-async function withStore(mode, use) {
-  const opening = indexedDB.open(DATABASE, 1);
-  opening.onupgradeneeded = () => { opening.result.createObjectStore(STORE, { keyPath: 'id' }); };
-  const database = await finished(opening);
-  try {
-    return await finished(use(database.transaction(STORE, mode).objectStore(STORE)));
-  } finally {
-    database.close();
-  }
-}
+const withStore = storeAccess('conclave-receipts', 'receipts', { keyPath: 'id' });
 
 /** Returns the receipts that this browser has, the newest first. @returns {Promise<Receipt[]>} */
 export async function savedReceipts() {
