@@ -134,6 +134,15 @@ static void tasks_of_a_subject_have_a_share(void **state)
     model_ok(&fixture, "ann", "task.add", TASK_FOR("bob"));
 }
 
+static void chairs_keep_places_for_tasks(void **state)
+{
+    (void)state;
+    crowd_open(&fixture, 5, false);
+    assert_int_equal(repeat("chair", "task.add", 89998, TASK_FOR("chair")), 89998);
+    assert_int_equal(repeat("ann", "task.add", 5, TASK_FOR("bob")), 2);
+    assert_int_equal(repeat("chair", "task.add", 10005, TASK_FOR("chair")), 10000);
+}
+
 static void a_task_can_always_be_finished(void **state)
 {
     (void)state;
@@ -275,6 +284,7 @@ int main(void)
         cmocka_unit_test_teardown(chairs_keep_places_for_polls, close_fixture),
         cmocka_unit_test_teardown(given_tasks_have_a_share, close_fixture),
         cmocka_unit_test_teardown(tasks_of_a_subject_have_a_share, close_fixture),
+        cmocka_unit_test_teardown(chairs_keep_places_for_tasks, close_fixture),
         cmocka_unit_test_teardown(a_task_can_always_be_finished, close_fixture),
         cmocka_unit_test_teardown(mentions_have_a_share, close_fixture),
         cmocka_unit_test_teardown(open_questions_have_a_share, close_fixture),
