@@ -17,7 +17,6 @@
 #include <unistd.h>
 
 #include "backup/backup_read.h"
-#include "consensus/restore.h"
 #include "log/log_journal.h"
 
 #define MARK "RESTORING"
@@ -139,22 +138,17 @@ static enum conclave_code on_entry(void *context, const struct backup_entry *ent
     return replica_restore_entry(context, &restored, error);
 }
 
-static enum conclave_code fill(const struct config *config, struct storage *storage,
-                               const struct genesis_file *genesis, struct codec_error *why)
+enum conclave_code restore_log_fill(const struct replica_restore_config *config, const char *backup,
+                                    struct codec_error *error)
 {
     struct replica_restore *restore;
-    const struct replica_restore_config restore_config = {
-        .log = storage->log,
-        .command = buffer_slice(&genesis->command),
-        .node_id = config->node_id,
-        .random = &random_system};
-    enum conclave_code code = replica_restore_open(&restore_config, &restore, why);
+    enum conclave_code code = replica_restore_open(config, &restore, error);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = backup_read(config->restore, replica_restore_backup(restore), on_entry, restore, why);
+    code = backup_read(backup, replica_restore_backup(restore), on_entry, restore, error);
     if (code == CONCLAVE_OK) {
-        code = replica_restore_finish(restore, why);
+        code = replica_restore_finish(restore, error);
     }
     replica_restore_close(restore);
     return code;
@@ -187,7 +181,11 @@ enum conclave_code restore_log(const struct config *config, struct storage *stor
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = fill(config, storage, genesis, &why);
+    const struct replica_restore_config restore = {.log = storage->log,
+                                                   .command = buffer_slice(&genesis->command),
+                                                   .node_id = config->node_id,
+                                                   .random = &random_system};
+    code = restore_log_fill(&restore, config->restore, &why);
     if (code != CONCLAVE_OK) {
         settings_error_set(error, "%s: it cannot be restored: %s", config->restore,
                            why.text[0] != '\0' ? why.text : conclave_code_text(code));

@@ -2,6 +2,7 @@
 #ifndef DAEMON_RESTORE_LOG_H
 #define DAEMON_RESTORE_LOG_H
 
+#include "consensus/restore.h"
 #include "daemon/config.h"
 #include "daemon/storage.h"
 
@@ -12,5 +13,10 @@
 enum conclave_code restore_log(const struct config *config, struct storage *storage,
                                const struct genesis_file *genesis, struct settings_error *error)
     MUST_USE;
+
+/* Does the part of restore_log that needs no data directory: writes the file `backup` into the
+ * log. Returns the errors of consensus/restore.h and backup_read. */
+enum conclave_code restore_log_fill(const struct replica_restore_config *config, const char *backup,
+                                    struct codec_error *error) MUST_USE;
 
 #endif

@@ -5,11 +5,10 @@
 #include <unistd.h>
 
 #include "auth/key_file.h"
-#include "backup/backup_read.h"
 #include "backup/backup_write.h"
 #include "codec/writer.h"
-#include "consensus/restore.h"
 #include "daemon/genesis_file.h"
+#include "daemon/restore_log.h"
 #include "tools/conclave/frame/cli.h"
 #include "generator/queries.h"
 #include "log/log_memory.h"
@@ -217,24 +216,6 @@ static void restore_files(struct history *history, const char *backup)
 
 /* --- The restored node --- */
 
-static enum conclave_code restore_entry(void *restore, const struct backup_entry *entry,
-                                        struct codec_error *error)
-{
-    const struct replica_restore_entry restored = {
-        .index = entry->index,
-        .term = entry->term,
-        .type = entry->type == BACKUP_BATCH ? REPLICA_RESTORE_BATCH : REPLICA_RESTORE_CONFIGURATION,
-        .time_ms = entry->time_ms,
-        .closes = entry->closes,
-        .close_count = entry->close_count,
-        .commands = entry->commands,
-        .command_count = entry->command_count,
-        .with_internal_commands = entry->with_internal_commands,
-        .internal_commands = entry->internal_commands,
-        .internal_count = entry->internal_count};
-    return replica_restore_entry(restore, &restored, error);
-}
-
 /* Gives the node the log and the key that it has after its first start with --restore. */
 static void restore_node(const struct history *history, const char *backup, struct world_node *node)
 {
@@ -243,7 +224,6 @@ static void restore_node(const struct history *history, const char *backup, stru
     struct genesis_file genesis;
     struct genesis_file_error file_error;
     struct codec_error error = {.text = ""};
-    struct replica_restore *restore;
     path_of(history, "restored/node1.key", path);
     history_expect(history, auth_key_load(path, owner, &node->key), "loading the node's key");
     memcpy(node->signer.public_key, node->key.public_key, sizeof node->signer.public_key);
@@ -255,13 +235,9 @@ static void restore_node(const struct history *history, const char *backup, stru
                                                   .command = buffer_slice(&genesis.command),
                                                   .node_id = 1,
                                                   .random = &node->random};
-    if (replica_restore_open(&config, &restore, &error) != CONCLAVE_OK ||
-        backup_read(backup, replica_restore_backup(restore), restore_entry, restore, &error) !=
-            CONCLAVE_OK ||
-        replica_restore_finish(restore, &error) != CONCLAVE_OK) {
+    if (restore_log_fill(&config, backup, &error) != CONCLAVE_OK) {
         history_fail(history, "a node cannot restore the backup: %s", error.text);
     }
-    replica_restore_close(restore);
     genesis_file_close(&genesis);
 }
 
