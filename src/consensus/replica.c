@@ -415,8 +415,10 @@ void replica_receive(struct replica *replica, uint64_t node_id, struct slice mes
         settle(replica);
         return;
     }
-    contact_record(replica, node_id);
-    election_contact(replica, node_id);
+    if (!blame_ignores(replica, node_id)) {
+        contact_record(replica, node_id);
+        election_contact(replica, node_id);
+    }
     inbound_receive(replica, node_id, message);
     settle(replica);
 }

@@ -212,8 +212,41 @@ static void only_a_forgery_explains_another_root(void **state)
     expect_reply(submit(leader, &world->chair), "bad_signature");
     assert_true(replica->checkpoints.final.size < replica->tree.size);
     assert_false(blame_explains_root(replica, follower));
+
+    /* After a crash a node no longer knows which entries had forgeries. */
+    world_run(world, FINAL_MS);
+    world_crash(world, follower);
+    assert_int_equal(world_start(world, follower), CONCLAVE_OK);
+    assert_true(world_await_equal(world, TIMEOUT_MS));
+    assert_false(blame_explains_root(world->nodes[follower].replica, leader));
+
     expect_reply(admit(leader, &forger, &ann), "bad_signature");
     assert_true(blame_explains_root(replica, follower));
+}
+
+static void an_ignored_leader_counts_as_silent(void **state)
+{
+    (void)state;
+    const struct replica *replica = world->nodes[follower].replica;
+    expect_reply(admit(leader, &forger, &ann), "bad_signature");
+    world_run(world, 2 * (uint64_t)replica->config.election_ms);
+    assert_true(blame_ignores(replica, leader));
+    assert_false(contact_within(replica, leader, replica->config.election_ms));
+}
+
+/* A node that lags finds the forgery when another node leads. */
+static void a_former_leader_is_named_but_not_ignored(void **state)
+{
+    (void)state;
+    struct replica *replica = world->nodes[follower].replica;
+    uint64_t term = raft_current_term(&replica->raft);
+    world_crash(world, leader);
+    expect_reply(admit(world_await_leader(world, TIMEOUT_MS), &world->chair, &ann), "ok");
+    const struct model_decided decided = {.author = slice_of_text("chair")};
+    blame_entry(replica, 2, term, &decided);
+    assert_int_equal(forgeries(follower, leader), 1);
+    assert_false(blame_ignores(replica, leader));
+    assert_int_equal(world_start(world, leader), CONCLAVE_OK);
 }
 
 /* The culprit's request may arrive after a final checkpoint has covered the forgery, and after the
@@ -306,6 +339,8 @@ int main(void)
         TEST(a_ballot_behind_a_change_of_the_setting_is_checked, 5),
         TEST(followers_name_and_replace_a_leader_that_proposes_a_forgery, 5),
         TEST(only_a_forgery_explains_another_root, 5),
+        TEST(an_ignored_leader_counts_as_silent, 5),
+        TEST(a_former_leader_is_named_but_not_ignored, 5),
         TEST(a_late_false_checkpoint_quarantines_nobody, 5),
         TEST(a_rebuild_checks_only_forgeries_again, 5),
         TEST(a_forgery_that_was_not_saved_is_checked_again, 5),

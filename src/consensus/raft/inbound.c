@@ -242,7 +242,8 @@ static bool must_abstain(const struct replica *replica, enum message_type type)
 
 static void dispatch(struct replica *replica, uint64_t node_id, struct message *message)
 {
-    if (must_abstain(replica, message->type) || blame_ignores(replica, node_id, message->type)) {
+    bool ignored = blame_ignores(replica, node_id) && message->type != MESSAGE_CHECKPOINT_FINAL;
+    if (ignored || must_abstain(replica, message->type)) {
         replica->messages_dropped++;
         return;
     }

@@ -5,6 +5,7 @@
 #include "base/mutant.h"
 #include "base/state_version.h"
 #include "consensus/core.h"
+#include "consensus/read/command_reader.h"
 
 #define NAMED_MS (24u * 3600u * 1000u) /* how long a node is named after its last forgery */
 
@@ -95,43 +96,70 @@ void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
     }
     uint64_t leader_id = blame->leaders[term % BLAME_TERMS].leader_id;
     name(replica, leader_id);
-    ignore(replica, leader_id);
+    /* Ignoring serves only to depose it. The vote of a former leader may be needed. */
+    if (term == raft_current_term(&replica->raft) || leader_id == replica->leader_id) {
+        ignore(replica, leader_id);
+    }
     LOG_REPEATING(LOGGER_ERROR, leader_id, "a leader has proposed a forged command: refused",
                   FIELD_U64("peer", leader_id), FIELD_U64("index", index), FIELD_U64("term", term),
                   FIELD_TEXT("author", id_text(decided->author, text)));
 }
 
-bool blame_ignores(const struct replica *replica, uint64_t node_id, enum message_type type)
+bool blame_ignores(const struct replica *replica, uint64_t node_id)
 {
     const struct blame_culprit *culprit = find(&replica->signatures.blame, node_id);
-    return culprit != NULL && replica->now_ms < culprit->ignored_until_ms &&
-           type != MESSAGE_CHECKPOINT_FINAL;
+    return culprit != NULL && replica->now_ms < culprit->ignored_until_ms;
 }
 
-/* Searches the last entries for a command with a bad signature. It reads the state, because the
- * node may have restarted since it applied them. The code alone is not
- * enough, because a wrong proof for a new key has it too. */
-static enum conclave_code find_recent(const struct replica *replica,
-                                      struct kv_transaction *transaction, bool *found)
+/* Finds out whether a command that was refused BAD_SIGNATURE is a forgery. The code alone is not
+ * enough, because every member can get it by a wrong proof for a new key. */
+static enum conclave_code confirm(struct command_reader *reader, struct kv_transaction *transaction,
+                                  uint64_t index, uint32_t position, bool *forged)
+{
+    struct buffer command;
+    struct envelope envelope;
+    struct codec_error error;
+    enum model_signer signer = MODEL_SIGNER_NONE;
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    enum conclave_code rv = command_reader_read(reader, index, position, &command);
+    if (rv == CONCLAVE_OK) {
+        rv = envelope_decode(&envelope, buffer_slice(&command), &error);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = model_signer(transaction, &envelope, &signer);
+        envelope_close(&envelope);
+    }
+    buffer_close(&command);
+    *forged = rv == CONCLAVE_OK && signer == MODEL_SIGNER_NONE;
+    return rv == CONCLAVE_ARCHIVED ? CONCLAVE_OK : rv;
+}
+
+/* Searches the last entries for a forgery. It reads the state and the log, because the node may
+ * have restarted since it applied them. */
+static enum conclave_code find_recent(struct replica *replica, struct kv_transaction *transaction,
+                                      bool *found)
 {
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
+    enum conclave_code rv = CONCLAVE_OK;
+    struct command_reader reader;
     uint64_t index = replica->state.applied_index;
-    for (unsigned i = 0; i < SEARCHED_ENTRIES && index > 0 && !*found; i++) {
-        uint32_t count;
-        bool suspect = checked_suspects(&replica->signatures.checked, index);
-        enum conclave_code rv =
-            model_codes(transaction, index--, codes, LIMIT_BATCH_COMMANDS, &count);
-        if (rv == CONCLAVE_NOT_FOUND) {
-            continue; /* the entry has no commands */
+    command_reader_open(&reader, replica);
+    for (unsigned i = 0; i < SEARCHED_ENTRIES && index > 0 && rv == CONCLAVE_OK && !*found;
+         i++, index--) {
+        uint32_t count = 0;
+        if (!checked_suspects(&replica->signatures.checked, index)) {
+            continue;
         }
-        if (rv != CONCLAVE_OK) {
-            return rv;
+        rv = model_codes(transaction, index, codes, LIMIT_BATCH_COMMANDS, &count);
+        for (uint32_t position = 0; position < count && rv == CONCLAVE_OK && !*found; position++) {
+            if (codes[position] == CONCLAVE_BAD_SIGNATURE) {
+                rv = confirm(&reader, transaction, index, position, found);
+            }
         }
-        for (uint32_t position = 0; suspect && position < count; position++) {
-            *found = *found || codes[position] == CONCLAVE_BAD_SIGNATURE;
-        }
+        rv = rv == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : rv; /* the entry has no commands */
     }
-    return CONCLAVE_OK;
+    command_reader_close(&reader);
+    return rv;
 }
 
 bool blame_explains_root(struct replica *replica, uint64_t node_id)
@@ -147,7 +175,7 @@ bool blame_explains_root(struct replica *replica, uint64_t node_id)
         kv_abort(transaction);
     }
     if (rv != CONCLAVE_OK) {
-        replica_fail(replica, rv, "cannot read the results of commands");
+        replica_fail(replica, rv, "cannot search the last entries for a forgery");
         return true; /* without a quarantine, because the cause is not known */
     }
     if (found) {

@@ -2,8 +2,8 @@
  * the word of one node, and no proof for outsiders.
  *
  * The leader names a node that forwards a forgery (forwarded.h). All nodes name the leader in whose
- * entry they find one, and ignore its messages for some election timeouts. To Raft these are lost
- * messages, so it elects another leader.
+ * entry they find one. If it still leads, they ignore its messages for some election timeouts. To
+ * Raft these are lost messages, so it elects another leader.
  *
  * That leader may have accepted the forgery. Its Merkle tree then differs, and its next checkpoint
  * would quarantine the honest nodes. It can ask for one later too, as long as it is not quarantined
@@ -14,7 +14,6 @@
 #ifndef CONSENSUS_SIGNATURE_BLAME_H
 #define CONSENSUS_SIGNATURE_BLAME_H
 
-#include "consensus/raft/message.h"
 #include "consensus/replica.h"
 #include "governance/model.h"
 
@@ -45,9 +44,9 @@ void blame_sender(struct replica *replica, uint64_t node_id, struct slice author
 void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
                  const struct model_decided *decided);
 
-/* Returns true if this message of the node must be dropped. A final checkpoint never is, because
- * it has the signatures of a majority. */
-bool blame_ignores(const struct replica *replica, uint64_t node_id, enum message_type type);
+/* Returns true if the node's messages must be dropped, and do not count as contact. A final
+ * checkpoint is still taken from it, because that has the signatures of a majority. */
+bool blame_ignores(const struct replica *replica, uint64_t node_id);
 
 /* Handles a node that has signed another root than this node has. Returns true, and ignores the
  * node, if a forgery explains the difference. */
