@@ -6,6 +6,7 @@
 
 #include "auth/verification.h"
 #include "codec/writer.h"
+#include "consensus/signature/blame.h"
 #include "governance/model.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_host.h"
@@ -27,6 +28,7 @@ struct sim_signatures {
     uint32_t results;  /* that each node keeps */
     unsigned careless; /* 0: none yet */
     bool repaired;     /* no node is careless any more, or ever will be */
+    bool ignored_late; /* a node has ignored it after the faults were over */
     uint64_t next_ms;
     struct {
         uint64_t hash;
@@ -173,6 +175,9 @@ void sim_signatures_check(struct sim_node *node, const struct replica_status *st
         }
         SOMETIMES(sim, peer->forgeries > 0, forger_named);
     }
+    if (sim->faults_over && blame_ignores(node->replica, signatures->careless)) {
+        signatures->ignored_late = true;
+    }
     SOMETIMES(sim, status->diverged_size != 0, forger_quarantined);
     if (sim->step % 64 == 0) {
         signatures->nodes[node->id].saved = *replica_checked(node->replica);
@@ -193,6 +198,11 @@ bool sim_signatures_is_forged(const struct sim *sim, uint64_t hash)
 bool sim_signatures_any_misled(const struct sim *sim)
 {
     return sim->signatures->forgery_count > 0;
+}
+
+bool sim_signatures_ignored_late(const struct sim *sim)
+{
+    return sim->signatures->ignored_late;
 }
 
 bool sim_signatures_misled(const struct sim *sim, unsigned node)

@@ -40,4 +40,7 @@ bool sim_signatures_is_forged(const struct sim *sim, uint64_t hash);
 bool sim_signatures_misled(const struct sim *sim, unsigned node);
 bool sim_signatures_any_misled(const struct sim *sim);
 
+/* Returns true if a node has ignored the careless one after the faults were over. */
+bool sim_signatures_ignored_late(const struct sim *sim);
+
 #endif
