@@ -42,6 +42,7 @@ static void in_a_closing(enum seeded_effect effect)
     assert_int_equal(ask("poll.get", "id", "short", 0), CONCLAVE_OK);
     assert_true(packed_is(buffer_slice(&answer), "state", "open"));
     EXPECT("poll_closed", vote("short"));
+    expect_lists();
     assert_string_not_equal(halt_result(world, SEND(&ann, "delegation.set", "{'to': 'chair'}")),
                             "ok");
     EXPECT("ok", effect == SEEDED_ERROR
@@ -67,6 +68,7 @@ static void in_a_timer(enum seeded_effect effect)
     world_run(world, 2000);
     assert_int_equal(ask("proposal.get", "id", "p", 0), CONCLAVE_OK);
     assert_true(packed_is(buffer_slice(&answer), "step.state", "active"));
+    expect_lists();
     EXPECT("ok", SEND(&world->chair, "proposal.move", "{'id': 'p', 'to': 'done', 'why': 'Stuck'}"));
 }
 

@@ -208,8 +208,10 @@ enum conclave_code decision_close(struct model_context *context, struct poll *po
     poll->closed_at_ms = context->head.time_ms;
     poll->closed_index = context->index;
     poll->reason = end->reason;
-    /* Closing an imported poll is never early, because all its ballots are in. */
-    if (context->head.state_version >= STATE_VERSION_4 && !poll->imported) {
+    /* Closing an imported poll is never early, because all its ballots are in. A chair can cancel a
+     * poll after its deadline if its closing was set aside. */
+    bool early = !poll->imported && poll->closed_at_ms <= poll->closes_at_ms;
+    if (context->head.state_version >= STATE_VERSION_4 && early) {
         poll->ended_by = end->author;
     }
     poll->dirty = true;

@@ -109,8 +109,19 @@ static inline enum conclave_code ask(const char *method, const char *name, const
     return code;
 }
 
+/* Asks the lists, which read every record that a part without effect can leave behind. */
+static inline void expect_lists(void)
+{
+    static const char *const lists[] = {"poll.list", "decision.list", "proposal.list", "task.list",
+                                        "delegation.list"};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        assert_int_equal(ask(lists[i], "limit", NULL, 100), CONCLAVE_OK);
+    }
+    assert_int_equal(ask("todo", "member", "chair", 0), CONCLAVE_OK);
+}
+
 /* Members can vote. States rebuilt with and without the fault, and an auditor, agree with the
- * others, and every leaf can be read. */
+ * others, and every list and leaf can be read. */
 static inline void end(void)
 {
     assert_int_not_equal(world_await_leader(world, HALT_TIMEOUT_MS), 0);
@@ -121,6 +132,7 @@ static inline void end(void)
     restart(world->config.node_count, true);
     halt_expect_equal(world);
     halt_expect_audit(world, 1);
+    expect_lists();
     assert_int_equal(ask("record.leaves", "from", NULL, 0), CONCLAVE_OK);
     assert_int_equal(packed_count(buffer_slice(&answer), "items"),
                      halt_status(world, 1).record_size);
