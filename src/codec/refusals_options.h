@@ -65,7 +65,7 @@
     X(DELEGATION_PAST, "delegation_past", BAD_VALUE, WITH_TIME | WITH_NOW,                         \
       "until {time} is not after log time, which is {now}")                                        \
     X(DELEGATION_LATE, "delegation_late", POLL_CLOSED, WITH_POLL,                                  \
-      "poll \"{poll}\" has ended, and its votes are being counted: try again in a moment")         \
+      "poll \"{poll}\" has ended, but its votes are not counted yet: try again after that")        \
     X(DELEGATION_MISSING, "delegation_missing", NOT_FOUND, WITH_MEMBER,                            \
       "\"{member}\" has no such delegation")                                                       \
     X(DELEGATIONS_FULL, "delegations_full", LIMIT_REACHED, WITH_LIMIT,                             \
