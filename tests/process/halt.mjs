@@ -13,6 +13,20 @@ const ids = [1, 2, 3, 4, 5];
 const choices = ['yes', 'no', 'abstain'];
 const entriesOf = (text) => text.split('\n').filter((line) => line.startsWith('{"schema":"conclave.entry.v1"'));
 
+// Makes a directory of programs whose conclaved has seeded faults, and returns it.
+function linkFaulty(directory) {
+  fs.mkdirSync(directory);
+  fs.symlinkSync(path.join(binaryDirectory, 'conclaved-with-faults'), path.join(directory, 'conclaved'));
+  fs.symlinkSync(path.join(binaryDirectory, 'conclave'), path.join(directory, 'conclave'));
+  return directory;
+}
+
+// Waits until all nodes are halted at one place, and returns it.
+const haltOf = (cluster) => until('all nodes are halted', async () => {
+  const { health, nodes } = await cluster.status();
+  return health === 'halted' && nodes.every(({ status }) => status?.halted) && nodes[0].status.halted;
+});
+
 // Lets members vote until `stop` is called. `acknowledged` has the ballots, and `refusals` the error messages.
 function startVoting(cluster, voters, receipts) {
   const voting = { acknowledged: [], refusals: [], stopped: false };
@@ -43,20 +57,13 @@ test('five nodes halt while members vote, and go on', { timeout: 1_500_000 }, as
     assert.equal(result.status, status, `conclave ${args.join(' ')}: exit ${result.status}\n${result.out}${result.error}`);
     return result;
   };
-  fs.mkdirSync(file('faulty'));
-  fs.symlinkSync(path.join(binaryDirectory, 'conclaved-with-faults'), file('faulty/conclaved'));
-  fs.symlinkSync(path.join(binaryDirectory, 'conclave'), file('faulty/conclave'));
+  linkFaulty(file('faulty'));
   // Restarts nodes with this fault, or with the installed program.
   const restart = async (nodes, fault) => {
     cluster.programs = fault ? file('faulty') : binaryDirectory;
     cluster.environment = fault ? { CONCLAVE_FAULT: fault } : {};
     for (const id of nodes) await cluster.local('restart', String(id));
   };
-  // Waits until all nodes are halted at one place, and returns it.
-  const halt = () => until('all nodes are halted', async () => {
-    const { health, nodes } = await cluster.status();
-    return health === 'halted' && nodes.every(({ status }) => status?.halted) && nodes[0].status.halted;
-  });
   const settled = () => until('all nodes have one final tree', async () => {
     const all = (await cluster.status()).nodes.map(({ status }) => status);
     return all.every((status) => status && status.applied === all[0].applied && status.record.final === status.record.size) && all;
@@ -75,7 +82,7 @@ test('five nodes halt while members vote, and go on', { timeout: 1_500_000 }, as
   await t.test('an assertion: the nodes stay up and name the entry, and one command ends the halt', async () => {
     const pids = ids.map((id) => cluster.pid(id));
     assert.equal((await submit('poison-1')).status, 7);
-    const { entry, part, cause } = await halt();
+    const { entry, part, cause } = await haltOf(cluster);
     assert.match(cause, /^assertion at seeded\.c:\d+$/);
     const named = `halted at entry ${entry}, part ${part} (${cause})`;
     const { out } = await conclave(5, ['status']);
@@ -117,7 +124,7 @@ test('five nodes halt while members vote, and go on', { timeout: 1_500_000 }, as
       return ids.every((id) => cluster.runs(id) && fs.existsSync(path.join(cluster.data, `node${id}/CRASHED`)));
     });
     cluster.waitSeconds = undefined;
-    const { entry, part, cause } = await halt();
+    const { entry, part, cause } = await haltOf(cluster);
     assert.equal(cause, 'the process crashed');
     await cluster.json(['cluster', 'set-aside', entry, '--part', part]);
     await voting.more(15);
@@ -195,4 +202,38 @@ test('five nodes halt while members vote, and go on', { timeout: 1_500_000 }, as
     assert.ok(continues('new.jsonl'));
     await node.end();
   });
+});
+
+test('after the remedies for a closing that was set aside, everything can be read and restored', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3);
+  const file = (name) => path.join(cluster.directory, name);
+  const text = async (...args) => {
+    const { status, out, error } = await cluster.conclave([...args, '--timeout', '60s']);
+    assert.equal(status, 0, error);
+    return out;
+  };
+  const restart = async (programs, environment) => {
+    Object.assign(cluster, { programs, environment });
+    for (const id of ['1', '2', '3']) await cluster.local('restart', id);
+  };
+  await restart(linkFaulty(file('faulty')), { CONCLAVE_FAULT: 'closing,assertion,boom' });
+  for (const id of ['boom-1', 'boom-2']) {
+    await text('poll', 'open', id, '--title', id, '--for', '1s', '--question', 'q,title=Shall we?');
+    const { entry, part } = await haltOf(cluster);
+    await text('cluster', 'set-aside', entry, '--part', part);
+    await cluster.is('healthy');
+  }
+  assert.deepEqual((await cluster.json(['todo'])).items.filter(({ kind }) => kind === 'vote'), []);
+  assert.match(await text('log', '--limit', '1000'), /closing:0 of entry \d+ set aside by chair\n/);
+
+  await restart(binaryDirectory, {});
+  await text('poll', 'cancel', 'boom-1', '--reason', 'A bug');
+  await text('poll', 'close', 'boom-2');
+  for (const [id, state] of [['boom-1', 'cancelled'], ['boom-2', 'closed']]) {
+    const poll = await cluster.json(['poll', 'show', id]);
+    assert.deepEqual([poll.state, poll.closed_early], [state, null]);
+  }
+  await text('report');
+  await text('backup', 'save', file('backup'));
+  await text('restore', file('backup'), '--out', file('new'), '--node', '1=127.0.0.1:7101,127.0.0.1:7201');
 });

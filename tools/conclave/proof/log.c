@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "auth/set_aside.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
@@ -45,6 +46,28 @@ static void print_command(const struct output *output, const json_t *command)
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
+/* Prints a chair's command cluster.set-aside, given in hex. Returns false if it is malformed. */
+static bool print_set_aside(const struct output *output, const char *hex)
+{
+    uint8_t command[SET_ASIDE_COMMAND_BYTES];
+    size_t size = strlen(hex) / 2;
+    struct warrant warrant;
+    char part[PART_TEXT_BYTES];
+    char author[LIMIT_ID_BYTES + 1];
+    if (size > sizeof command || !convert_hex_parse(hex, command, size) ||
+        warrant_read_command(&warrant, slice_of(command, size)) != CONCLAVE_OK) {
+        return false;
+    }
+    (void)snprintf(author, sizeof author, "%.*s", (int)warrant.author.size,
+                   (const char *)warrant.author.data);
+    output_print(output, OUTPUT_BOLD, "%s of entry %" PRIu64, part_text(warrant.part, part),
+                 warrant.entry);
+    output_print(output, OUTPUT_PLAIN, " set aside by ");
+    output_safe(output, OUTPUT_PLAIN, author);
+    output_print(output, OUTPUT_PLAIN, "\n");
+    return true;
+}
+
 /* Prints an internal command of the leader. docs/PROTOCOL.md, "Batches", has the types. */
 static void print_internal_command(const struct output *output, const json_t *internal_command)
 {
@@ -60,6 +83,10 @@ static void print_internal_command(const struct output *output, const json_t *in
         output_print(output, OUTPUT_BOLD, "deadlines");
         output_print(output, OUTPUT_PLAIN, " that have passed: %" PRIu64 "\n",
                      convert_item_u64(fields, 0));
+        return;
+    }
+    if (convert_u64(internal_command, "type") == SET_ASIDE_INTERNAL_TYPE &&
+        print_set_aside(output, convert_item_text(fields, 0))) {
         return;
     }
     output_print(output, OUTPUT_BOLD, "type %" PRIu64, convert_u64(internal_command, "type"));
