@@ -96,7 +96,8 @@ void submit_failed(struct api_request *request, enum conclave_code code)
     if (code == CONCLAVE_DISK_FULL) {
         view_disk_full(request->api, &error, "the command is not in the log");
     } else if (code == CONCLAVE_HALTED) {
-        view_halted(request->api, &error, "the command is not in the log");
+        /* An earlier try may be in the log. It may even be the cause. */
+        view_halted(request->api, &error, "they accept no command");
     } else {
         answer_error_set(&error, code, "%s; the command is not in the log: send it again",
                          conclave_code_text(code));

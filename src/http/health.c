@@ -50,6 +50,8 @@ static void check_node(const struct http_view *view, uint64_t now_ms, struct hea
         add(report, "node", HEALTH_NOT_READY, "its log is damaged; %s", view->why);
     } else if (view->phase == HTTP_STOPPING) {
         add(report, "node", HEALTH_NOT_READY, "stopping");
+    } else if (view->replica.diverged_size != 0) {
+        add(report, "node", HEALTH_NOT_READY, "quarantined: its history differs from the others'");
     } else if (view->replica.state == REPLICA_UNAVAILABLE) {
         add(report, "node", HEALTH_NOT_READY, "the replica has failed");
     } else if (age_ms > HEALTH_STUCK_MS) {

@@ -254,6 +254,9 @@ static void test_health(void **state)
     view = healthy_view();
     view.replica.state = REPLICA_UNAVAILABLE;
     expect_health(&view, HEALTH_NOT_READY, "node: the replica has failed");
+    view.replica.diverged_size = 7;
+    expect_health(&view, HEALTH_NOT_READY,
+                  "node: quarantined: its history differs from the others'");
 }
 
 /* Expects the certificate that expires first to be judged, and every text to fit. */
