@@ -474,7 +474,7 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
     if (output->quiet) {
         return;
     }
-    output_print(output, OUTPUT_BOLD, "\nStart the nodes:\n");
+    output_print(output, OUTPUT_BOLD, "\nStart the nodes by hand:\n");
     for (size_t i = 0; i < init->node_count; i++) {
         output_print(output, OUTPUT_PLAIN,
                      "  conclaved --config %s/node%llu.ini --bootstrap %s/genesis%s%s\n",
@@ -483,8 +483,9 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
                      init->former == NULL ? "" : init->backup);
     }
     output_print(output, OUTPUT_DIM,
-                 "With the Debian package, follow /etc/conclave/conclaved.ini instead: a cluster "
-                 "is started only once.\n");
+                 "With the Debian package, do not run these commands, because a cluster is started "
+                 "only once.\nFollow %s instead.\n",
+                 init->former == NULL ? "docs/DEPLOYING.md" : "\"Restore\" in docs/OPERATIONS.md");
     output_print(output, OUTPUT_BOLD,
                  "\n"
                  "Then check the cluster:\n");
