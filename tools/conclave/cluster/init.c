@@ -474,7 +474,7 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
     if (output->quiet) {
         return;
     }
-    output_print(output, OUTPUT_BOLD, "\nStart the nodes by hand:\n");
+    output_print(output, OUTPUT_BOLD, "\nStart the nodes:\n");
     for (size_t i = 0; i < init->node_count; i++) {
         output_print(output, OUTPUT_PLAIN,
                      "  conclaved --config %s/node%llu.ini --bootstrap %s/genesis%s%s\n",
