@@ -182,7 +182,8 @@ static const char *update(struct sim *sim, unsigned author, const msgpack_object
 {
     const msgpack_object *status = unpack_get(body, "status");
     bool opens = unpack_is(status, "open") || unpack_is(status, "doing");
-    unsigned owner = unpack_get(body, "owner") == NULL ? task->owner : owner_of(sim, body);
+    bool names_owner = unpack_get(body, "owner") != NULL;
+    unsigned owner = names_owner ? owner_of(sim, body) : task->owner;
     bool manager = manages(sim, author, task->subject);
     const char *code = "ok";
     if (!manager && (task->owner != author || owner != task->owner)) {
@@ -192,7 +193,7 @@ static const char *update(struct sim *sim, unsigned author, const msgpack_object
     if (task->finished && !opens) {
         refuse(&code, "wrong_stage");
     }
-    if (owner != task->owner && !can_own(sim, owner)) {
+    if (names_owner && !can_own(sim, owner)) {
         refuse(&code, "not_active");
     }
     if (is_past(sim, body)) {
