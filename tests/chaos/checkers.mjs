@@ -96,6 +96,11 @@ test('a correct history', () => {
   assert.deepEqual(judge(made()), []);
 });
 
+test('a poll opens at log time, even if its entry has an earlier timestamp', () => {
+  const early = made(({ log }) => { log[3].time = 0; log[4].time = 1100; }); // by log time, the poll is open from 200 to 1200
+  assert.deepEqual(exact(early), []);
+});
+
 test('a ballot with an unknown outcome may be there or not', () => {
   const unknown = { client: 'bob', op: 'cast', poll: 'p', answer: 'abstain', why: 'bob#0', nonce: 'b0', invoked: 9, returned: 11, outcome: 'unknown' };
   const all = made(({ history }) => history.push(unknown));

@@ -1,6 +1,6 @@
 /* cluster.time sets log time back when it is ahead of the clocks (docs/PROTOCOL.md, "Log time").
  *
- * Timestamps of batches never decrease. Log time is the timestamp less an offset, and cluster.time
+ * Log time is the greatest timestamp of the batches so far, less an offset, and cluster.time
  * changes only the offset. So a batch that was stamped earlier and is still on its way does not
  * move log time forward again.
  *

@@ -57,6 +57,7 @@ export class Replay {
   // entries: [{index, time, closes, commands: [{author, nonce, notAfter, kind, body, code}]}], whole and in order
   constructor(entries) {
     this.problems = [];
+    this.time = 0; // log time
     this.polls = new Map();
     this.members = new Map(); // id -> weight
     this.decided = new Map(); // "author:nonce" -> {index, position, code, kind}
@@ -71,8 +72,10 @@ export class Replay {
   play(entry) {
     if (entry.index !== this.last + 1) this.problem(`the log has entry ${entry.index} after ${this.last}`);
     this.last = entry.index;
-    for (const id of entry.closes) this.close(id, entry);
-    entry.commands.forEach((command, position) => this.decide(command, { index: entry.index, position, time: entry.time }));
+    this.time = Math.max(this.time, entry.time);
+    const moment = { index: entry.index, time: this.time };
+    for (const id of entry.closes) this.close(id, moment);
+    entry.commands.forEach((command, position) => this.decide(command, { ...moment, position }));
   }
 
   close(id, { index, time }, byDeadline = true) {
