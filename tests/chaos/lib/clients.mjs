@@ -16,7 +16,7 @@ const lifetimeMs = 20 * 3600 * 1000; // well below a day, even if a clock is wro
 const openPolls = 3;
 
 // Errors of a node that cannot serve at the moment, or that does not know the outcome of a command.
-const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down', 'unreachable']);
+const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down', 'unreachable', 'disk_full']);
 
 class Client {
   constructor(people, name, key) {
