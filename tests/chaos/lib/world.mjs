@@ -108,6 +108,7 @@ export class World {
     node.bootstrapped = true;
     const certificates = path.join(this.directory, 'certs');
     const conclaved = [path.join(this.programs, 'conclaved'), '--node-id', String(node.id), '--data-dir', node.dataDir,
+      '--node-key', path.join(this.directory, `node${node.id}.key`),
       '--member-mib', '0', // in a long run, each voter writes more than a member's share of the disk
       '--workers', '1', '--tls-ca', path.join(certificates, 'ca.pem'), '--tls-certificate', path.join(certificates, `node${node.id}.pem`),
       '--tls-key', path.join(certificates, `node${node.id}.key`), ...bootstrap];
