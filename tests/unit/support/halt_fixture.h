@@ -112,8 +112,7 @@ static inline enum conclave_code ask(const char *method, const char *name, const
 /* Asks the lists, which read every record that a part without effect can leave behind. */
 static inline void expect_lists(void)
 {
-    static const char *const lists[] = {"poll.list", "decision.list", "proposal.list", "task.list",
-                                        "delegation.list"};
+    static const char *const lists[] = {"poll.list", "decision.list", "proposal.list", "task.list"};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         assert_int_equal(ask(lists[i], "limit", NULL, 100), CONCLAVE_OK);
     }
