@@ -227,6 +227,30 @@ static void too_many_parts_become_the_entry(void **state)
     end();
 }
 
+/* Setting the entry aside leaves all its polls due, so the next entries must have fewer of them. */
+static void many_faulty_closings_are_set_aside_one_by_one(void **state)
+{
+    (void)state;
+    const unsigned count = PARTS_ASIDE_MOST + 3;
+    char text[PART_TEXT_BYTES];
+    begin(3, 5);
+    seed("closing", SEEDED_ERROR, "boom");
+    uint64_t closes_at_ms = world_wall_ms(world) + 20000;
+    for (unsigned i = 0; i < count; i++) {
+        EXPECT("ok", SEND(&world->chair, "poll.open",
+                          "{'id': 'boom-%u', 'title': 'B', 'closes_at': %llu, 'questions': "
+                          "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}",
+                          i, (unsigned long long)closes_at_ms));
+    }
+    for (unsigned i = 0; i < PARTS_ASIDE_MOST + 1 + count; i++) {
+        const struct replica_place place = halt_await(world, 1);
+        assert_int_equal(place.part.kind, i == PARTS_ASIDE_MOST ? PART_ENTRY : PART_CLOSING);
+        (void)halt_set_aside(world, 1, expect_halt(part_text(place.part, text)));
+        world_run(world, 1000);
+    }
+    end();
+}
+
 /* --- Mixed builds --- */
 
 static void a_halted_minority_lets_the_others_go_on(void **state)
@@ -498,6 +522,7 @@ int main(void)
         cmocka_unit_test(a_waiting_command_is_proposed_again),
         cmocka_unit_test(refuses_all_but_the_right_command),
         cmocka_unit_test(too_many_parts_become_the_entry),
+        cmocka_unit_test(many_faulty_closings_are_set_aside_one_by_one),
         cmocka_unit_test(a_halted_minority_lets_the_others_go_on),
         cmocka_unit_test(a_halted_minority_rebuilds_its_state),
         cmocka_unit_test(a_mended_minority_goes_back),

@@ -6,6 +6,7 @@
 #include "codec/envelope.h"
 #include "consensus/propose/upgrade.h"
 #include "consensus/raft/driver.h"
+#include "governance/cluster/set_aside.h"
 #include "governance/model.h"
 #include "governance/timer_command.h"
 
@@ -183,6 +184,15 @@ static void mark_proposed(struct replica *replica, uint32_t count)
     }
 }
 
+/* Returns how many closings or timers an entry may have. Once anything has been set aside, they are
+ * so few that each can be set aside too. Otherwise the whole entry would be, and they would all be
+ * due again. */
+static uint32_t due_most(bool after_halt, uint32_t usual)
+{
+    const uint32_t few = PARTS_ASIDE_MOST / 2; /* leaves room for faulty commands */
+    return after_halt && usual > few ? few : usual;
+}
+
 /* Finds what is due by the batch's log time: polls to close, or timers to run. If there are polls
  * to close, timers wait for the next entry, because each of the two can use up the time limit of an
  * entry. */
@@ -191,10 +201,15 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
                                    uint32_t *timers)
 {
     uint64_t time_ms = parts->time_ms - replica->times.offset_ms;
-    enum conclave_code rv = model_due(transaction, time_ms, closes,
-                                      work_closes_most(&replica->times), &parts->close_count);
+    bool after_halt = false;
+    enum conclave_code rv = set_aside_any(transaction, &after_halt);
+    if (rv == CONCLAVE_OK) {
+        uint32_t most = due_most(after_halt, work_closes_most(&replica->times));
+        rv = model_due(transaction, time_ms, closes, most, &parts->close_count);
+    }
     if (rv == CONCLAVE_OK && parts->close_count == 0) {
-        rv = model_timers_due(transaction, time_ms, work_timers_most(&replica->times), timers);
+        uint32_t most = due_most(after_halt, work_timers_most(&replica->times));
+        rv = model_timers_due(transaction, time_ms, most, timers);
     }
     return rv;
 }
