@@ -54,7 +54,7 @@ bool alerts_misses_quorum(const struct facts *facts, const json_t *poll)
 {
     uint64_t opened_ms = convert_u64(poll, "opened_at");
     uint64_t closes_ms = convert_u64(poll, "closes_at");
-    return convert_u64(poll, "quorum_missing") > 0 &&
+    return convert_u64(poll, "quorum_missing") > 0 && facts->now_ms <= closes_ms &&
            facts->now_ms >= closes_ms - (closes_ms - opened_ms) / 4;
 }
 

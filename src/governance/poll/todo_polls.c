@@ -87,9 +87,11 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
 {
     const struct poll *poll = polls->poll;
     bool waits;
+    if (todo->now_ms > poll->closes_at_ms) {
+        return CONCLAVE_OK; /* it takes no ballots, but stays open if its closing was set aside */
+    }
     enum conclave_code code = open_polls_waits(polls, &waits);
-    /* A poll whose closing was set aside stays open, but takes no ballots after its deadline. */
-    if (code == CONCLAVE_OK && waits && todo->now_ms <= poll->closes_at_ms) {
+    if (code == CONCLAVE_OK && waits) {
         code = todo_add(todo, &(struct todo_waiting){.kind = "vote",
                                                      .id = poll->id,
                                                      .title = poll->title,
