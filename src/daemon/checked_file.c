@@ -63,24 +63,48 @@ void checked_file_open(struct checked_file *file, const char *data_dir,
     memcpy(file->saved.except, contents.except, sizeof contents.except);
 }
 
-void checked_file_save(struct checked_file *file, const struct replica_checked *checked)
+static void write_file(uv_work_t *work)
 {
-    ASSERT(file != NULL && checked != NULL);
-    if (checked->index <= file->saved.index) {
-        return;
-    }
+    struct checked_file *file = work->data;
+    const struct replica_checked *next = &file->next;
     struct contents contents = {
-        .version = CHECKED_VERSION, .index = checked->index, .except_count = checked->except_count};
+        .version = CHECKED_VERSION, .index = next->index, .except_count = next->except_count};
     memcpy(contents.cluster_id, file->cluster_id, sizeof contents.cluster_id);
     memcpy(contents.disk_id, file->disk_id, sizeof contents.disk_id);
-    memcpy(contents.except, checked->except, sizeof contents.except);
+    memcpy(contents.except, next->except, sizeof contents.except);
     compute_hash(&contents, contents.hash);
-    if (whole_file_write(file->path, slice_of(&contents, sizeof contents), 0600,
-                         WHOLE_FILE_REPLACE_UNSYNCED)) {
-        file->saved = *checked;
+    struct slice bytes = slice_of(&contents, sizeof contents);
+    file->why = whole_file_write(file->path, bytes, 0600, WHOLE_FILE_REPLACE) ? 0 : errno;
+}
+
+static void write_file_done(uv_work_t *work, int status)
+{
+    struct checked_file *file = work->data;
+    ASSERT(status == 0); /* the work is never cancelled */
+    file->busy = false;
+    if (file->why == 0) {
+        file->saved = file->next;
     } else {
-        const char *why = strerror(errno);
         LOG_REPEATING(LOGGER_WARN, 0, "cannot save which signatures were checked",
-                      FIELD_TEXT("file", file->path), FIELD_TEXT("why", why));
+                      FIELD_TEXT("file", file->path), FIELD_TEXT("why", strerror(file->why)));
     }
+}
+
+void checked_file_save(struct checked_file *file, uv_loop_t *loop,
+                       const struct replica_checked *checked)
+{
+    ASSERT(file != NULL && checked != NULL);
+    if (file->busy || checked->index <= file->saved.index) {
+        return;
+    }
+    file->busy = true;
+    file->next = *checked;
+    file->work.data = file;
+    if (loop == NULL) {
+        write_file(&file->work);
+        write_file_done(&file->work, 0);
+        return;
+    }
+    int rv = uv_queue_work(loop, &file->work, write_file, write_file_done);
+    ASSERT(rv == 0);
 }

@@ -57,14 +57,14 @@ void node_run_signatures(struct node *node)
     run_replica_verifier(node);
     if (uv_now(&node->loop) - node->checked_saved_ms >= CHECKED_SAVE_MS) {
         node->checked_saved_ms = uv_now(&node->loop);
-        checked_file_save(&node->checked_file, replica_checked(node->replica));
+        checked_file_save(&node->checked_file, &node->loop, replica_checked(node->replica));
     }
 }
 
 void node_close_signatures(struct node *node)
 {
     if (node->replica != NULL) {
-        checked_file_save(&node->checked_file, replica_checked(node->replica));
+        checked_file_save(&node->checked_file, NULL, replica_checked(node->replica));
     }
     if (node->verifier != NULL) {
         verifier_close(node->verifier);

@@ -40,7 +40,7 @@ static void only_a_whole_file_of_this_log_counts(void **state)
     scratch_make(directory);
     checked_file_open(&file, directory, &identity);
     assert_int_equal(file.saved.index, 0);
-    checked_file_save(&file, &checked);
+    checked_file_save(&file, NULL, &checked);
     checked_file_open(&file, directory, &identity);
     assert_int_equal(file.saved.index, 90);
     assert_int_equal(file.saved.except_count, 1);
@@ -52,8 +52,31 @@ static void only_a_whole_file_of_this_log_counts(void **state)
     scratch_remove(directory);
 }
 
+static void a_worker_thread_writes_one_version_at_a_time(void **state)
+{
+    (void)state;
+    const struct replica_identity identity = {.cluster_id = {1}, .disk_id = {2}};
+    struct checked_file file;
+    char directory[SCRATCH_PATH_BYTES];
+    uv_loop_t loop;
+    scratch_make(directory);
+    assert_int_equal(uv_loop_init(&loop), 0);
+    checked_file_open(&file, directory, &identity);
+    for (uint64_t index = 10; index <= 20; index += 10) {
+        checked_file_save(&file, &loop, &(struct replica_checked){.index = index});
+        checked_file_save(&file, &loop, &(struct replica_checked){.index = index + 1});
+        assert_int_equal(uv_run(&loop, UV_RUN_DEFAULT), 0);
+        assert_int_equal(saved_index(directory, &identity), index);
+    }
+    assert_int_equal(uv_loop_close(&loop), 0);
+    scratch_remove(directory);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(only_a_whole_file_of_this_log_counts)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_a_whole_file_of_this_log_counts),
+        cmocka_unit_test(a_worker_thread_writes_one_version_at_a_time),
+    };
     return auth_init() == CONCLAVE_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
