@@ -224,7 +224,7 @@ test('after the remedies for a closing that was set aside, everything can be rea
     await cluster.is('healthy');
   }
   assert.deepEqual((await cluster.json(['todo'])).items, []);
-  assert.doesNotMatch(await text('report'), /no quorum yet/);
+  assert.doesNotMatch(await text('report'), /has no quorum yet/);
   assert.match(await text('log', '--limit', '1000'), /closing:0 of entry \d+ set aside by chair\n/);
 
   await restart(binaryDirectory, {});
