@@ -43,6 +43,7 @@ function start(service) {
 }
 
 const nodes = Object.values(services).map(start);
+const ended = nodes.map((node) => once(node, 'exit'));
 try {
   for (let tries = 0; ; tries++) {
     try {
@@ -60,6 +61,7 @@ try {
 } finally {
   for (const node of nodes) node.kill();
 }
+await Promise.all(ended); // so that their ports are free
 
 const [status] = await once(start(services.node1), 'exit');
 if (status !== 2) throw new Error(`a node with a new volume was not refused: it ended with ${status}`);
