@@ -107,13 +107,14 @@ async function keep(next) {
   await changed();
 }
 
-/** @param {Uint8Array} seed @param {boolean} extractable */
-const importSeed = (seed, extractable) => crypto.subtle.importKey('pkcs8', Uint8Array.from([...PKCS8_HEAD, ...seed]), 'Ed25519', extractable, ['sign']);
+/** @param {Uint8Array} seed */
+const importSeed = (seed) => crypto.subtle.importKey('pkcs8', Uint8Array.from([...PKCS8_HEAD, ...seed]), 'Ed25519', false, ['sign']);
 
-/** @param {Uint8Array} seed @returns {Promise<Uint8Array<ArrayBuffer>>} */
+/** Uses a library, because Firefox 140 cannot export the public part of an imported key (its bug 1932396).
+ * @param {Uint8Array} seed @returns {Promise<Uint8Array<ArrayBuffer>>} */
 async function publicKeyOf(seed) {
-  const { x } = await crypto.subtle.exportKey('jwk', await importSeed(seed, true));
-  return fromBase64(/** @type {string} */ (x));
+  const { ed25519 } = await import('@noble/curves/ed25519.js');
+  return Uint8Array.from(ed25519.getPublicKey(seed));
 }
 
 /** Makes a new secret key. The member must save the key file before the browser stores the key. */
@@ -136,7 +137,7 @@ export function readKeyFile(text) {
 
 /** @param {string} member @param {Uint8Array} seed @returns {Promise<Identity>} */
 async function identityOf(member, seed) {
-  return { member, publicKey: await publicKeyOf(seed), key: await importSeed(seed, false), made: Date.now() };
+  return { member, publicKey: await publicKeyOf(seed), key: await importSeed(seed), made: Date.now() };
 }
 
 /** Stores this key as the identity of this browser. @param {string} member @param {Uint8Array} seed */
