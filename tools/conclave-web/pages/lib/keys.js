@@ -113,8 +113,8 @@ const importSeed = (seed) => crypto.subtle.importKey('pkcs8', Uint8Array.from([.
 /** Uses a library, because Firefox 140 cannot export the public part of an imported key (its bug 1932396).
  * @param {Uint8Array} seed @returns {Promise<Uint8Array<ArrayBuffer>>} */
 async function publicKeyOf(seed) {
-  const { ed25519 } = await import('@noble/curves/ed25519.js');
-  return Uint8Array.from(ed25519.getPublicKey(seed));
+  const { getPublicKeyAsync } = await import('@noble/ed25519');
+  return Uint8Array.from(await getPublicKeyAsync(seed));
 }
 
 /** Makes a new secret key. The member must save the key file before the browser stores the key. */
