@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import test from 'node:test';
 import { fill } from '../web/support/world.mjs';
+import { callPatiently } from './support/chair.mjs';
 import { binaryDirectory, Cluster, sourceDirectory, until } from './support/cluster.mjs';
 
 const example = path.join(sourceDirectory, 'docs/examples/nats');
@@ -54,7 +55,7 @@ test('a message queue gets each event exactly once', { timeout: 300_000 }, async
 
   const expected = [];
   for (let [from, position, more] = [1, 0, true]; more;) {
-    const page = await team.connection.call('event.list', { from, position, timeout_ms: 60_000 }, 60_000);
+    const page = await callPatiently(team.connection, 'event.list', { from, position });
     expected.push(...page.items.map((event) => `${event.index}:${event.position} conclave.${event.type}`));
     [[from, position], more] = [page.next, page.more];
   }

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { keyOf } from '../chaos/lib/rpc.mjs';
-import { connect } from './support/chair.mjs';
+import { callPatiently, connect } from './support/chair.mjs';
 import { Cluster } from './support/cluster.mjs';
 import { submitEach } from './support/history.mjs';
 
@@ -60,7 +60,7 @@ test('one member floods the others', { timeout: 600_000 }, async (t) => {
   await t.test('a suspended member stores only a ballot that the roll allows', async () => {
     const connection = connect(cluster, await cluster.leader());
     t.after(() => connection.close());
-    const commands = async () => Number((await connection.call('cluster.get', {}, 60_000)).counts.commands);
+    const commands = async () => Number((await callPatiently(connection, 'cluster.get', {})).counts.commands);
     await chair('member update ann --status suspended');
     const before = await commands();
     assert.ok(before > 200);

@@ -9,6 +9,7 @@ import { visible } from '../../tools/conclave-web/pages/lib/visible.js';
 import { markdownElements } from '../../tools/conclave-web/pages/parts/markdown_tree.js';
 import { Random } from '../chaos/lib/random.mjs';
 import { askAgent, call } from '../mcp/support/ask.mjs';
+import { callPatiently } from '../process/support/chair.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { inspect, launch, open } from './support/browser.mjs';
 import { Team } from './support/world.mjs';
@@ -132,7 +133,7 @@ async function writeEachKind(team) {
   await as('eve', 'proposal.submit', { id: 'cake', title: 'Cake', body: long(), track: 'direct' });
   await as('chair', 'poll.open', { id: 'menu', title: line(), open_for_ms: HOUR_MS, questions: [{ id: 'q', title: line(), policy: 'headed', proposal: 'cake' },
     { id: 'o', title: line(), policy: 'approval', none: line(), options: [{ id: 'a', title: line() }, { id: 'b', title: line() }] }] });
-  const { asked } = await team.connection.call('poll.get', { id: 'menu' }, 60_000);
+  const { asked } = await callPatiently(team.connection, 'poll.get', { id: 'menu' });
   await as('eve', 'ballot.cast', { poll: 'menu', answers: [{ q: 'o', a: ['a'], why: long() }], by: { model, version: line(), prompt: randomBytes(32), question: asked } });
   await as('chair', 'poll.open', { id: 'off', title: 'Off', open_for_ms: HOUR_MS, questions: [{ id: 'q', title: line(), policy: 'simple-majority' }] });
   await as('chair', 'poll.cancel', { id: 'off', reason: line() });

@@ -15,6 +15,13 @@ export function connect(cluster, node) {
   return new Connection(net.connect({ host, port: Number(port), noDelay: true }));
 }
 
+// Calls a method, and calls it again if an election interrupts it. A busy machine can cause one at any time.
+export function callPatiently(connection, method, params, timeoutMs = 60_000) {
+  return until(`an answer to ${method}`, () => connection.call(method, { ...params, timeout_ms: timeoutMs }, 2 * timeoutMs).catch((error) => {
+    if (!passingErrors.includes(error.code)) throw error;
+  }));
+}
+
 // Submits commands, each {kind, body}, as fast as the node accepts them. Returns how often each
 // result code and each RPC error occurred. A command with `signer`, {author, key}, is not the chair's.
 // With `resends`, a command is sent again if an election interrupts it, as a client does.

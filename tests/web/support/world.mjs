@@ -6,6 +6,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Connection, keyOf, makeCommand } from '../../chaos/lib/rpc.mjs';
+import { callPatiently } from '../../process/support/chair.mjs';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -63,7 +64,7 @@ export class Team {
   async submit(author, kind, body) {
     this.cluster ??= (await this.connection.call('hello', {}, TIMEOUT_MS)).cluster;
     const { command } = makeCommand({ cluster: this.cluster, author, key: this.key(author), kind, body, lifetimeMs: HOUR_MS });
-    const reply = await this.connection.call('submit', { command, timeout_ms: TIMEOUT_MS }, 2 * TIMEOUT_MS);
+    const reply = await callPatiently(this.connection, 'submit', { command });
     if (reply.code !== 'ok') throw new Error(`${kind} of ${author}: ${reply.code}: ${reply.message}`);
     return reply.result;
   }
