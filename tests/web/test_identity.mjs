@@ -24,12 +24,12 @@ globalThis.indexedDB = {
   },
 };
 
-globalThis.navigator ??= {};
-
 globalThis.BroadcastChannel = class {
   constructor() {
     tabs.push(this);
   }
+
+  postMessage() {}
 };
 
 // A gateway whose reads are for members. It answers with the token that it got. Its clock differs for each token.

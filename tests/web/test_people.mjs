@@ -5,9 +5,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { fillIn, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
 
 const PASSPHRASE = 'correct horse';
+const VISITS = 12;
 
 // Returns the text that the page offers for copying under this name.
 const copied = (page, name) => page.waitForSelector(`[role=group][aria-label="${name}"]`).then((element) => element.evaluate((found) => found.innerText));
@@ -131,4 +132,16 @@ test('a visitor who leaves the first page while it creates its database can sign
   await page.goto(`${site}/keys`);
   await other.evaluate(() => globalThis.giveUp());
   await sees(page, 'I have a key file');
+});
+
+test('a member stays signed in whose tabs leave pages that still read the key', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const site = cluster.webUrl();
+  const browser = await launch(t);
+  await signIn(await open(browser, site), site, await cluster.admit('ada'));
+  await Promise.all(['/polls', '/members', '/cluster'].map(async (address) => {
+    const page = await open(browser, site);
+    for (let visit = 0; visit < VISITS; visit++) await page.goto(`${site}${address}?visit=${visit}`);
+    await shows(page, 'Signed in as');
+  }));
 });

@@ -1,7 +1,12 @@
 // Access to an IndexedDB database that has one object store.
 //
-// Each access holds a Web Lock. Without it, Chromium can freeze a page in its back/forward cache while the page creates a database, and all
-// other pages then wait for that database. A page that holds a lock is not kept in that cache, or is evicted when another page needs the lock.
+// Chromium can freeze a page in its back/forward cache while the page creates a database, and all other pages then wait for that database.
+// So a page that has to wait sends messages on a channel: a browser discards a frozen page that gets one.
+// Web Locks do not serve, because Chromium 156 stops granting a lock if a page is frozen while it waits for that lock.
+
+const EVICT_EACH_MS = 500;
+const evictions = new BroadcastChannel('conclave-evictions');
+evictions.onmessage = () => {}; // browsers deliver messages only to pages that listen
 
 /** @template T @param {IDBRequest<T>} request @returns {Promise<T>} */
 const finished = (request) => new Promise((resolve, reject) => {
@@ -13,15 +18,15 @@ const finished = (request) => new Promise((resolve, reject) => {
  * @param {string} databaseName @param {string} storeName @param {IDBObjectStoreParameters} [parameters]
  * @returns {<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>} */
 export const storeAccess = (databaseName, storeName, parameters) => async (mode, use) => {
-  const access = async () => {
+  const evicting = setInterval(() => evictions.postMessage(''), EVICT_EACH_MS);
+  let database;
+  try {
     const opening = indexedDB.open(databaseName, 1);
     opening.onupgradeneeded = () => { opening.result.createObjectStore(storeName, parameters); };
-    const database = await finished(opening);
-    try {
-      return await finished(use(database.transaction(storeName, mode).objectStore(storeName)));
-    } finally {
-      database.close();
-    }
-  };
-  return navigator.locks ? navigator.locks.request(databaseName, access) : access(); // pages that came by plain http have no locks
+    database = await finished(opening);
+    return await finished(use(database.transaction(storeName, mode).objectStore(storeName)));
+  } finally {
+    clearInterval(evicting);
+    database?.close();
+  }
 };
