@@ -33,7 +33,7 @@ static bool open_standard_files(void)
     return true;
 }
 
-/* Starts the node. libuv's thread pool only verifies signatures, so it gets one thread for each
+/* Starts the node. libuv's thread pool mostly verifies signatures, so it gets one thread for each
  * verification worker. */
 static int start(const struct config *config)
 {
