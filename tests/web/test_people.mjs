@@ -145,3 +145,20 @@ test('a member stays signed in whose tabs leave pages that still read the key', 
     await shows(page, 'Signed in as');
   }));
 });
+
+test('a key that the browser fails to commit is reported', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const page = await open(await launch(t), `${cluster.webUrl()}/keys`);
+  await page.evaluate(() => { // as on a full disk, the request succeeds and the transaction fails
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = function putInVain(...values) {
+      const request = put.apply(this, values);
+      request.addEventListener('success', () => this.transaction.abort());
+      return request;
+    };
+  });
+  const input = await waitFor(page, 'the field for a key file', () => document.querySelector('input[type=file]'));
+  await press(page, 'I have a key file');
+  await input.uploadFile(await cluster.admit('ada'));
+  await shows(page, 'This browser could not store it.');
+});

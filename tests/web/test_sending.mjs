@@ -16,9 +16,14 @@ const answerWith = (result) => {
   return request;
 };
 const store = { get: (name) => answerWith(stored.get(name)), put: (value, name) => answerWith(stored.set(name, value)), delete: (name) => answerWith(stored.delete(name)) };
+function transaction() {
+  const made = { objectStore: () => store };
+  queueMicrotask(() => made.oncomplete?.());
+  return made;
+}
 const newStorage = (kept = new Map()) => ({ getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value), removeItem: (name) => kept.delete(name) });
 Object.assign(globalThis, {
-  indexedDB: { open: () => answerWith({ transaction: () => ({ objectStore: () => store }), close() {} }) },
+  indexedDB: { open: () => answerWith({ transaction, close() {} }) },
   sessionStorage: newStorage(),
   localStorage: newStorage(),
   BroadcastChannel: class { postMessage() {} }, // the one of Node.js would keep this process alive

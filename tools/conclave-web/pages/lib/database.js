@@ -4,6 +4,7 @@
 // So a page that has to wait sends messages on a channel: a browser discards a frozen page that gets one.
 // Web Locks do not serve, because Chromium 156 stops granting a lock if a page is frozen while it waits for that lock.
 
+const NOT_STORED = 'This browser could not store it. Free some space on this device, and try again.';
 const EVICT_EACH_MS = 500;
 const evictions = new BroadcastChannel('conclave-evictions');
 evictions.onmessage = () => {}; // browsers deliver messages only to pages that listen
@@ -14,7 +15,14 @@ const finished = (request) => new Promise((resolve, reject) => {
   request.onerror = () => reject(request.error);
 });
 
+/** A full disk is reported here, after all requests have succeeded. @param {IDBTransaction} transaction */
+const committed = (transaction) => new Promise((resolve, reject) => {
+  transaction.oncomplete = resolve;
+  transaction.onabort = () => reject(new Error(NOT_STORED, { cause: transaction.error }));
+});
+
 /** Returns a function that runs requests in a transaction on the store, and returns the result of the request that `use` returns.
+ * What it writes is on the disk when it returns.
  * @param {string} databaseName @param {string} storeName @param {IDBObjectStoreParameters} [parameters]
  * @returns {<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>} */
 export const storeAccess = (databaseName, storeName, parameters) => async (mode, use) => {
@@ -24,7 +32,10 @@ export const storeAccess = (databaseName, storeName, parameters) => async (mode,
     const opening = indexedDB.open(databaseName, 1);
     opening.onupgradeneeded = () => { opening.result.createObjectStore(storeName, parameters); };
     database = await finished(opening);
-    return await finished(use(database.transaction(storeName, mode).objectStore(storeName)));
+    const transaction = database.transaction(storeName, mode, { durability: 'strict' });
+    const request = use(transaction.objectStore(storeName));
+    await (mode === 'readonly' ? finished(request) : committed(transaction));
+    return request.result;
   } finally {
     clearInterval(evicting);
     database?.close();
