@@ -31,7 +31,7 @@ Object.assign(globalThis, {
 globalThis.navigator ??= {};
 
 test('pressing a button again sends the same command, unless somebody else signs in', async (t) => {
-  const { newSeed, useSeed } = await import('../../tools/conclave-web/pages/lib/keys.js');
+  const { newSeed, useSeed } = await import('../../tools/conclave-web/pages/lib/key_seed.js');
   const { submitOnce } = await import('../../tools/conclave-web/pages/lib/submit_once.js');
   const sent = [];
   let lost = true;
@@ -67,7 +67,7 @@ test('pressing a button again sends the same command, unless somebody else signs
 });
 
 test('a refusal that is not stored does not leave an earlier copy to take effect', async (t) => {
-  const { useSeed } = await import('../../tools/conclave-web/pages/lib/keys.js');
+  const { useSeed } = await import('../../tools/conclave-web/pages/lib/key_seed.js');
   const { cast } = await import('../../tools/conclave-web/pages/lib/cast.js');
   const { readPending } = await import('../../tools/conclave-web/pages/lib/draft.js');
   const { submitOnce } = await import('../../tools/conclave-web/pages/lib/submit_once.js');

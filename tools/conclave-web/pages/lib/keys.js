@@ -14,10 +14,6 @@ import { storeAccess } from './database.js';
 const CURRENT = 'current';
 const WAITING = 'waiting';
 const SEEN = 'seen';
-const FILE_HEAD = 'conclave-secret-key-v1';
-const LOCKED_FILE_HEAD = 'conclave-secret-key-v2';
-/** The beginning of an Ed25519 private key in PKCS #8 (RFC 8410); the 32 bytes of the seed follow. */
-const PKCS8_HEAD = Uint8Array.of(0x30, 0x2e, 2, 1, 0, 0x30, 5, 6, 3, 0x2b, 0x65, 0x70, 4, 0x22, 4, 0x20);
 
 const withStore = storeAccess('conclave', 'identities');
 
@@ -107,54 +103,14 @@ async function keep(next) {
   await changed();
 }
 
-/** @param {Uint8Array} seed */
-const importSeed = (seed) => crypto.subtle.importKey('pkcs8', Uint8Array.from([...PKCS8_HEAD, ...seed]), 'Ed25519', false, ['sign']);
-
-/** Uses a library, because Firefox 140 cannot export the public part of an imported key (its bug 1932396).
- * @param {Uint8Array} seed @returns {Promise<Uint8Array<ArrayBuffer>>} */
-async function publicKeyOf(seed) {
-  const { getPublicKeyAsync } = await import('@noble/ed25519');
-  return Uint8Array.from(await getPublicKeyAsync(seed));
-}
-
-/** Makes a new secret key. The member must save the key file before the browser stores the key. */
-export const newSeed = () => crypto.getRandomValues(new Uint8Array(32));
-
-/** @param {string} member @param {Uint8Array} seed */
-export const keyFile = (member, seed) => `${FILE_HEAD} ${member}\n${toBase64(seed)}\n`;
-
-/** Reads a key file as `conclave key new` writes it. `seed` is null if the file is encrypted with a passphrase (locked_key.js).
- * @param {string} text @returns {{member: string, seed: Uint8Array | null}} */
-export function readKeyFile(text) {
-  const [head, secret] = text.trim().split(/\r?\n/);
-  const [format, member] = (head ?? '').split(' ');
-  if (format === LOCKED_FILE_HEAD && member) return { member, seed: null };
-  if (format !== FILE_HEAD || !member || !/^[\w-]{43}$/.test(secret?.trim() ?? '')) {
-    throw new Error('This is not a key file of Conclave. Choose the file that "conclave key new" or this page has written.');
-  }
-  return { member, seed: fromBase64(secret.trim()) };
-}
-
-/** @param {string} member @param {Uint8Array} seed @returns {Promise<Identity>} */
-async function identityOf(member, seed) {
-  return { member, publicKey: await publicKeyOf(seed), key: await importSeed(seed), made: Date.now() };
-}
-
-/** Stores this key as the identity of this browser. @param {string} member @param {Uint8Array} seed */
-export const useSeed = async (member, seed) => keep(await identityOf(member, seed));
-
-/** Stores a key that the cluster does not know yet. `requestOf` returns its request.
- * @param {{way: 'join' | 'device', member: string, name: string, seed: Uint8Array}} made
- * @param {(identity: Identity) => string | Promise<string>} requestOf */
-export async function keepWaiting({ way, member, name, seed }, requestOf) {
-  const made = await identityOf(member, seed);
-  const next = { ...made, way, name, request: await requestOf(made) };
+/** Stores a key that the cluster does not know yet. @param {Waiting} next */
+export async function keepWaiting(next) {
   await withStore('readwrite', (store) => store.put(next, WAITING));
   navigator.storage?.persist?.().catch(() => false);
   await changed();
 }
 
-/** Makes the waiting key the identity of this browser. @param {Waiting} known */
+/** Makes this key the identity of this browser. @param {Identity} known */
 export const signWith = ({ member, publicKey, key, made }) => keep({ member, publicKey, key, made });
 
 /** Removes the waiting key from this browser. */

@@ -1,7 +1,7 @@
 // Signs in with a key file.
 import { useState } from 'preact/hooks';
 import { html } from '../lib/html.js';
-import { readKeyFile, useSeed } from '../lib/keys.js';
+import { readKeyFile, useSeed } from '../lib/key_seed.js';
 import { Failure } from '../parts/parts.js';
 
 /** Key files are shorter than this. Larger files, such as a video chosen by mistake, are not read. */

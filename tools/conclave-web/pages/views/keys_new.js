@@ -3,7 +3,8 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { get, pathOf, Problem } from '../lib/api.js';
 import { deviceName, writeRequest } from '../lib/device.js';
 import { html } from '../lib/html.js';
-import { keepWaiting, keyFile, keyText, newSeed } from '../lib/keys.js';
+import { keyFile, newSeed, waitWithSeed } from '../lib/key_seed.js';
+import { keyText } from '../lib/keys.js';
 import { admitLink, idFrom, wrongId } from '../lib/people.js';
 import { SaveFile } from '../parts/copy.js';
 import { IdInput, Input } from '../parts/input.js';
@@ -26,7 +27,7 @@ function SaveFirst({ member, name, seed, back }) {
   const [problem, setProblem] = useState(/** @type {Error | null} */ (null));
   const heading = useRef(/** @type {HTMLElement | null} */ (null));
   useEffect(() => heading.current?.focus(), []);
-  const go = () => keepWaiting({ way: 'join', member, name, seed }, (made) => admitLink({ id: member, name, key: keyText(made.publicKey) })).catch(setProblem);
+  const go = () => waitWithSeed({ way: 'join', member, name, seed }, (made) => admitLink({ id: member, name, key: keyText(made.publicKey) })).catch(setProblem);
   return html`<h3 tabindex="-1" ref=${heading}>Save your key file first</h3>
     <p>Browsers sometimes delete what they store. With this file you can always sign in again. Without it, nobody can give you your id back.</p>
     <p>Keep it like a password: whoever has the file can vote as you.</p>
@@ -77,7 +78,7 @@ export function NewDevice() {
     if (wrongId(member)) return;
     try {
       if (await findMember(member) === null) setWrong(`There is no member ${member}. Your id stands at the top right of the other device.`);
-      else await keepWaiting({ way: 'device', member, name, seed: newSeed() }, (identity) => writeRequest(identity, name));
+      else await waitWithSeed({ way: 'device', member, name, seed: newSeed() }, (identity) => writeRequest(identity, name));
     } catch (error) {
       setProblem(/** @type {Error} */ (error));
     }
