@@ -141,6 +141,24 @@ static void a_failed_save_belongs_to_the_ballot(void **state)
     end();
 }
 
+/* Setting the closing aside must not meet the fault again, so it cannot save the poll. */
+static void a_poll_that_cannot_be_saved_waits(void **state)
+{
+    (void)state;
+    begin(3, 5);
+    open_poll("short", 20000);
+    halt_expect_equal(world);
+    seed("saving", SEEDED_ERROR, "short");
+    set_aside("closing:0");
+    world_run(world, 2000);
+    EXPECT("ok", vote("long"));
+    EXPECT("poll_closed", vote("short"));
+    seeded.place = NULL;
+    EXPECT("ok", SEND(&world->chair, "poll.cancel", "{'id': 'short', 'reason': 'A bug'}"));
+    EXPECT("ok", SEND(&ann, "delegation.set", "{'to': 'chair'}"));
+    end();
+}
+
 static void a_copy_gets_the_same_reply(void **state)
 {
     (void)state;
@@ -518,6 +536,7 @@ int main(void)
         cmocka_unit_test(every_part_with_every_fault),
         cmocka_unit_test(under_the_first_versions_and_alone),
         cmocka_unit_test(a_failed_save_belongs_to_the_ballot),
+        cmocka_unit_test(a_poll_that_cannot_be_saved_waits),
         cmocka_unit_test(a_copy_gets_the_same_reply),
         cmocka_unit_test(a_waiting_command_is_proposed_again),
         cmocka_unit_test(refuses_all_but_the_right_command),

@@ -230,7 +230,8 @@ enum conclave_code poll_put_due(struct kv_transaction *transaction, const struct
 enum conclave_code poll_remove_due(struct kv_transaction *transaction, const struct poll *poll)
     MUST_USE;
 
-/* The due time of an open poll whose closing was set aside. It waits until a chair ends it. */
+/* The due time of an open poll whose closing was set aside. It waits until a chair ends it.
+ * Only its key in DUE says so for certain, and poll_hold reads that key. */
 #define POLL_DUE_NEVER UINT64_MAX
 
 static inline bool poll_waits(const struct poll *poll)

@@ -28,19 +28,6 @@ enum conclave_code poll_close_due(struct model_context *context, struct slice id
     return code;
 }
 
-enum conclave_code poll_let_wait(struct model_context *context, struct slice id)
-{
-    struct poll *poll;
-    enum conclave_code code = poll_hold(context, id, &poll);
-    if (code != CONCLAVE_OK || poll->state != POLL_STATE_OPEN) {
-        return store_failed(code) ? code : CONCLAVE_OK;
-    }
-    code = poll_remove_due(context->transaction, poll);
-    poll->due_ms = POLL_DUE_NEVER;
-    poll->dirty = true;
-    return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
-}
-
 /* Makes the poll that a command names the current one. Refuses it if it is not open. */
 static enum conclave_code hold_open(struct model_context *context, struct slice id,
                                     struct poll **poll)

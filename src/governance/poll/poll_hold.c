@@ -2,6 +2,7 @@
  * DUE. */
 #include "base/seeded.h"
 #include "governance/poll/poll.h"
+#include "governance/poll/poll_apply.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
 
@@ -26,24 +27,80 @@ enum conclave_code poll_move_state(struct kv_transaction *transaction, const str
     return code == CONCLAVE_OK ? poll_put_state(transaction, poll) : code;
 }
 
-static void due_key(struct key *key, const struct poll *poll)
+static void due_key(struct key *key, uint64_t due_ms, uint32_t number)
 {
-    key_of_u64(key, KEY_DUE, poll->due_ms);
-    key_u32(key, poll->number);
+    key_of_u64(key, KEY_DUE, due_ms);
+    key_u32(key, number);
 }
 
 enum conclave_code poll_put_due(struct kv_transaction *transaction, const struct poll *poll)
 {
     struct key key;
-    due_key(&key, poll);
+    due_key(&key, poll->due_ms, poll->number);
     return kv_put(transaction, key_slice(&key), poll->id);
 }
 
 enum conclave_code poll_remove_due(struct kv_transaction *transaction, const struct poll *poll)
 {
     struct key key;
-    due_key(&key, poll);
+    due_key(&key, poll->due_ms, poll->number);
     return store_remove(transaction, &key);
+}
+
+/* Finds the poll's key in DUE without its record. Returns NOT_FOUND if the poll is not open. */
+static enum conclave_code find_due(struct kv_transaction *transaction, struct slice id,
+                                   uint64_t *due_ms, uint32_t *number)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice rest;
+    struct slice found;
+    key_begin(&prefix, KEY_DUE);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code;
+    do {
+        code = scan_next(transaction, &scan, &rest, &found);
+    } while (code == CONCLAVE_OK && !slice_equal(found, id));
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (rest.size != sizeof *due_ms + sizeof *number) {
+        return CONCLAVE_CORRUPT;
+    }
+    *due_ms = load_be64(rest.data);
+    *number = load_be32(rest.data + sizeof *due_ms);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code poll_let_wait(struct model_context *context, struct slice id)
+{
+    uint64_t due_ms;
+    uint32_t number;
+    enum conclave_code code = find_due(context->transaction, id, &due_ms, &number);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (context->poll->held && context->poll->number == number) {
+        context->poll->due_ms = POLL_DUE_NEVER;
+    }
+    struct key key;
+    due_key(&key, due_ms, number);
+    code = store_remove(context->transaction, &key);
+    due_key(&key, POLL_DUE_NEVER, number);
+    return code == CONCLAVE_OK ? kv_put(context->transaction, key_slice(&key), id) : code;
+}
+
+/* Corrects the due time of a loaded poll if poll_let_wait has moved its key. */
+static enum conclave_code note_waiting(struct kv_transaction *transaction, struct poll *poll)
+{
+    struct key key;
+    struct slice id;
+    due_key(&key, POLL_DUE_NEVER, poll->number);
+    enum conclave_code code = kv_get(transaction, key_slice(&key), &id);
+    if (code == CONCLAVE_OK) {
+        poll->due_ms = POLL_DUE_NEVER;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code poll_hold(struct model_context *context, struct slice id, struct poll **poll)
@@ -66,7 +123,7 @@ enum conclave_code poll_hold(struct model_context *context, struct slice id, str
         context->parts->uses_poll = true;
         code = poll_load(context->transaction, number, held);
     }
-    return code;
+    return code == CONCLAVE_OK ? note_waiting(context->transaction, held) : code;
 }
 
 static bool is_settled(const struct poll *poll, uint32_t question)
