@@ -141,7 +141,7 @@ static void a_failed_save_belongs_to_the_ballot(void **state)
     end();
 }
 
-/* Setting the closing aside must not meet the fault again, so it cannot save the poll. */
+/* The fault is in saving the poll, so setting its closing aside must not save it. */
 static void a_poll_that_cannot_be_saved_waits(void **state)
 {
     (void)state;

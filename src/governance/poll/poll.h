@@ -231,7 +231,7 @@ enum conclave_code poll_remove_due(struct kv_transaction *transaction, const str
     MUST_USE;
 
 /* The due time of an open poll whose closing was set aside. It waits until a chair ends it.
- * Only its key in DUE says so for certain, and poll_hold reads that key. */
+ * Its stored record can still have the old due time, so poll_hold also reads its key in DUE. */
 #define POLL_DUE_NEVER UINT64_MAX
 
 static inline bool poll_waits(const struct poll *poll)
