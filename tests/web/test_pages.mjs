@@ -114,7 +114,7 @@ async function navigateByKeyboard(browser, site) {
   await settled(page);
   const link = await page.waitForSelector('main a[href="/meetings/weekly"]');
   const scrolled = 120;
-  await page.evaluate((y) => scrollTo({ top: y, behavior: 'instant' }), scrolled);
+  await page.evaluate((y) => scrollTo(0, y), scrolled);
   await link.evaluate((element) => element.focus({ preventScroll: true }));
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => document.activeElement.matches('h1') && document.title === 'Weekly meeting - Conclave');

@@ -54,13 +54,13 @@ export function useArrival(path) {
     observer.observe(main, { childList: true, subtree: true, characterData: true });
     look();
     const end = settle(() => {
-      if (by === 'history') scrollTo({ top: scroll, behavior: 'instant' });
+      if (by === 'history') scrollTo(0, scroll);
       else if (location.hash.length > 1) {
         const element = anchored();
-        element?.scrollIntoView({ behavior: 'instant' });
+        element?.scrollIntoView();
         focus(element);
         return element !== null;
-      } else if (by === 'link') scrollTo({ top: 0, behavior: 'instant' });
+      } else if (by === 'link') scrollTo(0, 0);
       return by !== 'history' || Math.abs(scrollY - scroll) < 2;
     });
     return () => {
