@@ -1,5 +1,5 @@
 // A button for important commands. It first shows the effect and the command to be signed, and asks for confirmation.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { html } from '../lib/html.js';
 import { keyText } from '../lib/keys.js';
 import { submitOnce } from '../lib/submit_once.js';
@@ -37,7 +37,7 @@ export function Act({ label, confirm = label, danger = false, main = false, comm
   const [busy, setBusy] = useState(false);
   const panel = useRef(/** @type {HTMLElement | null} */ (null));
   const opener = useRef(/** @type {HTMLButtonElement | null} */ (null));
-  useEffect(() => { if (asked) panel.current?.focus(); }, [asked]);
+  useLayoutEffect(() => { if (asked) panel.current?.focus(); }, [asked]);
   const attempt = async (/** @type {() => Promise<void>} */ work) => {
     setBusy(true);
     setProblem(null);

@@ -68,6 +68,7 @@ function Form({ poll, voter, ballot, entries, change, done, cancel, refusal }) {
   const refused = refusal?.reply?.details?.question;
   const [problems, setProblems] = useState(/** @type {import('../lib/entries.js').Problems} */ (refused ? { [refused]: { a: refusal?.message } } : {}));
   const [isSaved, setIsSaved] = useState(true);
+  const [failedChecks, setFailedChecks] = useState(0);
   const put = (/** @type {string} */ id, /** @type {any} */ values) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
     const left = problemsOf(poll.questions, next);
@@ -79,8 +80,9 @@ function Form({ poll, voter, ballot, entries, change, done, cancel, refusal }) {
     const found = problemsOf(poll.questions, entries);
     setProblems(found);
     if (Object.keys(found).length === 0) done();
-    else setTimeout(() => focusWrong(form.current));
+    else setFailedChecks(failedChecks + 1);
   };
+  useLayoutEffect(() => { if (failedChecks > 0) focusWrong(form.current); }, [failedChecks]);
   return html`<form class="stack" ref=${form} onSubmit=${check} noValidate>
     ${refusal && !refused && html`<${Failure} problem=${refusal} />`}
     ${ballot && html`<p class="note">You have voted <${Time} at=${ballot.time} />. The new ballot replaces the whole old one.</p>`}
@@ -126,7 +128,7 @@ export function Ballot({ poll, member, voter, ballot, reload }) {
   useEffect(() => { prepare().catch(() => {}); }, []); // if this fails, `sign` tries again
   const place = useRef(/** @type {HTMLElement | null} */ (null));
   const stay = () => place.current?.focus(); // keeps the focus here after the focused button has disappeared
-  useEffect(() => { if (sent?.state === 'sending') stay(); }, [sent]);
+  useLayoutEffect(() => { if (sent?.state === 'sending') stay(); }, [sent]);
   const isSending = sent?.state === 'sending' || sent?.state === 'waiting';
   const words = stateWords(sent);
   const tone = { counted: 'good', refused: 'bad', waiting: 'warn', sending: '' }[sent?.state ?? 'sending'];

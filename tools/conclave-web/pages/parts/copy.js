@@ -1,5 +1,5 @@
 // Ways to take a text to another program or device: copy it, scan it, or save it as a file.
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { html } from '../lib/html.js';
 
 /** Shows a text with a button that copies it. @param {{label: string, text: string, help?: any}} props */
@@ -33,7 +33,7 @@ export function Code({ text, label }) {
 /** Shows a button that saves a text as a file. @param {{name: string, text: string, children?: any, onSaved?: () => void}} props */
 export function SaveFile({ name, text, children, onSaved }) {
   const [address, setAddress] = useState('');
-  useEffect(() => {
+  useLayoutEffect(() => {
     const made = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
     setAddress(made);
     return () => URL.revokeObjectURL(made);

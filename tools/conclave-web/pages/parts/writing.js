@@ -1,5 +1,5 @@
 // A text field for Markdown with a preview, which completes the ids of members after "@".
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { html } from '../lib/html.js';
 import { findMembers, startedMention } from '../lib/mention.js';
 import { Markdown } from './markdown.js';
@@ -53,7 +53,7 @@ export function Writing({ label, value, change, most, help, wrong, focus = false
   const field = useRef(/** @type {any} */ (null));
   const [preview, setPreview] = useState(false);
   const { found, active, look, take, press, close } = useMentions(field, change);
-  useEffect(() => { if (focus) field.current?.focus(); }, []);
+  useLayoutEffect(() => { if (focus) field.current?.focus(); }, []);
   const tooLong = bytesOf(value) - most;
   const problem = wrong || (tooLong > 0 && `This is too long by ${tooLong.toLocaleString('en')} ${tooLong === 1 ? 'character' : 'characters'}.`);
   const keyDown = (/** @type {KeyboardEvent} */ event) => {

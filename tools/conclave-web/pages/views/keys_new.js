@@ -1,5 +1,5 @@
 // Makes a new key: for a new member, who must save the key file first, or for another device of a member.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { get, pathOf, Problem } from '../lib/api.js';
 import { deviceName, writeRequest } from '../lib/device.js';
 import { html } from '../lib/html.js';
@@ -26,7 +26,7 @@ function SaveFirst({ member, name, seed, back }) {
   const [saved, setSaved] = useState(false);
   const [problem, setProblem] = useState(/** @type {Error | null} */ (null));
   const heading = useRef(/** @type {HTMLElement | null} */ (null));
-  useEffect(() => heading.current?.focus(), []);
+  useLayoutEffect(() => heading.current?.focus(), []);
   const go = () => waitWithSeed({ way: 'join', member, name, seed }, (made) => admitLink({ id: member, name, key: keyText(made.publicKey) })).catch(setProblem);
   return html`<h3 tabindex="-1" ref=${heading}>Save your key file first</h3>
     <p>Browsers sometimes delete what they store. With this file you can always sign in again. Without it, nobody can give you your id back.</p>

@@ -1,5 +1,5 @@
 // The forms that submit and revise a proposal. Drafts are stored in this browser until they have been sent.
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.js';
 import { pathOf, Problem } from '../lib/api.js';
 import { html } from '../lib/html.js';
@@ -76,15 +76,15 @@ function useForm(check, send) {
   const [faults, setFaults] = useState(/** @type {Faults} */ ({}));
   const [problem, setProblem] = useState(/** @type {Error | null} */ (null));
   const [sending, setSending] = useState(false);
+  const form = useRef(/** @type {any} */ (null));
+  useLayoutEffect(() => form.current?.querySelector('[aria-invalid="true"]')?.focus(), [faults]);
   const submit = async (/** @type {any} */ event) => {
     event.preventDefault();
-    const form = event.currentTarget;
-    const focusWrong = () => requestAnimationFrame(() => form.querySelector('[aria-invalid="true"]')?.focus());
+    form.current = event.currentTarget;
     const found = check();
     setFaults(found);
     setProblem(null);
-    if (Object.keys(found).length > 0) return focusWrong();
-    if (sending) return undefined;
+    if (Object.keys(found).length > 0 || sending) return;
     setSending(true);
     try {
       await send();
@@ -92,9 +92,8 @@ function useForm(check, send) {
       const named = error instanceof Problem ? faultsIn(error) : {};
       setFaults(named);
       if (Object.keys(named).length === 0) setProblem(/** @type {Error} */ (error));
-      focusWrong();
     }
-    return setSending(false);
+    setSending(false);
   };
   return { faults, problem, sending, submit };
 }
