@@ -67,6 +67,7 @@ class Server {
 test('a page gets each event once, whatever happens to its connections', async (t) => {
   const clock = FakeTimers.install({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
   t.after(() => clock.uninstall());
+  t.mock.method(Math, 'random', () => 0.5); // the page waits for a random time before it connects again
   const pass = async (ms) => {
     for (let passed = 0; passed < ms; passed += 250) {
       clock.tick(250);
@@ -86,6 +87,13 @@ test('a page gets each event once, whatever happens to its connections', async (
   follow();
   await settle();
   assert.equal(server.latest.after, null);
+  assert.deepEqual(heard, []);
+
+  // The connection is lost before its first event, so the next one cannot continue it.
+  server.latest.stream.close();
+  await pass(1000);
+  assert.deepEqual(heard.splice(0), [null]);
+  assert.deepEqual(states.splice(0), ['connecting', 'live', 'connecting', 'live']);
 
   // After an event, the page collects further ones for a second.
   await server.send(entry(5, 'poll.opened'));
@@ -99,9 +107,9 @@ test('a page gets each event once, whatever happens to its connections', async (
   server.latest.stream.error(new TypeError('network error'));
   server.answers = [0, 503];
   await pass(5000);
-  assert.equal(server.requests.length, 4);
+  assert.equal(server.requests.length, 5);
   assert.equal(server.latest.after, '7');
-  assert.deepEqual(states.splice(0), ['connecting', 'live', 'connecting', 'waiting', 'live']);
+  assert.deepEqual(states.splice(0), ['connecting', 'waiting', 'live']);
   await server.send(entry(8, 'poll.closed'));
   assert.deepEqual(heard.splice(0), [['8 poll.closed']]);
 
@@ -109,7 +117,7 @@ test('a page gets each event once, whatever happens to its connections', async (
   await server.send('id: 9\n\n');
   clock.setSystemTime(Date.now() + 60_000);
   await pass(6000);
-  assert.equal(server.requests.length, 5);
+  assert.equal(server.requests.length, 6);
   assert.equal(server.latest.after, '9');
 
   // The tab is hidden, first for a short time and then for an hour.

@@ -96,7 +96,8 @@ function supervise(connection) {
   };
 }
 
-async function readStream() {
+/** @param {boolean} isLate whether the page may have loaded answers well before this connection */
+async function readStream(isLate) {
   const connection = new AbortController();
   heardAt = Date.now();
   const stop = supervise(connection);
@@ -104,6 +105,7 @@ async function readStream() {
     const response = await request('events', { headers: last ? { 'Last-Event-ID': last } : {}, signal: connection.signal });
     if (!response.ok || !response.body) throw await problemOf(response);
     become('live');
+    if (isLate && !last) publish(null); // this stream begins at the present
     for await (const message of readMessages(response.body)) handle(message);
   } finally {
     stop();
@@ -117,20 +119,12 @@ async function becomeVisible() {
   await becomeVisible();
 }
 
-/** Reloads all answers instead of reading missed events if the page had no connection for long. */
-function forgetOld() {
-  if (last && Date.now() - heardAt > AWAY_MS) {
-    last = '';
-    publish(null);
-  }
-}
-
 /** Reads the event stream, and reconnects, as long as the page is open. */
 export async function follow() {
-  for (let waitMs = RETRY_MS; ;) {
+  for (let waitMs = RETRY_MS, isLate = document.hidden; ; isLate = true) {
     await becomeVisible();
-    forgetOld();
-    const lost = await readStream().then(() => null, (error) => error);
+    if (Date.now() - heardAt > AWAY_MS) last = '';
+    const lost = await readStream(isLate).then(() => null, (error) => error);
     if (state === 'live') { // the connection worked, so retry soon
       become('connecting');
       waitMs = RETRY_MS;
