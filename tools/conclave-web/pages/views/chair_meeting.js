@@ -1,5 +1,5 @@
 // Calling, changing and cancelling a meeting.
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.js';
 import { get, pathOf, Problem } from '../lib/api.js';
 import { html } from '../lib/html.js';
@@ -55,14 +55,15 @@ function Fields({ draft, change }) {
     <${Input} as="textarea" label="Agenda" help="One topic a line, such as “Holidays” or “proposal/H-003”" ...${field('agenda')} />`;
 }
 
-/** @param {Draft} first @returns {[Draft, (more: Partial<Draft>) => void]} */
-function useDraft(first) {
-  const [draft, setDraft] = useState(first);
-  return [draft, (more) => setDraft((old) => ({ ...old, ...more }))];
+/** @returns {[Partial<Draft>, (more: Partial<Draft>) => void]} */
+function useEdits() {
+  const [edits, setEdits] = useState({});
+  return [edits, (more) => setEdits((old) => ({ ...old, ...more }))];
 }
 
 function Call() {
-  const [draft, change] = useDraft({ title: '', at: '', minutes: '60', repeat: 'never', place: '', agenda: '' });
+  const [edits, change] = useEdits();
+  const draft = { title: '', at: '', minutes: '60', repeat: 'never', place: '', agenda: '', ...edits };
   const command = async () => {
     const fields = fieldsOf(draft);
     return { kind: 'meeting.call', body: { id: await freeId(fields.title, fields.at), ...fields, place: fields.place || undefined } };
@@ -74,8 +75,11 @@ function Call() {
 
 /** @param {{meeting: any}} props */
 function Change({ meeting }) {
-  const [before] = useState(meeting);
-  const [draft, change] = useDraft(draftOf(before));
+  const [edits, change] = useEdits();
+  const atFirstEdit = useRef(meeting);
+  if (Object.keys(edits).length === 0) atFirstEdit.current = meeting;
+  const before = atFirstEdit.current;
+  const draft = { ...draftOf(before), ...edits };
   const [reason, setReason] = useState('');
   const { id, repeat, sequence } = meeting;
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
