@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fieldOf, fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
 import { fill } from './support/world.mjs';
 
@@ -157,11 +157,16 @@ async function planMeeting({ ada, site, get }) {
   await fillIn(ada, 'Place', 'Room 7');
   await confirm(ada, 'Change the meeting', 'Calendars that subscribe to this one change too.');
   await press(ada, 'Change or cancel');
+  const placeField = await fieldOf(ada, 'Place');
+  await waitFor(ada, 'the new place in the form', (field) => field.value === 'Room 7', placeField);
+  await fillIn(ada, 'Place', 'Room 8');
+  await confirm(ada, 'Change the meeting', 'Calendars that subscribe to this one change too.');
+  await press(ada, 'Change or cancel');
   await fillIn(ada, 'Reason', 'Too many are ill');
   await confirm(ada, 'Cancel the meeting', 'The meeting is cancelled.');
   await sees(ada, 'Cancelled');
-  const { place, agenda, status, reason, sequence } = await get(`meetings/retro-${day}`);
-  assert.deepEqual([place, agenda, status, reason, sequence], ['Room 7', ['proposal/H-003'], 'cancelled', 'Too many are ill', '2']);
+  const { place, agenda, status, reason, sequence } = await get(new URL(ada.url()).pathname.slice(1));
+  assert.deepEqual([place, agenda, status, reason, sequence], ['Room 8', ['proposal/H-003'], 'cancelled', 'Too many are ill', '3']);
 }
 
 // Signs in with a page whose first token is valid for two seconds only: it learns a wrong time when it makes this token.
@@ -199,7 +204,8 @@ async function readAsMember({ t, cluster, browser, team }) {
   await sees(page, 'Tea at four'); // an event made the page ask again, with another token
 
   await team.submit('chair', 'member.update', { id: 'bob', status: 'suspended' });
-  await page.goto(`${site}/polls`);
+  await sees(page, 'You are not an active member at the moment.');
+  await page.reload();
   await sees(page, 'You are not an active member at the moment.');
   assert.deepEqual([visitor.faults, page.faults], [[], []]);
 }
