@@ -3,11 +3,16 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
-import { launch, open, shows, signIn } from './support/browser.mjs';
+import { launch, open, shows, signIn, waitFor } from './support/browser.mjs';
 import { fill } from './support/world.mjs';
 
-// Presses the button, link or choice with this text, as soon as its position is stable.
-const press = (page, text) => page.locator(`::-p-xpath(//*[self::button or self::a or self::label][normalize-space()="${text}"])`).click();
+// Finds and clicks the button, link or choice with this text in one step. A mouse could miss it, because news from the other person moves it.
+const press = (page, text) => waitFor(page, `the control "${text}"`, (wanted) => {
+  const found = [...document.querySelectorAll('a, button, label')]
+    .find((element) => element.checkVisibility() && !element.disabled && element.textContent.trim() === wanted);
+  found?.click();
+  return found;
+}, text);
 const type = async (page, label, text) => (await page.waitForSelector(`::-p-aria([name="${label}"][role="textbox"])`)).type(text);
 
 test('people submit, review, revise and discuss a proposal', { timeout: 300_000 }, async (t) => {

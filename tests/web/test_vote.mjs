@@ -142,6 +142,7 @@ async function rank(page, cluster) {
   const ballot = async () => (await cluster.json(['ballot', 'show', 'mascot', 'ada'])).answers[0].a;
 
   await page.goto(`${cluster.webUrl()}/polls/mascot`);
+  await shows(page, 'Nothing is ranked yet');
   await press(page, 'Continue');
   await shows(page, 'Please choose an answer.');
   await pressNamed(page, 'Rank 1st: A fox');
@@ -157,12 +158,15 @@ async function rank(page, cluster) {
   await send(page);
   assert.deepEqual(await ballot(), ['cat', ['fox', 'owl']]);
 
+  await shows(page, 'Change my vote');
   await press(page, 'Change my vote');
-  const handle = await (await page.waitForSelector('[data-option=owl] .handle')).clickablePoint();
+  const owl = await page.waitForSelector('[data-option=owl] .handle');
+  await owl.scrollIntoView();
+  const handle = await owl.clickablePoint();
   await page.mouse.move(handle.x, handle.y);
   await page.mouse.down();
-  const top = await page.$eval('[data-option=cat]', (item) => item.getBoundingClientRect().top);
-  await page.mouse.move(handle.x, top + 3);
+  const cat = await (await page.$('[data-option=cat]')).boundingBox();
+  await page.mouse.move(handle.x, cat.y + cat.height / 4);
   await page.mouse.up();
   await shows(page, 'You send: 1. An owl, 2. A cat, 3. A fox');
   await send(page);
