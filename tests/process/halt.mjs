@@ -121,7 +121,9 @@ test('five nodes halt while members vote, and go on', { timeout: 1_500_000 }, as
         cluster.waitSeconds = 1;
         await cluster.local('up').catch((error) => t.diagnostic(error.message.split('\n')[0])); // it waits for a write in vain
       }
-      return ids.every((id) => cluster.runs(id) && fs.existsSync(path.join(cluster.data, `node${id}/CRASHED`)));
+      // A node writes the file before it dies, so only its answer shows that it runs again.
+      return ids.every((id) => fs.existsSync(path.join(cluster.data, `node${id}/CRASHED`)))
+        && (await cluster.status()).nodes.every(({ status }) => status?.halted);
     });
     cluster.waitSeconds = undefined;
     const { entry, part, cause } = await haltOf(cluster);

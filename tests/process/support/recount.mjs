@@ -46,11 +46,12 @@ export function lastEntryWithin(exported, size) {
 // Removes copies. A command that was sent again, for instance after a change of the leader, may be
 // in the log twice. Only the first occurrence had an effect.
 export function withoutCopies(commands) {
-  const accepted = new Set();
+  const settled = new Set();
   return commands.filter(({ author, nonce, code }) => {
     const identity = `${author}:${nonce}`;
-    const copy = code === 'ok' && accepted.has(identity);
-    if (code === 'ok') accepted.add(identity);
+    const usesNonce = code === 'ok' || code === 'set_aside';
+    const copy = usesNonce && settled.has(identity);
+    if (usesNonce) settled.add(identity);
     return !copy;
   });
 }
