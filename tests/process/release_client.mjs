@@ -44,7 +44,8 @@ const paramsSince4 = (scenario, index) => {
   const [comment, task, on] = [Number(scenario.numbers.comment), Number(scenario.numbers.task), `proposal/${plan}`];
   return {
     'comment.count': { on }, 'comment.get': { comment }, 'comment.list': { on }, 'comment.threads': {}, 'delegation.list': { member },
-    'event.list': { from: index, limit: 1 }, 'meeting.get': { id: scenario.id('weekly') }, 'meeting.list': {}, 'poll.waiting': { member },
+    'event.list': { from: index, limit: scenario.tag === 'tag-a' ? 1 : 10 }, // another scenario's command may come first in the same entry
+    'meeting.get': { id: scenario.id('weekly') }, 'meeting.list': {}, 'poll.waiting': { member },
     'record.signers': {}, 'task.get': { task }, 'task.history': { task }, 'task.list': { on }, 'decision.overdue': {}, todo: { member },
     'proposal.reviews': { id: plan }, 'proposal.steps': { id: plan }, 'track.get': { id: scenario.id('quick') }, 'track.list': {},
   };
