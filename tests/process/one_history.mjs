@@ -153,12 +153,14 @@ test('clients notice a second history', async (t) => {
 
   // The first history. The voter has only a receipt, as from a release. The others have none.
   let stopGateway = await startGateway();
-  await until('a ballot through the gateway', async () => {
+  const voteByGateway = () => until('a ballot through the gateway', async () => {
     const reply = await post();
     assert.ok(reply.code === 'ok' || reply.retryable, JSON.stringify(reply));
     return reply.code === 'ok';
   });
+  await voteByGateway();
   const gatewayKnows = await allSigned();
+  await voteByGateway(); // the gateway fetches a checkpoint after each command, and this one covers the first ballot
   const ballot = await cluster.json(['vote', 'lunch', 'q=yes'], keeping('voter'));
   await until('the receipt', async () => (await cluster.conclave(['receipt', '--pending'], keeping('voter'))).status === 0);
   fs.rmSync(file(`voter/${id}/.checkpoint`), { force: true });
