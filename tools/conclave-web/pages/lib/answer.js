@@ -3,7 +3,7 @@
 // Parts of a page that show the same answer share one request. Events can arrive many times a second, and in thousands of browsers at once.
 // So a page pauses between two requests. The pause grows with the server's response time. A hidden page reloads when it becomes visible.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { get } from './api.js';
+import { get, Problem } from './api.js';
 import { listen, watchState } from './live.js';
 
 /** @typedef {import('./api.js').Answer} Answer */
@@ -47,6 +47,7 @@ class Source {
         this.problem = null;
       } catch (error) {
         this.problem = /** @type {Error} */ (error);
+        if (error instanceof Problem && error.code === 'not_active') this.value = undefined; // otherwise it would look current
       }
       const now = performance.now();
       this.readyAt = now + Math.max(PAUSE_MS, PAUSE_FACTOR * (now - begun));

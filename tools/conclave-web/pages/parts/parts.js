@@ -3,12 +3,10 @@ import { useId, useState } from 'preact/hooks';
 import { Problem } from '../lib/api.js';
 import { html } from '../lib/html.js';
 
-/** Renders `children(value)` when the answer has arrived. Until then it shows that the page is loading, or the error. If a reload fails,
- * the old answer stays, unless the reader may no longer read.
+/** Renders `children(value)` when the answer has arrived. Until then it shows that the page is loading, or the error.
  * @param {{from: import('../lib/answer.js').Loaded, children: (value: any) => any}} props */
 export function Loaded({ from, children }) {
-  const isBarred = from.problem instanceof Problem && from.problem.code === 'not_active';
-  if (from.value !== undefined && !isBarred) return children(from.value);
+  if (from.value !== undefined) return children(from.value);
   if (from.problem) return html`<${Failure} problem=${from.problem} retry=${/** @type {any} */ (from.problem).status === 404 ? undefined : from.reload} />`;
   return html`<p class="quiet loading" role="status">Loading …</p>`;
 }

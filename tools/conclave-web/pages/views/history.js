@@ -50,7 +50,7 @@ export function History() {
   const [count, setCount] = useState(PART);
   const latest = useLoaded(`history ${count}`, () => loadLatest(count), () => true);
   const before = useRef(/** @type {any} */ (undefined)); // stays on the page while more entries are loading
-  before.current = latest.value ?? before.current;
+  if (latest.value || latest.problem) before.current = latest.value;
   return html`<${Heading} title="History">What the cluster has decided and written down, the latest first. Nobody can change it later.</${Heading}>
     <${Loaded} from=${{ ...latest, value: before.current }}>${(/** @type {any} */ { first, events }) => html`<${Days} events=${events} />
       ${first > 1 && html`<div><button type="button" aria-busy=${!latest.value} onClick=${() => setCount(count + PART)}>Show earlier entries</button></div>`}`}</${Loaded}>`;
