@@ -138,7 +138,7 @@ test('a page gets each event once, whatever happens to its connections', async (
   document.dispatchEvent(new Event('visibilitychange'));
   await settle();
   assert.equal(server.latest.after, null);
-  assert.deepEqual(heard.splice(0), [null]);
+  assert.deepEqual(heard.splice(0), [null, null]); // at once, and again when the stream has begun
 
   // First, the gateway reports that events may be missing. Then, that the cluster stores no events.
   await server.send('id: 3\nevent: reset\ndata: {"index":"3","reason":"after_end"}\n\n');

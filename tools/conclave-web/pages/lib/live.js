@@ -119,11 +119,19 @@ async function becomeVisible() {
   await becomeVisible();
 }
 
+/** Reloads all answers instead of reading missed events if the page had no connection for long. */
+function forgetOld() {
+  if (last && Date.now() - heardAt > AWAY_MS) {
+    last = '';
+    publish(null);
+  }
+}
+
 /** Reads the event stream, and reconnects, as long as the page is open. */
 export async function follow() {
   for (let waitMs = RETRY_MS, isLate = document.hidden; ; isLate = true) {
     await becomeVisible();
-    if (Date.now() - heardAt > AWAY_MS) last = '';
+    forgetOld();
     const lost = await readStream(isLate).then(() => null, (error) => error);
     if (state === 'live') { // the connection worked, so retry soon
       become('connecting');
