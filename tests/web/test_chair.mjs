@@ -165,6 +165,7 @@ async function planMeeting({ ada, site, get }) {
   await fillIn(ada, 'Reason', 'Too many are ill');
   await confirm(ada, 'Cancel the meeting', 'The meeting is cancelled.');
   await sees(ada, 'Cancelled');
+  assert.match(ada.url(), /\/meetings\/retro-\d{4}-\d\d-\d\d$/); // the day in UTC, which may not be the local one
   const { place, agenda, status, reason, sequence } = await get(new URL(ada.url()).pathname.slice(1));
   assert.deepEqual([place, agenda, status, reason, sequence], ['Room 8', ['proposal/H-003'], 'cancelled', 'Too many are ill', '3']);
 }

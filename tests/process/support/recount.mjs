@@ -48,7 +48,7 @@ export function lastEntryWithin(exported, size) {
 export function withoutCopies(commands) {
   const settled = new Set();
   return commands.filter(({ author, nonce, code }) => {
-    const identity = `${author}:${nonce}`;
+    const identity = `${author}:${nonce}:${code}`;
     const usesNonce = code === 'ok' || code === 'set_aside';
     const copy = usesNonce && settled.has(identity);
     if (usesNonce) settled.add(identity);
