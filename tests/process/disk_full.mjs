@@ -180,10 +180,10 @@ test('full disks', { timeout: 1_500_000 }, async (t) => {
     const sections = Array.from({ length: 16 }, (_, i) => 's'.repeat(254) + String(i).padStart(2, '0'));
     const leader = await cluster.leader();
     const policy = { method: 'yesno', pass: [1, 2, '>'], rationale: { mode: 'optional', sections } };
-    assert.deepEqual(await submitAll(cluster, leader, [{ kind: 'policy.put', body: { id: 'long', policy } }]), { ok: 1 });
+    assert.deepEqual(await submitAll(cluster, leader, [{ kind: 'policy.put', body: { id: 'long', policy } }], { resends: true }), { ok: 1 });
     const questions = Array.from({ length: 64 }, (_, i) => ({ id: `q${i}`, title: 'T', policy: 'long' }));
     const codes = await submitAll(cluster, leader, Array.from({ length: 250 }, (_, i) =>
-      ({ kind: 'poll.open', body: { id: `large-${i}`, title: 'T', open_for_ms: 3_600_000, questions } })));
+      ({ kind: 'poll.open', body: { id: `large-${i}`, title: 'T', open_for_ms: 3_600_000, questions } })), { resends: true }); // a full leader steps down
     assert.deepEqual(Object.keys(codes).sort(), ['disk_full', 'ok'], JSON.stringify(codes));
     const { items } = await cluster.json(['poll', 'list', '--state', 'open']);
     assert.equal(items.filter(({ id }) => id.startsWith('large-')).length, codes.ok);
