@@ -147,9 +147,10 @@ async function saveReport(browser, site, directory) {
   const page = await open(browser, `${site}/reports`);
   const session = await page.createCDPSession();
   await session.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: directory });
-  await (await page.waitForSelector('::-p-text(Decisions as CSV)')).click();
+  await (await page.waitForSelector('::-p-text(Decisions as CSV)')).evaluate((control) => control.click());
   const file = path.join(directory, 'report-week-decisions.csv');
-  const lines = await until('the CSV file', async () => fs.existsSync(file) && fs.readFileSync(file, 'utf8').split('\r\n'));
+  await until('the CSV file', () => fs.existsSync(file) && fs.statSync(file).size > 0); // the browser reserves the name with an empty file
+  const lines = fs.readFileSync(file, 'utf8').split('\r\n');
   assert.equal(lines[0], '\ufeffdecision,title,proposal,outcome,opened,closed,voted,of,arithmetic');
   assert.match(lines.find((line) => line.startsWith('formula/')) ?? '', /^formula\/sum,"?'=1\+1"?,/);
   await page.close();
