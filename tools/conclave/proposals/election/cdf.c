@@ -96,7 +96,7 @@ static bool take_candidates(struct cdf *cdf)
         if (candidate == ELECTION_CANDIDATES_MAX) {
             problems_add(&cdf->election->problems, 0,
                          name[0] == '\0' ? "the selection \"%s\" has no candidate"
-                                         : "the selection \"%s\" is one of more than 250",
+                                         : "the selection \"%s\" is one of more than 1,000",
                          id);
             return false;
         }

@@ -229,7 +229,7 @@ static size_t take_ranks(const struct look *look, struct election *election)
     election->is_unlisted = election->is_unlisted || size > 0;
     for (size_t i = 0; i < size; i++) {
         look->columns->items[begin + i] =
-            (struct csv_column){.kind = CSV_COLUMN_RANK, .rank = (uint8_t)(i + 1)};
+            (struct csv_column){.kind = CSV_COLUMN_RANK, .rank = (uint16_t)(i + 1)};
     }
     return size;
 }
@@ -301,7 +301,7 @@ static size_t take_candidates(const struct look *look, struct election *election
             break;
         }
         columns->items[i] =
-            (struct csv_column){.kind = CSV_COLUMN_CANDIDATE, .candidate = (uint8_t)candidate};
+            (struct csv_column){.kind = CSV_COLUMN_CANDIDATE, .candidate = (uint16_t)candidate};
         columns->approvals = columns->approvals && look->highest[i] <= 1;
         count++;
     }
@@ -365,7 +365,7 @@ static size_t take_marks(const struct look *look, struct election *election)
         uint32_t candidate = election_candidate(election, parts[4], true);
         if (candidate < ELECTION_CANDIDATES_MAX) {
             look->columns->items[i] = (struct csv_column){
-                .kind = CSV_COLUMN_MARK, .rank = (uint8_t)rank, .candidate = (uint8_t)candidate};
+                .kind = CSV_COLUMN_MARK, .rank = (uint16_t)rank, .candidate = (uint16_t)candidate};
             count++;
         }
     }

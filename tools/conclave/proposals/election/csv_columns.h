@@ -15,8 +15,8 @@ enum csv_column_kind {
 
 struct csv_column {
     uint8_t kind;
-    uint8_t rank;      /* RANK and MARK; from 1 */
-    uint8_t candidate; /* CANDIDATE and MARK */
+    uint16_t rank;      /* RANK and MARK; from 1 */
+    uint16_t candidate; /* CANDIDATE and MARK */
 };
 
 struct csv_columns {

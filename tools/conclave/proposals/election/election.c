@@ -99,30 +99,31 @@ bool election_mark(struct election_marks *marks, uint32_t rank, uint32_t candida
         marks->items[at] = marks->items[at - 1];
         at--;
     }
-    marks->items[at].rank = (uint8_t)rank;
-    marks->items[at].candidate = (uint8_t)candidate;
+    marks->items[at].rank = (uint16_t)rank;
+    marks->items[at].candidate = (uint16_t)candidate;
     return true;
 }
 
 void election_add_ballots(struct election *election, struct election_marks *marks, uint64_t weight,
                           struct slice source)
 {
-    uint8_t key[ELECTION_MARKS_MAX + ELECTION_RANKS_MAX];
-    size_t size = 0;
-    uint32_t rank = 1;
     ASSERT(weight <= ELECTION_WEIGHT_MAX);
-    for (uint32_t i = 0; i < marks->count; i++) {
-        while (rank < marks->items[i].rank) {
-            key[size++] = ELECTION_RANK_END;
-            rank++;
-        }
-        key[size++] = marks->items[i].candidate;
-    }
-    marks->count = 0;
     if (weight > 0) {
         const struct bag_item item = {.weight = weight, .source = source};
-        bag_add(&election->ballots, slice_of(key, size), &item);
+        bag_add(&election->ballots, slice_of(marks->items, marks->count * sizeof marks->items[0]),
+                &item);
         election->weight += weight;
+    }
+    marks->count = 0;
+}
+
+void election_ballot(const struct election *election, const struct bag_item *ballot,
+                     struct election_marks *marks)
+{
+    ASSERT(ballot->size <= sizeof marks->items);
+    marks->count = ballot->size / (uint32_t)sizeof marks->items[0];
+    if (marks->count > 0) {
+        memcpy(marks->items, bag_key(&election->ballots, ballot).data, ballot->size);
     }
 }
 

@@ -18,10 +18,10 @@
 #include "frame/problems.h"
 #include "proposals/election/bag.h"
 
-#define ELECTION_CANDIDATES_MAX 250u /* in a file; a question has fewer options */
-#define ELECTION_RANKS_MAX      250u
-#define ELECTION_MARKS_MAX      1000u       /* on a ballot */
-#define ELECTION_OVERVOTE       255u        /* in place of candidates that the file does not name */
+#define ELECTION_CANDIDATES_MAX 1000u /* in a file, with those who are left out of the count */
+#define ELECTION_RANKS_MAX      1000u
+#define ELECTION_MARKS_MAX      2000u       /* on a ballot */
+#define ELECTION_OVERVOTE       0xffffu     /* in place of candidates that the file does not name */
 #define ELECTION_WEIGHT_MAX     1000000000u /* ballots in one line */
 #define ELECTION_PROBLEMS_MAX   20u
 #define ELECTION_UNUSED_BYTES   256u
@@ -32,24 +32,24 @@ struct election_candidate {
     bool withdrawn;
 };
 
-/* The marks on a ballot, in any order. */
+/* The marks on a ballot, sorted by rank and then by candidate. */
 struct election_marks {
     uint32_t count;
     struct {
-        uint8_t rank; /* from 1 */
-        uint8_t candidate;
+        uint16_t rank; /* from 1 */
+        uint16_t candidate;
     } items[ELECTION_MARKS_MAX];
 };
 
 struct election {
+    const char *format;                /* for people, such as "BLT"; set by the reader */
+    const char *form;                  /* the user's choice for a file with two readings, or NULL */
     char title[LIMIT_TITLE_BYTES + 1]; /* "" if the file has none */
     uint32_t seats;                    /* 0: the file does not say */
     struct election_candidate candidates[ELECTION_CANDIDATES_MAX];
     uint32_t candidate_count;
-    bool is_unlisted; /* the file has no list of names, so they come from the ballots */
-    /* The different ballots. A key has the candidates of each rank, from the first rank on, and a
-     * byte RANK_END after each rank. An empty rank has only the byte. */
-    struct bag ballots;
+    bool is_unlisted;   /* the file has no list of names, so they come from the ballots */
+    struct bag ballots; /* the different ballots: see election_ballot */
     char unused[ELECTION_UNUSED_BYTES]; /* names of columns that are not part of the ballots */
     uint64_t weight;                    /* of all ballots */
     const char *contest;                /* the contest to read, or NULL: the only one */
@@ -59,8 +59,6 @@ struct election {
     uint32_t without_count;
     struct problems problems;
 };
-
-#define ELECTION_RANK_END ELECTION_CANDIDATES_MAX
 
 void election_init(struct election *election);
 void election_close(struct election *election);
@@ -86,6 +84,10 @@ bool election_mark(struct election_marks *marks, uint32_t rank, uint32_t candida
  * election. */
 void election_add_ballots(struct election *election, struct election_marks *marks, uint64_t weight,
                           struct slice source);
+
+/* Gets the marks of an item of election->ballots. */
+void election_ballot(const struct election *election, const struct bag_item *ballot,
+                     struct election_marks *marks);
 
 /* Returns whether a reader should stop, because the file has enough problems to report. */
 bool election_is_hopeless(const struct election *election);

@@ -123,7 +123,7 @@ static bool read_sizes(struct blt *blt)
     struct word word = next_word(blt);
     uint32_t count = number_of(word.text, ELECTION_CANDIDATES_MAX);
     if (count == 0 || count == UINT32_MAX) {
-        complain(blt, &word, "write the number of candidates here, at most 250");
+        complain(blt, &word, "write the number of candidates here, at most 1,000");
         return false;
     }
     word = next_word(blt);
@@ -358,6 +358,7 @@ static void read_names(struct blt *blt)
 void election_read_blt(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
+    election->format = "BLT";
     struct blt blt = {.election = election, .text = text, .line = 1};
     if (read_sizes(&blt) && read_options(&blt) && read_ballots(&blt)) {
         read_names(&blt);

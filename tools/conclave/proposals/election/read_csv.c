@@ -32,7 +32,7 @@ static bool take_names(struct table *table, const struct csv_row *row, struct sl
                                  ? ELECTION_OVERVOTE
                                  : election_candidate(table->election, name, true);
         if (candidate == ELECTION_CANDIDATES_MAX) {
-            complain(table, row, name, "more than 250 different names: is this column a rank?");
+            complain(table, row, name, "more than 1,000 different names: is this column a rank?");
             return false;
         }
         if (!election_mark(&table->marks, rank, candidate)) {
@@ -127,6 +127,7 @@ static bool take_ballot(const struct csv_row *row, void *context)
 void election_read_csv(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
+    election->format = "CSV";
     struct table table = {.election = election};
     uint32_t line;
     if (csv_columns_find(&table.columns, election, text) &&

@@ -161,6 +161,7 @@ static bool read_records(struct report *report)
 void election_read_json(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
+    election->format = "cast vote records of NIST in JSON";
     struct report report = {.cdf = {.election = election}, .text = text};
     if (read_frame(&report) && cdf_choose(&report.cdf)) {
         report.at = report.records;

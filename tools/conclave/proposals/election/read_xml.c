@@ -175,6 +175,7 @@ static bool read_parts(struct report *report, const char *wanted)
 void election_read_xml(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
+    election->format = "cast vote records of NIST in XML";
     struct report report = {.cdf = {.election = election, .elections = json_array()}, .text = text};
     buffer_init(&report.words, text.size + 1);
     if (read_parts(&report, "Election") && cdf_choose(&report.cdf)) {

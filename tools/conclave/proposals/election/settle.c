@@ -10,6 +10,7 @@ struct settling {
     struct recount *recount;
     const struct election *election;
     uint8_t places[ELECTION_CANDIDATES_MAX]; /* the option of a candidate, or NO_PLACE */
+    struct election_marks marks;             /* of the current ballot */
 };
 
 /* --- The options --- */
@@ -45,7 +46,8 @@ static void make_id(struct recount *recount, uint32_t place)
 /* Lists the candidates in the order of the options. This order can resolve ties, so it must not
  * depend on the order of the ballots. So names that only the ballots have are sorted
  * alphabetically. */
-static void list_candidates(const struct election *election, uint8_t order[ELECTION_CANDIDATES_MAX])
+static void list_candidates(const struct election *election,
+                            uint16_t order[ELECTION_CANDIDATES_MAX])
 {
     for (uint32_t i = 0; i < election->candidate_count; i++) {
         uint32_t at = i;
@@ -55,7 +57,7 @@ static void list_candidates(const struct election *election, uint8_t order[ELECT
             order[at] = order[at - 1];
             at--;
         }
-        order[at] = (uint8_t)i;
+        order[at] = (uint16_t)i;
     }
 }
 
@@ -65,7 +67,7 @@ static bool take_options(struct settling *settling, struct election *election)
     const char *none = recount->rules.none;
     uint32_t count = 0;
     uint32_t none_at = ELECTION_CANDIDATES_MAX;
-    uint8_t order[ELECTION_CANDIDATES_MAX];
+    uint16_t order[ELECTION_CANDIDATES_MAX];
     list_candidates(election, order);
     for (uint32_t at = 0; at < election->candidate_count; at++) {
         uint32_t i = order[at];
@@ -104,14 +106,15 @@ static bool take_options(struct settling *settling, struct election *election)
 
 /* --- A ballot --- */
 
-/* Gives the rank to the candidates in `group` who have no rank yet. Returns their number. */
-static uint32_t rank_group(struct settling *settling, struct slice group, uint8_t rank,
+/* Gives the rank to the candidates of the marks from `begin` to `end` who have no rank yet. Returns
+ * their number. */
+static uint32_t rank_group(struct settling *settling, uint32_t begin, uint32_t end, uint8_t rank,
                            uint8_t ranks[CONTEST_PLACES], bool *repeated)
 {
     uint32_t count = 0;
-    for (size_t i = 0; i < group.size; i++) {
-        uint8_t place = group.data[i] == ELECTION_OVERVOTE ? NO_PLACE
-                                                           : settling->places[group.data[i]];
+    for (uint32_t i = begin; i < end; i++) {
+        uint32_t candidate = settling->marks.items[i].candidate;
+        uint8_t place = candidate == ELECTION_OVERVOTE ? NO_PLACE : settling->places[candidate];
         if (place != NO_PLACE && ranks[place] != 0) {
             *repeated = *repeated || ranks[place] != rank;
         } else if (place != NO_PLACE) {
@@ -129,27 +132,26 @@ static void take_back(uint8_t ranks[CONTEST_PLACES], uint8_t rank)
     }
 }
 
-/* Ranks the options of a ballot, given the candidates of each rank. */
-static void settle(struct settling *settling, struct slice key, uint64_t weight,
-                   uint8_t ranks[CONTEST_PLACES])
+/* Ranks the options of the current ballot. */
+static void settle(struct settling *settling, uint64_t weight, uint8_t ranks[CONTEST_PLACES])
 {
     struct recount *recount = settling->recount;
     uint8_t rank = 1;
-    uint32_t gap = 0;
+    const struct election_marks *marks = &settling->marks;
     bool overvoted = false;
     bool repeated = false;
-    while (key.size > 0) {
-        const uint8_t *end = memchr(key.data, ELECTION_RANK_END, key.size);
-        struct slice group = slice_of(key.data, end == NULL ? key.size : (size_t)(end - key.data));
-        size_t size = group.size + (end == NULL ? 0 : 1);
-        key = slice_of(key.data + size, key.size - size);
-        gap = group.size == 0 ? gap + 1 : 0;
+    for (uint32_t begin = 0, end = 0; begin < marks->count; begin = end) {
+        uint32_t marked = marks->items[begin].rank;
+        while (end < marks->count && marks->items[end].rank == marked) {
+            end++;
+        }
+        uint32_t gap = marked - 1 - (begin == 0 ? 0u : marks->items[begin - 1].rank);
         if (gap > recount->rules.gaps) {
             recount->gaps += weight;
             break;
         }
-        bool unnamed = group.size > 0 && group.data[group.size - 1] == ELECTION_OVERVOTE;
-        uint32_t count = rank_group(settling, group, rank, ranks, &repeated);
+        bool unnamed = marks->items[end - 1].candidate == ELECTION_OVERVOTE;
+        uint32_t count = rank_group(settling, begin, end, rank, ranks, &repeated);
         overvoted = overvoted || count > 1 || unnamed;
         if ((count > 1 && recount->rules.overvotes != RECOUNT_EQUAL) || unnamed) {
             take_back(ranks, rank);
@@ -190,7 +192,8 @@ static void take_ballots(struct settling *settling)
     for (size_t i = 0; i < bag_count(ballots); i++) {
         const struct bag_item *ballot = bag_at(ballots, i);
         uint8_t ranks[CONTEST_PLACES] = {0};
-        settle(settling, bag_key(ballots, ballot), ballot->weight, ranks);
+        election_ballot(settling->election, ballot, &settling->marks);
+        settle(settling, ballot->weight, ranks);
         check_ranking(recount, ballot->weight, ranks);
         bag_add(&recount->papers, slice_of(ranks, sizeof ranks), ballot);
         recount->weight += ballot->weight;
