@@ -25,6 +25,7 @@ static const json_t *find_by_id(const json_t *list, const char *id)
 static bool find_contest(struct cdf *cdf)
 {
     const char *wanted = cdf->election->contest;
+    cdf->election->has_contests = true;
     char names[512] = "";
     size_t found = 0;
     size_t i;

@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "frame/session.h"
+#include "proposals/election/understood.h"
 #include "voting/count.h"
 
 #define FILES_MAX  1000u
@@ -86,6 +87,10 @@ static int take_rules(struct cli *cli, struct recount_rules *rules)
     if (stv && chosen == RECOUNT_EQUAL) {
         return cli_usage(cli, "--overvotes equal: --method stv has no equal ranks");
     }
+    if (rules->rule.method == TALLY_APPROVAL && gaps != RECOUNT_GAPS_ANY) {
+        return cli_usage(cli, "--gaps has no effect, because --method approval has no ranks: leave "
+                              "the option out");
+    }
     rules->seats = (uint32_t)seats;
     rules->gaps = (uint32_t)gaps;
     rules->overvotes = (enum recount_overvotes)chosen;
@@ -161,73 +166,38 @@ static int read_files(struct election_import *import, struct election *election,
 
 /* --- The report --- */
 
-static void print_ballots(const struct output *output, uint64_t count, const char *what)
-{
-    char text[160];
-    if (count > 0) {
-        snprintf(text, sizeof text, "%" PRIu64 " %s %s", count, count == 1 ? "ballot" : "ballots",
-                 what);
-        output_words(output, 0, text);
-    }
-}
-
-/* Prints how the ballots were read. */
-static void print_reading(const struct output *output, const struct recount *recount,
-                          const char *unused)
-{
-    static const char *const overvotes[] = {
-        "several candidates at one rank: they are equal (--overvotes equal)",
-        "several candidates at one rank, which does not count (--overvotes skip)",
-        "several candidates at one rank, where the ballot ends (--overvotes stop)"};
-    output_print(output, OUTPUT_PLAIN, "%" PRIu64 " ballot%s, %zu different, %u candidates\n",
-                 recount->weight, recount->weight == 1 ? "" : "s", bag_count(&recount->papers),
-                 recount->contest.options);
-    char text[128];
-    snprintf(text, sizeof text, "with %s", overvotes[recount->rules.overvotes]);
-    print_ballots(output, recount->overvotes, text);
-    snprintf(text, sizeof text, "that ended at more than %u empty ranks (--gaps)",
-             recount->rules.gaps);
-    print_ballots(output, recount->gaps, text);
-    print_ballots(output, recount->repeated,
-                  "with a candidate at several ranks, of which the best one counts");
-    print_ballots(output, recount->blank,
-                  recount->rules.rule.method == TALLY_APPROVAL ? "that approved nobody"
-                  : recount->rules.rule.unranked == TALLY_UNRANKED_SKIP
-                      ? "that compared nobody, read as abstention"
-                      : "that ranked nobody, read as abstention");
-    if (unused[0] != '\0') {
-        output_print(output, OUTPUT_PLAIN, "ignored columns: ");
-        output_words(output, 17, unused);
-    }
-    output_print(output, OUTPUT_PLAIN, "\n");
-}
-
 static int print_check(struct election_import *import, const struct election *election)
 {
     const struct output *output = &import->cli->output;
     const struct recount *recount = &import->recount;
     if (output->json) {
         output_json(output, "election",
-                    json_pack("{s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:[O]}", "source",
+                    json_pack("{s:s, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:O, s:[O]}", "source",
                               import->source, "unused", election->unused, "ballots",
                               json_sprintf("%" PRIu64, recount->weight), "different",
                               json_sprintf("%zu", bag_count(&recount->papers)), "overvotes",
                               json_sprintf("%" PRIu64, recount->overvotes), "gaps",
                               json_sprintf("%" PRIu64, recount->gaps), "repeated",
                               json_sprintf("%" PRIu64, recount->repeated), "blank",
-                              json_sprintf("%" PRIu64, recount->blank), "questions",
-                              import->question));
+                              json_sprintf("%" PRIu64, recount->blank), "understood",
+                              import->understood, "questions", import->question));
         return 0;
     }
-    print_reading(output, recount, election->unused);
     count_print(output, import->question, true);
     return 0;
 }
 
 /* --- The command --- */
 
-static int check_without(struct cli *cli, const struct election *election)
+/* Refuses options that do not apply to the files. */
+static int check_options(struct cli *cli, const struct election *election)
 {
+    if (election->contest != NULL && !election->has_contests) {
+        return cli_usage(cli,
+                         "--contest %s has no effect, because the file (%s) has only one "
+                         "contest: leave the option out",
+                         election->contest, election->format);
+    }
     for (uint32_t i = 0; i < election->without_count; i++) {
         if (!election->without_found[i]) {
             return cli_usage(cli, "--without %s: no candidate or column is called so",
@@ -243,16 +213,25 @@ static int proceed(struct election_import *import, struct election *election,
 {
     struct cli *cli = import->cli;
     bool good = problems_count(&election->problems) == 0 &&
-                recount_open(&import->recount, election, rules);
-    int status = good ? check_without(cli, election)
+                recount_open(&import->recount, election, rules) &&
+                understood_has_votes(election, &import->recount);
+    int status = good ? check_options(cli, election)
                       : problems_tell(cli, &election->problems, "nothing was counted or imported");
     if (status == 0) {
         import->question = recount_count(&import->recount);
-        status = import->question == NULL
-                     ? cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory")
-                 : args_given(&cli->args, "check") ? print_check(import, election)
-                                                   : election_record(import);
+        import->understood = understood_report(election, &import->recount, &cli->args);
+        if (import->question == NULL || import->understood == NULL) {
+            status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        }
     }
+    if (status == 0 && !cli->output.json) {
+        understood_print(&cli->output, import->understood);
+    }
+    if (status == 0) {
+        status = args_given(&cli->args, "check") ? print_check(import, election)
+                                                 : election_record(import);
+    }
+    json_decref(import->understood);
     json_decref(import->question);
     recount_close(&import->recount);
     return status;

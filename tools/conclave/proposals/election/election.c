@@ -14,6 +14,8 @@ void election_init(struct election *election)
 void election_close(struct election *election)
 {
     bag_close(&election->ballots);
+    json_decref(election->left_out);
+    json_decref(election->remarks);
     problems_close(&election->problems);
 }
 

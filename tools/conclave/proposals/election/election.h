@@ -10,6 +10,7 @@
  * recount.c       counts the ballots without a cluster
  * recount_json.c  writes the count as the query `tally` does
  * record.c        imports the ballots into the cluster (record_ballot.c)
+ * understood.c    reports how the files were understood
  * command.c       conclave import election
  */
 #ifndef CONCLAVE_ELECTION_H
@@ -57,6 +58,10 @@ struct election {
     const char *without[ELECTION_WITHOUT_MAX];
     bool without_found[ELECTION_WITHOUT_MAX];
     uint32_t without_count;
+    bool has_contests;         /* the reader has looked for `contest` */
+    struct csv_options *table; /* what the user says about a table, or NULL */
+    /* For the report (understood.h); NULL: none. Columns of tables, and sentences of any reader. */
+    json_t *left_out, *remarks;
     struct problems problems;
 };
 

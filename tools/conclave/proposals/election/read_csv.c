@@ -128,6 +128,7 @@ void election_read_csv(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
     election->format = "CSV";
+    election->has_contests = true;
     struct table table = {.election = election};
     uint32_t line;
     if (csv_columns_find(&table.columns, election, text) &&

@@ -287,6 +287,7 @@ static int show(struct recording *recording, bool recorded)
     }
     if (cli->output.json) {
         (void)json_object_set_new(answer, "recorded", json_boolean(recorded));
+        (void)json_object_set(answer, "understood", recording->import->understood);
         output_json(&cli->output, "tally", answer);
         return 0;
     }
