@@ -50,26 +50,27 @@ static void make_room(struct mcp_lines *lines)
     lines->next = 0;
 }
 
-bool mcp_lines_take(struct mcp_lines *lines, struct slice *line)
+bool mcp_lines_take(struct mcp_lines *lines, struct slice *line, bool *continues)
 {
-    ASSERT(lines != NULL && line != NULL);
+    ASSERT(lines != NULL && line != NULL && continues != NULL);
     size_t searched = lines->next;
     const char *end;
-    while ((end = find_end(lines, searched)) == NULL && !lines->has_ended) {
+    while ((end = find_end(lines, searched)) == NULL && !lines->has_ended &&
+           lines->end - lines->next <= MCP_LINE_BYTES) {
         if (lines->next > 0) {
             make_room(lines);
-        }
-        if (lines->end > MCP_LINE_BYTES + 1) { /* drop the rest of a line that is too long */
-            lines->end = MCP_LINE_BYTES + 1;
         }
         searched = lines->end;
         read_more(lines);
     }
     size_t begin = lines->next;
     size_t size = end == NULL ? lines->end - begin : (size_t)(end - lines->data) - begin;
+    bool has_line = end != NULL || size > 0 || lines->is_cut;
     *line = slice_of(lines->data + begin, size);
     lines->next = end == NULL ? lines->end : begin + size + 1;
-    return end != NULL || size > 0;
+    lines->is_cut = end == NULL && !lines->has_ended;
+    *continues = lines->is_cut;
+    return has_line;
 }
 
 bool mcp_lines_look(struct mcp_lines *lines, struct slice *line)

@@ -9,6 +9,7 @@
 struct mcp_lines {
     int file;
     bool has_ended; /* end of the file, or a read error */
+    bool is_cut;    /* mcp_lines_take has returned a part of a line */
     char *data;
     size_t next;  /* offset in `data` of the line that mcp_lines_take returns next */
     size_t ahead; /* offset in `data` of the line that mcp_lines_look returns next */
@@ -21,9 +22,9 @@ bool mcp_lines_open(struct mcp_lines *lines, int file) MUST_USE;
 void mcp_lines_close(struct mcp_lines *lines);
 
 /* Waits for the next line, and returns it without its line feed. The line stays valid until the
- * next call. A line of more than MCP_LINE_BYTES may be truncated, but stays longer than
- * MCP_LINE_BYTES, so the caller can detect it. Returns false at the end of the file. */
-bool mcp_lines_take(struct mcp_lines *lines, struct slice *line) MUST_USE;
+ * next call. A line of more than MCP_LINE_BYTES may come in parts: `continues` is true for all but
+ * the last, which may be empty. Returns false at the end of the file. */
+bool mcp_lines_take(struct mcp_lines *lines, struct slice *line, bool *continues) MUST_USE;
 
 /* Reads ahead: returns the next line after the one that mcp_lines_take returned, without removing
  * it from the buffer. Each call returns a later line. Returns false if no further line has arrived,

@@ -126,9 +126,9 @@ struct mcp_service {
     void *context; /* first argument of the `run` functions */
 };
 
-/* Sends a message to the client: an object, or an array with the answers to a batch. The server
- * releases the message afterwards. */
-typedef void mcp_send(void *context, const json_t *message);
+/* Sends a line of JSON to the client: an object, or an array with the answers to a batch. The line
+ * has no line feed. It is NULL if there was no memory for it. */
+typedef void mcp_send(void *context, const char *line);
 
 struct mcp_server;
 
@@ -137,8 +137,12 @@ struct mcp_server *mcp_server_new(const struct mcp_service *service, const struc
                                   mcp_send *send, void *send_context) MUST_USE;
 void mcp_server_free(struct mcp_server *server);
 
-/* Processes one message of the client, without its line feed. */
+/* Processes one message of the client, without its line feed. Ignores an empty line. */
 void mcp_server_receive(struct mcp_server *server, struct slice line);
+
+/* Takes a part of a message that is longer than MCP_LINE_BYTES. Its last part goes to
+ * mcp_server_receive, which refuses the message. */
+void mcp_server_receive_part(struct mcp_server *server, struct slice part);
 
 /* Reads ahead: looks for a cancellation in a message that mcp_server_receive gets later. If the
  * message cancels a request that was not processed yet, the server will skip the request. */

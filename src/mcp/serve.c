@@ -3,7 +3,6 @@
 
 #include <poll.h>
 #include <signal.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
@@ -20,22 +19,15 @@ static void *allocate(size_t size)
     return data;
 }
 
-static void send_line(void *context, const json_t *message)
+static void send_line(void *context, const char *line)
 {
     FILE *out = context;
-    char *text = json_dumps(message, JSON_COMPACT);
-    lacks_memory = lacks_memory || text == NULL;
+    lacks_memory = lacks_memory || line == NULL;
     if (!lacks_memory) {
-        (void)fputs(text, out);
+        (void)fputs(line, out);
         (void)fputc('\n', out);
         (void)fflush(out); /* mcp_serve checks ferror */
     }
-    free(text);
-}
-
-static bool is_blank(struct slice line)
-{
-    return line.size == 0 || slice_is_text(line, "\r");
 }
 
 /* Returns whether the client has closed its end of `out`. */
@@ -51,19 +43,25 @@ bool mcp_serve(const struct mcp_service *service, int in, FILE *out)
     json_free_t old_free;
     struct mcp_lines lines;
     struct slice line;
+    bool continues;
     bool is_alone = false;
     json_get_alloc_funcs(&old_allocate, &old_free);
     json_set_alloc_funcs(allocate, memory_free);
     void (*old_handler)(int) = signal(SIGPIPE, SIG_IGN); /* so that fflush returns an error */
     struct mcp_server *server = mcp_server_new(service, &clock_system, send_line, out);
     lacks_memory = !mcp_lines_open(&lines, in) || server == NULL;
-    while (!lacks_memory && !is_alone && ferror(out) == 0 && mcp_lines_take(&lines, &line)) {
+    while (!lacks_memory && !is_alone && ferror(out) == 0 &&
+           mcp_lines_take(&lines, &line, &continues)) {
+        if (continues) {
+            mcp_server_receive_part(server, line);
+            continue;
+        }
         struct slice later;
         while (mcp_lines_look(&lines, &later)) {
             mcp_server_look(server, later);
         }
         is_alone = is_gone(out);
-        if (!is_alone && !is_blank(line)) {
+        if (!is_alone) {
             mcp_server_receive(server, line);
         }
     }

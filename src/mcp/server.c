@@ -27,6 +27,7 @@ struct mcp_server *mcp_server_new(const struct mcp_service *service, const struc
     server->asking = json_array();
     server->cancelled = json_array();
     mcp_seal_open(&server->seal);
+    mcp_outline_init(&server->outline);
     if (server->asking == NULL || server->cancelled == NULL) {
         mcp_server_free(server);
         return NULL;
@@ -40,6 +41,7 @@ void mcp_server_free(struct mcp_server *server)
         json_decref(server->asking);
         json_decref(server->cancelled);
         json_decref(server->capabilities);
+        mcp_outline_close(&server->outline);
         memory_free(server);
     }
 }
@@ -268,8 +270,8 @@ static void take_message(struct mcp_server *server, const json_t *message)
         mcp_take_response(server, message);
     } else if (method == NULL || version == NULL || strcmp(version, "2.0") != 0 ||
                (id != NULL && !is_id)) {
-        mcp_refuse(server, is_id ? id : NULL, MCP_ERROR_REQUEST, "This is not a JSON-RPC request",
-                   NULL);
+        mcp_refuse(server, is_id || json_is_real(id) ? id : NULL, MCP_ERROR_REQUEST,
+                   "This is not a JSON-RPC request", NULL);
     } else if (id == NULL) {
         take_notification(server, method, params);
     } else {
@@ -281,13 +283,27 @@ static void take_message(struct mcp_server *server, const json_t *message)
     }
 }
 
+/* Refuses all messages of the line. A call that waits for one of its responses fails. */
+static void refuse_line(struct mcp_server *server, int code, const char *message)
+{
+    const struct buffer *responses = &server->outline.responses;
+    mcp_refuse_line(server, code, message);
+    for (size_t at = 0; at < responses->size;) {
+        const char *id = (const char *)responses->data + at;
+        json_t *failure = json_pack("{s:o*}", "id", json_loads(id, JSON_DECODE_ANY, NULL));
+        mcp_take_response(server, failure);
+        json_decref(failure);
+        at += strlen(id) + 1;
+    }
+}
+
 /* Processes a batch, an array of messages in revision 2025-03-26. Sends the answers as one array.
  * If a tool needs input first, its answer is sent separately later. */
 static void take_batch(struct mcp_server *server, const json_t *messages)
 {
     size_t count = json_array_size(messages);
     if (count == 0 || count > MCP_BATCH_MAX) {
-        mcp_refuse(server, NULL, MCP_ERROR_REQUEST, "A batch must have 1 to 64 messages", NULL);
+        refuse_line(server, MCP_ERROR_REQUEST, "A batch must have 1 to 64 messages");
         return;
     }
     json_t *answers = json_array();
@@ -297,48 +313,51 @@ static void take_batch(struct mcp_server *server, const json_t *messages)
     }
     server->batch = NULL;
     if (json_array_size(answers) > 0) {
-        server->send(server->send_context, answers);
+        mcp_send_json(server, answers);
     }
     json_decref(answers);
 }
 
-/* Returns whether arrays and objects are nested at most MCP_DEPTH_MAX deep. jansson itself allows
- * 2,048 levels. */
-static bool is_flat(struct slice line)
+/* Returns the limit that a line exceeds, as an error message, or NULL. Reports a lack of memory for
+ * the outline, which ends the server. */
+static const char *exceeded_limit(struct mcp_server *server, const struct mcp_outline *outline)
 {
-    size_t depth = 0;
-    size_t most = 0;
-    bool in_text = false;
-    for (size_t i = 0; i < line.size; i++) {
-        char byte = (char)line.data[i];
-        if (in_text) {
-            i += byte == '\\';
-            in_text = byte != '"';
-        } else {
-            in_text = byte == '"';
-            depth += byte == '{' || byte == '[';
-            depth -= (byte == '}' || byte == ']') && depth > 0;
-            most = depth > most ? depth : most;
-        }
+    if (outline->lacks_memory) {
+        server->send(server->send_context, NULL);
+        return "Out of memory";
     }
-    return most <= MCP_DEPTH_MAX;
+    return outline->size_bytes > MCP_LINE_BYTES ? "The message is larger than 1 MiB"
+           : outline->deepest > MCP_DEPTH_MAX   ? "The message is nested deeper than 32 levels"
+                                                : NULL;
 }
 
-void mcp_server_receive(struct mcp_server *server, struct slice line)
+/* Returns why jansson has refused what the grammar of JSON allows, or NULL for a syntax error. */
+static const char *unsupported_json(const json_error_t *error)
 {
-    ASSERT(server != NULL);
-    if (line.size > MCP_LINE_BYTES) {
-        mcp_refuse(server, NULL, MCP_ERROR_REQUEST, "The message is larger than 1 MiB", NULL);
-        return;
+    switch (json_error_code(error)) {
+    case json_error_null_character:
+    case json_error_null_byte_in_key:
+        return "A text contains \\u0000. Send the request without it";
+    case json_error_numeric_overflow:
+        return "A number is too large. Integers have at most 64 bits";
+    case json_error_duplicate_key:
+        return "An object has the same key twice. Send each key once";
+    default: /* jansson has no code for this error */
+        return strncmp(error->text, "invalid Unicode '", strlen("invalid Unicode '")) == 0
+                   ? "A text contains half of a surrogate pair. Send whole characters"
+                   : NULL;
     }
-    if (!is_flat(line)) {
-        mcp_refuse(server, NULL, MCP_ERROR_REQUEST, "The message is nested deeper than 32 levels",
-                   NULL);
-        return;
-    }
+}
+
+static void take_line(struct mcp_server *server, struct slice line)
+{
+    json_error_t error;
     json_t *message = json_loadb((const char *)line.data, line.size,
-                                 JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, NULL);
-    if (message == NULL) { /* jansson also refuses NUL bytes and integers of more than 64 bits */
+                                 JSON_REJECT_DUPLICATES | JSON_DECODE_ANY, &error);
+    const char *unsupported = message == NULL ? unsupported_json(&error) : NULL;
+    if (unsupported != NULL) {
+        refuse_line(server, MCP_ERROR_REQUEST, unsupported);
+    } else if (message == NULL) {
         mcp_refuse(server, NULL, MCP_ERROR_PARSE, "Parse error: Invalid JSON", NULL);
     } else if (json_is_array(message)) {
         take_batch(server, message);
@@ -346,6 +365,26 @@ void mcp_server_receive(struct mcp_server *server, struct slice line)
         take_message(server, message);
     }
     json_decref(message);
+}
+
+void mcp_server_receive_part(struct mcp_server *server, struct slice part)
+{
+    ASSERT(server != NULL);
+    mcp_outline_add(&server->outline, part);
+}
+
+void mcp_server_receive(struct mcp_server *server, struct slice line)
+{
+    ASSERT(server != NULL);
+    mcp_outline_add(&server->outline, line);
+    const char *limit = exceeded_limit(server, &server->outline);
+    if (limit != NULL) {
+        refuse_line(server, MCP_ERROR_REQUEST, limit);
+    } else if (line.size > 0 && !slice_is_text(line, "\r")) {
+        take_line(server, line);
+    }
+    mcp_outline_close(&server->outline);
+    mcp_outline_init(&server->outline);
 }
 
 /* Returns whether a message is a notification with this method. A notification is a message without
@@ -361,8 +400,15 @@ static bool is_notification(const json_t *message, const char *method)
 void mcp_server_look(struct mcp_server *server, struct slice line)
 {
     ASSERT(server != NULL);
-    if (line.size > MCP_LINE_BYTES || !is_flat(line) ||
-        memmem(line.data, line.size, "cancelled", strlen("cancelled")) == NULL) {
+    if (memmem(line.data, line.size, "cancelled", strlen("cancelled")) == NULL) {
+        return;
+    }
+    struct mcp_outline outline;
+    mcp_outline_init(&outline);
+    mcp_outline_add(&outline, line);
+    bool is_refused = exceeded_limit(server, &outline) != NULL;
+    mcp_outline_close(&outline);
+    if (is_refused) {
         return;
     }
     json_t *message = json_loadb((const char *)line.data, line.size, JSON_REJECT_DUPLICATES, NULL);

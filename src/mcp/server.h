@@ -4,6 +4,7 @@
 
 #include "mcp/mcp.h"
 
+#include "mcp/outline.h"
 #include "mcp/seal.h"
 
 /* The supported revisions of the protocol: the stateless one, and those with `initialize`, newest
@@ -43,7 +44,8 @@ struct mcp_server {
     uint64_t asked; /* the number of the last request that the server sent */
     /* An array of request ids whose cancellation was found by reading ahead (mcp_server_look). */
     json_t *cancelled;
-    json_t *batch; /* the answers to the batch that is being processed, or NULL */
+    json_t *batch;              /* the answers to the batch that is being processed, or NULL */
+    struct mcp_outline outline; /* of the line that is being received */
 };
 
 /* --- message.c --- */
@@ -58,6 +60,13 @@ void mcp_answer(struct mcp_server *server, const struct mcp_request *request, js
  * `data`, the details of the error, which may be NULL. */
 void mcp_refuse(struct mcp_server *server, const json_t *id, int code, const char *message,
                 json_t *data);
+
+/* Sends the same error to each request in server->outline, or once without an id if the line has
+ * neither requests nor responses. */
+void mcp_refuse_line(struct mcp_server *server, int code, const char *message);
+
+/* Sends a message, or an array of answers, at once. */
+void mcp_send_json(struct mcp_server *server, const json_t *message);
 
 /* Sends a message, and releases it. While a batch is processed, answers are collected in
  * server->batch instead. */

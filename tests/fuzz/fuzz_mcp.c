@@ -30,16 +30,12 @@ static uint64_t now(void *context)
     return 1000;
 }
 
-static void take(void *context, const json_t *message)
+static void take_message(struct tally *tally, const json_t *message)
 {
-    struct tally *tally = context;
-    char *text = json_dumps(message, JSON_COMPACT);
-    ASSERT(text != NULL && strchr(text, '\n') == NULL);
-    free(text);
     if (json_is_array(message)) {
         ASSERT(json_array_size(message) > 0);
         for (size_t i = 0; i < json_array_size(message); i++) {
-            take(context, json_array_get(message, i));
+            take_message(tally, json_array_get(message, i));
         }
         return;
     }
@@ -53,6 +49,21 @@ static void take(void *context, const json_t *message)
     tally->asked += is_own && json_object_get(message, "id") != NULL;
 }
 
+static void take(void *context, const char *line)
+{
+    ASSERT(line != NULL && strchr(line, '\n') == NULL);
+    json_error_t error;
+    json_t *message = json_loads(line, JSON_ALLOW_NUL, &error);
+    if (message == NULL) { /* an id that jansson cannot hold */
+        ASSERT(json_error_code(&error) == json_error_numeric_overflow ||
+               strstr(error.text, "invalid Unicode '") != NULL);
+        ((struct tally *)context)->answers++;
+        return;
+    }
+    take_message(context, message);
+    json_decref(message);
+}
+
 /* Counts the answers that a line can have. `must_react` tells whether the server has to answer it
  * or to ask for input. */
 static size_t count_requests(struct slice line, bool *must_react)
@@ -60,8 +71,14 @@ static size_t count_requests(struct slice line, bool *must_react)
     json_t *message = json_loadb((const char *)line.data, line.size, JSON_REJECT_DUPLICATES, NULL);
     size_t count = json_array_size(message) == 0 ? 1 : json_array_size(message);
     const json_t *id = json_object_get(message, "id");
-    *must_react = message == NULL || ((json_is_string(id) || json_is_integer(id)) &&
-                                      json_is_string(json_object_get(message, "method")));
+    *must_react = (json_is_string(id) || json_is_number(id)) &&
+                  json_is_string(json_object_get(message, "method"));
+    if (message == NULL) { /* may be a batch, or without a request: empty, or only responses */
+        count += line.size / strlen("\"id\":1");
+        *must_react = line.size > 1 && memmem(line.data, line.size, "\"result\"", 8) == NULL &&
+                      memmem(line.data, line.size, "\"error\"", 7) == NULL &&
+                      memmem(line.data, line.size, "\\u", 2) == NULL;
+    }
     json_decref(message);
     return count;
 }

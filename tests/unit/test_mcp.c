@@ -112,7 +112,7 @@ static void errors_have_the_codes_of_the_specification(void **state)
         {"{'jsonrpc': '2.0', 'id': 9, 'method': 9}", "9", -32600},
         {"{'jsonrpc': '1.0', 'id': 10, 'method': 'tools/list'}", "10", -32600},
         {"{'jsonrpc': '2.0', 'id': null, 'method': 'tools/list'}", NULL, -32600},
-        {"{'jsonrpc': '2.0', 'id': 1.5, 'method': 'tools/list'}", NULL, -32600},
+        {"{'jsonrpc': '2.0', 'id': 1.5, 'method': 'tools/list'}", "1.5", -32600},
         {"17", NULL, -32600},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {

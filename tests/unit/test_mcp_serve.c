@@ -60,10 +60,8 @@ static void bad_lines_get_an_error_and_the_next_one_is_read(void **state)
 #define EXPECT(line, answer) expect(line "\n" PING "\n", sizeof line + sizeof PING, answer PONG)
     EXPECT("{\"jsonrpc\"", NOT_JSON);
     EXPECT("{\"jsonrpc\":\"2.0\",\0\"id\":1,\"method\":\"ping\"}", NOT_JSON);
-    EXPECT("{\"jsonrpc\":\"2.0\",\"id\":\"\\u0000\",\"method\":\"ping\"}", NOT_JSON);
     EXPECT("{\"jsonrpc\":\"2.0\",\"id\":\"\xff\",\"method\":\"ping\"}", NOT_JSON);
     EXPECT("{\"jsonrpc\":\"2.0\",\"id\":\"\xed\xa0\x80\",\"method\":\"ping\"}", NOT_JSON);
-    EXPECT("{\"jsonrpc\":\"2.0\",\"id\":18446744073709551616,\"method\":\"ping\"}", NOT_JSON);
     EXPECT("", "");
     EXPECT("\r", "");
     EXPECT(PING "\r", PONG);
@@ -87,6 +85,70 @@ static void long_and_deep_messages_are_refused(void **state)
     expect(input, MCP_DEPTH_MAX + 1,
            ERROR("-32600,\"message\":\"The message is nested deeper than 32 levels"));
     free(input);
+}
+
+/* --- Valid JSON that the server cannot parse --- */
+
+#define REFUSED(id, text) \
+    "{\"id\":" id ",\"error\":{\"code\":-32600,\"message\":\"" text "\"},\"jsonrpc\":\"2.0\"}"
+#define HAS_NUL  "A text contains \\\\u0000. Send the request without it"
+#define HAS_HALF "A text contains half of a surrogate pair. Send whole characters"
+#define TOO_BIG  "A number is too large. Integers have at most 64 bits"
+
+static void unsupported_json_is_refused_with_its_id(void **state)
+{
+    (void)state;
+    static const char *const lines[][2] = {
+        {"{\"id\":7,\"method\":\"a\",\"params\":{\"a\":\"\\u0000\"}}", REFUSED("7", HAS_NUL)},
+        {"{\"params\":{\"\\u0000\":{\"id\":1}},\"method\":\"a\", \"\\u0069d\" : \"}\\\",\" }",
+         REFUSED("\"}\\\",\"", HAS_NUL)},
+        {"{\"id\":\"\\u0000\",\"method\":\"ping\"}", REFUSED("\"\\u0000\"", HAS_NUL)},
+        {"{\"method\":\"\\ud83d\",\"id\":\"\\\\\"}", REFUSED("\"\\\\\"", HAS_HALF)},
+        {"{\"method\":\"a\",\"id\":\"\\uDE00\"}", REFUSED("\"\\uDE00\"", HAS_HALF)},
+        {"{\"id\":18446744073709551616,\"method\":\"a\"}",
+         REFUSED("18446744073709551616", TOO_BIG)},
+        {"{\"id\":-3,\"method\":\"a\",\"params\":[1e999]}", REFUSED("-3", TOO_BIG)},
+        {"{\"id\":4,\"method\":\"a\",\"method\":\"b\"}",
+         REFUSED("4", "An object has the same key twice. Send each key once")},
+        {"[{\"id\":1,\"method\":\"a\"},{\"method\":\"a\"},[1e999],{\"id\":9,\"result\":{}},"
+         "{\"id\":\"b\",\"method\":\"a\"}]",
+         "[" REFUSED("1", TOO_BIG) "," REFUSED("\"b\"", TOO_BIG) "]"},
+        {"{\"id\":[5],\"method\":\"\\u0000\"}",
+         "{\"error\":{\"code\":-32600,\"message\":\"" HAS_NUL "\"},\"jsonrpc\":\"2.0\"}"}};
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        char expected[512];
+        (void)snprintf(expected, sizeof expected, "%s\n", lines[i][1]);
+        expect(lines[i][0], strlen(lines[i][0]), expected);
+    }
+}
+
+/* Expects the answers to a request whose `params` are `count` times `open` and as many times
+ * `close`. The id is the request's last field, as the official TypeScript client writes it. */
+static void expect_large(int open, int close, size_t count, const char *after, const char *answers)
+{
+    char *input = NULL;
+    size_t size = 0;
+    FILE *text = open_memstream(&input, &size);
+    assert_non_null(text);
+    (void)fputs("{\"method\":\"ping\",\"params\":[", text);
+    for (size_t i = 0; i < 2 * count; i++) {
+        (void)fputc(i < count ? open : close, text);
+    }
+    (void)fprintf(text, "],\"jsonrpc\":\"2.0\",\"id\":8}%s", after);
+    assert_int_equal(fclose(text), 0);
+    expect(input, size, answers);
+    free(input);
+}
+
+static void requests_past_a_limit_are_refused_with_their_id(void **state)
+{
+    (void)state;
+#define TOO_LONG REFUSED("8", "The message is larger than 1 MiB") "\n"
+    expect_large(' ', ' ', MCP_LINE_BYTES / 2, "\n" PING, TOO_LONG PONG);
+    expect_large(' ', ' ', MCP_LINE_BYTES / 2, "", TOO_LONG);
+    expect_large(' ', ' ', 5 * (size_t)MCP_LINE_BYTES, "\n" PING, TOO_LONG PONG);
+    expect_large('[', ']', 100000, "\n" PING,
+                 REFUSED("8", "The message is nested deeper than 32 levels") "\n" PONG);
 }
 
 /* --- Queued calls --- */
@@ -241,6 +303,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(bad_lines_get_an_error_and_the_next_one_is_read),
         cmocka_unit_test(long_and_deep_messages_are_refused),
+        cmocka_unit_test(unsupported_json_is_refused_with_its_id),
+        cmocka_unit_test(requests_past_a_limit_are_refused_with_their_id),
         cmocka_unit_test(a_cancelled_call_that_waits_is_not_made),
         cmocka_unit_test(no_call_is_made_for_a_client_that_has_gone),
         cmocka_unit_test(without_memory_no_answer_is_wrong),

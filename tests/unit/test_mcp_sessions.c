@@ -184,9 +184,26 @@ static void a_batch_gets_one_array(void **state)
     mcp_hear_error(talk, NULL, -32600);
 }
 
+static void an_unreadable_response_ends_its_call(void **state)
+{
+    struct mcp_talk *talk = *state;
+    begin(talk);
+    mcp_say(talk, CALL("2"));
+    mcp_hear(talk, ASKED("1"));
+    mcp_server_receive(talk->server,
+                       slice_of_text("{\"id\":\"ask-1\",\"result\":{\"a\":\"\\u0000\"}}"));
+    json_t *answer = mcp_next(talk);
+    assert_int_equal(json_integer_value(json_object_get(answer, "id")), 2);
+    assert_true(json_is_true(json_object_get(json_object_get(answer, "result"), "isError")));
+    json_decref(answer);
+    mcp_silence(talk);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(an_unreadable_response_ends_its_call, mcp_talk_open,
+                                        mcp_talk_close),
         cmocka_unit_test_setup_teardown(the_version_is_negotiated, mcp_talk_open, mcp_talk_close),
         cmocka_unit_test_setup_teardown(the_server_asks_during_a_call, mcp_talk_open,
                                         mcp_talk_close),

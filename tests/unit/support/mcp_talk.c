@@ -18,10 +18,10 @@ static uint64_t now(void *context)
     return talk->now_ms;
 }
 
-static void keep(void *context, const json_t *message)
+static void keep(void *context, const char *line)
 {
     struct mcp_talk *talk = context;
-    assert_int_equal(json_array_append_new(talk->sent, json_deep_copy(message)), 0);
+    assert_int_equal(json_array_append_new(talk->sent, json_loads(line, 0, NULL)), 0);
 }
 
 int mcp_talk_open(void **state)
