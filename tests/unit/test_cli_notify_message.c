@@ -207,11 +207,14 @@ static void programs_get_input_and_variables(void **state)
 {
     (void)state;
     static const char *const variables[] = {"GIVEN=$(false) ;", NULL};
-    const char *const right[] = {"sh", "-c", "test \"$(cat)\" = \"$GIVEN\"", NULL};
+    const char *const right[] = {
+        "sh", "-c", "test \"$(cat)\" = \"$GIVEN\" && test \"$GIVEN_TOO\" = kept", NULL};
     const char *const wrong[] = {"sh", "-c", "exit 3", NULL};
     const char *const missing[] = {"/no/such/program", NULL};
     const char *const endless[] = {"sh", "-c", "sleep 100 & wait", NULL};
     char problem[PROGRAM_PROBLEM_BYTES] = "";
+    assert_int_equal(setenv("GIVEN", "inherited", 1), 0);
+    assert_int_equal(setenv("GIVEN_TOO", "kept", 1), 0);
     assert_true(program_run(right, variables, slice_of_text("$(false) ;"), 60000, problem));
     assert_false(program_run(wrong, variables, slice_of_text("unread"), 60000, problem));
     assert_string_equal(problem, "it ended with exit status 3");

@@ -38,22 +38,38 @@ static int make_input(struct slice input)
     return fd;
 }
 
-/* Returns the variables of this process and the additional ones. The additional ones come first,
- * because getenv returns the first match. The caller frees the array. */
+/* Returns whether one of the variables has the name of `variable`, which is NAME=value. */
+static bool has_name(const char *const *variables, const char *variable)
+{
+    size_t size = strcspn(variable, "=") + 1;
+    while (*variables != NULL && strncmp(*variables, variable, size) != 0) {
+        variables++;
+    }
+    return *variables != NULL;
+}
+
+/* Returns the additional variables, and those of this process that have other names. No name may
+ * stand twice, because a shell would take its last value, and getenv its first. The caller frees
+ * the array. */
 static const char **join_variables(const char *const *variables)
 {
     size_t count = 0;
-    size_t more = 0;
+    size_t used = 0;
     while (environ[count] != NULL) {
         count++;
     }
-    while (variables[more] != NULL) {
-        more++;
+    while (variables[used] != NULL) {
+        used++;
     }
-    const char **joined = memory_allocate((count + more + 1) * sizeof *joined);
-    if (joined != NULL) {
-        memcpy(joined, variables, more * sizeof *joined);
-        memcpy(joined + more, environ, (count + 1) * sizeof *joined);
+    const char **joined = memory_allocate_zeroed(count + used + 1, sizeof *joined);
+    if (joined == NULL) {
+        return NULL;
+    }
+    memcpy(joined, variables, used * sizeof *joined);
+    for (size_t i = 0; i < count; i++) {
+        if (!has_name(variables, environ[i])) {
+            joined[used++] = environ[i];
+        }
     }
     return joined;
 }
