@@ -2,6 +2,8 @@
 #ifndef REPORT_ESCAPE_H
 #define REPORT_ESCAPE_H
 
+#include <cmark.h>
+
 #include "base/buffer.h"
 
 /* Appends a text as one line of HTML, which is also valid in an attribute with double quotes. */
@@ -10,5 +12,9 @@ void escape_html(struct buffer *out, const char *text);
 /* Appends a text as one line of Markdown that is displayed as the original text. It may stand
  * anywhere in a line, begin a line or a list item, or fill a cell of a table. */
 void escape_markdown(struct buffer *out, const char *text);
+
+/* Appends a document of libcmark as Markdown, in which each text node is displayed as its text,
+ * also on GitHub. Changes the document's nodes. */
+void escape_document(struct buffer *out, cmark_node *document);
 
 #endif

@@ -196,6 +196,21 @@ static void texts_stay_texts(void **state)
     buffer_close(&markdown);
 }
 
+static void marks_of_github_stay_text(void **state)
+{
+    (void)state;
+    struct buffer markdown;
+    const char *text = write_record(
+        &markdown,
+        decision_with("~~a~~ www.b.example http://c d@e.example $f$ :+1: @g $5 at 10:30:00", "{}"),
+        model_json("{'body': '| h | i\\n|-|-\\n| j | k | l, w&#119;w.m.example `n|~`'}"), NULL);
+    assert_non_null(strstr(text, "\n# \\~\\~a\\~\\~ www&#46;b.example http&#58;//c "
+                                 "d<span>@</span>e.example $f<span>$</span> <span>:</span>+1: "
+                                 "@g $5 at 10:30:00\n"));
+    assert_non_null(strstr(text, "\\|-\\|-  \n\\| j \\| k \\| l, www&#46;m.example `n|~`\n"));
+    buffer_close(&markdown);
+}
+
 static void statuses(void **state)
 {
     (void)state;
@@ -308,6 +323,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(sections_follow_madr),
         cmocka_unit_test(texts_stay_texts),
+        cmocka_unit_test(marks_of_github_stay_text),
         cmocka_unit_test(statuses),
         cmocka_unit_test(context_of_a_proposal),
         cmocka_unit_test(context_hides_no_words),

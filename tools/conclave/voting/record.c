@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <yaml.h>
 
@@ -12,6 +11,7 @@
 #include "frame/format.h"
 #include "json/convert.h"
 #include "proposals/rule.h"
+#include "report/escape.h"
 #include "report/result/result.h"
 #include "voting/closing.h"
 #include "voting/option_answer.h"
@@ -379,9 +379,7 @@ enum conclave_code record_write(const struct record *record, struct buffer *mark
     add_tasks(document, record->decision);
     add_confirmation(document, record->decision);
     add_reasons(document, record);
-    char *text = cmark_render_commonmark(document, CMARK_OPT_DEFAULT, 0);
+    escape_document(markdown, document);
     cmark_node_free(document);
-    buffer_append(markdown, text, strlen(text));
-    free(text);
     return markdown->status;
 }

@@ -86,6 +86,14 @@ static void spell_out_fence(cmark_node *block)
     }
 }
 
+/* Returns whether the node is the line end before a row of a table. The table becomes text, in
+ * which each row needs a line of its own. */
+static bool precedes_row(cmark_node *node)
+{
+    const char *next = cmark_node_get_literal(cmark_node_next(node));
+    return cmark_node_get_type(node) == CMARK_NODE_SOFTBREAK && next != NULL && next[0] == '|';
+}
+
 /* Replaces the nodes that a viewer of Markdown would hide or obey by visible text: HTML, links,
  * images, the words after a code fence, and invisible characters. */
 static void defuse(cmark_node *block)
@@ -103,6 +111,8 @@ static void defuse(cmark_node *block)
         } else if (event == CMARK_EVENT_EXIT &&
                    (type == CMARK_NODE_LINK || type == CMARK_NODE_IMAGE)) {
             spell_out_link(node);
+        } else if (precedes_row(node)) {
+            (void)cmark_node_insert_before(node, cmark_node_new(CMARK_NODE_LINEBREAK));
         } else {
             continue;
         }
