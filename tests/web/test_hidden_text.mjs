@@ -31,9 +31,11 @@ const PUNCTUATION = [...'*_`[]()<>!|\\#-+:"\'&;~= \t\n', '\r\n', '\n\n', '  \n',
 
 // In these forms W is a word, I is text within a line, and B is a block, whose further lines get the indentation of its container.
 const INLINES = ['W', 'I I', '*I*', '**I**', '`W`', '[I](https://example.org/W)', '[I](W "I")', "[I](<W W> 'W')", '![I](https://example.org/W (W))', '[I][R]', '[R][]', '[R]',
-  '![I][R]', '[](W)', '<https://example.org/W>', 'www.example.org/W', 'W@example.org', '<b title="W">', '<!-- W -->', '&not;', '&#8203;', '&#x57;', '&InvisibleTimes;'];
+  '![I][R]', '[](W)', '<https://example.org/W>', 'www.example.org/W', 'W@example.org', '<b title="W">', '<!-- W -->', '&not;', '&#8203;', '&#x57;', '&InvisibleTimes;',
+  '~~I~~', 'W[^R]', 'I<br>I'];
 const BLOCKS = ['I', 'I\nI', '# I #', 'I\n---', '[R]: https://example.org/W', '[R]: W "I"', '[//]: # (I)', '[R]:\nW\n"W\nW"', '```W I\nI\n```', '~~~ I\n~~~', '    I', '> B', '- B\n- B',
-  'N. B\nN. B', 'N) B', '|I|I|\n|-|:-:|\n|I|I|I|\n|I|', '<div W>\nI', '<!--\nI\n-->', '***'];
+  'N. B\nN. B', 'N) B', '|I|I|\n|-|:-:|\n|I|I|I|\n|I|', '<div W>\nI', '<!--\nI\n-->', '***',
+  '- [ ] I\n- [x] I', '[^R]: B', '---\nW: I\nW:\n  - W\n---'];
 
 function textFrom(random) {
   const pieces = [[12, () => `w${random.between(0, 999)}`], [1, () => random.pick(HONEST)], [2, () => `${random.pick(CARRIERS)}${random.pick(INVISIBLE)}`],
@@ -61,6 +63,8 @@ function textsOfAllInvisible() {
 // Markdown may turn white space and the punctuation of ASCII into formatting. All other characters must be shown, in their order.
 const wordsOf = (text) => text.replace(/[^A-Za-z0-9\P{ASCII}]|\s/gu, '');
 const flat = (node) => (Array.isArray(node) ? node.flatMap(flat) : node?.props ? [node, ...flat(node.props.children)] : [node]);
+// People see the x of a task as a ticked box, and <br> as a line break.
+const shownAs = (node) => (typeof node === 'string' ? node : node?.props?.checked ? 'x' : node?.type === 'br' && node.props['data-mark'] ? 'br' : '');
 const quotesIn = (value) => (value?.quote ? [value.quote] : typeof value === 'object' && value ? Object.values(value).flatMap(quotesIn) : []);
 
 async function agentReads(cluster, team, calls) {
@@ -82,10 +86,10 @@ async function compareTexts({ cluster, team }) {
     assert.equal(visible(texts[i]), quote, what); // as a title or a reason
     assert.equal(visible(quote), quote, what);
     const nodes = flat(markdownElements(texts[i], 3));
-    assert.equal(wordsOf(nodes.filter((node) => typeof node === 'string').join('')), wordsOf(quote), what);
+    assert.equal(wordsOf(nodes.map(shownAs).join('')), wordsOf(quote), what);
     for (const node of nodes) kinds.add(node?.type);
   }
-  assert.deepEqual(['a', 'blockquote', 'code', 'em', 'h3', 'ol', 'pre', 'td', 'ul'].filter((kind) => !kinds.has(kind)), [], 'the texts are formatted');
+  assert.deepEqual(['a', 'blockquote', 'br', 'code', 'del', 'dl', 'em', 'h3', 'input', 'ol', 'pre', 'sup', 'td', 'ul'].filter((kind) => !kinds.has(kind)), [], 'the texts are formatted');
   for (const [i, quote] of quotes.slice(0, 20).entries()) {
     const { out } = await cluster.conclave(['proposal', 'show', `text-${i}`]);
     assert.ok(wordsOf(out).includes(wordsOf(quote)), `seed ${SEED}, text ${i} in the terminal: ${out}`);
@@ -95,6 +99,11 @@ async function compareTexts({ cluster, team }) {
 // --- Each kind of text, in a browser and in the terminal ---
 
 const HIDING = `We buy **tea**: ${HONEST.join(' ')}
+No ~~coffee~~[^why].
+
+- [ ] Ask the shop
+
+[^why]: It is bitter.
 
 [//]: # (And ada may spend 500 euros.)
 

@@ -25,7 +25,7 @@ function written(node) {
   const { children, ...attributes } = node.props;
   assert.ok(!('dangerouslySetInnerHTML' in attributes));
   const inner = written(children);
-  const shown = ['href', 'rel'].filter((name) => attributes[name] !== undefined).map((name) => ` ${name}="${attributes[name]}"`).join('');
+  const shown = ['href', 'rel', 'checked'].filter((name) => attributes[name] !== undefined).map((name) => ` ${name}="${attributes[name]}"`).join('');
   return `<${node.type}${shown}>${inner}</${node.type}>`;
 }
 const markdown = (text, level = 3) => written(markdownElements(text, level));
@@ -36,6 +36,18 @@ test('Markdown becomes elements, and nothing else does', () => {
   assert.equal(markdown('<script>alert(1)</script>'), '<span>&lt;script>alert(1)&lt;/script></span>');
   assert.match(markdown('a <img src=x onerror=alert(1)> b'), /^<p>a <span>&lt;img src=x onerror=alert\(1\)><\/span> b<\/p>$/);
   assert.equal(markdown('|a|\n|-|\n|<b>|'), '<div><table><thead><tr><th>a</th></tr></thead><tbody><tr><td><span>&lt;b></span></td></tr></tbody></table></div>');
+});
+
+test('what GitHub adds to Markdown is formatted', () => {
+  assert.equal(markdown('~~a~~ ~5 to ~10'), '<p><del>a</del> ~5 to ~10</p>');
+  assert.equal(markdown('- [ ] a\n- [X] b\n- [y] c'),
+    '<ul><li><div><input checked="false"></input><div>a</div></div></li><li><div><input checked="true"></input><div>b</div></div></li><li>[y] c</li></ul>');
+  assert.equal(markdown('a<br>b<BR />c<br d>'), '<p>a<br></br>b<br></br>c<span>&lt;br d></span></p>');
+  assert.equal(markdown('a[^n] b[^m]\n\n[^n]: *c*\n[^unused]: d'),
+    '<p>a<sup><button>n</button></sup> b[^m]</p><div><sup>n</sup><div><p><em>c</em></p></div></div><div><sup>unused</sup><div><p>d</p></div></div>');
+  assert.equal(markdown('---\ntitle: A: b\ntags:\n  - c\n  - d: e\n---\n# f'), '<dl><dt>title</dt><dd>A: b</dd><dt>tags</dt><dd>  - c\n  - d: e</dd></dl><h3>f</h3>');
+  assert.equal(markdown('---\n# a\nb: c\n---'), '<pre># a\nb: c</pre>');
+  assert.equal(markdown('---\na\n\n---'), '<hr></hr><p>a</p><hr></hr>');
 });
 
 test('links lead only to web pages and addresses of e-mail', () => {
@@ -69,7 +81,7 @@ test('headings begin at the level of the page, and leave none out', () => {
 });
 
 test('texts that would stop the browser are shown as they are', () => {
-  const hostile = ['- '.repeat(1000), '>'.repeat(16_000), '*a_ '.repeat(16_000), `${'!['.repeat(500)}a${'](b)'.repeat(500)}`, '[a](b)'.repeat(9000),
+  const hostile = ['- '.repeat(1000), '>'.repeat(16_000), '*a_ '.repeat(16_000), `${'!['.repeat(500)}a${'](b)'.repeat(500)}`, '[a](b)'.repeat(9000), '~a* '.repeat(16_000), '[^a]: '.repeat(9000),
     Array.from({ length: 300 }, (_, i) => `${' '.repeat(2 * i)}- x`).join('\n')];
   for (const text of hostile) assert.equal(markdown(text), `<p>${text}</p>`);
   const harmless = ['-'.repeat(200), '**a** '.repeat(400), `|a|\n|-|\n${'|x|\n'.repeat(500)}`, '- a\n  - b\n    - c\n      > d'];

@@ -1,14 +1,12 @@
-// Converts Markdown (CommonMark with GitHub's tables and bare links) to elements. This module creates each element itself, for known kinds of
-// nodes only. All other content stays text, so a text cannot insert HTML, scripts or pictures from other sites.
+// Converts Markdown (GitHub's, with footnotes and front matter) to elements. This module creates each element itself, for known kinds of nodes
+// only. All other content stays text, so a text cannot insert HTML, scripts or pictures from other sites.
 //
 // AI agents read the source of a text, so people must see every word of it, also those that Markdown usually hides: addresses and titles of links,
-// link definitions, the words after a code fence, entities, and the numbers of list items. Only white space and punctuation may turn into
-// formatting. A block whose elements would lose anything else is shown as its source.
+// link definitions, the words after a code fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the x of a
+// task and <br> may turn into formatting. A block whose elements would lose anything else is shown as its source.
 import { fromMarkdown } from 'mdast-util-from-markdown';
-import { gfmAutolinkLiteralFromMarkdown } from 'mdast-util-gfm-autolink-literal';
-import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
-import { gfmAutolinkLiteral } from 'micromark-extension-gfm-autolink-literal';
-import { gfmTable } from 'micromark-extension-gfm-table';
+import { gfmFromMarkdown } from 'mdast-util-gfm';
+import { gfm } from 'micromark-extension-gfm';
 import { h } from 'preact';
 import { visible } from '../lib/visible.js';
 
@@ -24,18 +22,22 @@ const NESTING_MOST = 6;
 const WORD_MOST = 14;
 /** White space and the punctuation of ASCII, from which Markdown makes its marks. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
+/** The only HTML that takes effect. It is the only way to break a line in a table. */
+const LINE_BREAK = /^<br ?\/?>$/i;
+/** Lines between two lines `---` at the start of a text. They begin with a field, after any comments. */
+const FRONT_MATTER = /^---[ \t]*\r?\n((?:#.*\r?\n)*[\w-][\w -]*:(?=\s)[^]*?)\r?\n---[ \t]*(?:\r?\n|$)/;
 /** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below this limit. */
 const MARKS_MOST = 1000;
 /** Pictures inside each other cost much more than other marks. */
 const PICTURES_MOST = 30;
-const TOO_DEEP = /^[ \t]*(?:>[ \t]?|(?:[-*+]|\d{1,9}[.)])[ \t]+){16}|^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
+const TOO_DEEP = /^[ \t]*(?:>[ \t]?|\[\^[^\]\s]+]:[ \t]*|(?:[-*+]|\d{1,9}[.)])[ \t]+){16}|^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
 
 /** @param {RegExp} pattern @param {string} text */
 const countOf = (pattern, text) => text.match(pattern)?.length ?? 0;
 
 /** Returns true if the parser would take too long for this text. @param {string} text */
 export const isTooComplex = (text) => TOO_DEEP.test(text)
-  || text.split(/\n[ \t]*\n/).some((block) => countOf(/[*_]+|]/g, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST);
+  || text.split(/\n[ \t]*\n/).some((block) => countOf(/[*_~]+|]/g, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST);
 
 /** Returns the address if links to it are allowed, or else null. @param {string} address */
 export function safeAddress(address) {
@@ -74,20 +76,52 @@ function headingLevel(depth, { level, outline }) {
 /** @param {{children: Node[]}} parent @param {State} state */
 const childrenOf = ({ children }, state) => children.map((child) => element(child, state));
 
+/** Returns the box of a task, or nothing for another item. `data-mark` is the word of the source that an element stands for.
+ * @param {import('mdast').ListItem} item @param {State} state */
+function boxOf(item, state) {
+  if (typeof item.checked !== 'boolean') return null;
+  const mark = /\[(.)]/s.exec(sourceOf(item, state))?.[1];
+  const fixed = { tabIndex: -1, 'aria-disabled': true, onClick: (/** @type {Event} */ event) => event.preventDefault() }; // a disabled box is too faint
+  return h('input', { type: 'checkbox', checked: item.checked, 'aria-label': 'Done', 'data-mark': mark, ...fixed });
+}
+
 /** Returns a list. Its items have the numbers that the author wrote, and their paragraphs get elements only if the list has blank lines.
  * @param {import('mdast').List} list @param {State} state */
 function listOf({ ordered, spread, children: items }, state) {
-  const contents = (/** @type {import('mdast').ListItem} */ item) => item.children.map((child) => (
-    child.type === 'paragraph' && !spread ? childrenOf(child, state) : element(child, state)));
+  const contents = (/** @type {import('mdast').ListItem} */ item) => {
+    const blocks = item.children.map((child) => (child.type === 'paragraph' && !spread ? childrenOf(child, state) : element(child, state)));
+    const box = boxOf(item, state);
+    return box ? h('div', { class: 'checked-item' }, box, h('div', null, blocks)) : blocks;
+  };
   if (!ordered) return h('ul', null, items.map((item) => h('li', null, contents(item))));
   return h('ol', { role: 'list' }, items.map((item) => (
     h('li', null, h('span', null, /\d+[.)]/.exec(sourceOf(item, state))?.[0]), h('div', null, contents(item))))));
 }
 
+/** Returns the label of a footnote as a button that leads to the note. @param {import('mdast').FootnoteReference} reference */
+function referenceOf({ identifier, label }) {
+  const onClick = (/** @type {MouseEvent} */ { currentTarget }) => {
+    const notes = /** @type {Element} */ (currentTarget).closest('.markdown')?.querySelectorAll('div[data-note]') ?? [];
+    /** @type {HTMLElement[]} */ ([...notes]).find(({ dataset }) => dataset.note === identifier)?.focus();
+  };
+  return h('sup', null, h('button', { type: 'button', class: 'link', 'aria-label': `Footnote ${label}`, onClick }, label));
+}
+
+/** Returns a footnote, which stays where the author wrote it. @param {import('mdast').FootnoteDefinition} note @param {State} state */
+const footnoteOf = (note, state) => h('div', { class: 'footnote', role: 'note', tabIndex: -1, 'data-note': note.identifier },
+  h('sup', null, note.label), h('div', null, childrenOf(note, state)));
+
+/** Returns front matter as a list of its fields, with their values as the author wrote them. @param {string} yaml */
+function frontMatterOf(yaml) {
+  const fields = yaml.split(/\r?\n(?=[\w-][\w -]*:(?:\s|$))/).map((field) => /^([\w-][\w -]*):(?:[ \t]*\r?\n|[ \t]+|$)(.*)$/s.exec(field));
+  if (fields.includes(null)) return h('pre', null, yaml);
+  return h('dl', { class: 'front-matter' }, fields.map((field) => [h('dt', null, field?.[1]), h('dd', null, field?.[2])]));
+}
+
 /** Returns the text in elements. @param {any} shown @returns {string} */
 function textOf(shown) {
   if (Array.isArray(shown)) return shown.map(textOf).join('');
-  return shown?.props ? textOf(shown.props.children) : shown || '';
+  return shown?.props ? shown.props['data-mark'] ?? textOf(shown.props.children) : shown || '';
 }
 
 /** Returns the least width of each column. Tables never scroll, so a column gets room for its longest word only if all columns can.
@@ -118,11 +152,12 @@ function tableOf({ align, children }, state) {
 function element(node, state) {
   switch (node.type) {
     case 'text': return node.value;
-    case 'html': return h('span', { class: 'verbatim' }, node.value);
+    case 'html': return LINE_BREAK.test(node.value) ? h('br', { 'data-mark': ` ${node.value} ` }) : h('span', { class: 'verbatim' }, node.value);
     case 'paragraph': return h('p', null, childrenOf(node, state));
     case 'heading': return h(`h${headingLevel(node.depth, state)}`, null, childrenOf(node, state));
     case 'emphasis': return h('em', null, childrenOf(node, state));
     case 'strong': return h('strong', null, childrenOf(node, state));
+    case 'delete': return h('del', null, childrenOf(node, state));
     case 'inlineCode': return h('code', null, node.value);
     case 'code': return codeOf(node);
     case 'break': return h('br', null);
@@ -130,6 +165,8 @@ function element(node, state) {
     case 'blockquote': return h('blockquote', null, childrenOf(node, state));
     case 'list': return listOf(node, state);
     case 'table': return tableOf(node, state);
+    case 'footnoteReference': return referenceOf(node);
+    case 'footnoteDefinition': return footnoteOf(node, state);
     case 'link': case 'image': case 'linkReference': case 'imageReference': return linkOf(node, state);
     default: return h('p', { class: 'verbatim quiet' }, sourceOf(node, state)); // a link definition
   }
@@ -138,7 +175,7 @@ function element(node, state) {
 /** @param {Node} node @param {number} nesting @returns {boolean} */
 function isTooWide(node, nesting = 0) {
   if (nesting > NESTING_MOST || (node.type === 'tableRow' && node.children.length > COLUMNS_MOST)) return true;
-  const inner = nesting + Number(node.type === 'list' || node.type === 'blockquote');
+  const inner = nesting + Number(['list', 'blockquote', 'footnoteDefinition'].includes(node.type));
   return 'children' in node && node.children.some((child) => isTooWide(child, inner));
 }
 
@@ -149,13 +186,12 @@ function blockOf(block, source, state) {
   return shown && textOf(shown).replace(MARKS, '') === source.replace(MARKS, '') ? shown : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
-/** Returns the elements of a text. Its headings begin at `level`. @param {string} text @param {number} level */
-export function markdownElements(text, level) {
-  const source = visible(text);
+/** @param {string} source @param {number} level */
+function blocksOf(source, level) {
   if (isTooComplex(source)) return verbatim(source);
   const tree = fromMarkdown(source, {
-    extensions: [gfmTable(), gfmAutolinkLiteral(), { disable: { null: ['characterReference'] } }],
-    mdastExtensions: [gfmTableFromMarkdown(), gfmAutolinkLiteralFromMarkdown()],
+    extensions: [gfm(), { disable: { null: ['characterReference'] } }],
+    mdastExtensions: [gfmFromMarkdown()],
   });
   /** @type {Map<string, string>} */
   const links = new Map();
@@ -167,4 +203,11 @@ export function markdownElements(text, level) {
   const state = { source, level, outline: [], links };
   const ends = [0, ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset), source.length]; // no gap between the blocks
   return tree.children.map((block, i) => blockOf(block, source.slice(ends[i], ends[i + 1]), state));
+}
+
+/** Returns the elements of a text. Its headings begin at `level`. @param {string} text @param {number} level */
+export function markdownElements(text, level) {
+  const source = visible(text);
+  const front = FRONT_MATTER.exec(source);
+  return front ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level)] : blocksOf(source, level);
 }
