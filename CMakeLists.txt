@@ -38,6 +38,12 @@ endif()
 conclave_layer(service DEPENDS conclave_base PkgConfig::INIH)
 conclave_layer(kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(tally DEPENDS conclave_base)
+# The same count for elections with more options than a poll has: see src/tally/contest_set.h.
+add_library(conclave_tally_wide STATIC
+    src/tally/contest.c src/tally/contest_decide.c src/tally/contest_text.c
+    src/tally/contest_ties.c src/tally/stv.c)
+target_compile_definitions(conclave_tally_wide PRIVATE CONTEST_WIDE)
+target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
 conclave_layer(schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base

@@ -18,16 +18,40 @@ static void change(uint64_t *sum, uint64_t by, bool adds)
     ASSERT(!overflow);
 }
 
+/* Sorts the places by their rank, the unranked ones last. Returns how many are ranked. */
+static uint32_t sort_places(const struct contest_answer *answer, uint32_t places,
+                            contest_index sorted[CONTEST_PLACES])
+{
+    uint32_t ranked = 0;
+    uint32_t unranked_from = places;
+    for (uint32_t i = 0; i < places; i++) {
+        uint16_t rank = answer->values[i];
+        uint32_t at = rank == 0 ? --unranked_from : ranked++;
+        for (; rank > 0 && at > 0 && answer->values[sorted[at - 1]] > rank; at--) {
+            sorted[at] = sorted[at - 1];
+        }
+        sorted[at] = (contest_index)i;
+    }
+    return ranked;
+}
+
+/* Changes the pairs for which contest_prefers is true, and visits no others. */
 static void change_pairs(struct contest_sums *sums, const struct contest *contest,
                          const struct contest_answer *answer, uint64_t weight, bool adds)
 {
     const struct tally_rule *rule = contest->rule;
+    contest_index sorted[CONTEST_PLACES];
     uint32_t places = contest->options + (rule->has_none ? 1 : 0);
-    for (uint32_t x = 0; x < places; x++) {
-        for (uint32_t y = 0; y < places; y++) {
-            if (contest_prefers(rule->unranked, answer->values[x], answer->values[y])) {
-                change(&sums->pairs[x][y], weight, adds);
-            }
+    uint32_t ranked = sort_places(answer, places, sorted);
+    uint32_t compared = rule->unranked == TALLY_UNRANKED_LAST ? places : ranked;
+    uint32_t worse = 0; /* the first of `sorted` with a worse rank than x */
+    for (uint32_t x = 0; x < ranked; x++) {
+        uint64_t *pairs = sums->pairs[sorted[x]];
+        while (worse < ranked && answer->values[sorted[worse]] <= answer->values[sorted[x]]) {
+            worse++;
+        }
+        for (uint32_t y = worse; y < compared; y++) {
+            change(&pairs[sorted[y]], weight, adds);
         }
     }
 }
@@ -52,12 +76,12 @@ static uint64_t votes_for(const struct tally_rule *rule, uint16_t value, uint64_
 static void change_all(struct contest_sums *sums, const struct contest *contest,
                        const struct contest_answer *answer, uint64_t weight, bool adds)
 {
-    ASSERT(contest->options >= 1 && contest->options <= LIMIT_OPTIONS);
+    ASSERT(contest->options >= 1 && contest->options <= CONTEST_OPTIONS_MAX);
     for (uint32_t i = 0; i < contest->options; i++) {
         change(&sums->votes[i], votes_for(contest->rule, answer->values[i], weight), adds);
-        change(&sums->vetoes[i], answer->vetoes >> i & 1u, adds);
-        change(&sums->approvals[i], answer->approvals >> i & 1u, adds);
-        change(&sums->objections[i], answer->objections >> i & 1u, adds);
+        change(&sums->vetoes[i], contest_set_has(&answer->vetoes, i), adds);
+        change(&sums->approvals[i], contest_set_has(&answer->approvals, i), adds);
+        change(&sums->objections[i], contest_set_has(&answer->objections, i), adds);
     }
     if (contest->rule->method == TALLY_RANKED) {
         change_pairs(sums, contest, answer, weight, adds);
@@ -78,7 +102,7 @@ void contest_remove(struct contest_sums *sums, const struct contest *contest,
 
 void contest_sum(struct contest_sums *sums, const struct contest_sums *more)
 {
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
+    for (uint32_t i = 0; i < CONTEST_OPTIONS_MAX; i++) {
         change(&sums->votes[i], more->votes[i], true);
         change(&sums->vetoes[i], more->vetoes[i], true);
         change(&sums->approvals[i], more->approvals[i], true);

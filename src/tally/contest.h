@@ -7,21 +7,20 @@
  * Only stv also needs every ballot at the close (stv.h).
  *
  * An option is named by its place in the listed order, from 0. `none` has the place after the last
- * option. A set of options is a 32-bit mask. */
+ * option. contest_set.h has sets of options, and their greatest number. */
 #ifndef TALLY_CONTEST_H
 #define TALLY_CONTEST_H
 
-#include <conclave/limits.h>
-
 #include "base/slice.h"
+#include "tally/contest_set.h"
 #include "tally/tally.h"
 
-#define CONTEST_PLACES   (LIMIT_OPTIONS + 1u) /* the options, and `none` */
-#define CONTEST_TIES_MAX (2u * LIMIT_OPTIONS)
+#define CONTEST_PLACES   (CONTEST_OPTIONS_MAX + 1u) /* the options, and `none` */
+#define CONTEST_TIES_MAX (2u * CONTEST_OPTIONS_MAX)
 
 struct contest {
     const struct tally_rule *rule;
-    uint32_t options; /* 1..LIMIT_OPTIONS */
+    uint32_t options; /* 1..CONTEST_OPTIONS_MAX */
     uint32_t seats;   /* 1..options */
 };
 
@@ -31,20 +30,20 @@ struct contest {
  * from 1 (options with equal ranks have the same number), or 0 for an option that is not ranked. */
 struct contest_answer {
     uint16_t values[CONTEST_PLACES];
-    uint32_t vetoes;                /* options against which the voter has a veto */
-    uint32_t approvals, objections; /* reviews by an expert */
+    contest_set vetoes;                /* options against which the voter has a veto */
+    contest_set approvals, objections; /* reviews by an expert */
 };
 
 /* The figures of the options of one contest. */
 struct contest_sums {
     /* By weight. approval: approvals; score: sums of score x weight; ranked: ballots that rank the
      * option; stv: first places. */
-    uint64_t votes[LIMIT_OPTIONS];
+    uint64_t votes[CONTEST_OPTIONS_MAX];
     /* ranked: pairs[x][y] is the weight of the ballots that prefer x to y. */
     uint64_t pairs[CONTEST_PLACES][CONTEST_PLACES];
-    uint64_t vetoes[LIMIT_OPTIONS]; /* numbers of voters, here and in the next two fields */
-    uint64_t approvals[LIMIT_OPTIONS];
-    uint64_t objections[LIMIT_OPTIONS];
+    uint64_t vetoes[CONTEST_OPTIONS_MAX]; /* numbers of voters, here and in the next two fields */
+    uint64_t approvals[CONTEST_OPTIONS_MAX];
+    uint64_t objections[CONTEST_OPTIONS_MAX];
 };
 
 enum contest_tie_by {
@@ -55,12 +54,12 @@ enum contest_tie_by {
 
 /* A tie in the count. */
 struct contest_tie {
-    uint8_t stage;    /* number of the stv stage that began with this choice; otherwise 0 */
-    uint8_t seats;    /* number of seats for which the options tied; stv: 0 */
-    uint8_t by;       /* enum contest_tie_by */
-    bool out;         /* `chosen` was excluded; false: `chosen` won the tie */
-    uint32_t options; /* the tied options */
-    uint32_t chosen;  /* the options that won the tie, or the excluded one; 0: unresolved */
+    contest_index stage; /* number of the stv stage that began with this choice; otherwise 0 */
+    contest_index seats; /* number of seats for which the options tied; stv: 0 */
+    uint8_t by;          /* enum contest_tie_by */
+    bool out;            /* `chosen` was excluded; false: `chosen` won the tie */
+    contest_set options; /* the tied options */
+    contest_set chosen;  /* the options that won the tie, or the excluded one; empty: unresolved */
 };
 
 enum contest_stage_kind {
@@ -72,32 +71,32 @@ enum contest_stage_kind {
 /* A stage of an stv count. Votes are in units of 1/100,000. */
 struct contest_stage {
     uint8_t kind; /* enum contest_stage_kind */
-    uint8_t option;
-    uint32_t elected;              /* options elected at this stage */
-    uint64_t votes[LIMIT_OPTIONS]; /* of the options in `passes`, after this stage */
-    uint64_t spent;                /* votes of exhausted papers, which rank no further option */
-    uint64_t lost;                 /* votes lost by rounding down */
+    contest_index option;
+    contest_set elected;                 /* options elected at this stage */
+    uint64_t votes[CONTEST_OPTIONS_MAX]; /* of the options in `passes`, after this stage */
+    uint64_t spent; /* votes of exhausted papers, which rank no further option */
+    uint64_t lost;  /* votes lost by rounding down */
 };
 
-#define CONTEST_STAGES_MAX (LIMIT_OPTIONS + 1u)
+#define CONTEST_STAGES_MAX (CONTEST_OPTIONS_MAX + 1u)
 
 /* The outcome of a contest with the figures behind it. */
 struct contest_result {
     /* The outcome, and the gates for the first of `leaders`. `support` is that option's votes. */
     struct tally_verdict verdict;
-    uint64_t of;     /* approval, score: the total with which `votes` are compared */
-    uint32_t passes; /* options that may win: those that reach `pass`, or that somebody ranked */
-    uint8_t leader_count;
-    uint8_t leaders[LIMIT_OPTIONS]; /* options with a seat by the count alone, in order of election.
-                                       They win if the outcome is passed */
-    uint8_t tie_count;
+    uint64_t of;        /* approval, score: the total with which `votes` are compared */
+    contest_set passes; /* options that may win: those that reach `pass`, or that somebody ranked */
+    contest_index leader_count;
+    contest_index leaders[CONTEST_OPTIONS_MAX]; /* options with a seat by the count alone, in order
+                                       of election. They win if the outcome is passed */
+    contest_index tie_count;
     struct contest_tie ties[CONTEST_TIES_MAX];
     /* ranked only. */
-    uint8_t order[LIMIT_OPTIONS]; /* place in the order, from 1; 0: not in `passes` */
-    uint64_t paths[LIMIT_OPTIONS][LIMIT_OPTIONS]; /* strengths of the strongest paths */
+    contest_index order[CONTEST_OPTIONS_MAX]; /* place in the order, from 1; 0: not in `passes` */
+    uint64_t paths[CONTEST_OPTIONS_MAX][CONTEST_OPTIONS_MAX]; /* strengths of the strongest paths */
     /* stv only. `of` is the weight of the valid ballots. */
     uint64_t quota; /* votes */
-    uint8_t stage_count;
+    contest_index stage_count;
     struct contest_stage stages[CONTEST_STAGES_MAX];
 };
 
@@ -135,11 +134,26 @@ bool contest_settled(const struct contest_parts *parts, const struct contest *co
 bool contest_prefers(enum tally_unranked unranked, uint16_t rank, uint16_t other);
 
 /* Writes the calculation for people, such as "a 5, b 4, c 3 of 8, pass > 1/2: a". `ids` are the
- * options' ids. Leaves out options that do not fit. NUL-terminated. */
+ * options' ids. Leaves out options that do not fit. NUL-terminated. Decisions store this text, so
+ * it must never change. People are shown contest_summarize. */
 #define CONTEST_TEXT_BYTES 1024u
 void contest_explain(const struct contest_result *result, const struct contest *contest,
                      const struct contest_sums *sums, const struct slice *ids,
                      char text[CONTEST_TEXT_BYTES]);
+
+/* Writes the text of contest_explain, but says who was elected without the quota, and if a rule
+ * for ties was needed: "quota 2 of 2 not reached: a; the listed order broke a tie of a, b". */
+void contest_summarize(const struct contest_result *result, const struct contest *contest,
+                       const struct contest_sums *sums, const struct slice *ids,
+                       char text[CONTEST_TEXT_BYTES]);
+
+/* Returns whether a rule resolved the tie, and another choice might have changed the winners. For
+ * stv, returns false only if the stages prove that it could not. */
+bool contest_tie_matters(const struct contest_result *result, const struct contest *contest,
+                         const struct contest_tie *tie);
+
+/* Returns whether an option reached the quota of an stv count. */
+bool contest_has_quota(const struct contest_result *result, uint32_t option);
 
 /* Adds the figures of `more` to `sums`. */
 void contest_sum(struct contest_sums *sums, const struct contest_sums *more);

@@ -3,11 +3,6 @@
 
 #include "base/mutant.h"
 
-static uint32_t count_options(uint32_t options)
-{
-    return (uint32_t)__builtin_popcount(options);
-}
-
 /* --- Which options may win --- */
 
 /* Returns whether an option needs at least half of the votes. Then a tie between the votes for and
@@ -43,98 +38,96 @@ bool contest_beats_none(const struct tally_rule *rule, uint64_t preferred, uint6
            tally_share_reaches(preferred, preferred + against, rule->pass, rule->comparison);
 }
 
-static uint32_t passing_votes(const struct contest *contest, const struct contest_sums *sums,
-                              const struct contest_base *base)
+static contest_set passing_votes(const struct contest *contest, const struct contest_sums *sums,
+                                 const struct contest_base *base)
 {
-    uint32_t passes = 0;
+    contest_set passes = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; i < contest->options; i++) {
-        passes |= contest_votes_pass(contest->rule, sums->votes[i], base) ? 1u << i : 0;
+        if (contest_votes_pass(contest->rule, sums->votes[i], base)) {
+            contest_set_add(&passes, i);
+        }
     }
     return passes;
 }
 
 /* Returns the options that may win a ranked contest. Options that nobody ranked cannot win. */
-static uint32_t passing_ranks(const struct contest *contest, const struct contest_sums *sums)
+static contest_set passing_ranks(const struct contest *contest, const struct contest_sums *sums)
 {
     const struct tally_rule *rule = contest->rule;
     uint32_t none = contest->options;
-    uint32_t passes = 0;
+    contest_set passes = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; i < contest->options; i++) {
         bool may_win = sums->votes[i] > 0 &&
                        (!rule->has_none || MUTANT(126) ||
                         contest_beats_none(rule, sums->pairs[i][none], sums->pairs[none][i]));
-        passes |= may_win ? 1u << i : 0;
+        if (may_win) {
+            contest_set_add(&passes, i);
+        }
     }
     return passes;
 }
 
 /* --- Seats --- */
 
-static void give_seats(struct contest_result *result, uint32_t options)
+/* Gives the free seats to the options in the listed order. Returns those that got one. */
+static contest_set give_seats(const struct contest *contest, struct contest_result *result,
+                              const contest_set *options)
 {
-    for (uint8_t i = 0; i < LIMIT_OPTIONS; i++) {
-        if ((options >> i & 1u) != 0) {
-            result->leaders[result->leader_count++] = i;
+    contest_set seated = CONTEST_SET_EMPTY;
+    CONTEST_SET_EACH (i, options) {
+        if (result->leader_count < contest->seats) {
+            result->leaders[result->leader_count++] = (contest_index)i;
+            contest_set_add(&seated, i);
         }
     }
-}
-
-/* Returns the first `count` of the options in the listed order. */
-static uint32_t first_listed(uint32_t options, uint32_t count)
-{
-    uint32_t first = 0;
-    for (uint32_t i = 0; i < count; i++) {
-        first |= options & (~options + 1); /* the lowest option that is left */
-        options &= options - 1;
-    }
-    return first;
+    return seated;
 }
 
 /* Gives seats to options with equal results. If there are more of them than free seats, the
  * policy's rule for ties decides. Returns false if the tie stays unresolved. */
 static bool seat_equals(const struct contest *contest, struct contest_result *result,
-                        uint32_t options)
+                        const contest_set *options)
 {
     uint32_t seats = contest->seats - result->leader_count;
-    if (seats == 0 || count_options(options) <= seats) {
-        give_seats(result, seats == 0 ? 0 : options);
+    if (seats == 0 || contest_set_count(options) <= seats) {
+        (void)give_seats(contest, result, options);
         return true;
     }
     bool listed = contest->rule->tie == TALLY_TIE_LISTED || MUTANT(124);
-    uint32_t chosen = listed ? first_listed(options, seats) : 0;
+    contest_set chosen = listed ? give_seats(contest, result, options) : CONTEST_SET_EMPTY;
     result->ties[result->tie_count++] =
-        (struct contest_tie){.seats = (uint8_t)seats,
+        (struct contest_tie){.seats = (contest_index)seats,
                              .by = listed ? CONTEST_BY_LISTED : CONTEST_BY_NOBODY,
-                             .options = options,
+                             .options = *options,
                              .chosen = chosen};
-    give_seats(result, chosen);
     return listed;
 }
 
-/* Returns the options of the set that have the most votes. */
-static uint32_t with_most_votes(const struct contest_sums *sums, uint32_t options)
+contest_set contest_extreme(const uint64_t *votes, const contest_set *options, bool most)
 {
-    uint64_t most = 0;
-    uint32_t best = 0;
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-        if ((options >> i & 1u) == 0 || (best != 0 && sums->votes[i] < most)) {
-            continue;
+    contest_set found = CONTEST_SET_EMPTY;
+    uint64_t best = most ? 0 : UINT64_MAX;
+    CONTEST_SET_EACH (i, options) {
+        if (most ? votes[i] > best : votes[i] < best) {
+            best = votes[i];
+            found = CONTEST_SET_EMPTY;
         }
-        best = sums->votes[i] > most ? 1u << i : best | 1u << i;
-        most = sums->votes[i];
+        if (votes[i] == best) {
+            contest_set_add(&found, i);
+        }
     }
-    return best;
+    return found;
 }
 
 static bool seat_by_votes(const struct contest *contest, const struct contest_sums *sums,
                           struct contest_result *result)
 {
-    uint32_t left = result->passes;
+    contest_set left = result->passes;
     bool clear = true;
-    while (clear && left != 0 && result->leader_count < contest->seats) {
-        uint32_t best = with_most_votes(sums, left);
-        clear = seat_equals(contest, result, best);
-        left &= ~best;
+    while (clear && !contest_set_is_empty(&left) && result->leader_count < contest->seats) {
+        contest_set best = contest_extreme(sums->votes, &left, true);
+        clear = seat_equals(contest, result, &best);
+        contest_set_remove_all(&left, &best);
     }
     return clear;
 }
@@ -147,10 +140,10 @@ static bool seat_by_votes(const struct contest *contest, const struct contest_su
 static void find_paths(const struct contest_sums *sums, uint32_t options,
                        struct contest_result *result)
 {
-    uint32_t in = result->passes;
+    const contest_set *in = &result->passes;
     for (uint32_t x = 0; x < options; x++) {
         for (uint32_t y = 0; y < options; y++) {
-            bool both = x != y && (in >> x & in >> y & 1u) != 0;
+            bool both = x != y && contest_set_has(in, x) && contest_set_has(in, y);
             uint64_t votes = sums->pairs[x][y];
             result->paths[x][y] = both && votes > sums->pairs[y][x] ? votes : 0;
         }
@@ -170,34 +163,32 @@ static void find_paths(const struct contest_sums *sums, uint32_t options,
 }
 
 /* Returns the options that no other option of the set beats by strongest paths. */
-static uint32_t unbeaten(const struct contest_result *result, uint32_t options)
+static contest_set unbeaten(const struct contest_result *result, const contest_set *options)
 {
-    uint32_t best = options;
-    for (uint32_t x = 0; x < LIMIT_OPTIONS; x++) {
-        for (uint32_t y = 0; y < LIMIT_OPTIONS; y++) {
-            bool both = (options >> x & options >> y & 1u) != 0;
-            if (both && result->paths[y][x] > result->paths[x][y]) {
-                best &= ~(1u << x);
+    contest_set best = *options;
+    CONTEST_SET_EACH (x, options) {
+        CONTEST_SET_EACH (y, options) {
+            if (result->paths[y][x] > result->paths[x][y]) {
+                contest_set_remove(&best, x);
+                break;
             }
         }
     }
-    ASSERT(best != 0); /* the relation is transitive: Schulze 2011, section 4.1 */
+    ASSERT(!contest_set_is_empty(&best)); /* it is transitive: Schulze 2011, section 4.1 */
     return best;
 }
 
 static bool seat_by_order(const struct contest *contest, struct contest_result *result)
 {
-    uint32_t left = result->passes;
+    contest_set left = result->passes;
     bool clear = true;
-    for (uint8_t place = 1; left != 0; place++) {
-        uint32_t best = unbeaten(result, left);
-        for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-            if ((best >> i & 1u) != 0) {
-                result->order[i] = place;
-            }
+    for (contest_index place = 1; !contest_set_is_empty(&left); place++) {
+        contest_set best = unbeaten(result, &left);
+        CONTEST_SET_EACH (i, &best) {
+            result->order[i] = place;
         }
-        clear = clear && seat_equals(contest, result, best);
-        left &= ~best;
+        clear = clear && seat_equals(contest, result, &best);
+        contest_set_remove_all(&left, &best);
     }
     return clear;
 }
@@ -211,7 +202,7 @@ static void decide_gates(const struct contest_parts *parts, const struct contest
 {
     struct tally cast = *parts->tally.cast;
     if (result->leader_count > 0 && contest->seats == 1) {
-        uint8_t first = result->leaders[0];
+        uint32_t first = result->leaders[0];
         cast.veto_heads = parts->cast->vetoes[first];
         cast.approvals = parts->cast->approvals[first];
         cast.objections = parts->cast->objections[first];
@@ -226,11 +217,11 @@ static void decide_support(const struct contest *contest, const struct contest_s
                            struct contest_result *result)
 {
     struct tally_verdict *verdict = &result->verdict;
-    verdict->support_passes = result->passes != 0;
+    verdict->support_passes = !contest_set_is_empty(&result->passes);
     if (result->leader_count == 0) {
         return;
     }
-    uint8_t first = result->leaders[0];
+    uint32_t first = result->leaders[0];
     uint32_t none = contest->options;
     if (contest->rule->method == TALLY_RANKED) {
         verdict->support = sums->pairs[first][none];
@@ -268,28 +259,35 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
     ASSERT(contest->seats >= 1 && contest->seats <= contest->options);
     const struct tally_rule *rule = contest->rule;
     const struct tally *cast = parts->tally.cast;
-    const struct tally *carried = parts->tally.carried;
-    struct contest_sums sums = *parts->cast;
+    const struct contest_sums *sums = parts->cast;
     struct contest_base base = {
         .answered = cast->scored_weight, .abstained = cast->abstain_weight, .roll = roll->weight};
+#ifdef CONTEST_WIDE /* the sums are too large for the stack, and nobody delegates in a recount */
+    ASSERT(parts->tally.carried == NULL);
+#else
+    const struct tally *carried = parts->tally.carried;
+    struct contest_sums both;
     if (carried != NULL && !MUTANT(121)) {
         ASSERT(parts->carried != NULL);
-        contest_sum(&sums, parts->carried);
+        both = *parts->cast;
+        contest_sum(&both, parts->carried);
+        sums = &both;
         base.answered += carried->scored_weight;
         base.abstained += carried->abstain_weight;
     }
+#endif
     bool clear = true;
     if (rule->method == TALLY_RANKED) {
-        result->passes = passing_ranks(contest, &sums);
-        find_paths(&sums, contest->options, result);
+        result->passes = passing_ranks(contest, sums);
+        find_paths(sums, contest->options, result);
         clear = seat_by_order(contest, result);
     } else if (rule->method != TALLY_STV) {
         result->of = contest_base_of(rule, &base);
-        result->passes = passing_votes(contest, &sums, &base);
-        clear = seat_by_votes(contest, &sums, result);
+        result->passes = passing_votes(contest, sums, &base);
+        clear = seat_by_votes(contest, sums, result);
     }
     decide_gates(parts, contest, roll, result, &result->verdict);
-    decide_support(contest, &sums, result);
+    decide_support(contest, sums, result);
     if (rule->method == TALLY_STV) {
         result->verdict.support_passes = base.answered > 0;
     }

@@ -1,4 +1,4 @@
-/* Parts of contest_decide that contest_settled also needs. */
+/* Parts of contest_decide that other files of the count also need. */
 #ifndef TALLY_CONTEST_DECIDE_H
 #define TALLY_CONTEST_DECIDE_H
 
@@ -21,5 +21,8 @@ bool contest_votes_pass(const struct tally_rule *rule, uint64_t votes,
 /* Returns whether an option may win. `preferred` is the weight of the ballots that rank it before
  * `none`, and `against` of those that rank it behind `none`. */
 bool contest_beats_none(const struct tally_rule *rule, uint64_t preferred, uint64_t against);
+
+/* Returns the options of the set that have the most votes, or the fewest. */
+contest_set contest_extreme(const uint64_t *votes, const contest_set *options, bool most);
 
 #endif

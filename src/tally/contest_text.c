@@ -9,11 +9,13 @@
  * space for WINNERS_BYTES, so that it names at least the first winner. */
 #define LISTS_BYTES   292u
 #define WINNERS_BYTES 128u
+#define NOTE_BYTES    64u /* for the list in a note on ties */
 
 struct text {
     char *bytes;
     size_t size;
     size_t lists_end; /* at this size of the text, lists are truncated */
+    bool is_summary;  /* false: the text that decisions store */
 };
 
 static void add(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -49,12 +51,12 @@ static bool is_full(struct text *text, const char *separator, uint32_t left)
 static void add_votes(struct text *text, const struct contest *contest,
                       const struct contest_sums *sums, const struct slice *ids)
 {
-    uint32_t shown = 0;
+    contest_set shown = CONTEST_SET_EMPTY;
     for (uint32_t count = 0; count < contest->options; count++) {
-        uint32_t best = LIMIT_OPTIONS;
+        uint32_t best = CONTEST_OPTIONS_MAX;
         for (uint32_t i = 0; i < contest->options; i++) {
-            bool more = best == LIMIT_OPTIONS || sums->votes[i] > sums->votes[best];
-            best = (shown >> i & 1u) == 0 && more ? i : best;
+            bool more = best == CONTEST_OPTIONS_MAX || sums->votes[i] > sums->votes[best];
+            best = !contest_set_has(&shown, i) && more ? i : best;
         }
         const char *separator = count == 0 ? "" : ", ";
         if (is_full(text, separator, contest->options - count)) {
@@ -63,7 +65,7 @@ static void add_votes(struct text *text, const struct contest *contest,
         add(text, "%s", separator);
         add_id(text, ids[best]);
         add(text, " %" PRIu64, sums->votes[best]);
-        shown |= 1u << best;
+        contest_set_add(&shown, best);
     }
 }
 
@@ -71,9 +73,9 @@ static void add_votes(struct text *text, const struct contest *contest,
 static void add_order(struct text *text, const struct contest_result *result,
                       const struct contest *contest, const struct slice *ids)
 {
-    uint32_t left = (uint32_t)__builtin_popcount(result->passes);
-    uint8_t before = 0;
-    for (uint8_t place = 1; left > 0; place++) {
+    uint32_t left = contest_set_count(&result->passes);
+    uint32_t before = 0;
+    for (uint32_t place = 1; left > 0; place++) {
         for (uint32_t i = 0; i < contest->options; i++) {
             if (result->order[i] != place) {
                 continue;
@@ -91,14 +93,12 @@ static void add_order(struct text *text, const struct contest_result *result,
 }
 
 /* Writes the options of a set, in the listed order: "b, c". */
-static void add_set(struct text *text, uint32_t options, const struct slice *ids)
+static void add_set(struct text *text, const contest_set *options, const struct slice *ids)
 {
     const char *separator = "";
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-        if ((options >> i & 1u) == 0) {
-            continue;
-        }
-        if (is_full(text, separator, (uint32_t)__builtin_popcount(options >> i))) {
+    uint32_t left = contest_set_count(options);
+    CONTEST_SET_EACH (i, options) {
+        if (is_full(text, separator, left--)) {
             return;
         }
         add(text, "%s", separator);
@@ -111,20 +111,22 @@ static void add_set(struct text *text, uint32_t options, const struct slice *ids
 static void add_out(struct text *text, const struct contest_result *result,
                     const struct contest *contest, const struct slice *ids)
 {
-    uint32_t all = UINT32_MAX >> (LIMIT_OPTIONS - contest->options);
-    if (result->passes != 0 && result->passes != all) {
+    contest_set out = contest_set_all(contest->options);
+    contest_set_remove_all(&out, &result->passes);
+    if (!contest_set_is_empty(&result->passes) && !contest_set_is_empty(&out)) {
         add(text, " (out: ");
-        add_set(text, all & ~result->passes, ids);
+        add_set(text, &out, ids);
         add(text, ")");
     }
 }
 
-static void add_leaders(struct text *text, const struct contest_result *result,
-                        const struct slice *ids)
+/* Writes the leaders from `begin` to `end`. */
+static void add_leaders(struct text *text, const struct contest_result *result, uint32_t begin,
+                        uint32_t end, const struct slice *ids)
 {
-    for (uint32_t i = 0; i < result->leader_count; i++) {
-        const char *separator = i == 0 ? "" : ", ";
-        if (is_full(text, separator, result->leader_count - i)) {
+    for (uint32_t i = begin; i < end; i++) {
+        const char *separator = i == begin ? "" : ", ";
+        if (is_full(text, separator, end - i)) {
             return;
         }
         add(text, "%s", separator);
@@ -153,46 +155,154 @@ static void add_figures(struct text *text, const struct contest_result *result,
         rule->pass.denominator);
 }
 
+/* Ends the figures, and makes space for the winners. */
+static void add_colon(struct text *text)
+{
+    add(text, text->size == 0 ? "" : ": ");
+    if (text->size + WINNERS_BYTES > LISTS_BYTES) {
+        text->lists_end = text->size + WINNERS_BYTES;
+    }
+}
+
 static void add_tie(struct text *text, const struct contest_result *result, const struct slice *ids)
 {
     ASSERT(result->tie_count > 0);
     const struct contest_tie *tie = &result->ties[result->tie_count - 1];
-    add_set(text, tie->options, ids);
+    add_set(text, &tie->options, ids);
     add(text, " tied for %u seat%s", tie->seats, tie->seats == 1 ? "" : "s");
+}
+
+/* Writes the leaders. A summary sets apart those who were elected without the quota. They are
+ * always the last ones. */
+static void add_winners(struct text *text, const struct contest_result *result,
+                        const struct contest *contest, const struct slice *ids)
+{
+    uint32_t count = result->leader_count;
+    uint32_t reached = count;
+    while (text->is_summary && contest->rule->method == TALLY_STV && reached > 0 &&
+           !contest_has_quota(result, result->leaders[reached - 1])) {
+        reached--;
+    }
+    if (reached == 0 && count > 0) {
+        add(text, " not reached");
+    }
+    add_colon(text);
+    add_leaders(text, result, 0, reached, ids);
+    if (reached > 0 && reached < count) {
+        add(text, "; without the quota: ");
+        text->lists_end = text->size + WINNERS_BYTES;
+    }
+    add_leaders(text, result, reached, count, ids);
+}
+
+/* --- Notes on ties --- */
+
+static void add_note(struct text *text, const char *words, const contest_set *options,
+                     const struct slice *ids)
+{
+    add(text, "; %s ", words);
+    text->lists_end = text->size + NOTE_BYTES;
+    add_set(text, options, ids);
+}
+
+/* Names the last tie that matters, and counts the others. Returns false if there is none. */
+static bool add_broken_ties(struct text *text, const struct contest_result *result,
+                            const struct contest *contest, const struct slice *ids)
+{
+    const struct contest_tie *last = NULL;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < result->tie_count; i++) {
+        if (contest_tie_matters(result, contest, &result->ties[i])) {
+            last = &result->ties[i];
+            count++;
+        }
+    }
+    if (last == NULL) {
+        return false;
+    }
+    add_note(text,
+             last->by == CONTEST_BY_LISTED ? "the listed order broke a tie of"
+                                           : "an earlier stage broke a tie of",
+             &last->options, ids);
+    if (count > 1) {
+        add(text, " (the last of %" PRIu32 " ties)", count);
+    }
+    return true;
+}
+
+/* Names the options that have the share to pass, and are out only because as many votes are against
+ * them as for them. */
+static void add_even_votes(struct text *text, const struct contest_result *result,
+                           const struct contest *contest, const struct contest_sums *sums,
+                           const struct slice *ids)
+{
+    const struct tally_rule *rule = contest->rule;
+    bool has_none = rule->method == TALLY_RANKED && rule->has_none;
+    bool has_free_seat = rule->method == TALLY_APPROVAL && result->leader_count < contest->seats;
+    contest_set even = CONTEST_SET_EMPTY;
+    for (uint32_t i = 0; (has_none || has_free_seat) && i < contest->options; i++) {
+        uint64_t votes = has_none ? sums->pairs[i][contest->options] : sums->votes[i];
+        uint64_t of = has_none ? votes + sums->pairs[contest->options][i] : result->of;
+        if (votes > 0 && !contest_set_has(&result->passes, i) &&
+            tally_share_reaches(votes, of, rule->pass, rule->comparison)) {
+            contest_set_add(&even, i);
+        }
+    }
+    if (!contest_set_is_empty(&even)) {
+        add_note(text, "a tie does not pass:", &even, ids);
+    }
+}
+
+/* --- The whole text --- */
+
+static void add_all(struct text *text, const struct contest_result *result,
+                    const struct contest *contest, const struct contest_sums *sums,
+                    const struct slice *ids)
+{
+    ASSERT(result != NULL && contest != NULL && sums != NULL && ids != NULL);
+    char gate[TALLY_TEXT_BYTES];
+    enum tally_outcome outcome = result->verdict.outcome;
+    if (outcome == TALLY_NO_QUORUM || outcome == TALLY_CANCELLED) {
+        tally_explain(&result->verdict, contest->rule, gate);
+        add(text, "%s", gate);
+        return;
+    }
+    if (contest->rule->method == TALLY_STV && result->stage_count == 0 && outcome != TALLY_FAILED) {
+        add(text, "counted when the poll closes");
+        return;
+    }
+    add_figures(text, result, contest, sums, ids);
+    if (outcome == TALLY_FAILED) {
+        add_colon(text);
+        add(text, "none of the options");
+    } else if (outcome == TALLY_TIED) {
+        add_colon(text);
+        add_tie(text, result, ids);
+    } else {
+        add_winners(text, result, contest, ids);
+    }
+    if (outcome != TALLY_FAILED && outcome != TALLY_TIED && outcome != TALLY_PASSED) {
+        tally_explain(&result->verdict, contest->rule, gate);
+        add(text, ", but %s", gate);
+    }
+    if (text->is_summary && outcome != TALLY_TIED && !add_broken_ties(text, result, contest, ids)) {
+        add_even_votes(text, result, contest, sums, ids);
+    }
 }
 
 void contest_explain(const struct contest_result *result, const struct contest *contest,
                      const struct contest_sums *sums, const struct slice *ids,
                      char bytes[CONTEST_TEXT_BYTES])
 {
-    ASSERT(result != NULL && contest != NULL && sums != NULL && ids != NULL && bytes != NULL);
-    struct text text = {.bytes = bytes, .lists_end = LISTS_BYTES};
-    char gate[TALLY_TEXT_BYTES];
     bytes[0] = '\0';
-    enum tally_outcome outcome = result->verdict.outcome;
-    if (outcome == TALLY_NO_QUORUM || outcome == TALLY_CANCELLED) {
-        tally_explain(&result->verdict, contest->rule, gate);
-        add(&text, "%s", gate);
-        return;
-    }
-    if (contest->rule->method == TALLY_STV && result->stage_count == 0 && outcome != TALLY_FAILED) {
-        add(&text, "counted when the poll closes");
-        return;
-    }
-    add_figures(&text, result, contest, sums, ids);
-    add(&text, text.size == 0 ? "" : ": ");
-    if (text.size + WINNERS_BYTES > LISTS_BYTES) {
-        text.lists_end = text.size + WINNERS_BYTES;
-    }
-    if (outcome == TALLY_FAILED) {
-        add(&text, "none of the options");
-    } else if (outcome == TALLY_TIED) {
-        add_tie(&text, result, ids);
-    } else {
-        add_leaders(&text, result, ids);
-    }
-    if (outcome != TALLY_FAILED && outcome != TALLY_TIED && outcome != TALLY_PASSED) {
-        tally_explain(&result->verdict, contest->rule, gate);
-        add(&text, ", but %s", gate);
-    }
+    add_all(&(struct text){.bytes = bytes, .lists_end = LISTS_BYTES}, result, contest, sums, ids);
+}
+
+void contest_summarize(const struct contest_result *result, const struct contest *contest,
+                       const struct contest_sums *sums, const struct slice *ids,
+                       char bytes[CONTEST_TEXT_BYTES])
+{
+    bytes[0] = '\0';
+    add_all(&(struct text){.bytes = bytes, .lists_end = LISTS_BYTES, .is_summary = true}, result,
+            contest, sums, ids);
 }

@@ -17,10 +17,10 @@
 struct stv_papers {
     uint32_t options; /* of the contest */
     uint32_t count, capacity;
-    uint8_t *orders; /* for each paper `options` bytes: the options, best first, then STV_END */
+    contest_index *orders; /* `options` for each paper: the options, best first, then STV_END */
     uint64_t *weights;
 };
-#define STV_END 0xffu
+#define STV_END ((contest_index)-1)
 
 void stv_papers_open(struct stv_papers *papers, uint32_t options);
 void stv_papers_close(struct stv_papers *papers);

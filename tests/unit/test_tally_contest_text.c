@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "tally/contest.h"
+#include "tally/stv.h"
 
 static const struct tally_roll roll = {.heads = 12, .weight = 12};
 
@@ -66,6 +66,95 @@ static void open_stv(void **state)
     expect(&rule, 2, &sums, 3, "counted when the poll closes");
 }
 
+/* --- Summaries --- */
+
+static const struct slice letters[] = {{(const uint8_t *)"a", 1},
+                                       {(const uint8_t *)"b", 1},
+                                       {(const uint8_t *)"c", 1},
+                                       {(const uint8_t *)"d", 1}};
+
+static void expect_both(const struct contest *contest, const struct contest_sums *sums,
+                        uint64_t answered, struct contest_result *result, const char *stored,
+                        const char *summary)
+{
+    const struct tally tally = {.scored_heads = answered, .scored_weight = answered};
+    const struct contest_parts parts = {.tally = {.cast = &tally}, .cast = sums};
+    char text[CONTEST_TEXT_BYTES];
+    contest_decide(&parts, contest, &roll, result);
+    contest_explain(result, contest, sums, letters, text);
+    assert_string_equal(text, stored);
+    contest_summarize(result, contest, sums, letters, text);
+    assert_string_equal(text, summary);
+}
+
+/* Counts ballots such as "3ab 1c": three times a before b, and once c. */
+static void expect_stv(uint32_t seats, const char *ballots, const char *stored, const char *summary)
+{
+    const struct tally_rule rule = {.method = TALLY_STV, .tie = TALLY_TIE_LISTED};
+    const struct contest contest = {.rule = &rule, .options = 4, .seats = seats};
+    const struct contest_sums sums = {0};
+    struct contest_result result = {0};
+    struct stv_papers papers;
+    stv_papers_open(&papers, contest.options);
+    for (const char *at = ballots; *at != '\0'; at += *at == ' ') {
+        struct contest_answer answer = {0};
+        uint64_t weight = (uint64_t)(*at++ - '0');
+        for (uint16_t rank = 1; *at >= 'a'; at++) {
+            answer.values[*at - 'a'] = rank++;
+        }
+        assert_int_equal(stv_papers_add(&papers, &answer, weight), CONCLAVE_OK);
+    }
+    assert_int_equal(stv_count(&contest, &papers, &result), CONCLAVE_OK);
+    stv_papers_close(&papers);
+    expect_both(&contest, &sums, result.of, &result, stored, summary);
+}
+
+static void a_summary_claims_no_missed_quota(void **state)
+{
+    (void)state;
+    expect_stv(1, "2a 1b", "quota 2 of 3: a", "quota 2 of 3: a");
+    expect_stv(1, "3a 2b 1c", "quota 4 of 6: a", "quota 4 of 6 not reached: a");
+    expect_stv(2, "6a 2b 1c", "quota 4 of 9: a, b", "quota 4 of 9: a; without the quota: b");
+}
+
+static void a_summary_names_ties_that_matter(void **state)
+{
+    (void)state;
+    expect_stv(1, "1a 1b", "quota 2 of 2: a",
+               "quota 2 of 2 not reached: a; the listed order broke a tie of a, b");
+    /* If b went out instead of c, c would have 4 votes and win. */
+    expect_stv(1, "3a 2bc 2ca", "quota 4 of 7: a",
+               "quota 4 of 7: a; the listed order broke a tie of b, c");
+    /* The vote of d brings b level with a, which had more before. */
+    expect_stv(1, "3a 2b 1db", "quota 4 of 6: a",
+               "quota 4 of 6 not reached: a; an earlier stage broke a tie of a, b");
+    /* c and d together have fewer votes than b, so both go out in any order. */
+    expect_stv(1, "4a 3b 1ca 1da", "quota 5 of 9: a", "quota 5 of 9: a");
+    /* With one seat left, the order of equal surpluses does not matter. */
+    expect_stv(3, "4ac 4bc 1c 1d", "quota 3 of 10: a, b, c", "quota 3 of 10: a, b, c");
+}
+
+static void a_summary_names_ties_of_sums(void **state)
+{
+    (void)state;
+    struct tally_rule rule = {.method = TALLY_APPROVAL,
+                              .base = TALLY_DECISIVE,
+                              .pass = {1, 2},
+                              .comparison = TALLY_AT_LEAST,
+                              .tie = TALLY_TIE_LISTED};
+    const struct contest contest = {.rule = &rule, .options = 2, .seats = 1};
+    const struct contest_sums sums = {.votes = {3, 3}, .pairs = {{0, 2}, {2, 0}}};
+    expect_both(&contest, &sums, 4, &(struct contest_result){0}, "a 3, b 3 of 4, pass >= 1/2: a",
+                "a 3, b 3 of 4, pass >= 1/2: a; the listed order broke a tie of a, b");
+    expect_both(&contest, &sums, 6, &(struct contest_result){0},
+                "a 3, b 3 of 6, pass >= 1/2: none of the options",
+                "a 3, b 3 of 6, pass >= 1/2: none of the options; a tie does not pass: a, b");
+    rule = (struct tally_rule){
+        .method = TALLY_RANKED, .unranked = TALLY_UNRANKED_LAST, .tie = TALLY_TIE_LISTED};
+    expect_both(&contest, &sums, 4, &(struct contest_result){0}, "a = b: a",
+                "a = b: a; the listed order broke a tie of a, b");
+}
+
 /* The text of 32 options with the longest ids and the greatest figures says who won, and that
  * reviews are missing. */
 static void the_longest_text(void **state)
@@ -75,6 +164,7 @@ static void the_longest_text(void **state)
                                     .score_max = LIMIT_SCORE,
                                     .pass = {LIMIT_FRACTION - 1, LIMIT_FRACTION},
                                     .comparison = TALLY_AT_LEAST,
+                                    .tie = TALLY_TIE_LISTED,
                                     .has_experts = true,
                                     .expert_approvals = LIMIT_MEMBERS,
                                     .expert_objections = LIMIT_MEMBERS};
@@ -104,6 +194,13 @@ static void the_longest_text(void **state)
                        (int)size, names[0]);
         assert_true(strlen(text) > strlen(end));
         assert_string_equal(text + strlen(text) - strlen(end), end);
+        for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
+            sums.votes[i] = weight * LIMIT_SCORE;
+        }
+        result = (struct contest_result){0};
+        contest_decide(&parts, &contest, &all, &result);
+        contest_summarize(&result, &contest, &sums, ids, text);
+        assert_non_null(strstr(text, ": no; the listed order broke a tie of A"));
     }
 }
 
@@ -113,6 +210,9 @@ int main(void)
         cmocka_unit_test(approvals),
         cmocka_unit_test(ranks),
         cmocka_unit_test(open_stv),
+        cmocka_unit_test(a_summary_claims_no_missed_quota),
+        cmocka_unit_test(a_summary_names_ties_that_matter),
+        cmocka_unit_test(a_summary_names_ties_of_sums),
         cmocka_unit_test(the_longest_text),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

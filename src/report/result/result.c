@@ -5,6 +5,7 @@
 
 #include "json/convert.h"
 #include "report/arithmetic.h"
+#include "report/phrase.h"
 
 bool result_has_options(const json_t *tally)
 {
@@ -99,23 +100,27 @@ static void add_all(struct result_ids *ids, const json_t *list)
  * from options to votes. */
 static void add_by_votes(const json_t *tally, const json_t *votes, struct result_ids *ids)
 {
-    const json_t *options = json_object_get(tally, "options");
-    for (;;) {
-        const char *best = NULL;
-        size_t i;
-        const json_t *option;
-        json_array_foreach(options, i, option)
-        {
-            const char *id = convert_text(option, "id");
-            if (!has_id(ids, id) && json_object_get(votes, id) != NULL &&
-                (best == NULL || convert_u64(votes, id) > convert_u64(votes, best))) {
-                best = id;
-            }
+    uint64_t figures[RESULT_IDS_MAX];
+    size_t begin = ids->count;
+    size_t i;
+    const json_t *option;
+    json_array_foreach(json_object_get(tally, "options"), i, option)
+    {
+        const char *id = convert_text(option, "id");
+        size_t at = ids->count;
+        if (json_object_get(votes, id) != NULL) {
+            add_id(ids, id);
         }
-        if (best == NULL || ids->count == RESULT_IDS_MAX) {
-            return;
+        if (ids->count == at) {
+            continue;
         }
-        add_id(ids, best);
+        uint64_t figure = convert_u64(votes, id);
+        for (; at > begin && figures[at - 1] < figure; at--) {
+            ids->ids[at] = ids->ids[at - 1];
+            figures[at] = figures[at - 1];
+        }
+        ids->ids[at] = id;
+        figures[at] = figure;
     }
 }
 
@@ -181,6 +186,82 @@ const json_t *result_open_tie(const json_t *tally)
         }
     }
     return NULL;
+}
+
+json_t *result_tiebreaks(const json_t *tally)
+{
+    json_t *ties = json_object_get(tally, "tiebreaks");
+    if (ties != NULL) {
+        return json_incref(ties);
+    }
+    ties = json_array(); /* earlier releases do not say which ties matter */
+    size_t i;
+    json_t *tie;
+    json_array_foreach(json_object_get(json_object_get(tally, "result"), "ties"), i, tie)
+    {
+        if (json_object_get(tie, "by") != NULL && strcmp(convert_text(tie, "by"), "nobody") != 0) {
+            (void)json_array_append(ties, tie);
+        }
+    }
+    return ties;
+}
+
+/* Returns whether the question, or one of its options, has the share to pass but does not. Only a
+ * tie between the votes for and against does that. */
+static bool fails_by_tie(const json_t *tally)
+{
+    const json_t *pass = json_object_get(json_object_get(tally, "rule"), "pass");
+    const json_t *support = json_object_get(json_object_get(tally, "verdict"), "support");
+    const json_t *options = json_object_get(tally, "options");
+    bool above = strcmp(convert_item_text(pass, 2), ">") == 0;
+    size_t count = result_has_options(tally) ? json_array_size(options) : 1;
+    for (size_t i = 0; i < count && convert_item_u64(pass, 1) > 0; i++) {
+        const char *id = convert_text(json_array_get(options, i), "id");
+        uint64_t votes = convert_item_u64(support, 0);
+        uint64_t of = convert_item_u64(support, 1);
+        if (result_is(tally, "ranked")) {
+            votes = result_pair(tally, id, RESULT_NONE);
+            votes = votes == result_pair(tally, RESULT_NONE, id) ? votes : 0;
+            of = 2 * votes;
+        } else if (result_has_options(tally)) {
+            votes = result_votes(tally, id);
+            of = convert_u64(json_object_get(tally, "result"), "of");
+        }
+        if (votes > 0 && votes >= arithmetic_needed(pass, of, above)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *result_tie_note(const json_t *tally)
+{
+    const char *outcome = convert_text(json_object_get(tally, "verdict"), "outcome");
+    if (strcmp(outcome, "failed") == 0) {
+        return fails_by_tie(tally) ? "a tie does not pass" : "";
+    }
+    if (strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "cancelled") == 0) {
+        return "";
+    }
+    json_t *ties = result_tiebreaks(tally);
+    const char *note = json_array_size(ties) == 0 ? "" : "tie broken by an earlier stage";
+    for (size_t i = 0; i < json_array_size(ties); i++) {
+        if (strcmp(convert_text(json_array_get(ties, i), "by"), "listed") == 0) {
+            note = "tie broken by the listed order";
+        }
+    }
+    json_decref(ties);
+    return note;
+}
+
+bool result_lacks_quota(const json_t *tally, const char *id)
+{
+    const json_t *result = json_object_get(tally, "result");
+    const json_t *stages = json_object_get(result, "stages");
+    const json_t *last = json_array_get(stages, json_array_size(stages) - 1);
+    return convert_has_text(json_object_get(result, "leading"), id) &&
+           convert_u64(json_object_get(last, "votes"), id) / PHRASE_VOTE_UNITS <
+               convert_u64(result, "quota");
 }
 
 const char *result_mark(const json_t *tally, const char *id, bool final)

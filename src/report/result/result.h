@@ -5,7 +5,6 @@
 #ifndef REPORT_RESULT_RESULT_H
 #define REPORT_RESULT_RESULT_H
 
-#include <conclave/limits.h>
 #include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -13,7 +12,7 @@
 #include "base/assert.h"
 
 #define RESULT_NONE    "none"
-#define RESULT_IDS_MAX (LIMIT_OPTIONS + 1u) /* the options, and `none` */
+#define RESULT_IDS_MAX 513u /* the options of the largest recount, and `none` */
 
 /* The ids of options, the best one first. They belong to the tally. */
 struct result_ids {
@@ -52,5 +51,16 @@ const char *result_mark(const json_t *tally, const char *id, bool final);
 
 /* Returns the tie for seats that no rule resolved, or NULL. */
 const json_t *result_open_tie(const json_t *tally);
+
+/* Returns the ties that a rule resolved and that may have decided a seat, or NULL if memory runs
+ * out. The caller releases the array. */
+json_t *result_tiebreaks(const json_t *tally) MUST_USE;
+
+/* Returns a few words to follow the outcome if a rule for ties took part in it, such as "tie broken
+ * by the listed order". Otherwise returns "". */
+const char *result_tie_note(const json_t *tally);
+
+/* Returns whether an option is among the leading ones of an stv count without having the quota. */
+bool result_lacks_quota(const json_t *tally, const char *id);
 
 #endif

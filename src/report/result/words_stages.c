@@ -7,6 +7,9 @@
 #include "report/result/text.h"
 #include "report/result/words.h"
 
+#define GAINS_MOST  10u /* if more options gain votes, at most GAINS_NAMED of them are named */
+#define GAINS_NAMED 3u
+
 /* The stage that is described, and the one before it. */
 struct stage {
     const json_t *result, *now, *before;
@@ -19,21 +22,58 @@ static uint64_t votes_of(const json_t *stage, const char *id)
     return convert_u64(json_object_get(stage, "votes"), id);
 }
 
+/* Returns what an option gained at the stage. */
+static uint64_t gain_of(const struct stage *stage, const char *id)
+{
+    uint64_t now = votes_of(stage->now, id);
+    uint64_t before = votes_of(stage->before, id);
+    return now > before ? now - before : 0;
+}
+
+/* Returns the least gain that is named. If many options gain, only the greatest gains are. */
+static uint64_t least_named(const struct stage *stage)
+{
+    uint64_t greatest[GAINS_MOST + 1] = {0}; /* in descending order */
+    const char *id;
+    json_t *votes;
+    json_object_foreach(json_object_get(stage->now, "votes"), id, votes)
+    {
+        uint64_t gain = gain_of(stage, id);
+        for (size_t i = 0; i <= GAINS_MOST; i++) {
+            uint64_t less = gain < greatest[i] ? gain : greatest[i];
+            greatest[i] = gain < greatest[i] ? greatest[i] : gain;
+            gain = less;
+        }
+    }
+    return greatest[GAINS_MOST] == 0 ? 1 : greatest[GAINS_NAMED] + 1;
+}
+
 /* Appends how the votes of an option move: " (orange +2, burger +1.5, 3 to nobody)". */
 static void add_transfers(struct sentence *sentence, const struct stage *stage)
 {
     const char *id;
     json_t *votes;
     bool has_moved = false;
+    uint64_t least = least_named(stage);
+    uint64_t others = 0;
+    uint64_t rest = 0;
     json_object_foreach(json_object_get(stage->now, "votes"), id, votes)
     {
-        uint64_t now = votes_of(stage->now, id);
-        uint64_t before = votes_of(stage->before, id);
-        if (now > before) {
+        uint64_t gain = gain_of(stage, id);
+        if (gain >= least) {
             sentence_add(sentence, "%s%s +", has_moved ? ", " : ", which move on (", id);
-            text_add_units(sentence, now - before);
+            text_add_units(sentence, gain);
             has_moved = true;
+        } else if (gain > 0) {
+            others++;
+            rest += gain;
         }
+    }
+    if (others > 0) {
+        sentence_add(sentence, has_moved ? ", " : ", which move on (");
+        text_add_units(sentence, rest);
+        sentence_add(sentence, " to %" PRIu64 " others", others);
+        has_moved = true;
     }
     uint64_t spent = convert_u64(stage->now, "spent") - convert_u64(stage->before, "spent");
     if (spent > 0 && has_moved) {

@@ -8,6 +8,7 @@
  *      1 nashville        68* 68* 58*
  *
  * A table that is too wide for the terminal shows only who wins each pair. */
+#include <conclave/limits.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -15,8 +16,11 @@
 #include "report/result/result.h"
 #include "voting/count_draw.h"
 
-#define PLACE_WIDTH 4u /* "10. ", and "out " */
+#define PLACE_WIDTH 4u /* "10. ", and "out "; one more from the place 100 on */
 #define ROW_WIDTH   3u /* "33 ": the options and `none` */
+#define TABLE_MOST \
+    (LIMIT_OPTIONS + 1u) /* a recount with more options compares only the first ones */
+#define TABLE_FIRST 8u
 #define GAP         2u
 #define ID_MOST     24u /* the table truncates longer ids, which the order above it has in full */
 
@@ -25,11 +29,19 @@ struct pairs {
     const json_t *tally;
     bool final;
     struct result_ids ids; /* in the order of the rows, `none` last */
-    size_t id_width;
-    size_t row_width; /* of the number and the id of a row */
+    size_t row_width;      /* of the number and the id of a row */
     size_t cell_width;
     bool has_numbers; /* false: cells only mark who wins */
 };
+
+static size_t widest_id(const struct result_ids *ids)
+{
+    size_t width = 0;
+    for (size_t i = 0; i < ids->count; i++) {
+        width = strlen(ids->ids[i]) > width ? strlen(ids->ids[i]) : width;
+    }
+    return width;
+}
 
 /* --- The order --- */
 
@@ -52,6 +64,7 @@ static size_t place_of(const json_t *tally, const char *id)
 /* Prints the options with their places, which several can share. */
 static void print_order(const struct pairs *pairs)
 {
+    size_t id_width = widest_id(&pairs->ids);
     size_t mark_width = 0;
     for (size_t i = 0; i < pairs->ids.count; i++) {
         size_t size = strlen(result_mark(pairs->tally, pairs->ids.ids[i], pairs->final));
@@ -61,7 +74,7 @@ static void print_order(const struct pairs *pairs)
         const char *id = pairs->ids.ids[i];
         const char *mark = result_mark(pairs->tally, id, pairs->final);
         size_t place = place_of(pairs->tally, id);
-        size_t column = COUNT_INDENT + PLACE_WIDTH;
+        size_t column = COUNT_INDENT + PLACE_WIDTH + (pairs->ids.count >= 100 ? 1 : 0);
         struct count_line line = {.output = pairs->output};
         char text[32];
         if (strcmp(id, RESULT_NONE) == 0) {
@@ -74,7 +87,7 @@ static void print_order(const struct pairs *pairs)
         }
         count_put(&line, COUNT_INDENT, OUTPUT_PLAIN, text);
         count_put(&line, column, mark[0] == '\0' ? OUTPUT_PLAIN : OUTPUT_BOLD, id);
-        column += pairs->id_width + GAP;
+        column += id_width + GAP;
         count_put(&line, column, count_mark_style(mark), mark);
         column += mark_width == 0 ? 0 : mark_width + GAP;
         count_put_cut(&line, column, count_width(pairs->output) - column,
@@ -89,9 +102,8 @@ static void print_order(const struct pairs *pairs)
 static void measure(struct pairs *pairs)
 {
     int digits = 1;
+    size_t id_width = widest_id(&pairs->ids);
     for (size_t i = 0; i < pairs->ids.count; i++) {
-        size_t size = strlen(pairs->ids.ids[i]);
-        pairs->id_width = size > pairs->id_width ? size : pairs->id_width;
         for (size_t j = 0; j < pairs->ids.count; j++) {
             int used = snprintf(NULL, 0, "%" PRIu64,
                                 result_pair(pairs->tally, pairs->ids.ids[i], pairs->ids.ids[j]));
@@ -99,7 +111,7 @@ static void measure(struct pairs *pairs)
         }
     }
     size_t width = count_width(pairs->output);
-    pairs->row_width = ROW_WIDTH + (pairs->id_width > ID_MOST ? ID_MOST : pairs->id_width);
+    pairs->row_width = ROW_WIDTH + (id_width > ID_MOST ? ID_MOST : id_width);
     size_t used = COUNT_INDENT + pairs->row_width;
     size_t room = width > used ? (width - used) / pairs->ids.count : 0;
     size_t needed = (size_t)digits + 2; /* with a space, and the mark of the winner */
@@ -181,9 +193,15 @@ void count_pairs(const struct output *output, const json_t *tally, bool final)
     if (json_object_get(all, RESULT_NONE) != NULL && pairs.ids.count < RESULT_IDS_MAX) {
         pairs.ids.ids[pairs.ids.count++] = RESULT_NONE;
     }
-    if (pairs.ids.count > 0) { /* a node can send options without ids */
-        measure(&pairs);
-        print_order(&pairs);
-        print_table(&pairs);
+    if (pairs.ids.count == 0) {
+        return; /* a node can send options without ids */
     }
+    print_order(&pairs);
+    if (pairs.ids.count > TABLE_MOST) {
+        output_print(output, OUTPUT_PLAIN, "\n%*sThe first %u of them (--json has all pairs).",
+                     COUNT_INDENT, "", TABLE_FIRST);
+        pairs.ids.count = TABLE_FIRST;
+    }
+    measure(&pairs);
+    print_table(&pairs);
 }

@@ -5,7 +5,9 @@
  *     chocolate      12*       6    6
  *     orange          4        4    6*
  *
- * Stages that do not fit are in further tables below. */
+ * Stages that do not fit are in further tables below. For a recount with more options than a poll
+ * can have, the table has only the first stage and the last ones. */
+#include <conclave/limits.h>
 #include <string.h>
 
 #include "json/convert.h"
@@ -14,20 +16,23 @@
 #include "report/result/words.h"
 #include "voting/count_draw.h"
 
-#define GAP 2u
+#define GAP         2u
+#define LAST_STAGES 10u
 
 struct stages {
     const struct output *output;
     const json_t *tally, *stages;
     struct result_ids ids;
     size_t name_width;
+    size_t skipped; /* number of stages after the first that the table leaves out */
 };
 
 /* A column of the table. Numbers are aligned at the decimal point. */
 struct column {
     const json_t *stage;
-    size_t point; /* where the digits before the decimal point end */
-    size_t end;   /* where the column ends, after the mark of the elected */
+    size_t number; /* from 1 */
+    size_t point;  /* where the digits before the decimal point end */
+    size_t end;    /* where the column ends, after the mark of the elected */
 };
 
 static const char *head_of(const json_t *stage)
@@ -94,14 +99,13 @@ static bool is_out(const struct stages *stages, const char *id, const json_t *la
     return false;
 }
 
-static void print_heads(const struct stages *stages, const struct column *columns, size_t count,
-                        size_t first)
+static void print_heads(const struct stages *stages, const struct column *columns, size_t count)
 {
     struct count_line line = {.output = stages->output};
     count_put(&line, COUNT_INDENT, OUTPUT_DIM, "stage");
     for (size_t i = 0; i < count; i++) {
         char number[32];
-        snprintf(number, sizeof number, "%zu", first + i + 1);
+        snprintf(number, sizeof number, "%zu", columns[i].number);
         count_put_right(&line, columns[i].point, OUTPUT_DIM, number);
     }
     count_end(&line);
@@ -127,13 +131,15 @@ static void print_rest(const struct stages *stages, const struct column *columns
     count_end(&line);
 }
 
-static void print_block(const struct stages *stages, const struct column *columns, size_t count,
-                        size_t first)
+static void print_block(const struct stages *stages, const struct column *columns, size_t count)
 {
     output_print(stages->output, OUTPUT_PLAIN, "\n");
-    print_heads(stages, columns, count, first);
+    print_heads(stages, columns, count);
     for (size_t i = 0; i < stages->ids.count; i++) {
         const char *id = stages->ids.ids[i];
+        if (stages->skipped > 0 && is_out(stages, id, columns[0].stage)) {
+            continue;
+        }
         bool won = result_mark(stages->tally, id, true)[0] != '\0';
         struct count_line line = {.output = stages->output};
         count_put(&line, COUNT_INDENT, won ? OUTPUT_BOLD : OUTPUT_PLAIN, id);
@@ -154,23 +160,25 @@ static void print_table(const struct stages *stages)
     struct column columns[LIMIT_OPTIONS + 1];
     size_t width = count_width(stages->output);
     size_t count = 0;
-    size_t first = 0;
     size_t i;
     const json_t *stage;
     json_array_foreach(stages->stages, i, stage)
     {
+        if (i > 0 && i <= stages->skipped) {
+            continue;
+        }
         size_t start = COUNT_INDENT + stages->name_width;
         struct column column = measure_column(stage, count == 0 ? start : columns[count - 1].end);
         if (count > 0 && (column.end > width || count > LIMIT_OPTIONS)) {
-            print_block(stages, columns, count, first);
+            print_block(stages, columns, count);
             column = measure_column(stage, start);
             count = 0;
-            first = i;
         }
+        column.number = i + 1;
         columns[count++] = column;
     }
     if (count > 0) {
-        print_block(stages, columns, count, first);
+        print_block(stages, columns, count);
         output_print(stages->output, OUTPUT_PLAIN, "\n");
     }
 }
@@ -188,6 +196,13 @@ void count_stages(const struct output *output, const json_t *tally)
         stages.name_width = size > stages.name_width ? size : stages.name_width;
     }
     count_texts(output, "quota", words_figures(tally));
+    size_t count = json_array_size(stages.stages);
+    if (stages.ids.count > LIMIT_OPTIONS && count > LAST_STAGES + 2) {
+        stages.skipped = count - 1 - LAST_STAGES;
+        count_name(output, "table");
+        output_print(output, OUTPUT_PLAIN, "without the stages 2 to %zu, which --json has\n",
+                     stages.skipped + 1);
+    }
     print_table(&stages);
     count_texts(output, "stages", words_stages(tally));
 }

@@ -63,6 +63,12 @@ static uint32_t *slot_of(const struct bag *bag, struct slice key)
     return &bag->slots[at];
 }
 
+const struct bag_item *bag_find(const struct bag *bag, struct slice key)
+{
+    uint32_t slot = bag->slot_count == 0 ? 0 : *slot_of(bag, key);
+    return slot == 0 ? NULL : item_at(bag, slot - 1);
+}
+
 /* Keeps at least half of the slots free. */
 static bool grow(struct bag *bag)
 {

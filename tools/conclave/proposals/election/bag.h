@@ -25,6 +25,9 @@ void bag_close(struct bag *bag);
  * its key and size. The total weight must fit in 64 bits. On failure only sets `failed`. */
 void bag_add(struct bag *bag, struct slice key, const struct bag_item *item);
 
+/* Returns the item with this key, or NULL. */
+const struct bag_item *bag_find(const struct bag *bag, struct slice key);
+
 size_t bag_count(const struct bag *bag);
 const struct bag_item *bag_at(const struct bag *bag, size_t i);
 struct slice bag_key(const struct bag *bag, const struct bag_item *item);

@@ -9,11 +9,13 @@ void election_init(struct election *election)
 {
     *election = (struct election){0};
     bag_init(&election->ballots);
+    bag_init(&election->spellings);
 }
 
 void election_close(struct election *election)
 {
     bag_close(&election->ballots);
+    bag_close(&election->spellings);
     json_decref(election->left_out);
     json_decref(election->remarks);
     problems_close(&election->problems);
@@ -76,10 +78,15 @@ uint32_t election_add_candidate(struct election *election, struct slice name)
 
 uint32_t election_candidate(struct election *election, struct slice name, bool adds)
 {
+    const struct bag_item *known = bag_find(&election->spellings, name);
+    if (known != NULL) {
+        return (uint32_t)known->weight;
+    }
     char wanted[LIMIT_TITLE_BYTES + 1];
     election_copy_text(wanted, sizeof wanted, name);
     for (uint32_t i = 0; i < election->candidate_count; i++) {
         if (strcasecmp(election->candidates[i].name, wanted) == 0) {
+            bag_add(&election->spellings, name, &(struct bag_item){.weight = i});
             return i;
         }
     }

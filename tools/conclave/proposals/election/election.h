@@ -49,8 +49,9 @@ struct election {
     uint32_t seats;                    /* 0: the file does not say */
     struct election_candidate candidates[ELECTION_CANDIDATES_MAX];
     uint32_t candidate_count;
-    bool is_unlisted;   /* the file has no list of names, so they come from the ballots */
-    struct bag ballots; /* the different ballots: see election_ballot */
+    struct bag spellings; /* caches election_candidate: the weight of a name is its candidate */
+    bool is_unlisted;     /* the file has no list of names, so they come from the ballots */
+    struct bag ballots;   /* the different ballots: see election_ballot */
     char unused[ELECTION_UNUSED_BYTES]; /* names of columns that are not part of the ballots */
     uint64_t weight;                    /* of all ballots */
     const char *contest;                /* the contest to read, or NULL: the only one */

@@ -49,10 +49,16 @@ static int name_poll(struct recording *recording)
 
 /* --- Before anything is written --- */
 
-/* Checks that the original ballots fit. Returns 0, or the exit status. */
-static int check_ballots(const struct recording *recording)
+/* Checks that the candidates and the original ballots fit. Returns 0, or the exit status. */
+static int check_sizes(const struct recording *recording)
 {
     const struct bag *papers = &recording->recount->papers;
+    if (recording->recount->contest.options > LIMIT_OPTIONS) {
+        return cli_error(recording->cli, CONCLAVE_LIMIT_REACHED,
+                         "--check counts them on this machine; --without NAME leaves one out",
+                         "%u candidates, but a question in a cluster has at most %u options",
+                         recording->recount->contest.options, LIMIT_OPTIONS);
+    }
     if (recording->recount->rules.rule.method == TALLY_STV && bag_count(papers) > LIMIT_READ_ROLL) {
         return cli_error(recording->cli, CONCLAVE_LIMIT_REACHED,
                          "--check counts them on this machine",
@@ -325,7 +331,7 @@ int election_record(struct election_import *import)
         .import = import, .cli = import->cli, .recount = &import->recount};
     int status = name_poll(&recording);
     if (status == 0) {
-        status = check_ballots(&recording);
+        status = check_sizes(&recording);
     }
     if (status == 0) {
         status = session_load_key(import->cli);

@@ -34,13 +34,13 @@ static void write_rank(const struct recording *recording, const struct contest_a
                        uint16_t rank, struct buffer *out)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
+    for (uint32_t i = 0; i <= LIMIT_OPTIONS; i++) {
         count += answer->values[i] == rank;
     }
     if (count > 1) {
         codec_write_array(out, count);
     }
-    for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
+    for (uint32_t i = 0; i <= LIMIT_OPTIONS; i++) {
         if (answer->values[i] == rank) {
             codec_write_text(out, recording->recount->options[i].id);
         }
@@ -55,7 +55,7 @@ static void write_answer(const struct recording *recording, const struct bag_ite
     uint16_t ranks = 0;
     uint32_t ranked = 0;
     recount_answer(recording->recount, paper, &answer);
-    for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
+    for (uint32_t i = 0; i <= LIMIT_OPTIONS; i++) {
         ranks = answer.values[i] > ranks ? answer.values[i] : ranks;
         ranked += answer.values[i] != 0;
     }
@@ -63,7 +63,7 @@ static void write_answer(const struct recording *recording, const struct bag_ite
         codec_write_text(out, "abstain");
     } else if (recording->recount->rules.rule.method == TALLY_APPROVAL) {
         codec_write_array(out, ranked);
-        for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
+        for (uint32_t i = 0; i <= LIMIT_OPTIONS; i++) {
             if (answer.values[i] != 0) {
                 codec_write_text(out, recording->recount->options[i].id);
             }

@@ -3,6 +3,11 @@
 #ifndef CONCLAVE_ELECTION_RECOUNT_H
 #define CONCLAVE_ELECTION_RECOUNT_H
 
+#ifdef TALLY_CONTEST_SET_H
+#error "a file cannot use both the contests of polls and the wide ones of elections"
+#endif
+#define CONTEST_WIDE
+
 #include "proposals/election/election.h"
 #include "tally/contest.h"
 
@@ -19,8 +24,9 @@ struct recount_rules {
     struct tally_rule rule;
     uint32_t seats; /* 0: as the file says, or 1 */
     enum recount_overvotes overvotes;
-    uint32_t gaps;    /* a ballot ends at a gap of more than this many empty ranks */
-    const char *none; /* the candidate that stands for "none of these", or NULL */
+    uint32_t gaps;        /* a ballot ends at a gap of more than this many empty ranks */
+    bool stops_at_repeat; /* a ballot ends at a candidate whom it has ranked already */
+    const char *none;     /* the candidate that stands for "none of these", or NULL */
 };
 
 struct recount_option {
@@ -33,8 +39,8 @@ struct recount {
     char title[LIMIT_TITLE_BYTES + 1];
     struct contest contest;                        /* points to rules.rule */
     struct recount_option options[CONTEST_PLACES]; /* `none` is the last one */
-    /* The different ballots. A key has the ranks of all places, as in struct contest_answer, or
-     * only zeros for a ballot without a ranking. */
+    /* The different ballots. A key has the `values` of a struct contest_answer, up to the last
+     * ranked place. It is empty for a ballot without a ranking. */
     struct bag papers;
     uint64_t weight;
     /* Numbers of ballots with an overvote, with a gap that ended them, with a candidate ranked

@@ -3,10 +3,14 @@
 #include <inttypes.h>
 
 #include "proposals/election/recount.h"
+#include "report/result/result.h"
+
+_Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
 
 struct writing {
     const struct recount *recount;
     const struct recount_result *counted;
+    contest_set all; /* options */
 };
 
 static json_t *number(uint64_t value)
@@ -24,56 +28,50 @@ static const char *id_of(const struct writing *writing, uint32_t place)
     return writing->recount->options[place].id;
 }
 
-static json_t *set_of(const struct writing *writing, uint32_t options)
+static json_t *set_of(const struct writing *writing, const contest_set *options)
 {
     json_t *list = json_array();
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-        if ((options >> i & 1u) != 0) {
-            (void)json_array_append_new(list, json_string(id_of(writing, i)));
-        }
+    CONTEST_SET_EACH (i, options) {
+        (void)json_array_append_new(list, json_string(id_of(writing, i)));
     }
     return list;
 }
 
 /* Returns the leaders that are in the set, in the order of election. */
-static json_t *leaders_of(const struct writing *writing, uint32_t options)
+static json_t *leaders_of(const struct writing *writing, const contest_set *options)
 {
     const struct contest_result *result = &writing->counted->result;
     json_t *list = json_array();
     for (uint32_t i = 0; i < result->leader_count; i++) {
-        if ((options >> result->leaders[i] & 1u) != 0) {
+        if (contest_set_has(options, result->leaders[i])) {
             (void)json_array_append_new(list, json_string(id_of(writing, result->leaders[i])));
         }
     }
     return list;
 }
 
-static json_t *figures_of(const struct writing *writing, uint32_t options, const uint64_t *figures)
+static json_t *figures_of(const struct writing *writing, const contest_set *options,
+                          const uint64_t *figures)
 {
     json_t *map = json_object();
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-        if ((options >> i & 1u) != 0) {
-            (void)json_object_set_new(map, id_of(writing, i), number(figures[i]));
-        }
+    CONTEST_SET_EACH (i, options) {
+        (void)json_object_set_new(map, id_of(writing, i), number(figures[i]));
     }
     return map;
 }
 
-static uint32_t all_options(const struct writing *writing)
-{
-    uint32_t count = writing->recount->contest.options;
-    return count == 32 ? UINT32_MAX : (1u << count) - 1;
-}
-
 /* --- Ties --- */
 
-static uint32_t options_at(const struct contest_result *result, uint32_t place)
+/* Finds the options at a place of the order. Returns false if there are none. */
+static bool find_place(const struct contest_result *result, uint32_t place, contest_set *options)
 {
-    uint32_t options = 0;
-    for (uint32_t i = 0; i < LIMIT_OPTIONS; i++) {
-        options |= result->order[i] == place ? 1u << i : 0;
+    *options = CONTEST_SET_EMPTY;
+    CONTEST_SET_EACH (i, &result->passes) {
+        if (result->order[i] == place) {
+            contest_set_add(options, i);
+        }
     }
-    return options;
+    return !contest_set_is_empty(options);
 }
 
 static json_t *tie_of(const struct writing *writing, const struct contest_tie *tie)
@@ -82,8 +80,8 @@ static json_t *tie_of(const struct writing *writing, const struct contest_tie *t
     json_t *map =
         json_pack("{s:o, s:o, s:s, s:o}", "where",
                   tie->stage > 0 ? json_sprintf("stage %u", tie->stage) : json_string("last seats"),
-                  "options", set_of(writing, tie->options), "by", by[tie->by],
-                  tie->out ? "out" : "to", set_of(writing, tie->chosen));
+                  "options", set_of(writing, &tie->options), "by", by[tie->by],
+                  tie->out ? "out" : "to", set_of(writing, &tie->chosen));
     if (tie->stage == 0) {
         (void)json_object_set_new(map, "seats", number(tie->seats));
     }
@@ -94,16 +92,28 @@ static json_t *ties_of(const struct writing *writing)
 {
     const struct contest_result *result = &writing->counted->result;
     json_t *list = json_array();
-    for (uint32_t place = 1; options_at(result, place) != 0; place++) {
-        uint32_t options = options_at(result, place);
-        if (__builtin_popcount(options) > 1) {
+    contest_set options;
+    for (uint32_t place = 1; find_place(result, place, &options); place++) {
+        if (contest_set_count(&options) > 1) {
             (void)json_array_append_new(list, json_pack("{s:s, s:o, s:o}", "where", "order",
-                                                        "options", set_of(writing, options),
+                                                        "options", set_of(writing, &options),
                                                         "place", number(place)));
         }
     }
     for (uint32_t i = 0; i < result->tie_count; i++) {
         (void)json_array_append_new(list, tie_of(writing, &result->ties[i]));
+    }
+    return list;
+}
+
+static json_t *tiebreaks_of(const struct writing *writing)
+{
+    const struct contest_result *result = &writing->counted->result;
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < result->tie_count; i++) {
+        if (contest_tie_matters(result, &writing->recount->contest, &result->ties[i])) {
+            (void)json_array_append_new(list, tie_of(writing, &result->ties[i]));
+        }
     }
     return list;
 }
@@ -127,18 +137,19 @@ static void add_ranked(const struct writing *writing, json_t *map)
                                           number(writing->counted->sums.pairs[x][y]));
             }
             if (x != y && x < contest->options && y < contest->options &&
-                (result->passes >> y & 1u) != 0) {
+                contest_set_has(&result->passes, y)) {
                 (void)json_object_set_new(path, id_of(writing, y), number(result->paths[x][y]));
             }
         }
         (void)json_object_set_new(pairs, id_of(writing, x), pair);
-        if (x < contest->options && (result->passes >> x & 1u) != 0) {
+        if (x < contest->options && contest_set_has(&result->passes, x)) {
             (void)json_object_set(paths, id_of(writing, x), path);
         }
         json_decref(path);
     }
-    for (uint32_t place = 1; options_at(result, place) != 0; place++) {
-        (void)json_array_append_new(order, set_of(writing, options_at(result, place)));
+    contest_set options;
+    for (uint32_t place = 1; find_place(result, place, &options); place++) {
+        (void)json_array_append_new(order, set_of(writing, &options));
     }
     (void)json_object_set_new(map, "pairs", pairs);
     (void)json_object_set_new(map, "paths", paths);
@@ -151,9 +162,9 @@ static json_t *stage_of(const struct writing *writing, const struct contest_stag
     const char *id = stage->kind == CONTEST_FIRST ? "" : id_of(writing, stage->option);
     return json_pack("{s:o, s:o, s:o, s:o, s:o}", "what",
                      json_sprintf("%s%s", kinds[stage->kind], id), "votes",
-                     figures_of(writing, writing->counted->result.passes, stage->votes), "spent",
+                     figures_of(writing, &writing->counted->result.passes, stage->votes), "spent",
                      number(stage->spent), "lost", number(stage->lost), "elected",
-                     leaders_of(writing, stage->elected));
+                     leaders_of(writing, &stage->elected));
 }
 
 static void add_stv(const struct writing *writing, json_t *map)
@@ -163,8 +174,8 @@ static void add_stv(const struct writing *writing, json_t *map)
     for (uint32_t i = 0; i < result->stage_count; i++) {
         (void)json_array_append_new(stages, stage_of(writing, &result->stages[i]));
     }
-    (void)json_object_set_new(
-        map, "first", figures_of(writing, all_options(writing), writing->counted->sums.votes));
+    (void)json_object_set_new(map, "first",
+                              figures_of(writing, &writing->all, writing->counted->sums.votes));
     (void)json_object_set_new(map, "valid", number(result->of));
     (void)json_object_set_new(map, "quota", number(result->quota));
     (void)json_object_set_new(map, "stages", stages);
@@ -174,12 +185,13 @@ static json_t *result_of(const struct writing *writing)
 {
     const struct contest_result *result = &writing->counted->result;
     enum tally_outcome outcome = result->verdict.outcome;
-    uint32_t all = all_options(writing);
+    const contest_set *all = &writing->all;
+    const contest_set nobody = CONTEST_SET_EMPTY;
     json_t *map = json_pack("{s:o, s:o, s:o, s:o, s:o}", "winners",
-                            leaders_of(writing, outcome == TALLY_PASSED ? all : 0), "sure",
-                            leaders_of(writing, outcome == TALLY_TIED ? all : 0), "leading",
+                            leaders_of(writing, outcome == TALLY_PASSED ? all : &nobody), "sure",
+                            leaders_of(writing, outcome == TALLY_TIED ? all : &nobody), "leading",
                             leaders_of(writing, all), "ties", ties_of(writing), "passes",
-                            set_of(writing, result->passes));
+                            set_of(writing, &result->passes));
     switch (writing->recount->contest.rule->method) {
     case TALLY_RANKED:
         add_ranked(writing, map);
@@ -206,8 +218,8 @@ static json_t *verdict_of(const struct writing *writing)
     for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
         ids[i] = slice_of_text(recount->options[i].id);
     }
-    contest_explain(&writing->counted->result, &recount->contest, &writing->counted->sums, ids,
-                    text);
+    contest_summarize(&writing->counted->result, &recount->contest, &writing->counted->sums, ids,
+                      text);
     return json_pack("{s:s, s:s, s:o, s:b, s:o, s:b, s:o, s:b, s:b, s:o, s:o, s:b}", "outcome",
                      tally_outcome_name(verdict->outcome), "text", text, "support",
                      two(verdict->support, verdict->support_of), "passes", verdict->support_passes,
@@ -271,7 +283,8 @@ static json_t *answered_policy(const struct recount *recount)
 
 json_t *recount_json(const struct recount *recount, const struct recount_result *counted)
 {
-    const struct writing writing = {.recount = recount, .counted = counted};
+    const struct writing writing = {
+        .recount = recount, .counted = counted, .all = contest_set_all(recount->contest.options)};
     const struct tally *tally = &counted->tally;
     uint64_t heads = bag_count(&recount->papers);
     json_t *question = json_pack("{s:s, s:s, s:n, s:o, s:s, s:o, s:s, s:o}", "question", "election",
@@ -286,10 +299,10 @@ json_t *recount_json(const struct recount *recount, const struct recount_result 
         number(0), "roll", "heads", number(heads), "weight", number(recount->weight), "veto_class",
         number(0), "experts", number(0), "carried", "supersedes");
     json_t *contest = json_pack(
-        "{s:o, s:o, s:o, s:s?, s:s, s:o}", "verdict", verdict_of(&writing), "options",
+        "{s:o, s:o, s:o, s:s?, s:s, s:o, s:o}", "verdict", verdict_of(&writing), "options",
         options_of(recount), "seats", number(recount->contest.seats), "none",
         recount->contest.rule->has_none ? recount->options[recount->contest.options].title : NULL,
-        "order", "fixed", "result", result_of(&writing));
+        "order", "fixed", "result", result_of(&writing), "tiebreaks", tiebreaks_of(&writing));
     bool failed = question == NULL || json_object_update(question, figures) != 0 ||
                   json_object_update(question, contest) != 0;
     json_decref(figures);

@@ -4,13 +4,15 @@
 #include "proposals/election/recount.h"
 #include "proposals/minutes/minutes_id.h"
 
-#define NO_PLACE UINT8_MAX
+#define NO_PLACE UINT16_MAX
 
 struct settling {
     struct recount *recount;
     const struct election *election;
-    uint8_t places[ELECTION_CANDIDATES_MAX]; /* the option of a candidate, or NO_PLACE */
-    struct election_marks marks;             /* of the current ballot */
+    uint16_t places[ELECTION_CANDIDATES_MAX]; /* the option of a candidate, or NO_PLACE */
+    /* The index of a candidate's latest mark, which may be that of an earlier ballot. */
+    uint16_t last_marks[ELECTION_CANDIDATES_MAX];
+    struct election_marks marks; /* of the current ballot */
 };
 
 /* --- The options --- */
@@ -77,8 +79,8 @@ static bool take_options(struct settling *settling, struct election *election)
             candidate->withdrawn = true;
         } else if (none != NULL && strcasecmp(candidate->name, none) == 0) {
             none_at = i;
-        } else if (count < LIMIT_OPTIONS) {
-            settling->places[i] = (uint8_t)count;
+        } else if (count < CONTEST_OPTIONS_MAX) {
+            settling->places[i] = (uint16_t)count;
             memcpy(recount->options[count].title, candidate->name, sizeof candidate->name);
             make_id(recount, count);
             count++;
@@ -86,7 +88,7 @@ static bool take_options(struct settling *settling, struct election *election)
             problems_add(&election->problems, 0,
                          "more than %u candidates: leave some out with --without NAME, such as "
                          "--without \"%s\"",
-                         LIMIT_OPTIONS, candidate->name);
+                         CONTEST_OPTIONS_MAX, candidate->name);
             return false;
         }
     }
@@ -95,7 +97,7 @@ static bool take_options(struct settling *settling, struct election *election)
         return false;
     }
     if (none != NULL) {
-        settling->places[none_at] = (uint8_t)count;
+        settling->places[none_at] = (uint16_t)count;
         memcpy(recount->options[count].title, election->candidates[none_at].name,
                sizeof recount->options[count].title);
         memcpy(recount->options[count].id, "none", sizeof "none");
@@ -106,59 +108,99 @@ static bool take_options(struct settling *settling, struct election *election)
 
 /* --- A ballot --- */
 
-/* Gives the rank to the candidates of the marks from `begin` to `end` who have no rank yet. Returns
- * their number. */
-static uint32_t rank_group(struct settling *settling, uint32_t begin, uint32_t end, uint8_t rank,
-                           uint8_t ranks[CONTEST_PLACES], bool *repeated)
+/* Returns the option of a mark of the current ballot, or NO_PLACE. */
+static uint32_t place_of(const struct settling *settling, uint32_t mark)
 {
-    uint32_t count = 0;
-    for (uint32_t i = begin; i < end; i++) {
-        uint32_t candidate = settling->marks.items[i].candidate;
-        uint8_t place = candidate == ELECTION_OVERVOTE ? NO_PLACE : settling->places[candidate];
-        if (place != NO_PLACE && ranks[place] != 0) {
-            *repeated = *repeated || ranks[place] != rank;
-        } else if (place != NO_PLACE) {
-            ranks[place] = rank;
-            count++;
-        }
-    }
-    return count;
+    uint32_t candidate = settling->marks.items[mark].candidate;
+    return candidate == ELECTION_OVERVOTE ? NO_PLACE : settling->places[candidate];
 }
 
-static void take_back(uint8_t ranks[CONTEST_PLACES], uint8_t rank)
+/* The marks of a ballot that have the same rank. */
+struct group {
+    uint32_t begin, end;
+    uint32_t fresh; /* number of their options that have no better rank */
+    bool repeats;   /* one of their options has a better rank */
+};
+
+/* Gives the rank to the options of the group that have none yet. */
+static void rank_group(const struct settling *settling, struct group *group, uint16_t rank,
+                       uint16_t ranks[CONTEST_PLACES])
 {
-    for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
-        ranks[i] = ranks[i] == rank ? 0 : ranks[i];
+    for (uint32_t i = group->begin; i < group->end; i++) {
+        uint32_t place = place_of(settling, i);
+        if (place != NO_PLACE && ranks[place] != 0) {
+            group->repeats = group->repeats || ranks[place] != rank;
+        } else if (place != NO_PLACE) {
+            ranks[place] = rank;
+            group->fresh++;
+        }
     }
+}
+
+static void take_back(const struct settling *settling, const struct group *group, uint16_t rank,
+                      uint16_t ranks[CONTEST_PLACES])
+{
+    for (uint32_t i = group->begin; i < group->end; i++) {
+        uint32_t place = place_of(settling, i);
+        if (place != NO_PLACE && ranks[place] == rank) {
+            ranks[place] = 0;
+        }
+    }
+}
+
+/* Returns whether a candidate of the group has a better rank on the current ballot. As in RCTab,
+ * this is also true of withdrawn candidates, and of ranks that were skipped as overvotes. */
+static bool marks_again(struct settling *settling, const struct group *group)
+{
+    bool again = false;
+    for (uint32_t i = group->begin; i < group->end; i++) {
+        uint32_t candidate = settling->marks.items[i].candidate;
+        if (candidate == ELECTION_OVERVOTE) {
+            continue;
+        }
+        uint32_t last = settling->last_marks[candidate];
+        again = again ||
+                (last < group->begin && settling->marks.items[last].candidate == candidate);
+        settling->last_marks[candidate] = (uint16_t)i;
+    }
+    return again;
 }
 
 /* Ranks the options of the current ballot. */
-static void settle(struct settling *settling, uint64_t weight, uint8_t ranks[CONTEST_PLACES])
+static void settle(struct settling *settling, uint64_t weight, uint16_t ranks[CONTEST_PLACES])
 {
     struct recount *recount = settling->recount;
-    uint8_t rank = 1;
+    const struct recount_rules *rules = &recount->rules;
     const struct election_marks *marks = &settling->marks;
+    uint16_t rank = 1;
     bool overvoted = false;
     bool repeated = false;
-    for (uint32_t begin = 0, end = 0; begin < marks->count; begin = end) {
-        uint32_t marked = marks->items[begin].rank;
-        while (end < marks->count && marks->items[end].rank == marked) {
-            end++;
-        }
-        uint32_t gap = marked - 1 - (begin == 0 ? 0u : marks->items[begin - 1].rank);
-        if (gap > recount->rules.gaps) {
+    bool ends = false;
+    for (uint32_t at = 0; at < marks->count && !ends;) {
+        uint32_t marked = marks->items[at].rank;
+        uint32_t gap = marked - 1 - (at == 0 ? 0u : marks->items[at - 1].rank);
+        if (gap > rules->gaps) {
             recount->gaps += weight;
             break;
         }
-        bool unnamed = marks->items[end - 1].candidate == ELECTION_OVERVOTE;
-        uint32_t count = rank_group(settling, begin, end, rank, ranks, &repeated);
-        overvoted = overvoted || count > 1 || unnamed;
-        if ((count > 1 && recount->rules.overvotes != RECOUNT_EQUAL) || unnamed) {
-            take_back(ranks, rank);
-            if (recount->rules.overvotes == RECOUNT_STOP) {
-                break;
-            }
-        } else if (count > 0) {
+        struct group group = {.begin = at};
+        while (at < marks->count && marks->items[at].rank == marked) {
+            at++;
+        }
+        group.end = at;
+        if (rules->stops_at_repeat && marks_again(settling, &group)) {
+            repeated = true;
+            break;
+        }
+        rank_group(settling, &group, rank, ranks);
+        bool unnamed = marks->items[at - 1].candidate == ELECTION_OVERVOTE;
+        bool is_void = unnamed || (group.fresh > 1 && rules->overvotes != RECOUNT_EQUAL);
+        overvoted = overvoted || group.fresh > 1 || unnamed;
+        repeated = repeated || group.repeats;
+        ends = is_void && rules->overvotes == RECOUNT_STOP;
+        if (is_void) {
+            take_back(settling, &group, rank, ranks);
+        } else if (group.fresh > 0) {
             rank++;
         }
     }
@@ -166,23 +208,22 @@ static void settle(struct settling *settling, uint64_t weight, uint8_t ranks[CON
     recount->repeated += repeated ? weight : 0;
 }
 
-/* Clears a ranking of a single option if unranked options are not compared, because then it says
- * nothing. */
-static void check_ranking(struct recount *recount, uint64_t weight, uint8_t ranks[CONTEST_PLACES])
+/* Returns the key of a paper with these ranks. If unranked options are not compared, a ranking of a
+ * single option says nothing, so its key is empty. */
+static struct slice make_key(const struct recount *recount, uint16_t ranks[CONTEST_PLACES])
 {
     const struct tally_rule *rule = &recount->rules.rule;
     uint32_t count = 0;
-    for (uint32_t i = 0; i < CONTEST_PLACES; i++) {
-        count += ranks[i] != 0;
-        if (rule->method == TALLY_APPROVAL && ranks[i] != 0) {
-            ranks[i] = 1;
+    size_t used = 0;
+    for (uint32_t i = 0; i <= recount->contest.options; i++) {
+        if (ranks[i] != 0) {
+            ranks[i] = rule->method == TALLY_APPROVAL ? 1 : ranks[i];
+            used = i + 1;
+            count++;
         }
     }
     bool compares = rule->method != TALLY_RANKED || rule->unranked == TALLY_UNRANKED_LAST;
-    if (count < (compares ? 1 : 2)) {
-        memset(ranks, 0, CONTEST_PLACES);
-        recount->blank += weight;
-    }
+    return slice_of(ranks, count < (compares ? 1 : 2) ? 0 : used * sizeof *ranks);
 }
 
 static void take_ballots(struct settling *settling)
@@ -191,11 +232,12 @@ static void take_ballots(struct settling *settling)
     const struct bag *ballots = &settling->election->ballots;
     for (size_t i = 0; i < bag_count(ballots); i++) {
         const struct bag_item *ballot = bag_at(ballots, i);
-        uint8_t ranks[CONTEST_PLACES] = {0};
+        uint16_t ranks[CONTEST_PLACES] = {0};
         election_ballot(settling->election, ballot, &settling->marks);
         settle(settling, ballot->weight, ranks);
-        check_ranking(recount, ballot->weight, ranks);
-        bag_add(&recount->papers, slice_of(ranks, sizeof ranks), ballot);
+        struct slice key = make_key(recount, ranks);
+        bag_add(&recount->papers, key, ballot);
+        recount->blank += key.size == 0 ? ballot->weight : 0;
         recount->weight += ballot->weight;
     }
 }
@@ -264,23 +306,14 @@ void recount_close(struct recount *recount)
 void recount_answer(const struct recount *recount, const struct bag_item *paper,
                     struct contest_answer *answer)
 {
-    struct slice ranks = bag_key(&recount->papers, paper);
+    ASSERT(paper->size <= sizeof answer->values);
     *answer = (struct contest_answer){0};
-    for (size_t i = 0; i < ranks.size; i++) {
-        answer->values[i] = ranks.data[i];
+    if (paper->size > 0) {
+        memcpy(answer->values, bag_key(&recount->papers, paper).data, paper->size);
     }
 }
 
 bool recount_abstains(const struct recount *recount, const struct bag_item *paper)
 {
-    if (recount->rules.rule.method == TALLY_APPROVAL) {
-        return false;
-    }
-    struct slice ranks = bag_key(&recount->papers, paper);
-    for (size_t i = 0; i < ranks.size; i++) {
-        if (ranks.data[i] != 0) {
-            return false;
-        }
-    }
-    return true;
+    return paper->size == 0 && recount->rules.rule.method != TALLY_APPROVAL;
 }
