@@ -67,12 +67,13 @@ static int take_method(struct cli *cli, struct recount_rules *rules)
 static int take_rules(struct cli *cli, struct recount_rules *rules)
 {
     static const char *const overvotes[] = {"equal", "skip", "stop", NULL};
+    static const char *const repeats[] = {"skip", "stop", NULL};
     uint64_t seats = 0;
     uint64_t gaps = RECOUNT_GAPS_ANY;
     int status = take_method(cli, rules);
     bool stv = rules->rule.method == TALLY_STV;
     if (status == 0) {
-        status = session_number(cli, "seats", 1, LIMIT_OPTIONS, 0, &seats);
+        status = session_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats);
     }
     if (status == 0) {
         status = session_number(cli, "gaps", 0, ELECTION_RANKS_MAX, RECOUNT_GAPS_ANY, &gaps);
@@ -92,6 +93,15 @@ static int take_rules(struct cli *cli, struct recount_rules *rules)
                               "the option out");
     }
     rules->seats = (uint32_t)seats;
+    int repeat = choose(cli, "repeats", repeats, 0);
+    if (repeat < 0) {
+        return conclave_code_exit_status(CONCLAVE_USAGE);
+    }
+    if (rules->rule.method == TALLY_APPROVAL && args_given(&cli->args, "repeats")) {
+        return cli_usage(
+            cli, "--repeats has no effect, because --method approval has no ranks: leave it out");
+    }
+    rules->stops_at_repeat = repeat == 1;
     rules->gaps = (uint32_t)gaps;
     rules->overvotes = (enum recount_overvotes)chosen;
     return 0;
@@ -123,7 +133,7 @@ static void add_source(struct election_import *import, const char *separator, co
 
 static void add_options(struct election_import *import)
 {
-    static const char *const names[] = {"overvotes", "gaps", "contest", "without"};
+    static const char *const names[] = {"overvotes", "gaps", "repeats", "contest", "without"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         for (size_t j = 0; j < args_count(&import->cli->args, names[i]); j++) {
             add_source(import, " --", names[i]);
@@ -295,6 +305,10 @@ const struct args_option election_import_options[] = {
      .argument = "N",
      .help = "End a ballot at more than N empty ranks in a row. Without this option empty ranks "
              "are skipped"},
+    {.name = "repeats",
+     .argument = "HOW",
+     .help = "How to read a candidate whom the ballot has ranked already: skip (go on with the "
+             "next rank; the default) or stop (the ballot ends there)"},
     {.name = "none",
      .argument = "NAME",
      .help = "With ranked: the candidate that stands for \"none of these\""},

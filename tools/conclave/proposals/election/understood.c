@@ -125,8 +125,12 @@ static json_t *remarks_of(const struct election *election, const struct recount 
     snprintf(text, sizeof text, "that ended at more than %u empty ranks (--gaps)", rules->gaps);
     remark_ballots(remarks, recount->gaps, text);
     remark_unneeded(remarks, args, "gaps", recount->gaps);
-    remark_ballots(remarks, recount->repeated,
-                   "with a candidate at several ranks, of which the best one counts");
+    remark_ballots(
+        remarks, recount->repeated,
+        rules->stops_at_repeat
+            ? "that ended at a repeated candidate (--repeats stop)"
+            : "with a candidate at several ranks, of which the best one counts (--repeats skip)");
+    remark_unneeded(remarks, args, "repeats", recount->repeated);
     remark_ballots(remarks, recount->blank,
                    approves ? "that approved nobody"
                    : rules->rule.unranked == TALLY_UNRANKED_SKIP
