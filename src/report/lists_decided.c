@@ -57,6 +57,11 @@ static json_t *make_decided(const struct facts *facts, const json_t *decision)
         "of", (json_int_t)convert_u64(json_object_get(tally, "roll"), "heads"), "replaces",
         json_is_array(replaces) ? json_incref(replaces) : json_array(), "imported",
         facts_is_imported(poll));
+    const char *tie = result_tie_note(tally);
+    if (tie[0] != '\0' && json_object_set_new(item, "tie", json_string(tie)) != 0) {
+        json_decref(item);
+        return NULL;
+    }
     return add_result(item, tally);
 }
 

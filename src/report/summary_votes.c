@@ -43,6 +43,9 @@ static void add_outcome(struct sentence *sentence, const json_t *decided)
     } else {
         sentence_add(sentence, " %s", outcome_text(convert_text(decided, "outcome")));
     }
+    if (convert_text(decided, "tie")[0] != '\0') {
+        sentence_add(sentence, " (%s)", convert_text(decided, "tie"));
+    }
 }
 
 /* Returns the first decision that was voted on in the period, or NULL. */

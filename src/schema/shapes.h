@@ -42,8 +42,10 @@
              "beside the other figures), supersedes: nil or \"poll/question\", replaces: " \
              "[proposals that are superseded if it passes], options?: [{id, title, proposal: id " \
              "or nil, proposal_revision: number}], seats?: number, none?: str or nil, order?: " \
-             "\"shuffled\" or \"fixed\", result?: count}` of a question; the last five if it has " \
-             "options") \
+             "\"shuffled\" or \"fixed\", result?: count, tiebreaks?: [{where: str, options: " \
+             "[id], seats?: number, by: str, to?: [id], out?: [id]}]}` of a question; the last " \
+             "six if it has options. `tiebreaks` are the `ties` of the count that a rule " \
+             "resolved and that may have decided a seat") \
     S(count, \
       "`{winners: [id] (in the order of election, if the question passed), sure: [id] (if it is " \
       "tied: the options that have a seat anyway), leading: [id] (by the count alone, whatever " \

@@ -301,7 +301,7 @@ static void stages_are_a_table(void **state)
            "    rule        rule version 1: single transferable vote (Scottish rule), ties\n"
            "                by the listed order\n"
            "    voted       6 of 6 members (weight 20 in all)\n"
-           "    quota       each of the 3 seats needs the quota of 6 of 20 votes\n"
+           "    quota       the quota for each of the 3 seats is 6 of 20 votes\n"
            "\n"
            "    stage            1         2     3     4\n"
            "                 first   surplus   out   out\n"
@@ -322,7 +322,8 @@ static void stages_are_a_table(void **state)
            "                ballot names another one that is still in, so no more options\n"
            "                are left than seats, and strawberry is elected\n"
            "    outcome     passed\n"
-           "    why         chocolate, orange and strawberry won\n");
+           "    why         chocolate, orange and strawberry won\n"
+           "                strawberry did not reach the quota, but no other option was left\n");
 }
 
 /* a has 9 of 16 votes and the quota is 6, so each paper moves on with the value 3/9: b gets 7 x
@@ -342,8 +343,8 @@ static void split_votes_have_decimals_and_tables_wrap(void **state)
            "                the listed order\n"
            "    voted       4 of 4 members (weight 16\n"
            "                in all)\n"
-           "    quota       each of the 2 seats needs\n"
-           "                the quota of 6 of 16 votes\n"
+           "    quota       the quota for each of the\n"
+           "                2 seats is 6 of 16 votes\n"
            "\n"
            "    stage            1         2\n"
            "                 first   surplus\n"
@@ -375,7 +376,10 @@ static void split_votes_have_decimals_and_tables_wrap(void **state)
            "                options are left than\n"
            "                seats, and b is elected\n"
            "    outcome     passed\n"
-           "    why         a and b won\n");
+           "    why         a and b won\n"
+           "                b did not reach the quota,\n"
+           "                but no other option was\n"
+           "                left\n");
 }
 
 /* v3 does not vote, and delegates to v0. */

@@ -35,8 +35,39 @@ static void the_listed_order_resolves_a_tie(void **state)
                   "'ties': [{'where': 'last seats', 'options': ['b', 'c'], 'seats': 1, "
                   "'by': 'listed', 'to': ['b']}]}}",
                   true,
-                  "['a and b won, with the most votes', "
+                  "['a and b won (tie broken by the listed order)', "
                   "'b and c were tied for 1 seat: b is listed first and wins']");
+}
+
+/* Each of a and b has one first preference, and the quota is 2. Earlier releases send no
+ * `tiebreaks`, so all resolved ties are named. */
+static void stv_names_ties_and_a_missed_quota(void **state)
+{
+    (void)state;
+    expect_result(
+        "{'method': 'stv', 'seats': 1, " OPTIONS "'verdict': {'outcome': 'passed'}, "
+        "'result': {'leading': ['a'], 'quota': 2, 'stages': [{}, {'votes': {'a': 100000}}], "
+        "'ties': [{'where': 'stage 2', 'options': ['a', 'b'], 'by': 'listed', 'out': ['b']}]}}",
+        true,
+        "['a won (tie broken by the listed order)', "
+        "'a did not reach the quota, but no other option was left', "
+        "'a and b were tied at stage 2: b is listed last, so it went out']");
+    expect_result(
+        "{'method': 'stv', 'seats': 1, " OPTIONS
+        "'verdict': {'outcome': 'passed'}, 'tiebreaks': [], "
+        "'result': {'leading': ['a'], 'quota': 2, 'stages': [{}, {'votes': {'a': 200000}}], "
+        "'ties': [{'where': 'stage 2', 'options': ['b', 'c'], 'by': 'listed', 'out': ['c']}]}}",
+        true, "['a won']");
+}
+
+/* Two of four ballots approve a. Half is enough, but not with as many against. */
+static void a_tie_does_not_pass(void **state)
+{
+    (void)state;
+    expect_result("{'method': 'approval', 'seats': 1, 'scored': [4, 4], " OPTIONS
+                  "'rule': {'pass': [1, 2, '>=']}, 'verdict': {'outcome': 'failed'}, "
+                  "'result': {'approvals': {'a': 2}, 'of': 4}}",
+                  true, "['no option has the 3 votes that are needed: a tie does not pass']");
 }
 
 /* There are 7 ballots, and 3 of them approve a. More than half is needed, which is 4. */
@@ -154,6 +185,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_listed_order_resolves_a_tie),
+        cmocka_unit_test(stv_names_ties_and_a_missed_quota),
+        cmocka_unit_test(a_tie_does_not_pass),
         cmocka_unit_test(nothing_passes),
         cmocka_unit_test(seats_stay_open),
         cmocka_unit_test(nobody_compared_the_first_ones),

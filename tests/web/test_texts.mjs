@@ -189,6 +189,18 @@ test('options are out only after somebody has voted', () => {
   assert.deepEqual([reasonsOf(tally('0')), reasonsOf(tally('1')).length], [[], 1]);
 });
 
+test('a summary names a broken tie and a missed quota', () => {
+  const tie = { where: 'stage 2', options: ['fox', 'owl'], by: 'listed', out: ['owl'] };
+  const tally = { method: 'stv', seats: '1', options: titled(['fox', 'owl']), verdict: { outcome: 'passed' }, tiebreaks: [tie],
+    result: { leading: ['fox'], ties: [tie], quota: '2', stages: [{ votes: { fox: '100000' } }] } };
+  assert.equal(reasonWords(tally), '“FOX” won. A tie was broken by the listed order.');
+  assert.equal(reasonWords({ ...tally, tiebreaks: [] }), '“FOX” won.');
+  assert.equal(reasonsOf(tally)[0], '“FOX” did not reach the quota, but no other option was left.');
+  const half = (comparison) => reasonWords({ method: 'approval', options: titled(['fox']), rule: { pass: ['1', '2', comparison] },
+    verdict: { outcome: 'failed' }, result: { approvals: { fox: '2' }, of: '4' } });
+  assert.deepEqual([half('>='), half('>')], ['No option has enough votes. A tie does not pass.', 'No option has enough votes.']);
+});
+
 test('the published results of elections are explained', () => {
   const tallyOf = (name, source) => {
     const { options, rule, expect } = vectorsIn(`vectors/${name}`).find((vector) => vector.name === source);

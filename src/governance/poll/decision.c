@@ -14,6 +14,7 @@
 #include "governance/poll/tally_record.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
+#include "governance/state/query.h"
 
 /* Version 2 adds the result of a question with options. */
 #define DECISION_VERSION 2u
@@ -72,6 +73,38 @@ enum conclave_code decision_load(struct kv_transaction *transaction, struct slic
     return code == CONCLAVE_OK ? decision_decode(value, decision) : code;
 }
 
+enum conclave_code decision_result(const struct decision *decision, const struct poll *poll,
+                                   struct contest_result *result)
+{
+    struct contest contest = poll_contest(poll, decision->question);
+    struct decoder decoder = decoder_of(decision->figures);
+    result->verdict = decision->verdict;
+    result->leader_count = decision->leader_count;
+    memcpy(result->leaders, decision->leaders, decision->leader_count);
+    contest_result_decode(&decoder, &contest, result);
+    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code decision_write_text(struct buffer *buffer, const struct decision *decision,
+                                       const struct poll *poll)
+{
+    if (decision->question >= poll->question_count) {
+        return CONCLAVE_CORRUPT;
+    }
+    if (poll->questions[decision->question].option_count == 0) {
+        pair_string(buffer, "text", decision->text);
+        return CONCLAVE_OK;
+    }
+    struct contest_result result = {0};
+    char text[CONTEST_TEXT_BYTES];
+    enum conclave_code code = decision_result(decision, poll, &result);
+    if (code == CONCLAVE_OK) {
+        poll_explain(poll, decision->question, &result, POLL_TEXT_SHOWN, text);
+        pair_text(buffer, "text", text);
+    }
+    return code;
+}
+
 /* --- Closing --- */
 
 /* Writes the calculation that led to the outcome. */
@@ -82,7 +115,7 @@ static void explain(const struct poll *poll, uint32_t i, const struct closing *c
     if (question->option_count == 0) {
         tally_explain(verdict, &question->policy.rule, text);
     } else {
-        poll_explain(poll, i, closing->result, text);
+        poll_explain(poll, i, closing->result, POLL_TEXT_STORED, text);
     }
 }
 

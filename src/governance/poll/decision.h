@@ -12,7 +12,7 @@ struct decision {
     uint64_t index;
     uint64_t time_ms;
     struct tally_verdict verdict;
-    struct slice text; /* the arithmetic that led to the outcome (tally_explain) */
+    struct slice text; /* the arithmetic as it was stored; answers use decision_write_text */
     /* For a question with options: the options with a seat by the count alone. They win if the
      * outcome is passed. `figures` has the rest of the result (contest_record.h). */
     uint8_t leader_count;
@@ -34,6 +34,15 @@ bool decision_id_split(struct slice id, struct slice *poll, struct slice *questi
 enum conclave_code decision_load(struct kv_transaction *transaction, struct slice poll,
                                  struct slice question, struct decision *decision) MUST_USE;
 enum conclave_code decision_decode(struct slice record, struct decision *decision) MUST_USE;
+
+/* Reads the stored result of a question with options. `result` must be all zeros. */
+enum conclave_code decision_result(const struct decision *decision, const struct poll *poll,
+                                   struct contest_result *result) MUST_USE;
+
+/* Writes the pair `text` of an answer: the arithmetic that led to the outcome. With options, it is
+ * made from the stored figures, because the stored text says nothing about resolved ties. */
+enum conclave_code decision_write_text(struct buffer *buffer, const struct decision *decision,
+                                       const struct poll *poll) MUST_USE;
 
 /* Closes the loaded poll, decides every question and sends the event. Writes a packed array of
  * [question id, outcome] to `decisions`. */

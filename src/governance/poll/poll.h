@@ -13,6 +13,8 @@
 #include "tally/carry.h"
 #include "tally/contest.h"
 
+_Static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests");
+
 #define POLL_SHA256_BYTES 32u
 #define POLL_NO_LABEL     0xffu /* the question has no veto class, or no expert domain */
 #define POLL_CHANGES_ALL  UINT32_MAX
@@ -199,9 +201,14 @@ uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question);
 void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_verdict *verdict,
                       struct contest_result *result);
 
-/* Writes the calculation behind the result of a question with options. */
+/* Writes the calculation behind the result of a question with options: as its decision stores it
+ * (contest_explain), or as answers show it (contest_summarize). */
+enum poll_text {
+    POLL_TEXT_STORED,
+    POLL_TEXT_SHOWN
+};
 void poll_explain(const struct poll *poll, uint32_t question, const struct contest_result *result,
-                  char text[CONTEST_TEXT_BYTES]);
+                  enum poll_text kind, char text[CONTEST_TEXT_BYTES]);
 
 /* Returns the contest of a question with options. It points into `poll`. */
 struct contest poll_contest(const struct poll *poll, uint32_t question);

@@ -57,7 +57,7 @@ void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_v
 }
 
 void poll_explain(const struct poll *poll, uint32_t question, const struct contest_result *result,
-                  char text[CONTEST_TEXT_BYTES])
+                  enum poll_text kind, char text[CONTEST_TEXT_BYTES])
 {
     const struct poll_question *asked = &poll->questions[question];
     struct contest contest = poll_contest(poll, question);
@@ -67,7 +67,11 @@ void poll_explain(const struct poll *poll, uint32_t question, const struct conte
     for (uint32_t i = 0; i < asked->option_count; i++) {
         ids[i] = poll_options(poll, asked)[i].id;
     }
-    contest_explain(result, &contest, &sums, ids, text);
+    if (kind == POLL_TEXT_STORED) {
+        contest_explain(result, &contest, &sums, ids, text);
+    } else {
+        contest_summarize(result, &contest, &sums, ids, text);
+    }
 }
 
 /* --- The record POLL --- */

@@ -254,6 +254,23 @@ static void write_result(const struct writing *writing)
     }
 }
 
+static void write_tiebreaks(const struct writing *writing, struct contest contest)
+{
+    const struct contest_result *result = writing->result;
+    const struct contest_tie *ties[CONTEST_TIES_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < result->tie_count; i++) {
+        if (contest_tie_matters(result, &contest, &result->ties[i])) {
+            ties[count++] = &result->ties[i];
+        }
+    }
+    codec_write_text(writing->buffer, "tiebreaks");
+    codec_write_array(writing->buffer, count);
+    for (uint32_t i = 0; i < count; i++) {
+        write_seat_tie(writing, ties[i]);
+    }
+}
+
 void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_t question,
                          const struct contest_result *result)
 {
@@ -278,6 +295,7 @@ void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_
     pair_string_or_nil(buffer, "none", asked->none);
     pair_text(buffer, "order", asked->fixed_order ? "fixed" : "shuffled");
     write_result(&writing);
+    write_tiebreaks(&writing, poll_contest(poll, question));
 }
 
 /* --- Delegations --- */

@@ -5,8 +5,9 @@
 #include "governance/poll/poll.h"
 #include "governance/state/query.h"
 
-/* Writes the pairs of a question with options: `options`, `seats`, `none`, `order` and `result`. */
-#define CONTEST_PAIRS 5u
+/* Writes the pairs of a question with options: `options`, `seats`, `none`, `order`, `result` and
+ * `tiebreaks`. */
+#define CONTEST_PAIRS 6u
 void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_t question,
                          const struct contest_result *result);
 

@@ -112,9 +112,12 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     memcpy(id + poll->id.size + 1, question->id.data, question->id.size);
     pair_string(buffer, "id", slice_of(id, size));
     pair_text(buffer, "outcome", tally_outcome_name(decision->verdict.outcome));
-    pair_string(buffer, "text", decision->text);
+    enum conclave_code code = decision_write_text(buffer, decision, poll);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     codec_write_text(buffer, "tally");
-    enum conclave_code code = query_write_tally(query, buffer, poll, decision->question);
+    code = query_write_tally(query, buffer, poll, decision->question);
     pair_u64(buffer, "index", decision->index);
     pair_u64(buffer, "time", decision->time_ms);
     pair_string(buffer, "reason", poll->reason);

@@ -1,5 +1,4 @@
 /* Writes the map "tally", and answers the query `tally`. */
-#include "governance/poll/contest_record.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
@@ -41,21 +40,8 @@ static enum conclave_code load_decision(const struct query *query, const struct 
 {
     enum conclave_code code =
         decision_load(query->transaction, poll->id, poll->questions[question].id, decision);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-/* Reads the stored result of a question with options. */
-static enum conclave_code read_result(const struct poll *poll, uint32_t question,
-                                      const struct decision *decision,
-                                      struct contest_result *result)
-{
-    struct contest contest = poll_contest(poll, question);
-    struct decoder decoder = decoder_of(decision->figures);
-    result->verdict = decision->verdict;
-    result->leader_count = decision->leader_count;
-    memcpy(result->leaders, decision->leaders, decision->leader_count);
-    contest_result_decode(&decoder, &contest, result);
-    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    bool is_wrong = code == CONCLAVE_OK && decision->question != question;
+    return code == CONCLAVE_NOT_FOUND || is_wrong ? CONCLAVE_CORRUPT : code;
 }
 
 /* Writes the verdict, and the result of a question with options. They are provisional while the
@@ -65,32 +51,31 @@ static enum conclave_code write_verdict_of(const struct query *query, struct buf
 {
     bool has_options = poll->questions[question].option_count > 0;
     struct contest_result result = {0};
-    struct tally_verdict verdict;
     struct decision decision;
     char text[CONTEST_TEXT_BYTES];
-    enum conclave_code code = CONCLAVE_OK;
-    if (poll->state == POLL_STATE_OPEN) {
-        poll_verdict_now(poll, question, &verdict, &result);
-        if (has_options) {
-            poll_explain(poll, question, &result, text);
-        } else {
-            tally_explain(&verdict, &poll->questions[question].policy.rule, text);
-        }
-        write_verdict(buffer, &verdict, slice_of_text(text));
+    bool is_open = poll->state == POLL_STATE_OPEN;
+    if (is_open) {
+        poll_verdict_now(poll, question, &decision.verdict, &result);
     } else {
-        code = load_decision(query, poll, question, &decision);
+        enum conclave_code code = load_decision(query, poll, question, &decision);
         if (code == CONCLAVE_OK && has_options) {
-            code = read_result(poll, question, &decision, &result);
+            code = decision_result(&decision, poll, &result);
         }
         if (code != CONCLAVE_OK) {
             return code;
         }
-        write_verdict(buffer, &decision.verdict, decision.text);
     }
+    if (has_options) {
+        poll_explain(poll, question, &result, POLL_TEXT_SHOWN, text);
+    } else if (is_open) {
+        tally_explain(&decision.verdict, &poll->questions[question].policy.rule, text);
+    }
+    write_verdict(buffer, &decision.verdict,
+                  has_options || is_open ? slice_of_text(text) : decision.text);
     if (has_options) {
         query_write_contest(buffer, poll, question, &result);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 static void write_figures(struct buffer *buffer, const struct poll *poll, uint32_t question)

@@ -61,9 +61,9 @@ static enum conclave_code write_decision(const struct query *query, struct buffe
     pair_string(item, "question", question->id);
     pair_string(item, "title", question->title);
     pair_text(item, "outcome", tally_outcome_name(decision.verdict.outcome));
-    pair_string(item, "text", decision.text);
+    code = decision_write_text(item, &decision, poll);
     pair_u64(item, "time", decision.time_ms);
-    return CONCLAVE_OK;
+    return code;
 }
 
 /* Writes an item for the subject `on`, or nothing if it stands for no decision. */

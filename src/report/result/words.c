@@ -40,6 +40,9 @@ static void add_failure(struct sentence *sentence, const json_t *tally)
     } else {
         sentence_add(sentence, "nobody ranked an option");
     }
+    if (result_tie_note(tally)[0] != '\0') {
+        sentence_add(sentence, ": %s", result_tie_note(tally));
+    }
 }
 
 /* Appends the leading options: "b (\"A longer rule\")". Leaves out a title that only repeats the
@@ -96,7 +99,8 @@ static void add_reason(struct sentence *sentence, const json_t *tally, size_t wi
     if (!is_score && !result_is(tally, "approval")) {
         return;
     }
-    if (json_array_size(json_object_get(tally, "options")) == winners) {
+    if (json_array_size(json_object_get(tally, "options")) == winners ||
+        result_tie_note(tally)[0] != '\0') {
         return;
     }
     if (passes > winners) {
@@ -105,6 +109,25 @@ static void add_reason(struct sentence *sentence, const json_t *tally, size_t wi
         sentence_add(sentence, ": no other option has ");
         add_needed(sentence, tally);
     }
+}
+
+/* Says which options were elected without the quota. */
+static void add_short(struct text_list *list, const json_t *tally)
+{
+    const json_t *leading = json_object_get(json_object_get(tally, "result"), "leading");
+    json_t *ids = json_array();
+    for (size_t i = 0; i < json_array_size(leading); i++) {
+        if (result_lacks_quota(tally, convert_item_text(leading, i))) {
+            (void)json_array_append(ids, json_array_get(leading, i));
+        }
+    }
+    if (json_array_size(ids) > 0) {
+        struct sentence sentence = {""};
+        text_add_ids(&sentence, ids);
+        sentence_add(&sentence, " did not reach the quota, but no other option was left");
+        text_list_add(list, &sentence);
+    }
+    json_decref(ids);
 }
 
 static void add_open_seats(struct sentence *sentence, const json_t *tally, size_t winners)
@@ -138,6 +161,9 @@ static void add_outcome(struct text_list *list, const json_t *tally, bool final)
             add_reason(&sentence, tally, json_array_size(leading));
             add_open_seats(&sentence, tally, json_array_size(leading));
         }
+        if (result_tie_note(tally)[0] != '\0') {
+            sentence_add(&sentence, " (%s)", result_tie_note(tally));
+        }
     }
     text_list_add(list, &sentence);
 }
@@ -150,6 +176,7 @@ json_t *words_result(const json_t *tally, bool final)
     if (result_is(tally, "ranked")) {
         words_add_ranked(&list, tally);
     }
+    add_short(&list, tally);
     words_add_ties(&list, tally, final);
     return list.texts;
 }
@@ -204,11 +231,10 @@ json_t *words_figures(const json_t *tally)
     } else if (result_is(tally, "stv")) {
         uint64_t seats = convert_u64(tally, "seats");
         if (seats == 1) {
-            sentence_add(&sentence, "the seat");
+            sentence_add(&sentence, "the quota for the seat is ");
         } else {
-            sentence_add(&sentence, "each of the %" PRIu64 " seats", seats);
+            sentence_add(&sentence, "the quota for each of the %" PRIu64 " seats is ", seats);
         }
-        sentence_add(&sentence, " needs the quota of ");
         sentence_add_number(&sentence, convert_u64(result, "quota"));
         sentence_add(&sentence, " of ");
         sentence_add_count(&sentence, convert_u64(result, "valid"), "vote", "votes");

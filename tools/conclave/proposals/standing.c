@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "json/convert.h"
+#include "report/result/result.h"
 #include "voting/count.h"
 
 #define WINNERS_SHOWN 3u
@@ -77,6 +78,11 @@ enum output_style standing_of_decision(const json_t *decision, char text[STANDIN
     by = by[0] == '\0' ? convert_text(decision, "superseded_by") : by;
     (void)snprintf(text, STANDING_TEXT_BYTES, "%s", outcome);
     add_winners(text, json_object_get(decision, "tally"));
+    const char *tie = result_tie_note(json_object_get(decision, "tally"));
+    if (tie[0] != '\0') {
+        size_t size = strlen(text);
+        (void)snprintf(text + size, STANDING_TEXT_BYTES - size, " (%s)", tie);
+    }
     if (by[0] != '\0') {
         size_t size = strlen(text);
         (void)snprintf(text + size, STANDING_TEXT_BYTES - size, ", superseded by %s", by);

@@ -36,6 +36,25 @@ function failureOf({ method, none }) {
 /** Returns the tie for seats that no rule resolves, if there is one. @param {Question} tally */
 export const openTieOf = ({ result }) => result.ties.find((/** @type {any} */ { by }) => by === 'nobody');
 
+/** Returns the words that follow the winners if a rule for ties may have decided a seat. Nodes of earlier releases send no `tiebreaks`.
+ * @param {Question} tally */
+function tiebreakWords({ tiebreaks, result, verdict }) {
+  const rules = (tiebreaks ?? result.ties).map((/** @type {any} */ { by }) => by);
+  if (verdict.outcome === 'no_quorum') return '';
+  if (rules.includes('listed')) return ' A tie was broken by the listed order.';
+  return rules.includes('earlier stage') ? ' A tie was broken by an earlier stage of the count.' : '';
+}
+
+/** Returns whether an option has the share to pass. In a question that failed, as many votes are then against it as for it. @param {Question} tally */
+function hasEvenVotes({ options, none, rule: { pass }, result: { approvals, of, pairs } }) {
+  if (!pass || !(approvals || none)) return false;
+  return options.some((/** @type {{id: string}} */ { id }) => {
+    const votes = BigInt(approvals ? approvals[id] : pairs[id][NONE]);
+    const lead = votes * BigInt(pass[1]) - (approvals ? BigInt(of) : votes + BigInt(pairs[NONE][id])) * BigInt(pass[0]);
+    return votes > 0n && (pass[2] === '>' ? lead > 0n : lead >= 0n);
+  });
+}
+
 /** Says in a sentence how a question with several options ended, or would end now. @param {Question} tally @param {boolean} open */
 export function endWords(tally, open) {
   const { method, verdict: { outcome }, result: { leading, sure }, seats } = tally;
@@ -46,9 +65,9 @@ export function endWords(tally, open) {
     return `${namesOf(tally, tie.options)} are tied for ${tie.seats === '1' ? 'one seat' : `${tie.seats} seats`}${open ? ' now' : ', so nothing is decided'}.${others}`;
   }
   if (method === 'stv' && open) return 'Only first choices are known so far: the votes move on when the poll closes.';
-  if (outcome === 'failed') return failureOf(tally);
+  if (outcome === 'failed') return `${failureOf(tally)}${hasEvenVotes(tally) ? ' A tie does not pass.' : ''}`;
   if (leading.length === 0) return open ? 'Too few members have voted so far.' : 'Too few members voted.';
   const left = outcome === 'passed' ? Number(seats) - leading.length : 0;
   const free = left > 0 ? ` ${left === 1 ? 'One seat stays' : `${left} seats stay`} open, because no other option passes.` : '';
-  return `${namesOf(tally, leading)} ${ENDS[outcome]?.[open ? 1 : 0] ?? outcome}.${free}`;
+  return `${namesOf(tally, leading)} ${ENDS[outcome]?.[open ? 1 : 0] ?? outcome}.${tiebreakWords(tally)}${free}`;
 }

@@ -105,6 +105,13 @@ function tieWords(tally, { where, options, seats, place, by, to, out }) {
     : `came first, because it ${isListed ? 'is listed first' : 'had more at an earlier stage'}.`}`;
 }
 
+/** Says which options were elected without the quota of an stv count. @param {Tally} tally @returns {string[]} */
+function shortWords(tally) {
+  const { leading, quota, stages } = tally.result;
+  const short = leading.filter((/** @type {string} */ id) => Number(stages.at(-1).votes[id]) < quota * UNITS);
+  return short.length > 0 ? [`${namesOf(tally, short)} did not reach the quota, but no other option was left.`] : [];
+}
+
 /** Explains in sentences why the winner won, which options could not win, and which ties there were. @param {Tally} tally @returns {string[]} */
 export function reasonsOf(tally) {
   const { method, result: { order, ties } } = tally;
@@ -112,6 +119,7 @@ export function reasonsOf(tally) {
   const isForSeats = (/** @type {any} */ tie) => tie.where === 'order'
     && ties.some((/** @type {any} */ other) => other.where === 'last seats' && other.options.join() === tie.options.join());
   return [...(method === 'ranked' ? [...(order.length > 0 ? firstWords(tally, order[0]) : []), ...outWords(tally)] : []),
+    ...(method === 'stv' ? shortWords(tally) : []),
     ...resolved.filter((/** @type {any} */ tie) => !isForSeats(tie)).map((/** @type {any} */ tie) => tieWords(tally, tie))];
 }
 
@@ -136,5 +144,5 @@ export function stageWords(tally, number) {
   const elected = now.elected.length === 0 ? '' : ` ${namesOf(tally, now.elected)} ${now.elected.length === 1 ? 'is' : 'are'} elected${isShort ? ', because no more options are left than seats' : ''}.`;
   if (kind === 'surplus') return `${name} has ${votesOf(before.votes[id] - quota * UNITS)} more than needed, which move on${moved}.${elected}`;
   if (kind === 'exclusion') return `${name} has the fewest votes, ${votesOf(before.votes[id])}, and goes out${moved && `; they move on${moved}`}.${elected}`;
-  return `First choices.${elected || ` Nobody has the ${quota} votes that are needed.`}`;
+  return `First choices.${elected || ` Nobody has the quota of ${quota}.`}`;
 }

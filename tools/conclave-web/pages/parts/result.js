@@ -73,7 +73,7 @@ function Stages({ tally }) {
   const isOver = (/** @type {string} */ id, /** @type {number} */ i) => outOf(stages.slice(0, i)).includes(id);
   const [spent, lost] = ['spent', 'lost'].map((name) => stages.map((/** @type {any} */ stage) => Number(stage[name])));
   const rest = /** @type {[string, number[]][]} */ ([['Nobody', spent], ['Rounded off', lost]]);
-  return html`<p>An option needs ${quota} of ${valid} votes for a seat.</p>
+  return html`<p>The quota is ${quota} of ${valid} votes: an option that reaches it has a seat.</p>
     <div class="scroll" tabindex="0" role="region" aria-label="Stages of the count"><table class="matrix"><caption>Votes after each stage</caption>
       <thead><tr><td></td>${stages.map((/** @type {any} */ stage, /** @type {number} */ i) => html`<th scope="col" class="number">${i + 1}. ${headOf(stage)}</th>`)}</tr></thead>
       <tbody>${byResult(tally).map((id) => html`<tr><th scope="row">${titleOf(tally, id)}<${Mark} tally=${tally} id=${id} open=${false} /></th>
