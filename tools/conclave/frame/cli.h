@@ -17,6 +17,7 @@
 #include "frame/output.h"
 
 struct cli;
+struct map_file;
 
 struct command {
     const char *verb;     /* such as "open"; NULL if the group is a single command */
@@ -79,6 +80,8 @@ struct cli {
     int identify_status;
     char author[LIMIT_ID_BYTES + 1];
     json_t *problems; /* errors in a file, included in the next JSON error; NULL: none */
+    /* The file from which the command is made, so that errors get its lines. NULL: none. */
+    const struct map_file *source;
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };
 

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/bounded_file.h"
 #include "base/whole_file.h"
 #include "people/key.h"
 
@@ -57,17 +58,23 @@ enum conclave_code kept_file_read(const char *path, struct buffer *bytes)
     if (file == NULL) {
         return code_of_errno(errno);
     }
-    for (;;) {
-        uint8_t piece[16384];
-        size_t got = fread(piece, 1, sizeof piece, file);
-        if (got == 0) {
-            break;
-        }
-        buffer_append(bytes, piece, got);
-    }
-    enum conclave_code code = ferror(file) ? CONCLAVE_IO : bytes->status;
+    enum conclave_code code = bounded_file_read(file, bytes->limit, bytes);
+    int why = errno;
     (void)fclose(file);
+    errno = why;
     return code;
+}
+
+const char *kept_file_why(enum conclave_code code, const struct buffer *bytes,
+                          char text[KEPT_FILE_WHY_BYTES])
+{
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    if (code != CONCLAVE_TOO_LARGE) {
+        return code == CONCLAVE_NO_MEMORY ? conclave_code_text(code) : strerror(errno);
+    }
+    (void)snprintf(text, KEPT_FILE_WHY_BYTES, "it is larger than the limit of %s",
+                   bounded_file_size_text(bytes->limit, size));
+    return text;
 }
 
 bool kept_name_ends(const char *name, const char *end)

@@ -25,6 +25,11 @@ enum conclave_code kept_file_write(const char *path, struct slice bytes) MUST_US
  * failure. */
 enum conclave_code kept_file_read(const char *path, struct buffer *bytes) MUST_USE;
 
+/* Returns why kept_file_read has just failed with `code`, with the limit if that is the cause. */
+#define KEPT_FILE_WHY_BYTES 80u
+const char *kept_file_why(enum conclave_code code, const struct buffer *bytes,
+                          char text[KEPT_FILE_WHY_BYTES]);
+
 /* Returns whether a name ends with `end` and has more characters before it. */
 bool kept_name_ends(const char *name, const char *end);
 

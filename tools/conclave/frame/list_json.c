@@ -66,7 +66,8 @@ static void take_value(struct tree *tree, struct slice text)
 void list_read_json(struct list *list, struct buffer *contents, struct problems *problems)
 {
     struct saved_text_problem problem;
-    json_t *whole = saved_text_json(contents, &problem);
+    const struct bounds_limits limits = {SIZE_MAX, SIZE_MAX, SIZE_MAX};
+    json_t *whole = saved_text_json_within(contents, &limits, &problem);
     if (whole == NULL) {
         problems_add(problems, (unsigned)problem.line, "%s", problem.text);
         return;

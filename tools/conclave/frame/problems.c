@@ -14,6 +14,10 @@
 void problems_add(struct problems *problems, unsigned line, const char *format, ...)
 {
     ASSERT(problems != NULL && problems->file != NULL && format != NULL);
+    if (json_array_size(problems->items) == PROBLEMS_KEPT) {
+        problems->dropped++;
+        return;
+    }
     char text[PROBLEM_BYTES];
     va_list arguments;
     va_start(arguments, format);
@@ -31,13 +35,14 @@ void problems_add(struct problems *problems, unsigned line, const char *format, 
 
 size_t problems_count(const struct problems *problems)
 {
-    return json_array_size(problems->items);
+    return json_array_size(problems->items) + problems->dropped;
 }
 
 void problems_close(struct problems *problems)
 {
     json_decref(problems->items);
     problems->items = NULL;
+    problems->dropped = 0;
 }
 
 static uint64_t line_of(const json_t *item)
@@ -67,7 +72,7 @@ static int compare_places(const void *left, const void *right)
 /* Returns the problems sorted by file and line, as a new reference, or NULL if memory runs out. */
 static json_t *in_order(const struct problems *problems)
 {
-    size_t count = problems_count(problems);
+    size_t count = json_array_size(problems->items);
     struct place *places = memory_allocate_zeroed(count, sizeof *places);
     if (places == NULL) {
         return NULL;
@@ -107,8 +112,9 @@ int problems_tell(struct cli *cli, const struct problems *problems, const char *
         }
     }
     cli->problems = sorted;
-    int status = cli_error(cli, CONCLAVE_USAGE, "", "%zu %s to correct: %s", count,
-                           count == 1 ? "problem" : "problems", nothing_done);
+    int status = cli_error(cli, CONCLAVE_USAGE, "", "%zu %s to correct%s: %s", count,
+                           count == 1 ? "problem" : "problems",
+                           problems->dropped > 0 ? ", not all of them shown" : "", nothing_done);
     cli->problems = NULL;
     json_decref(sorted);
     return status;

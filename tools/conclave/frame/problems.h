@@ -5,9 +5,12 @@
 
 #include "frame/cli.h"
 
+#define PROBLEMS_KEPT 10000u /* further problems are only counted */
+
 struct problems {
     const char *file; /* the current file; borrowed; may change between problems */
     json_t *items;    /* [{file, line, text}]; NULL: none */
+    size_t dropped;
 };
 
 /* Adds a problem in problems->file. `line` is 0 for the whole file. */

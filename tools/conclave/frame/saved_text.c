@@ -32,15 +32,13 @@ static int line_of(const struct buffer *contents, size_t position)
     return line;
 }
 
-/* Returns iconv's name for the byte order of UTF-16 text, or NULL for other text. Without a
- * byte-order mark, the first character decides, which is ASCII in JSON, CSV and YAML. */
-static const char *utf16_form(const struct buffer *contents)
+const char *saved_text_utf16_form(struct slice start)
 {
-    if (contents->size < 2) {
+    if (start.size < 2) {
         return NULL;
     }
-    uint8_t first = contents->data[0];
-    uint8_t second = contents->data[1];
+    uint8_t first = start.data[0];
+    uint8_t second = start.data[1];
     if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
         return "UTF-16LE";
     }
@@ -96,7 +94,7 @@ static bool check_utf8(const struct buffer *contents, struct saved_text_problem 
     struct slice rest = buffer_slice(contents);
     while (rest.size > 0) {
         uint32_t code_point;
-        size_t size = codec_utf8_decode(rest, &code_point);
+        size_t size = rest.data[0] < 0x80 ? 1 : codec_utf8_decode(rest, &code_point);
         if (size == 0) {
             set_problem(problem, line_of(contents, contents->size - rest.size), 0,
                         "byte 0x%02x is not valid UTF-8: save the file as UTF-8 (it may use an "
@@ -126,7 +124,7 @@ bool saved_text_decode(struct buffer *contents, struct saved_text_problem *probl
 {
     ASSERT(contents != NULL && problem != NULL);
     *problem = (struct saved_text_problem){0};
-    const char *form = utf16_form(contents);
+    const char *form = saved_text_utf16_form(buffer_slice(contents));
     if (form != NULL && !convert_utf16(contents, form, problem)) {
         return false;
     }
@@ -183,13 +181,21 @@ static void explain(const struct buffer *contents, const json_error_t *error,
     set_problem(problem, error->line, error->column, "not valid JSON: %s", error->text);
 }
 
-json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem)
+json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limits *limits,
+                               struct saved_text_problem *problem)
 {
     if (!saved_text_decode(contents, problem)) {
         return NULL;
     }
     if (last_visible(contents, contents->size) == contents->size) {
         set_problem(problem, 0, 0, "the file is empty");
+        return NULL;
+    }
+    struct bounds bounds;
+    bounds_init(&bounds, limits);
+    if (!bounds_take_json(&bounds, buffer_slice(contents))) {
+        char text[BOUNDS_PROBLEM_BYTES];
+        set_problem(problem, (int)bounds.line, 0, "%s", bounds_problem(&bounds, text));
         return NULL;
     }
     json_error_t error;
@@ -199,4 +205,12 @@ json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *prob
         explain(contents, &error, problem);
     }
     return value;
+}
+
+const struct bounds_limits saved_text_limits = {
+    .value_bytes = SIZE_MAX, .items = SIZE_MAX, .values = SAVED_TEXT_VALUES};
+
+json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem)
+{
+    return saved_text_json_within(contents, &saved_text_limits, problem);
 }

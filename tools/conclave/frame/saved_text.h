@@ -9,8 +9,10 @@
 #include <jansson.h>
 
 #include "base/buffer.h"
+#include "json/bounds.h"
 
 #define SAVED_TEXT_PROBLEM_BYTES 256u
+#define SAVED_TEXT_VALUES        100000u
 
 struct saved_text_problem {
     int line, column; /* counted from 1; 0: the whole file */
@@ -20,13 +22,22 @@ struct saved_text_problem {
 /* Replaces the line ends CR LF and CR with LF. */
 void saved_text_use_line_feeds(struct buffer *contents);
 
+/* Returns iconv's name for the byte order of UTF-16 text, or NULL for other text. Without a
+ * byte-order mark, the first character decides, which is ASCII in JSON, CSV and YAML. */
+const char *saved_text_utf16_form(struct slice start);
+
 /* Converts `contents` to UTF-8 without a byte-order mark. If all line ends are CR, replaces them
  * with LF. Returns false with `problem` set if the text is in another encoding. */
 bool saved_text_decode(struct buffer *contents, struct saved_text_problem *problem) MUST_USE;
 
 /* Decodes `contents` as saved_text_decode does, and parses it as JSON. Returns a new reference, or
  * NULL with `problem` set. Refuses an object with a duplicate key, because the intended value is
- * unknown. */
+ * unknown. Refuses text past the limits before it builds any value. */
+json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limits *limits,
+                               struct saved_text_problem *problem) MUST_USE;
+
+/* Does the same with the limits for small files, such as a ballot: SAVED_TEXT_VALUES values. */
+extern const struct bounds_limits saved_text_limits;
 json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem) MUST_USE;
 
 #endif

@@ -464,7 +464,8 @@ int session_done(struct cli *cli, json_t *reply, const char *format, ...)
     return 0;
 }
 
-int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
+int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
+                       session_file_check *check, void *context)
 {
     ASSERT(cli != NULL && path != NULL && contents != NULL);
     bool standard = strcmp(path, "-") == 0;
@@ -473,30 +474,32 @@ int session_read_file(struct cli *cli, const char *path, size_t limit, struct bu
         return cli_error(cli, errno == ENOENT ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, "",
                          "%s cannot be read: %s", path, strerror(errno));
     }
-    int status = 0;
-    for (;;) {
-        uint8_t piece[16384];
-        size_t got = fread(piece, 1, sizeof piece, file);
-        if (got == 0) {
-            break;
-        }
-        if (contents->size + got > limit) {
-            status =
-                cli_error(cli, CONCLAVE_TOO_LARGE, "", "%s has more than %zu bytes", path, limit);
-            break;
-        }
-        buffer_append(contents, piece, got);
-    }
-    if (status == 0 && ferror(file)) {
-        status = cli_error(cli, CONCLAVE_IO, "", "%s cannot be read: %s", path, strerror(errno));
-    }
-    if (status == 0 && contents->status != CONCLAVE_OK) {
-        status = cli_error(cli, contents->status, NULL, "%s", conclave_code_text(contents->status));
-    }
+    struct bounded_file input;
+    bounded_file_begin(&input, file, limit, contents);
+    bool passed = check == NULL || check(&input, context);
+    enum conclave_code code = passed ? bounded_file_finish(&input) : input.status;
+    const char *why = strerror(errno);
+    bounded_file_close(&input);
     if (!standard) {
         (void)fclose(file);
     }
-    return status;
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    switch (code) {
+    case CONCLAVE_OK:
+        return 0;
+    case CONCLAVE_TOO_LARGE:
+        return cli_error(cli, code, "", "%s has more than %zu bytes: the limit is %s", path, limit,
+                         bounded_file_size_text(limit, size));
+    case CONCLAVE_IO:
+        return cli_error(cli, code, "", "%s cannot be read: %s", path, why);
+    default:
+        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+    }
+}
+
+int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
+{
+    return session_check_file(cli, path, limit, contents, NULL, NULL);
 }
 
 static int say_problem(struct cli *cli, const char *name, const struct saved_text_problem *problem)

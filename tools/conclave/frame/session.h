@@ -6,6 +6,7 @@
 #define CONCLAVE_SESSION_H
 
 #include "auth/key_file.h"
+#include "base/bounded_file.h"
 #include "frame/body.h"
 #include "frame/cli.h"
 #include "frame/passphrase.h"
@@ -85,6 +86,12 @@ int session_decode_text(struct cli *cli, const char *name, struct buffer *conten
  * status. */
 int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
     MUST_USE;
+
+/* Does the same, but first lets `check` read pieces of the file, with little memory. If `check`
+ * returns false, stops and leaves `contents` incomplete. The caller then reports why. */
+typedef bool session_file_check(struct bounded_file *input, void *context);
+int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
+                       session_file_check *check, void *context) MUST_USE;
 
 /* Reads the number in an option and checks its limits. Uses `otherwise` if the option was not
  * given. Returns 0 or the exit status. */
