@@ -188,11 +188,33 @@ static bool take_contest(const struct cdf *cdf, const json_t *contest, struct el
     return true;
 }
 
+/* Returns the snapshot with the marks of the voter, or NULL. That is the current one, except in the
+ * records that RCTab writes after a count. They have a snapshot ID-round-N for each round, in which
+ * only the mark that counts in this round is allocable, and the marks are in the snapshot ID. */
+static const json_t *snapshot_of(struct cdf *cdf, const json_t *record)
+{
+    const json_t *snapshots = json_object_get(record, "CVRSnapshot");
+    const char *current = convert_text(record, "CurrentSnapshotId");
+    size_t i;
+    const json_t *snapshot;
+    json_array_foreach(snapshots, i, snapshot)
+    {
+        const char *id = convert_text(snapshot, "@id");
+        size_t size = strlen(id);
+        if (strcmp(convert_text(snapshot, "Type"), "original") == 0 &&
+            strncmp(current, id, size) == 0 && strncmp(current + size, "-round-", 7) == 0) {
+            election_remark(cdf->election, "the records also have the rounds of an earlier count: "
+                                           "the original marks of the voters are read");
+            return snapshot;
+        }
+    }
+    return find_by_id(snapshots, current);
+}
+
 bool cdf_take_record(struct cdf *cdf, const json_t *record, struct slice source,
                      char problem[CDF_PROBLEM_BYTES])
 {
-    const json_t *snapshot = find_by_id(json_object_get(record, "CVRSnapshot"),
-                                        convert_text(record, "CurrentSnapshotId"));
+    const json_t *snapshot = snapshot_of(cdf, record);
     const char *contest_id = convert_text(cdf->contest, "@id");
     struct election_marks marks;
     size_t i;

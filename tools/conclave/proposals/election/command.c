@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "frame/session.h"
+#include "proposals/election/formats.h"
 #include "proposals/election/understood.h"
 #include "voting/count.h"
 
@@ -109,6 +110,10 @@ static int take_rules(struct cli *cli, struct recount_rules *rules)
 
 static int take_names(struct cli *cli, struct election *election)
 {
+    if (choose(cli, "format", election_forms, 0) < 0) {
+        return conclave_code_exit_status(CONCLAVE_USAGE);
+    }
+    election->form = args_text(&cli->args, "format");
     election->contest = args_text(&cli->args, "contest");
     for (size_t i = 0; i < args_count(&cli->args, "without"); i++) {
         if (election->without_count == ELECTION_WITHOUT_MAX) {
@@ -133,7 +138,8 @@ static void add_source(struct election_import *import, const char *separator, co
 
 static void add_options(struct election_import *import)
 {
-    static const char *const names[] = {"overvotes", "gaps", "repeats", "contest", "without"};
+    static const char *const names[] = {"overvotes", "gaps",    "repeats",
+                                        "contest",   "without", "format"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         for (size_t j = 0; j < args_count(&import->cli->args, names[i]); j++) {
             add_source(import, " --", names[i]);
@@ -262,6 +268,7 @@ int election_import_run(struct cli *cli)
     import->cli = cli;
     election_init(election);
     status = take_rules(cli, &rules);
+    election->method = rules.rule.method;
     if (status == 0) {
         status = take_names(cli, election);
     }
@@ -286,6 +293,11 @@ const struct args_option election_import_options[] = {
     {.name = "check",
      .help = "Count the ballots on this machine and show the result, without importing anything. "
              "Needs no key and no cluster"},
+    {.name = "format",
+     .argument = "FORMAT",
+     .help = "The format of the files: blt, preflib, debian, abif, nist-json, nist-xml or csv. "
+             "Without this option their contents say it. For a BLT file with two readings: "
+             "blt-openstv or blt-droop"},
     {.name = "method",
      .argument = "METHOD",
      .help = "stv (single transferable vote; the default), ranked (Schulze) or approval"},

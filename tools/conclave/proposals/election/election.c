@@ -136,6 +136,22 @@ void election_ballot(const struct election *election, const struct bag_item *bal
     }
 }
 
+void election_remark(struct election *election, const char *text)
+{
+    size_t i;
+    const json_t *remark;
+    json_array_foreach(election->remarks, i, remark)
+    {
+        if (strcmp(json_string_value(remark), text) == 0) {
+            return;
+        }
+    }
+    if (election->remarks == NULL) {
+        election->remarks = json_array();
+    }
+    (void)json_array_append_new(election->remarks, json_string(text));
+}
+
 bool election_is_hopeless(const struct election *election)
 {
     return problems_count(&election->problems) >= ELECTION_PROBLEMS_MAX || election->ballots.failed;

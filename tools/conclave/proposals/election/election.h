@@ -3,6 +3,10 @@
  * election.c      collects candidates and ballots, for the readers
  * read_file.c     decodes a file and finds its format
  * read_blt.c      BLT, the format of most programs that count single transferable votes
+ * read_preflib.c  the orders and categories of PrefLib
+ * read_debian.c   the tally sheets of Debian's votes
+ * read_abif.c     ABIF
+ * scan.c          the parts that these four readers share
  * read_csv.c      CSV: columns for ranks or for candidates (csv_columns.c)
  * read_json.c     cast vote records in the common data format of NIST (cdf.c)
  * read_xml.c      the same in XML
@@ -18,6 +22,7 @@
 
 #include "frame/problems.h"
 #include "proposals/election/bag.h"
+#include "tally/tally.h"
 
 #define ELECTION_CANDIDATES_MAX 1000u /* in a file, with those who are left out of the count */
 #define ELECTION_RANKS_MAX      1000u
@@ -59,6 +64,7 @@ struct election {
     const char *without[ELECTION_WITHOUT_MAX];
     bool without_found[ELECTION_WITHOUT_MAX];
     uint32_t without_count;
+    enum tally_method method;  /* how the ballots will be counted; 0: not known */
     bool has_contests;         /* the reader has looked for `contest` */
     struct csv_options *table; /* what the user says about a table, or NULL */
     /* For the report (understood.h); NULL: none. Columns of tables, and sentences of any reader. */
@@ -94,6 +100,9 @@ void election_add_ballots(struct election *election, struct election_marks *mark
 /* Gets the marks of an item of election->ballots. */
 void election_ballot(const struct election *election, const struct bag_item *ballot,
                      struct election_marks *marks);
+
+/* Adds a sentence to the report of what was understood, unless it is there already. */
+void election_remark(struct election *election, const char *text);
 
 /* Returns whether a reader should stop, because the file has enough problems to report. */
 bool election_is_hopeless(const struct election *election);

@@ -6,361 +6,388 @@
  *     3 1 3 4 0      three ballots: first candidate 1, then 3, then 4
  *     2 4 1=3 0      equal ranks
  *     0              the end of the ballots
- *     "Adam"         the names of the candidates
+ *     "Adam"         the names of the candidates (read_blt_names.c)
  *     ...
  *     "Title"
  *
  * Later programs (OpenSTV, OpaVote, Droop, OpenTally) add comments, `-` for an empty rank, ids of
- * ballots in brackets, options in square brackets, and leave out the 0 at the end of a line.
+ * ballots in brackets, options in square brackets, and leave out the 0 at the end of a line. Two of
+ * these additions have two readings:
+ *
+ *                    OpenSTV (BltBallotLoader.py)       Droop (profile.py)
+ *     (id) 1 2 0     a weight, always 1, then ranks     only ranks
+ *     a line end     ends the ballot                    is a space
+ *
+ * So the ballots are first surveyed, to see whether only one reading fits all of them.
  */
-#include <string.h>
+#include "proposals/election/blt.h"
+#include "proposals/election/formats.h"
 
-#include "proposals/election/election.h"
+#define NO_CANDIDATE UINT32_MAX
 
 struct blt {
-    struct election *election;
-    struct slice text;
-    size_t at;
-    uint32_t line;
-    bool line_ends; /* the end of a line also ends a ballot */
+    struct blt_place place;
+    bool line_ends;      /* the end of a line also ends a ballot */
+    bool ids_weighted;   /* a weight follows the id of a ballot */
+    uint32_t nick_count; /* Droop's short names of the candidates */
+    struct slice nicks[ELECTION_CANDIDATES_MAX];
 };
 
-/* A word: text without white space. */
-struct word {
-    struct slice text; /* empty: the file has ended */
-    uint32_t line;
-    size_t begin;
+/* The evidence for each reading of the ballots. A line is the first one of its kind, or 0. */
+struct survey {
+    uint32_t with_zero, without_zero; /* lines of ballots */
+    uint32_t with_id;
+    bool all_begin_with_one; /* after the id */
+    uint32_t not_ranks;      /* a line whose first number after the id is no first preference */
 };
 
-static bool is_white(uint8_t byte)
-{
-    return byte == ' ' || byte == '\t' || byte == '\r' || byte == '\n';
-}
+static const struct slice nothing = {0};
 
-static bool starts_with(const struct blt *blt, const char *text)
-{
-    size_t size = strlen(text);
-    return blt->text.size - blt->at >= size && memcmp(blt->text.data + blt->at, text, size) == 0;
-}
+/* --- Words --- */
 
-static void step(struct blt *blt)
+static bool next_line(struct blt_place *place)
 {
-    blt->line += blt->text.data[blt->at] == '\n';
-    blt->at++;
-}
-
-static void skip_until(struct blt *blt, const char *end)
-{
-    while (blt->at < blt->text.size && !starts_with(blt, end)) {
-        step(blt);
+    bool more = scan_line(&place->scan);
+    place->rest = place->scan.line;
+    while (place->is_padded && place->rest.size > 0 &&
+           place->rest.data[place->rest.size - 1] == ',') {
+        place->rest.size--;
     }
+    return more;
 }
 
-/* Skips white space and comments. */
-static void skip_space(struct blt *blt)
+/* Skips spaces and comments. Returns false at the end of the line, unless `any_line` is set. */
+static bool skip(struct blt_place *place, bool any_line)
 {
-    while (blt->at < blt->text.size) {
-        if (is_white(blt->text.data[blt->at])) {
-            step(blt);
-        } else if (starts_with(blt, "#") || starts_with(blt, "//")) {
-            skip_until(blt, "\n");
-        } else if (starts_with(blt, "/*")) {
-            skip_until(blt, "*/");
-            blt->at += blt->at < blt->text.size ? 2 : 0;
+    struct slice *rest = &place->rest;
+    for (;;) {
+        uint8_t next = scan_peek(rest);
+        if (next == '/' && scan_take(rest, "/*")) {
+            while (!scan_take(rest, "*/")) {
+                (void)scan_take(rest, "*");
+                (void)scan_until(rest, "*");
+                if (rest->size == 0 && !next_line(place)) {
+                    return false;
+                }
+            }
+        } else if (rest->size > 0 && next != '#' && !(next == '/' && scan_take(rest, "//"))) {
+            return true;
         } else {
-            return;
+            *rest = nothing;
+            if (!any_line || !next_line(place)) {
+                return false;
+            }
         }
     }
 }
 
-static struct word next_word(struct blt *blt)
+bool blt_skip(struct blt_place *place)
 {
-    skip_space(blt);
-    struct word word = {.line = blt->line, .begin = blt->at};
-    while (blt->at < blt->text.size && !is_white(blt->text.data[blt->at]) &&
-           !starts_with(blt, "#")) {
-        blt->at++;
-    }
-    word.text = slice_of(blt->text.data + word.begin, blt->at - word.begin);
-    return word;
+    return skip(place, true);
 }
 
-static void go_back(struct blt *blt, const struct word *word)
+bool blt_is_form(const struct election *election, const char *form)
 {
-    blt->at = word->begin;
-    blt->line = word->line;
+    return election->form != NULL && strcmp(election->form, form) == 0;
 }
 
-/* Reads digits. Returns UINT32_MAX for other text, and for a number above the limit. */
-static uint32_t number_of(struct slice text, uint32_t most)
+/* Returns the next word, which is empty at the end of the file, or else of the line. */
+static struct slice next_word(struct blt_place *place, bool any_line)
 {
-    uint64_t number = 0;
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9' || number > most) {
-            return UINT32_MAX;
-        }
-        number = number * 10 + (text.data[i] - '0');
-    }
-    return text.size == 0 || number > most ? UINT32_MAX : (uint32_t)number;
+    return skip(place, any_line) ? scan_until(&place->rest, " \t#") : nothing;
 }
 
-static void complain(struct blt *blt, const struct word *word, const char *what)
+static bool refuse(const struct blt *blt, struct slice word, const char *what)
 {
-    int size = word->text.size > 40 ? 40 : (int)word->text.size;
-    if (size == 0) {
-        problems_add(&blt->election->problems, blt->line, "the file ends here: %s", what);
-    } else {
-        problems_add(&blt->election->problems, word->line, "\"%.*s\": %s", size,
-                     (const char *)word->text.data, what);
+    return scan_refuse(&blt->place.scan, word, "%s%s", word.size == 0 ? "the file ends here: " : "",
+                       what);
+}
+
+static struct blt_place first_place(struct election *election, struct slice text)
+{
+    struct blt_place place = {.scan = scan_open(election, text)};
+    struct scan first = place.scan;
+    place.is_padded = scan_line_of_data(&first) && first.line.data[first.line.size - 1] == ',';
+    return place;
+}
+
+bool election_is_blt(struct slice start)
+{
+    struct blt_place place = first_place(NULL, start);
+    uint32_t number;
+    if (!scan_is_number(next_word(&place, true), 0, UINT32_MAX, &number) ||
+        !scan_is_number(next_word(&place, true), 0, UINT32_MAX, &number)) {
+        return false;
     }
+    /* More numbers after tabs are the first row of a table. */
+    return place.rest.size == 0 || place.rest.data[0] != '\t' || !skip(&place, false);
 }
 
 /* --- Before the ballots --- */
 
 static bool read_sizes(struct blt *blt)
 {
-    struct election *election = blt->election;
-    struct word word = next_word(blt);
-    uint32_t count = number_of(word.text, ELECTION_CANDIDATES_MAX);
-    if (count == 0 || count == UINT32_MAX) {
-        complain(blt, &word, "write the number of candidates here, at most 1,000");
-        return false;
+    uint32_t count;
+    struct slice word = next_word(&blt->place, true);
+    if (!scan_is_number(word, 1, ELECTION_CANDIDATES_MAX, &count)) {
+        return refuse(blt, word,
+                      "write the number of candidates here, at most 1,000" ELECTION_OTHER_FORMAT);
     }
-    word = next_word(blt);
-    uint32_t seats = number_of(word.text, ELECTION_CANDIDATES_MAX);
-    if (seats == 0 || seats == UINT32_MAX) {
-        complain(blt, &word, "write the number of seats here");
-        return false;
+    word = next_word(&blt->place, true);
+    if (!scan_is_number(word, 1, ELECTION_CANDIDATES_MAX, &blt->place.scan.election->seats)) {
+        return refuse(blt, word, "write the number of seats here" ELECTION_OTHER_FORMAT);
     }
-    if (election->candidate_count > 0 && election->candidate_count != count) {
-        complain(blt, &word, "the files before this one have another number of candidates");
-        return false;
+    return scan_candidates(&blt->place.scan, count);
+}
+
+/* Returns the candidate with this number or short name, counted from 0, or NO_CANDIDATE. */
+static uint32_t candidate_of(const struct blt *blt, struct slice word)
+{
+    uint32_t number;
+    if (scan_is_number(word, 1, blt->place.scan.election->candidate_count, &number)) {
+        return number - 1;
     }
-    election->seats = seats;
-    while (election->candidate_count < count) {
-        (void)election_add_candidate(election, slice_of("", 0));
+    for (uint32_t i = 0; i < blt->nick_count; i++) {
+        if (slice_equal(blt->nicks[i], word)) {
+            return i;
+        }
     }
+    return NO_CANDIDATE;
+}
+
+static bool withdraw(struct blt *blt, struct slice word)
+{
+    uint32_t candidate = candidate_of(blt, word);
+    if (candidate == NO_CANDIDATE) {
+        return scan_refuse(&blt->place.scan, word, "there is no such candidate to withdraw");
+    }
+    blt->place.scan.election->candidates[candidate].withdrawn = true;
     return true;
 }
 
-static bool withdraw(struct blt *blt, const struct word *word, struct slice number)
+static bool add_nick(struct blt *blt, struct slice word)
 {
-    uint32_t candidate = number_of(number, blt->election->candidate_count);
-    if (candidate == 0 || candidate == UINT32_MAX) {
-        complain(blt, word, "there is no such candidate to withdraw");
-        return false;
+    if (blt->nick_count == blt->place.scan.election->candidate_count ||
+        scan_has_only(word, "0123456789") || candidate_of(blt, word) != NO_CANDIDATE) {
+        return refuse(blt, word, "give each candidate one short name of its own, and no number");
     }
-    blt->election->candidates[candidate - 1].withdrawn = true;
+    blt->nicks[blt->nick_count++] = word;
     return true;
 }
 
-/* Reads an option of Droop, such as [withdrawn 2 3]. Only this one changes the count here. */
-static bool read_option(struct blt *blt, const struct word *first)
+/* Reads an option of Droop after its bracket. Only `withdrawn` and `nick` matter here. */
+static bool read_option(struct blt *blt)
 {
-    bool withdrawn = slice_is_text(first->text, "[withdrawn");
-    if (slice_is_text(first->text, "[nick")) {
-        complain(blt, first, "number the candidates: short names for them are not read");
-        return false;
-    }
-    struct word word = *first;
-    while (word.text.size > 0 && word.text.data[word.text.size - 1] != ']') {
-        word = next_word(blt);
-        struct slice number = word.text;
-        number.size -= number.size > 0 && number.data[number.size - 1] == ']' ? 1 : 0;
-        if (withdrawn && number.size > 0 && !withdraw(blt, &word, number)) {
+    struct blt_place *place = &blt->place;
+    struct slice name = scan_until(&place->rest, " \t]");
+    while (blt_skip(place)) {
+        if (scan_take(&place->rest, "]")) {
+            return true;
+        }
+        struct slice word = scan_until(&place->rest, " \t]");
+        if ((slice_is_text(name, "withdrawn") && !withdraw(blt, word)) ||
+            (slice_is_text(name, "nick") && !add_nick(blt, word))) {
             return false;
         }
     }
-    return true;
+    return refuse(blt, nothing, "end the option with ]");
 }
 
 static bool read_options(struct blt *blt)
 {
-    for (;;) {
-        struct word word = next_word(blt);
-        bool good = true;
-        if (word.text.size > 1 && word.text.data[0] == '-') {
-            good = withdraw(blt, &word, slice_of(word.text.data + 1, word.text.size - 1));
-        } else if (word.text.size > 0 && word.text.data[0] == '[') {
-            good = read_option(blt, &word);
+    bool good = true;
+    while (good && blt_skip(&blt->place)) {
+        if (scan_take(&blt->place.rest, "-")) {
+            good = withdraw(blt, scan_until(&blt->place.rest, " \t#"));
+        } else if (scan_take(&blt->place.rest, "[")) {
+            good = read_option(blt);
         } else {
-            go_back(blt, &word);
+            break;
+        }
+    }
+    return good;
+}
+
+/* --- The reading of the ballots --- */
+
+/* Skips the id of a ballot. Returns false if there is none. */
+static bool skip_id(struct blt_place *place)
+{
+    if (!blt_skip(place) || !scan_take(&place->rest, "(")) {
+        return false;
+    }
+    (void)scan_until(&place->rest, ")");
+    (void)scan_take(&place->rest, ")"); /* without it, the ballot lacks its 0 */
+    return true;
+}
+
+static bool has_rank(struct slice ranks, struct slice candidate)
+{
+    do {
+        if (slice_equal(scan_until(&ranks, "="), candidate)) {
             return true;
         }
-        if (!good) {
-            return false;
+    } while (scan_take(&ranks, "="));
+    return false;
+}
+
+static void note_line(uint32_t *first, const struct blt_place *place)
+{
+    *first = *first == 0 ? place->scan.number : *first;
+}
+
+static struct survey survey_ballots(const struct blt *blt, bool line_ends)
+{
+    struct survey survey = {.all_begin_with_one = true};
+    struct blt_place place = blt->place;
+    for (;;) {
+        bool has_id = skip_id(&place);
+        struct slice first = next_word(&place, !has_id || !line_ends);
+        uint32_t count;
+        if (!has_id && !scan_is_number(first, 1, UINT32_MAX, &count)) {
+            return survey;
+        }
+        bool is_rank = candidate_of(blt, first) != NO_CANDIDATE ||
+                       !scan_is_number(first, 1, UINT32_MAX, &count);
+        struct slice word = first;
+        while (word.size > 0 && !slice_is_text(word, "0")) {
+            word = next_word(&place, !line_ends);
+            is_rank = is_rank && !(has_id && first.data[0] != '-' && has_rank(word, first));
+        }
+        note_line(word.size > 0 ? &survey.with_zero : &survey.without_zero, &place);
+        if (has_id) {
+            note_line(&survey.with_id, &place);
+            survey.all_begin_with_one = survey.all_begin_with_one && slice_is_text(first, "1");
+        }
+        if (has_id && !is_rank) {
+            note_line(&survey.not_ranks, &place);
         }
     }
 }
 
-/* --- The ballots --- */
-
-/* Returns whether the first ballot has no 0 at its end. Then line ends separate the ballots. */
-static bool lacks_zeros(struct blt blt)
+/* Sets line_ends and ids_weighted. Returns false after adding a problem. */
+static bool choose_reading(struct blt *blt)
 {
-    struct word word = next_word(&blt);
-    struct word last = word;
-    uint32_t line = word.line;
-    while (word.text.size > 0 && word.line == line) {
-        last = word;
-        word = next_word(&blt);
+    struct election *election = blt->place.scan.election;
+    bool openstv = blt_is_form(election, ELECTION_FORM_OPENSTV);
+    bool droop = blt_is_form(election, ELECTION_FORM_DROOP);
+    struct survey survey = survey_ballots(blt, !droop);
+    blt->line_ends = !droop;
+    blt->ids_weighted = openstv || (!droop && survey.all_begin_with_one);
+    if (survey.with_id > 0) {
+        election->format = blt->ids_weighted ? "BLT, with an id and a weight before each ballot"
+                                             : "BLT, with an id and no weight before each ballot";
     }
-    return !slice_is_text(last.text, "0");
-}
-
-/* Reads one rank of a ballot: a candidate, such as "3", or several equal ones, such as "1=4". */
-static bool read_rank(struct blt *blt, const struct word *word, uint32_t rank,
-                      struct election_marks *marks)
-{
-    struct slice rest = word->text;
-    while (rest.size > 0) {
-        const uint8_t *equals = memchr(rest.data, '=', rest.size);
-        size_t size = equals == NULL ? rest.size : (size_t)(equals - rest.data);
-        uint32_t number = number_of(slice_of(rest.data, size), blt->election->candidate_count);
-        if (number == 0 || number == UINT32_MAX) {
-            complain(blt, word, "not the number of a candidate");
-            return false;
-        }
-        if (rank > ELECTION_RANKS_MAX || !election_mark(marks, rank, number - 1)) {
-            complain(blt, word, "the ballot ranks too many");
-            return false;
-        }
-        size += equals == NULL ? 0 : 1;
-        rest = slice_of(rest.data + size, rest.size - size);
+    if (openstv || droop) {
+        return true;
+    }
+    if (survey.with_zero > 0 && survey.without_zero > 0) {
+        problems_add(&election->problems, survey.without_zero,
+                     "this ballot has no 0 at its end, as line %u has: add the 0, or write "
+                     "--format " ELECTION_FORM_OPENSTV " if each line is a ballot, or "
+                     "--format " ELECTION_FORM_DROOP " if a ballot goes on in the next line",
+                     survey.with_zero);
+        return false;
+    }
+    /* OpenSTV accepts no other weight than 1, and Droop no candidate twice on a ballot. */
+    if (survey.with_id > 0 && survey.all_begin_with_one == (survey.not_ranks == 0)) {
+        problems_add(&election->problems, survey.not_ranks > 0 ? survey.not_ranks : survey.with_id,
+                     "the number after the id of a ballot has two readings: write "
+                     "--format " ELECTION_FORM_OPENSTV " if it is a weight (OpenSTV, OpaVote), or "
+                     "--format " ELECTION_FORM_DROOP " if it is the first preference (Droop)");
+        return false;
     }
     return true;
 }
 
-static void skip_line(struct blt *blt)
+/* --- The ballots --- */
+
+/* Reads one rank of a ballot: a candidate, such as "3", or several equal ones, such as "1=4". */
+static bool read_rank(struct blt *blt, struct slice word, uint32_t rank,
+                      struct election_marks *marks)
 {
-    skip_until(blt, "\n");
+    struct slice rest = word;
+    do {
+        uint32_t candidate = candidate_of(blt, scan_until(&rest, "="));
+        if (candidate == NO_CANDIDATE) {
+            return refuse(blt, word, "not the number of a candidate");
+        }
+        if (!scan_mark(&blt->place.scan, marks, rank, candidate)) {
+            return false;
+        }
+    } while (scan_take(&rest, "="));
+    return true;
 }
 
-/* Reads the ranks of a ballot. Returns false if it has an error, which was reported. */
-static bool read_ranks(struct blt *blt, uint32_t line, struct election_marks *marks)
+/* Reads the ranks of a ballot, and extends `source` to its last word. */
+static bool read_ranks(struct blt *blt, struct election_marks *marks, struct slice *source)
 {
     marks->count = 0;
     for (uint32_t rank = 1;; rank++) {
-        struct word word = next_word(blt);
-        if (blt->line_ends && (word.line != line || word.text.size == 0)) {
-            go_back(blt, &word);
+        struct slice word = next_word(&blt->place, !blt->line_ends);
+        if (word.size == 0) {
+            return blt->line_ends ||
+                   refuse(blt, word, "end the last ballot and the list of ballots with 0");
+        }
+        source->size = (size_t)(word.data + word.size - source->data);
+        if (slice_is_text(word, "0")) {
             return true;
         }
-        if (slice_is_text(word.text, "0")) {
-            return true;
-        }
-        if (word.text.size == 0) {
-            complain(blt, &word, "end the last ballot and the list of ballots with 0");
-            return false;
-        }
-        if (!slice_is_text(word.text, "-") && !read_rank(blt, &word, rank, marks)) {
+        if (!slice_is_text(word, "-") && !read_rank(blt, word, rank, marks)) {
             return false;
         }
     }
 }
 
-/* Reads how many ballots are equal, or the id of a single ballot in brackets. Returns UINT32_MAX
- * after an error. */
-static uint32_t read_count(struct blt *blt, struct word *word)
+/* Reads how many ballots are equal, which is 0 at the end of the list. */
+static bool read_count(struct blt *blt, uint32_t *count)
 {
-    if (word->text.size > 0 && word->text.data[0] == '(') {
-        go_back(blt, word);
-        skip_until(blt, ")");
-        blt->at += blt->at < blt->text.size ? 1 : 0;
-        return 1;
+    bool has_id = skip_id(&blt->place);
+    if (has_id && !blt->ids_weighted) {
+        *count = 1;
+        return true;
     }
-    uint32_t count = number_of(word->text, ELECTION_WEIGHT_MAX);
-    if (count == UINT32_MAX) {
-        complain(blt, word, "write here how many voters ranked so, or 0 after the last ballot");
+    struct slice word = next_word(&blt->place, !has_id);
+    if (has_id) {
+        return scan_is_number(word, 1, ELECTION_WEIGHT_MAX, count) ||
+               refuse(blt, blt->place.scan.line, "write the weight of the ballot after its id");
     }
-    return count;
+    return scan_is_number(word, 0, ELECTION_WEIGHT_MAX, count) ||
+           refuse(blt, word, "write here how many voters ranked so, or 0 after the last ballot");
 }
 
 /* Returns false if the list of ballots does not end. */
 static bool read_ballots(struct blt *blt)
 {
+    struct election *election = blt->place.scan.election;
     struct election_marks marks;
-    blt->line_ends = lacks_zeros(*blt);
-    while (!election_is_hopeless(blt->election)) {
-        struct word word = next_word(blt);
-        uint32_t count = read_count(blt, &word);
-        if (count == 0) {
+    while (!election_is_hopeless(election)) {
+        if (!blt_skip(&blt->place)) {
+            return refuse(blt, nothing, "write 0 after the last ballot, and then the names");
+        }
+        struct slice source = blt->place.rest;
+        uint32_t count;
+        bool good = read_count(blt, &count);
+        if (good && count == 0) {
             return true;
         }
-        if (word.text.size == 0) {
+        if (good && read_ranks(blt, &marks, &source)) {
+            election_add_ballots(election, &marks, count, source);
+        } else if (blt->place.scan.line.size == 0) {
             return false;
+        } else {
+            blt->place.rest = nothing;
         }
-        if (count == UINT32_MAX || !read_ranks(blt, word.line, &marks)) {
-            skip_line(blt);
-            continue;
-        }
-        struct slice source = slice_of(blt->text.data + word.begin, blt->at - word.begin);
-        election_add_ballots(blt->election, &marks, count, source);
     }
     return false;
-}
-
-/* --- The names --- */
-
-/* Reads a name: a text in quotes, or else the rest of the line. A quote inside the text is doubled,
- * or has no white space after it. */
-static void read_name(struct blt *blt, char name[LIMIT_TITLE_BYTES + 1])
-{
-    skip_space(blt);
-    const uint8_t *data = blt->text.data;
-    size_t size = blt->text.size;
-    struct buffer text;
-    buffer_init(&text, size + 1);
-    if (blt->at < size && data[blt->at] == '"') {
-        for (blt->at++; blt->at < size; step(blt)) {
-            bool quote = data[blt->at] == '"';
-            bool doubled = quote && blt->at + 1 < size && data[blt->at + 1] == '"';
-            if (quote && !doubled && (blt->at + 1 == size || is_white(data[blt->at + 1]))) {
-                blt->at++;
-                break;
-            }
-            blt->at += doubled ? 1 : 0;
-            buffer_append(&text, &data[blt->at], 1);
-        }
-    } else {
-        size_t begin = blt->at;
-        skip_until(blt, "\n");
-        buffer_append(&text, data + begin, blt->at - begin);
-    }
-    election_copy_text(name, LIMIT_TITLE_BYTES + 1, buffer_slice(&text));
-    buffer_close(&text);
-}
-
-static void read_names(struct blt *blt)
-{
-    struct election *election = blt->election;
-    for (uint32_t i = 0; i < election->candidate_count; i++) {
-        char name[LIMIT_TITLE_BYTES + 1];
-        char *known = election->candidates[i].name;
-        read_name(blt, name);
-        if (known[0] != '\0' && strcmp(known, name) != 0) {
-            problems_add(&election->problems, blt->line,
-                         "candidate %u is %s here, and %s in the files before this one", i + 1,
-                         name, known);
-            return;
-        }
-        memcpy(known, name, sizeof name);
-        if (name[0] == '\0') {
-            problems_add(&election->problems, blt->line,
-                         "the name of candidate %u is missing: write the names after the ballots",
-                         i + 1);
-            return;
-        }
-    }
-    read_name(blt, election->title);
 }
 
 void election_read_blt(struct election *election, struct slice text)
 {
     ASSERT(election != NULL);
     election->format = "BLT";
-    struct blt blt = {.election = election, .text = text, .line = 1};
-    if (read_sizes(&blt) && read_options(&blt) && read_ballots(&blt)) {
-        read_names(&blt);
+    struct blt blt = {.place = first_place(election, text)};
+    if (read_sizes(&blt) && read_options(&blt) && choose_reading(&blt) && read_ballots(&blt)) {
+        blt_read_names(blt.place, text);
     }
 }

@@ -326,6 +326,8 @@ static const struct command import_commands[] = {
          "of the file. You can repeat the command without recording anything twice.\n\n"
          "A FILE is one of these. Several files are parts of one election:\n\n"
          "BLT, which most programs for single transferable votes write.\n\n"
+         "PrefLib's orders and categories (.soc, .soi, .toc, .toi, .cat), ABIF, or a tally sheet "
+         "of Debian.\n\n"
          "CSV with a column for each rank (Choice 1, Choice 2, ...) and names in them, or with a "
          "column for each candidate and ranks in them. A column Count has the number of equal "
          "ballots. Exports of RCTab, ES&S and Clear Ballot are such files.\n\n"
