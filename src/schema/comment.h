@@ -35,7 +35,8 @@
       .example = "{'comment': 1}", .done = "acknowledged comment {comment}") \
     C(comment_add, COMMENT_ADD, "comment.add", STATE_VERSION_4, CONTRIBUTORS, \
       .summary = "Comment on a proposal, poll, decision or meeting", \
-      .details = "The default kind is `comment`. `@id` in the text mentions a member.", \
+      .details = "The default kind is `comment`. `@id` in the text mentions a member, from " \
+                 "version 5 on in any letter case.", \
       .result = "{comment: its number}", \
       .example = "{'on': 'proposal/P-001', 'kind': 'question', 'body': 'Who pays, @bob?'}") \
     C(comment_edit, COMMENT_EDIT, "comment.edit", STATE_VERSION_4, CONTRIBUTORS, \
@@ -63,7 +64,8 @@
 
 #define COMMENT_GET(F) \
     F(comment, NUMBER, REQUIRED, 0, 0, "The comment") \
-    F(hidden, FLAG, OPTIONAL, 0, 0, "Also answer hidden texts")
+    F(hidden, FLAG, OPTIONAL, 0, 0, "Also answer hidden texts") \
+    F(warnings, FLAG, OPTIONAL, 0, 0, "Also answer which mentions reach nobody")
 
 #define COMMENT_LIST(F) \
     F(on, TEXT, REQUIRED, 0, 0, "The subject, such as proposal/P-001") \
@@ -89,7 +91,8 @@
       .result = "{comments: visible ones, hidden, questions: open ones, concerns: open ones}", \
       .example = "{'on': 'proposal/P-001'}") \
     Q(comment_get, COMMENT_GET, "comment.get", .path = "comments/{comment}", \
-      .result = "comment with `versions: [{version, time, index, body}]`", \
+      .result = "comment with `versions: [{version, time, index, body}], warnings?: [str]`", \
+      .details = "Each of the `warnings` is a sentence about an `@` name that reaches nobody.", \
       .example = "{'comment': 1}") \
     Q(comment_list, COMMENT_LIST, "comment.list", .path = "comments", \
       .result = "{items: [comment], more}", \

@@ -96,7 +96,8 @@
 #define MEMBER_LIST(F) \
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
-    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission")
+    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission") \
+    F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case")
 
 #define MEMBER_QUERIES(Q) \
     Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", \
@@ -107,7 +108,9 @@
       .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
       .result = "{items: [member], more: bool}", \
-      .details = "Ordered by id. With `applicants`, only applicants, in the order of admission.", \
+      .details = "Ordered by id. With `applicants`, only applicants, in the order of admission. " \
+                 "With `spelled`, at most 8 members whose ids equal it if letter case is " \
+                 "ignored; the other params have no effect then. Older nodes ignore `spelled`.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \

@@ -1,4 +1,5 @@
 /* Chooses ids, texts, words and bytes. See fitting.h. */
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdarg.h>
 
@@ -200,7 +201,9 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
     } else if (field->type == SCHEMA_PROSE) {
         const struct person *person =
             people_pick(&draft->history->people, ROLES_ALL, &draft->random);
-        append(text, "Because @%s says *so*.\n", person->id);
+        bool capital = sim_random_below(&draft->random, 2) == 0;
+        append(text, "Because @%c%s says *so*.\n",
+               capital ? toupper((unsigned char)person->id[0]) : person->id[0], person->id + 1);
     } else {
         append(text, "Text %" PRIu64, sim_random_below(&draft->random, 100));
     }

@@ -74,7 +74,7 @@ static const char *write_comment(struct sim *sim, struct buffer *body)
     codec_write_text(body, "on");
     codec_write_text(body, on);
     codec_write_text(body, "body");
-    codec_write_text(body, "Who pays, @member-1?");
+    codec_write_text(body, "Who pays, @member-1 or @Member-2?");
     if (kind < 4) {
         codec_write_text(body, "kind");
         codec_write_text(body, kinds[kind]);

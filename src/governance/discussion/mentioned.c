@@ -1,44 +1,74 @@
 /* See mentioned.h. */
 #include "governance/discussion/mentioned.h"
 
+#include "base/state_version.h"
 #include "governance/discussion/mentions.h"
-#include "governance/member/member.h"
 
-/* Adds the member with this id, if there is one. Ignores the author, and duplicates. */
-static enum conclave_code add_mention(struct model_context *context, struct slice id,
-                                      uint32_t author, struct mentioned *mentioned, bool *found)
+/* Finds the member with exactly this id. */
+static enum conclave_code find_exact(struct kv_transaction *transaction, struct slice id,
+                                     struct member_spellings *found)
 {
-    uint32_t member;
     bool key_ended;
-    enum conclave_code code = member_find(context->transaction, id, &member, &key_ended);
-    *found = code == CONCLAVE_OK;
-    if (code != CONCLAVE_OK || member == author) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    enum conclave_code code = member_find(transaction, id, &found->members[0], &key_ended);
+    found->count = code == CONCLAVE_OK;
+    found->more = false;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code mentioned_look_up(struct kv_transaction *transaction, struct slice name,
+                                     bool any_case, struct member_spellings *found)
+{
+    struct slice trimmed = mentions_trim(name);
+    bool has_punctuation = trimmed.size < name.size;
+    enum conclave_code code = find_exact(transaction, name, found);
+    if (code == CONCLAVE_OK && found->count == 0 && has_punctuation) {
+        code = find_exact(transaction, trimmed, found);
     }
-    for (size_t i = 0; i < mentioned->size; i += 4) {
-        if (load_be32(mentioned->members + i) == member) {
-            return CONCLAVE_OK;
+    if (code == CONCLAVE_OK && found->count == 0 && any_case) {
+        code = member_spellings_find(transaction, name, found);
+    }
+    if (code == CONCLAVE_OK && found->count == 0 && any_case && has_punctuation) {
+        code = member_spellings_find(transaction, trimmed, found);
+    }
+    return code;
+}
+
+bool mentioned_has(struct slice mentions, uint32_t member)
+{
+    for (size_t i = 0; i < mentions.size; i += 4) {
+        if (load_be32(mentions.data + i) == member) {
+            return true;
         }
     }
-    ASSERT(mentioned->size < sizeof mentioned->members);
-    store_be32(mentioned->members + mentioned->size, member);
-    mentioned->size += 4;
-    return CONCLAVE_OK;
+    return false;
+}
+
+/* Adds the member who was found, if there is exactly one. Ignores the author, and duplicates. */
+static void add_mention(const struct member_spellings *found, uint32_t author,
+                        struct mentioned *mentioned)
+{
+    if (member_spellings_unique(found) && found->members[0] != author &&
+        !mentioned_has(mentioned_slice(mentioned), found->members[0])) {
+        ASSERT(mentioned->size < sizeof mentioned->members);
+        store_be32(mentioned->members + mentioned->size, found->members[0]);
+        mentioned->size += 4;
+    }
 }
 
 enum conclave_code mentioned_find(struct model_context *context, struct slice text,
                                   struct slice voter, uint32_t author, struct mentioned *mentioned)
 {
     struct slice names[LIMIT_MENTIONS];
+    struct member_spellings found;
     size_t count = mentions_find(text, names);
-    bool found;
+    bool any_case = context->head.state_version >= STATE_VERSION_5;
     mentioned->size = 0;
-    enum conclave_code code = add_mention(context, voter, author, mentioned, &found);
+    enum conclave_code code = find_exact(context->transaction, voter, &found);
+    add_mention(&found, author, mentioned);
     for (size_t i = 0; i < count && code == CONCLAVE_OK; i++) {
-        code = add_mention(context, names[i], author, mentioned, &found);
-        struct slice trimmed = mentions_trim(names[i]);
-        if (code == CONCLAVE_OK && !found && trimmed.size < names[i].size) {
-            code = add_mention(context, trimmed, author, mentioned, &found);
+        code = mentioned_look_up(context->transaction, names[i], any_case, &found);
+        if (code == CONCLAVE_OK) {
+            add_mention(&found, author, mentioned);
         }
     }
     return code;

@@ -2,6 +2,7 @@
 #ifndef GOVERNANCE_MENTIONED_H
 #define GOVERNANCE_MENTIONED_H
 
+#include "governance/member/member_spelling.h"
 #include "governance/state/context.h"
 
 /* The members, in the form of comment->mentions. */
@@ -14,6 +15,15 @@ static inline struct slice mentioned_slice(const struct mentioned *mentioned)
 {
     return slice_of(mentioned->members, mentioned->size);
 }
+
+/* Returns whether `mentions`, in the form of comment->mentions, has the member. */
+bool mentioned_has(struct slice mentions, uint32_t member);
+
+/* Finds the members whom a name after an @ can mean. The exact id is tried first, with and then
+ * without the punctuation at the end of the name. With `any_case`, both are then tried in any
+ * letter case. */
+enum conclave_code mentioned_look_up(struct kv_transaction *transaction, struct slice name,
+                                     bool any_case, struct member_spellings *found) MUST_USE;
 
 /* Finds the members whom the text of a comment mentions, except the author of the comment. `voter`,
  * whose reasons the comment answers (empty: none), counts as mentioned. */

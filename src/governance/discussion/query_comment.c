@@ -1,5 +1,6 @@
 /* comment.get, comment.list and comment.count. Texts and reasons are read from the log. */
 #include "governance/discussion/comment.h"
+#include "governance/discussion/unreached.h"
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "schema/comment.h"
@@ -28,6 +29,22 @@ static enum conclave_code take_subject(const struct query *query, struct slice o
     return code;
 }
 
+/* Reads a text field of the command at this place. `text` points into `bytes`. */
+static enum conclave_code read_text(const struct query *query, const char *field, uint64_t index,
+                                    uint32_t position, struct buffer *bytes, struct slice *text)
+{
+    struct envelope envelope;
+    enum conclave_code code = query_command(query, index, position, bytes, &envelope);
+    if (code == CONCLAVE_OK) {
+        const msgpack_object *value = query_map_value(envelope.body, field);
+        if (value == NULL || codec_get_string(value, text) != CONCLAVE_OK) {
+            code = CONCLAVE_CORRUPT;
+        }
+        envelope_close(&envelope);
+    }
+    return code;
+}
+
 /* Writes the pair `key` with a field of the command at this place. Writes nil without a log. */
 static enum conclave_code write_text(const struct query *query, struct buffer *buffer,
                                      const char *key, const char *field, uint64_t index,
@@ -39,18 +56,11 @@ static enum conclave_code write_text(const struct query *query, struct buffer *b
         return CONCLAVE_OK;
     }
     struct buffer bytes;
-    struct envelope envelope;
+    struct slice text;
     buffer_init(&bytes, LIMIT_FRAME_BYTES);
-    enum conclave_code code = query_command(query, index, position, &bytes, &envelope);
+    enum conclave_code code = read_text(query, field, index, position, &bytes, &text);
     if (code == CONCLAVE_OK) {
-        struct slice text;
-        const msgpack_object *value = query_map_value(envelope.body, field);
-        if (value != NULL && codec_get_string(value, &text) == CONCLAVE_OK) {
-            codec_write_string(buffer, text);
-        } else {
-            code = CONCLAVE_CORRUPT;
-        }
-        envelope_close(&envelope);
+        codec_write_string(buffer, text);
     }
     buffer_close(&bytes);
     return code;
@@ -152,6 +162,25 @@ static enum conclave_code write_versions(const struct query *query, const struct
     return CONCLAVE_OK;
 }
 
+/* Writes the pair `warnings`. It is empty unless the text is shown, because it quotes the text. */
+static enum conclave_code write_warnings(const struct query *query, const struct comment *comment,
+                                         bool show)
+{
+    struct buffer bytes;
+    struct slice text = slice_of("", 0);
+    enum conclave_code code = CONCLAVE_OK;
+    buffer_init(&bytes, LIMIT_FRAME_BYTES);
+    if (show && query->log != NULL) {
+        code = read_text(query, "body", comment->text_index, comment->text_position, &bytes, &text);
+    }
+    if (code == CONCLAVE_OK) {
+        codec_write_text(query->answer, "warnings");
+        code = unreached_write(query->transaction, comment, text, query->answer);
+    }
+    buffer_close(&bytes);
+    return code;
+}
+
 enum conclave_code query_comment_get(const struct query *query)
 {
     struct comment_get_params params;
@@ -168,11 +197,13 @@ enum conclave_code query_comment_get(const struct query *query)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, COMMENT_PAIRS + 1);
+    bool show = params.hidden || comment.hidden_by.size == 0;
+    query_begin_shape(query, COMMENT_PAIRS + 1 + (params.warnings ? 1 : 0));
     code = write_comment(query, query->answer, &comment, params.hidden);
-    return code == CONCLAVE_OK
-               ? write_versions(query, &comment, params.hidden || comment.hidden_by.size == 0)
-               : code;
+    if (code == CONCLAVE_OK) {
+        code = write_versions(query, &comment, show);
+    }
+    return code == CONCLAVE_OK && params.warnings ? write_warnings(query, &comment, show) : code;
 }
 
 /* --- comment.list --- */

@@ -2,6 +2,7 @@
 #include "governance/discussion/waiting.h"
 
 #include "base/state_version.h"
+#include "governance/discussion/mentioned.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
@@ -193,16 +194,6 @@ static enum conclave_code owner_answered(struct model_context *context,
 
 /* --- Mentions --- */
 
-static bool has_mention(struct slice mentions, uint32_t member)
-{
-    for (size_t i = 0; i < mentions.size; i += 4) {
-        if (load_be32(mentions.data + i) == member) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static enum conclave_code add_mention(struct model_context *context, const struct comment *comment,
                                       uint32_t member)
 {
@@ -225,7 +216,7 @@ static enum conclave_code set_mentions(struct model_context *context, const stru
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; i < mentions.size && code == CONCLAVE_OK; i += 4) {
         uint32_t member = load_be32(mentions.data + i);
-        if (!has_mention(but, member)) {
+        if (!mentioned_has(but, member)) {
             code = waits ? add_mention(context, comment, member)
                          : remove_waiting(context, member, &subject, comment->number);
         }

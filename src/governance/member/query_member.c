@@ -1,6 +1,7 @@
 /* member.get and member.list. */
 #include "governance/member/applicant.h"
 #include "governance/member/member_key.h"
+#include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
 #include "schema/member.h"
 
@@ -145,12 +146,35 @@ static enum conclave_code list_applicants(const struct query *query,
     return query_list(query, params->limit, &scan, write_applicant, NULL);
 }
 
+/* Answers with the members whose id is `id` in any letter case. */
+static enum conclave_code list_spellings(const struct query *query, struct slice id)
+{
+    struct member_spellings found;
+    struct page page;
+    enum conclave_code code = member_spellings_find(query->transaction, id, &found);
+    page_open(&page, MEMBER_SPELLINGS_MAX);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < found.count && !page_full(&page); i++) {
+        code = write_numbered(query, found.members[i], &page.item);
+        if (code == CONCLAVE_OK && !page_take(&page)) {
+            break;
+        }
+    }
+    if (code == CONCLAVE_OK) {
+        code = page_finish(&page, query);
+    }
+    page_close(&page);
+    return code;
+}
+
 enum conclave_code query_member_list(const struct query *query)
 {
     struct member_list_params params;
     enum conclave_code code = query_decode(query, &params);
     if (code != CONCLAVE_OK) {
         return code;
+    }
+    if (params.spelled.size > 0) {
+        return list_spellings(query, params.spelled);
     }
     if (params.applicants) {
         return list_applicants(query, &params);
@@ -163,12 +187,29 @@ enum conclave_code query_member_list(const struct query *query)
     return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_member, NULL) : code;
 }
 
+/* Refuses an unknown id, and names the members who have it in another letter case. */
+static enum conclave_code refuse_unknown(const struct query *query, struct slice id)
+{
+    struct member_spellings found;
+    struct buffer ids;
+    buffer_init(&ids, LIMIT_FRAME_BYTES);
+    enum conclave_code code = member_spellings_find(query->transaction, id, &found);
+    if (code == CONCLAVE_OK && found.count > 0) {
+        buffer_append(&ids, ", only ", strlen(", only "));
+        code = member_spellings_write(query->transaction, &found, &ids);
+    }
+    if (code == CONCLAVE_OK) {
+        code = query_refuse(query, CONCLAVE_UNKNOWN_MEMBER, "there is no member \"%.*s\"%.*s",
+                            TEXT_ARGUMENTS(id), (int)ids.size,
+                            ids.size == 0 ? "" : (const char *)ids.data);
+    }
+    buffer_close(&ids);
+    return code;
+}
+
 enum conclave_code query_member_number(const struct query *query, struct slice id, uint32_t *number)
 {
     bool key_ended;
     enum conclave_code code = member_find(query->transaction, id, number, &key_ended);
-    return code == CONCLAVE_NOT_FOUND
-               ? query_refuse(query, CONCLAVE_UNKNOWN_MEMBER, "there is no member \"%.*s\"",
-                              TEXT_ARGUMENTS(id))
-               : code;
+    return code == CONCLAVE_NOT_FOUND ? refuse_unknown(query, id) : code;
 }

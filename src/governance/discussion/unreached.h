@@ -1,0 +1,13 @@
+/* Explains which names after an @ in a comment reach nobody. All clients show these warnings, so
+ * none of them needs its own parser of mentions. */
+#ifndef GOVERNANCE_UNREACHED_H
+#define GOVERNANCE_UNREACHED_H
+
+#include "governance/discussion/comment.h"
+
+/* Writes an array with one sentence for each such name in `text`, the comment's latest text. */
+enum conclave_code unreached_write(struct kv_transaction *transaction,
+                                   const struct comment *comment, struct slice text,
+                                   struct buffer *packed) MUST_USE;
+
+#endif
