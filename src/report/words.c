@@ -1,6 +1,7 @@
 /* See words.h. */
 #include "report/words.h"
 
+#include <stdlib.h>
 #include <utf8proc.h>
 #include <xxhash.h>
 
@@ -224,4 +225,22 @@ uint64_t words_join(uint64_t before, uint64_t last)
 {
     const uint64_t both[] = {before, last};
     return XXH3_64bits(both, sizeof both);
+}
+
+bool words_look_same(const char *first, const char *second)
+{
+    utf8proc_uint8_t *folded[] = {utf8proc_NFKC_Casefold((const utf8proc_uint8_t *)first),
+                                  utf8proc_NFKC_Casefold((const utf8proc_uint8_t *)second)};
+    bool is_folded = folded[0] != NULL && folded[1] != NULL;
+    const char *a = is_folded ? (const char *)folded[0] : first;
+    const char *b = is_folded ? (const char *)folded[1] : second;
+    bool same;
+    do {
+        a += strspn(a, " ");
+        b += strspn(b, " ");
+        same = *a == *b++;
+    } while (same && *a++ != '\0');
+    free(folded[0]);
+    free(folded[1]);
+    return same;
 }

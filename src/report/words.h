@@ -49,4 +49,8 @@ uint64_t word_stem(const struct word *word);
  * `last` that of the last one. */
 uint64_t words_join(uint64_t before, uint64_t last);
 
+/* Returns whether two texts differ at most in letter case, in spaces, in invisible characters, and
+ * in how Unicode composes them. Unlike in words, accents and signs count. */
+bool words_look_same(const char *first, const char *second);
+
 #endif

@@ -6,6 +6,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "base/decimal.h"
+#include "discussion/mention_warnings.h"
 #include "json/convert.h"
 
 /* --- Common parts --- */
@@ -105,6 +106,10 @@ static void run_comment(struct agent *agent, const struct agent_tool *tool,
                         const struct mcp_call *call, struct mcp_result *result)
 {
     run_command(agent, tool, call->arguments, "comment", NULL, comment_stands, result);
+    if (result->outcome == MCP_DONE) {
+        mention_warnings_give(agent->cli, convert_u64(result->value, "comment"),
+                              convert_text(call->arguments, "body"));
+    }
 }
 
 static bool resolution_stands(struct agent *agent, const struct outbox_call *call,

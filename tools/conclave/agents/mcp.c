@@ -7,7 +7,11 @@
 
 #include "agents/agent.h"
 #include "agents/arguments.h"
+#include "agents/contributing.h"
 #include "frame/commands.h"
+#include "frame/format.h"
+#include "frame/member_id.h"
+#include "frame/own_clock.h"
 #include "frame/passphrase.h"
 #include "frame/session.h"
 #include "mcp/serve.h"
@@ -41,19 +45,72 @@ static json_t *input_schema(const struct mcp_tool *tool)
 }
 
 /* Checks the arguments, and runs the tool. */
+/* Replaces the ids of members in the arguments by their spellings in the cluster. */
+static bool resolve_members(struct agent *agent, const struct agent_tool *tool, json_t *arguments,
+                            struct mcp_result *result)
+{
+    const char *name;
+    json_t *value;
+    const char *source = tool->run == delegating_run ? "delegation.set"
+                         : tool->source == NULL      ? ""
+                                                     : tool->source;
+    json_object_foreach(arguments, name, value)
+    {
+        const char *id = json_string_value(value);
+        if (!member_id_is_field(source, name)) {
+            continue;
+        }
+        if (member_id_resolve(agent->cli, &id) != 0) {
+            agent_take_error(agent, result);
+            return false;
+        }
+        if (id != json_string_value(value)) {
+            (void)json_object_set_new(arguments, name, json_string(id));
+        }
+    }
+    return true;
+}
+
+/* Warns about each time that was given without an offset. `taken` has it as a number. */
+static void check_times(struct agent *agent, const json_t *given, json_t *taken)
+{
+    const char *name;
+    json_t *value;
+    json_object_foreach(taken, name, value)
+    {
+        const char *text = json_string_value(json_object_get(given, name));
+        if (json_is_integer(value) && text != NULL && format_lacks_offset(text)) {
+            own_clock_warn_utc(agent->cli, (uint64_t)json_integer_value(value));
+        }
+    }
+}
+
+/* Moves the warnings of a call to its result. */
+static void add_warnings(struct agent *agent, struct mcp_result *result)
+{
+    json_t *warnings = agent->cli->output.warnings;
+    agent->cli->output.warnings = NULL;
+    if (warnings != NULL && json_is_object(result->value)) {
+        (void)json_object_set(result->value, "warnings", warnings);
+    }
+    json_decref(warnings);
+}
+
 static void run_tool(void *context, const struct mcp_tool *tool, const struct mcp_call *call,
                      struct mcp_result *result)
 {
     const struct agent_tool *agent_tool = tool->details;
     json_t *schema = arguments_schema(agent_tool);
     json_t *arguments = arguments_take(schema, call->arguments, result->problem);
-    if (arguments != NULL) {
+    if (arguments == NULL) {
+        result->outcome = MCP_FAILED;
+    } else if (resolve_members(context, agent_tool, arguments, result)) {
         struct mcp_call checked = *call;
         checked.arguments = arguments;
+        check_times(context, call->arguments, arguments);
         agent_tool->run(context, agent_tool, &checked, result);
-    } else {
-        result->outcome = MCP_FAILED;
     }
+    add_warnings(context, result);
     json_decref(arguments);
     json_decref(schema);
 }

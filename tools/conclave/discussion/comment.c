@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "base/decimal.h"
+#include "discussion/mention_warnings.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/past.h"
 #include "frame/session.h"
@@ -56,6 +58,7 @@ static int submit(struct cli *cli, const char *on, const json_t *parent)
         snprintf(about, sizeof about, "It answers comment %" PRIu64 " of %s:\n\n%s", reply_to,
                  convert_text(parent, "author"), convert_text(parent, "body"));
     }
+    status = status == 0 ? member_id_option(cli, "voter") : status;
     if (status != 0) {
         return status;
     }
@@ -73,6 +76,9 @@ static int submit(struct cli *cli, const char *on, const json_t *parent)
         status = session_submit(cli, "comment.add", &body, &reply);
         if (status != 0) {
             comment_text_keep(cli, &text);
+        } else {
+            mention_warnings_give(cli, convert_u64(json_object_get(reply, "result"), "comment"),
+                                  (const char *)text.data);
         }
     }
     buffer_close(&text);
@@ -145,6 +151,8 @@ static int run_edit(struct cli *cli)
         status = session_submit(cli, "comment.edit", &body, &reply);
         if (status != 0) {
             comment_text_keep(cli, &text);
+        } else {
+            mention_warnings_give(cli, number, (const char *)text.data);
         }
     }
     buffer_close(&text);
@@ -160,10 +168,8 @@ static int take_filters(struct cli *cli, const char *on, struct body *params)
     uint64_t since_ms = 0;
     uint64_t last;
     int status = session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last);
-    if (status == 0 && since != NULL &&
-        !past_parse(since, own_clock_cluster_ms(cli), true, &since_ms)) {
-        status =
-            cli_usage(cli, "--since %s: not a time such as 2026-08-01, yesterday or 2h", since);
+    if (status == 0 && since != NULL) {
+        status = past_take_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms);
     }
     if (status != 0) {
         return status;

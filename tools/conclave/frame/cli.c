@@ -84,7 +84,7 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
     case CONCLAVE_UNKNOWN_POLICY:
         return "`conclave policy list` shows all policies";
     case CONCLAVE_UNKNOWN_MEMBER:
-        return "`conclave member list` shows all members; ids are case-sensitive";
+        return "`conclave member list` shows all members";
     case CONCLAVE_EMPTY_ROLL:
         return "`conclave member list` shows the active members and their classes";
     case CONCLAVE_UNKNOWN_NODE:
@@ -99,7 +99,7 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
         return "`conclave status` shows which node's disk is full: free some space there";
     case CONCLAVE_UNKNOWN_AUTHOR:
         return "a chair must admit you first with `conclave member admit`; `conclave key show` "
-               "shows your id";
+               "shows your id, whose letter case must be that in `conclave member list`";
     case CONCLAVE_BAD_SIGNATURE:
         return "the signature does not match the member's key: check --key and CONCLAVE_KEY";
     case CONCLAVE_KEY_REVOKED:
@@ -564,6 +564,8 @@ int cli_main(int argc, char **argv)
     conclave_close(cli.client);
     (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */
     memory_free(cli.endpoint_text);
+    json_decref(cli.member_ids);
+    json_decref(cli.output.warnings);
     args_close(&cli.args);
     (void)fflush(cli.output.error);
     return status;

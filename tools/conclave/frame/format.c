@@ -133,6 +133,14 @@ bool format_parse_time(const char *text, uint64_t *time_ms)
     return false;
 }
 
+bool format_lacks_offset(const char *text)
+{
+    char in_utc[64];
+    uint64_t time_ms;
+    return snprintf(in_utc, sizeof in_utc, "%sZ", text) < (int)sizeof in_utc &&
+           format_parse_time(in_utc, &time_ms);
+}
+
 static bool break_down(uint64_t time_ms, struct tm *parts)
 {
     time_t seconds = (time_t)(time_ms / 1000u);

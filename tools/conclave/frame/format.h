@@ -20,6 +20,9 @@ bool format_parse_duration(const char *text, uint64_t *duration_ms) MUST_USE;
  * date alone, which means its midnight. */
 bool format_parse_time(const char *text, uint64_t *time_ms) MUST_USE;
 
+/* Returns whether format_parse_time accepts the text, and has to assume that it is in UTC. */
+bool format_lacks_offset(const char *text);
+
 /* Format a time: "2026-08-01 12:00:00Z", or with milliseconds "2026-08-01T12:00:00.123Z". 0 becomes
  * "-". */
 void format_time(uint64_t time_ms, char text[FORMAT_TIME_BYTES]);

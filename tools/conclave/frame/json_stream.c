@@ -112,6 +112,10 @@ void json_stream_items(struct json_stream *stream, const char *name, const json_
 
 int json_stream_close(struct json_stream *stream, int status)
 {
+    if (status == 0 && json_array_size(stream->output->warnings) > 0) {
+        json_stream_field(stream, "warnings", stream->output->warnings);
+        (void)json_array_clear(stream->output->warnings);
+    }
     if (stream->failed && status == 0) {
         (void)fputs("conclave: out of memory\n", stream->output->error);
         status = conclave_code_exit_status(CONCLAVE_NO_MEMORY);

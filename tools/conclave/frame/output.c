@@ -199,6 +199,18 @@ size_t output_json_flags(const struct output *output)
     return output->terminal ? JSON_ENSURE_ASCII : 0;
 }
 
+/* Moves the pending warnings to the array `warnings` of a result. Returns 0, or -1. */
+static int move_warnings(const struct output *output, json_t *result)
+{
+    if (json_array_size(output->warnings) == 0) {
+        return 0;
+    }
+    json_t *all = json_copy(output->warnings);
+    (void)json_array_extend(all, json_object_get(result, "warnings")); /* if it has some */
+    (void)json_array_clear(output->warnings);
+    return json_object_set_new(result, "warnings", all);
+}
+
 static void print_json(const struct output *output, const char *schema, json_t *object,
                        size_t flags)
 {
@@ -207,7 +219,7 @@ static void print_json(const struct output *output, const char *schema, json_t *
     json_t *whole = json_object();
     if (whole == NULL || object == NULL ||
         json_object_set_new(whole, "schema", json_string(name)) != 0 ||
-        json_object_update(whole, object) != 0) {
+        json_object_update(whole, object) != 0 || move_warnings(output, whole) != 0) {
         fputs("conclave: out of memory\n", output->error);
     } else {
         (void)json_dumpf(whole, output->file, flags | output_json_flags(output));

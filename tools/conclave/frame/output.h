@@ -36,7 +36,8 @@ struct output {
     bool utf8;
     bool json;
     bool quiet;
-    size_t width; /* in columns; 0: unlimited */
+    size_t width;     /* in columns; 0: unlimited */
+    json_t *warnings; /* for the next JSON result (warnings_now); NULL or empty: none */
 };
 
 /* Sets the output up from the environment: terminals, locale, TERM, COLUMNS,

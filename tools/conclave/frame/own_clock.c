@@ -2,8 +2,11 @@
 #include "frame/own_clock.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
+#include <time.h>
 
 #include "base/clock.h"
+#include "frame/warnings.h"
 #include "json/convert.h"
 
 #define OFF_MS           60000u
@@ -21,16 +24,57 @@ uint64_t own_clock_cluster_ms(struct cli *cli)
     return time.now_ms;
 }
 
+void own_clock_warn_utc(struct cli *cli, uint64_t time_ms)
+{
+    ASSERT(cli != NULL);
+    time_t seconds = (time_t)(time_ms / 1000u);
+    struct tm typed;
+    struct tm local;
+    char digits[UNTIL_TEXT_BYTES];
+    char read[UNTIL_TEXT_BYTES];
+    tzset();
+    if (gmtime_r(&seconds, &typed) == NULL || localtime_r(&seconds, &local) == NULL ||
+        local.tm_gmtoff == 0) {
+        return;
+    }
+    (void)strftime(digits, sizeof digits,
+                   typed.tm_sec == 0 ? "%Y-%m-%dT%H:%M" : "%Y-%m-%dT%H:%M:%S", &typed);
+    until_local_text(time_ms, read);
+    typed.tm_isdst = -1;
+    (void)mktime(&typed); /* finds the offset at which local clocks show these digits */
+    long minutes = labs(typed.tm_gmtoff) / 60;
+    warnings_now(cli,
+                 "%s has no offset, so it is read as UTC, which is %s. For your time zone write "
+                 "%s%c%02ld:%02ld, and for UTC %sZ",
+                 digits, read, digits, typed.tm_gmtoff < 0 ? '-' : '+', minutes / 60, minutes % 60,
+                 digits);
+}
+
+void own_clock_warn_zone(struct cli *cli, const struct until *until)
+{
+    ASSERT(cli != NULL && until != NULL);
+    if (until->assumes_utc) {
+        own_clock_warn_utc(cli, until->ms);
+    } else if (until->kind == UNTIL_LOCAL_TIME && until_unknown_zone() != NULL) {
+        warnings_now(cli,
+                     "this machine does not know the time zone TZ=%s: days and times of day are "
+                     "read as UTC",
+                     until_unknown_zone());
+    }
+}
+
 int own_clock_check_zone(struct cli *cli, const struct until *until)
 {
     ASSERT(cli != NULL && until != NULL);
     const char *zone = until->kind == UNTIL_LOCAL_TIME ? until_unknown_zone() : NULL;
-    return zone == NULL ? 0
-                        : cli_usage(cli,
-                                    "this machine does not know the time zone TZ=%s: set one such "
-                                    "as TZ=Europe/Berlin, or write the time in UTC, such as "
-                                    "2026-12-31T16:00Z",
-                                    zone);
+    if (zone != NULL) {
+        return cli_usage(cli,
+                         "this machine does not know the time zone TZ=%s: set one such as "
+                         "TZ=Europe/Berlin, or write the time in UTC, such as 2026-12-31T16:00Z",
+                         zone);
+    }
+    own_clock_warn_zone(cli, until);
+    return 0;
 }
 
 int64_t own_clock_offset(const struct cli *cli, const json_t *reply)

@@ -12,8 +12,16 @@
  * machine's time if no node reports the cluster's. cli->client must be open. */
 uint64_t own_clock_cluster_ms(struct cli *cli);
 
-/* Refuses a local time if this machine does not know the time zone in TZ, because the C library
- * would then use UTC. Returns 0 or the exit status. */
+/* Warns that a time without an offset was read as UTC, if the user's clocks show another time then.
+ * The warning says how to write the same digits as a local time. */
+void own_clock_warn_utc(struct cli *cli, uint64_t time_ms);
+
+/* Warns if a time that the user has typed was read as UTC: because it has no offset, or because
+ * this machine does not know the time zone in TZ. */
+void own_clock_warn_zone(struct cli *cli, const struct until *until);
+
+/* Like own_clock_warn_zone, but refuses a local time if the time zone is not known. Returns 0 or
+ * the exit status. */
 int own_clock_check_zone(struct cli *cli, const struct until *until) MUST_USE;
 
 /* Returns this machine's clock minus the cluster's time. Uses the time that a node reported before

@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/clock.h"
+#include "frame/own_clock.h"
 #include "frame/until.h"
 
 #define HOUR_MS   3600000ull
@@ -81,14 +82,43 @@ bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_m
     return true;
 }
 
+/* Says how a time was read, if the user's time zone is not UTC. */
+static void explain(struct cli *cli, const char *option, const char *text, uint64_t time_ms)
+{
+    struct until typed;
+    char local[UNTIL_TEXT_BYTES];
+    char both[UNTIL_BOTH_BYTES];
+    if (!until_parse(text, time_ms, &typed)) {
+        typed = (struct until){.kind = UNTIL_LOCAL_TIME}; /* "yesterday" */
+    }
+    own_clock_warn_zone(cli, &typed);
+    until_local_text(time_ms, local);
+    if (typed.kind == UNTIL_LOCAL_TIME && isdigit((unsigned char)text[0]) && local[0] != '\0' &&
+        !cli->output.json && !cli->output.quiet) {
+        until_both_text(time_ms, both);
+        (void)fprintf(cli->output.error, "conclave: --%s is read as %s\n", option, both);
+    }
+}
+
 int past_take(struct cli *cli, const char *option, bool starts, uint64_t *time_ms)
 {
+    return past_take_at(cli, option, clock_wall_ms(&clock_system), starts, time_ms);
+}
+
+int past_take_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
+                 uint64_t *time_ms)
+{
     const char *text = args_text(&cli->args, option);
-    if (text == NULL || past_parse(text, clock_wall_ms(&clock_system), starts, time_ms)) {
+    if (text == NULL) {
         return 0;
     }
-    return cli_usage(cli,
-                     "--%s %s: not a day such as yesterday, monday or 2026-08-01, a time such as "
-                     "2026-08-01T12:00:00Z or 'monday 17:00', or a duration such as 2h",
-                     option, text);
+    if (past_parse(text, now_ms, starts, time_ms)) {
+        explain(cli, option, text, *time_ms);
+        return 0;
+    }
+    return cli_usage(
+        cli,
+        "--%s %s: not a day such as yesterday, monday or 2026-08-01, a time such as " UNTIL_EXAMPLES
+        ", or a duration such as 2h",
+        option, text);
 }

@@ -12,8 +12,11 @@
  * first millisecond if `starts` is set, else its last. */
 bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_ms) MUST_USE;
 
-/* Reads an option with past_parse, at the time of this machine. Leaves `time_ms` unchanged if the
- * option was not given. Returns 0 or the exit status. */
+/* Read an option with past_parse, at the time of this machine or at `now_ms`. Leave `time_ms`
+ * unchanged if the option was not given. Say on standard error how a date or a time of day was read
+ * if the user's time zone is not UTC. Return 0 or the exit status. */
 int past_take(struct cli *cli, const char *option, bool starts, uint64_t *time_ms) MUST_USE;
+int past_take_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
+                 uint64_t *time_ms) MUST_USE;
 
 #endif

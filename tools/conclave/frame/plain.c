@@ -9,6 +9,7 @@
 #include "base/decimal.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/text.h"
 #include "json/convert.h"
 #include "schema/schema.h"
@@ -127,6 +128,24 @@ static void write_example(struct plain *plain, const char *group, const char *ve
 
 /* --- Running --- */
 
+static struct slice name_of(const struct cli *cli, char name[2 * NAME_BYTES])
+{
+    name[0] = '\0';
+    append(name, 2 * NAME_BYTES, "%s.%s", cli->group->name, cli->command->verb);
+    return slice_of_text(name);
+}
+
+/* Replaces the id of a member on the command line by its spelling in the cluster. */
+static int resolve_member(struct cli *cli, const struct schema_field *field, const char *option)
+{
+    char source[2 * NAME_BYTES];
+    (void)name_of(cli, source);
+    if (!member_id_is_field(source, field->name)) {
+        return 0;
+    }
+    return option == NULL ? member_id_word(cli, 0) : member_id_option(cli, option);
+}
+
 /* Writes the value of a field, as given on the command line. Returns 0 or the exit status. */
 static int write_field(struct cli *cli, const struct schema_field *field, const char *option,
                        struct body *body)
@@ -171,7 +190,8 @@ static int write_fields(struct cli *cli, const struct schema_field *fields, cons
             i++;
         }
         if (but[i] == NULL) {
-            status = write_field(cli, field, name, body);
+            status = resolve_member(cli, field, name);
+            status = status == 0 ? write_field(cli, field, name, body) : status;
         }
     }
     if (status != 0) {
@@ -203,13 +223,6 @@ static void write_done(const struct cli *cli, const char *done, const json_t *re
         }
     }
     buffer_append(line, "", 1);
-}
-
-static struct slice name_of(const struct cli *cli, char name[2 * NAME_BYTES])
-{
-    name[0] = '\0';
-    append(name, 2 * NAME_BYTES, "%s.%s", cli->group->name, cli->command->verb);
-    return slice_of_text(name);
 }
 
 static int run_command(struct cli *cli)

@@ -229,6 +229,7 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until)
     tzset();
     until->kind = UNTIL_LOCAL_TIME;
     until->whole_day = true;
+    until->assumes_utc = false;
     if (parse_date(text, &until->ms) || parse_dotted_date(text, &until->ms, &until->whole_day) ||
         parse_day_name(text, now_ms, &until->ms, &until->whole_day)) {
         return true;
@@ -242,6 +243,7 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until)
         return true;
     }
     until->kind = UNTIL_TIME;
+    until->assumes_utc = format_lacks_offset(text);
     return format_parse_time(text, &until->ms);
 }
 
@@ -258,6 +260,15 @@ void until_local_text(uint64_t time_ms, char text[UNTIL_TEXT_BYTES])
     if (strftime(text, UNTIL_TEXT_BYTES, "%Y-%m-%d %H:%M:%S %z (%Z)", &parts) == 0) {
         text[0] = '\0';
     }
+}
+
+void until_both_text(uint64_t time_ms, char text[UNTIL_BOTH_BYTES])
+{
+    char utc[FORMAT_TIME_BYTES];
+    char local[UNTIL_TEXT_BYTES];
+    format_time(time_ms, utc);
+    until_local_text(time_ms, local);
+    (void)snprintf(text, UNTIL_BOTH_BYTES, "%s%s%s", utc, local[0] == '\0' ? "" : " = ", local);
 }
 
 const char *until_unknown_zone(void)

@@ -1,4 +1,4 @@
-/* Parses the closing time of a poll (`poll open --until`). */
+/* Parses times as users type them, such as the closing time of a poll (`poll open --until`). */
 #ifndef CONCLAVE_UNTIL_H
 #define CONCLAVE_UNTIL_H
 
@@ -9,6 +9,11 @@
 
 #define UNTIL_TEXT_BYTES 64u
 
+/* Examples of a full time for help texts and errors. They leave out "2026-12-31 17:00", which looks
+ * like a local time but is in UTC. */
+#define UNTIL_EXAMPLES \
+    "'friday 17:00' or '31.12.2026 17:00' in your time zone, or 2026-12-31T17:00+01:00"
+
 enum until_kind {
     UNTIL_TIME, /* a full time: UTC unless it has an offset */
     /* a day or a time of day, in the user's time zone unless it has an offset */
@@ -18,8 +23,9 @@ enum until_kind {
 
 struct until {
     enum until_kind kind;
-    bool whole_day; /* a day without a time of day: `ms` is its end */
-    uint64_t ms;    /* since 1970, or the duration; ballots at exactly this time still count */
+    bool whole_day;   /* a day without a time of day: `ms` is its end */
+    bool assumes_utc; /* a full time without an offset */
+    uint64_t ms;      /* since 1970, or the duration; ballots at exactly this time still count */
 };
 
 /* Parses a full time (format_parse_time), a day, a time of day or a duration.
@@ -37,6 +43,11 @@ bool until_parse_duration(const char *text, uint64_t *duration_ms) MUST_USE;
 /* Formats a time in the user's time zone: "2026-12-31 23:59:59 +0100 (CET)". Sets `text` to "" if
  * that zone is UTC or unknown. */
 void until_local_text(uint64_t time_ms, char text[UNTIL_TEXT_BYTES]);
+
+/* Formats a time in UTC and, if the user's time zone is another, in that too: "2026-12-31 22:59:59Z
+ * = 2026-12-31 23:59:59 +0100 (CET)". */
+#define UNTIL_BOTH_BYTES (2u * UNTIL_TEXT_BYTES)
+void until_both_text(uint64_t time_ms, char text[UNTIL_BOTH_BYTES]);
 
 /* Returns the value of TZ if the C library does not know this time zone. The library then uses UTC
  * without an error, and names it after the first letters of TZ. Returns NULL for a known zone and

@@ -40,3 +40,16 @@ void warnings_give(struct cli *cli, json_t *warnings, json_t *reply)
     }
     json_decref(warnings);
 }
+
+void warnings_now(struct cli *cli, const char *format, ...)
+{
+    ASSERT(cli != NULL && format != NULL);
+    char text[WARNING_BYTES];
+    json_t *warnings = NULL;
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    warnings_add(cli->output.json ? &cli->output.warnings : &warnings, "%s", text);
+    warnings_give(cli, warnings, NULL);
+}

@@ -16,4 +16,7 @@ void warnings_add(json_t **warnings, const char *format, ...) __attribute__((for
  * which may be NULL. `reply` may be NULL without --json. */
 void warnings_give(struct cli *cli, json_t *warnings, json_t *reply);
 
+/* Prints a warning at once. With --json, keeps it for the next JSON result of the command. */
+void warnings_now(struct cli *cli, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
 #endif

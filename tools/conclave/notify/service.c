@@ -19,6 +19,7 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "frame/member_id.h"
 #include "json/convert.h"
 #include "notify/concern.h"
 #include "notify/deliver.h"
@@ -349,6 +350,33 @@ static void forget_other_receiver(struct served *member)
     }
 }
 
+static int compare_members(const void *first, const void *second)
+{
+    return compare_id(((const struct served *)first)->recipient->member, second);
+}
+
+/* Gives a recipient the id as the cluster spells it, unless another recipient has this id. Returns
+ * 0, or the exit status if the stored state of the member cannot be read. */
+static int respell(struct delivery *delivery, struct served *member, struct recipient *recipient)
+{
+    struct cli *cli = delivery->cli;
+    const char *id = recipient->member;
+    cli->stale = true; /* needs no leader */
+    bool differs = member_id_resolve(cli, &id) == 0 && id != recipient->member;
+    cli->stale = false;
+    for (size_t i = 0; differs && i < delivery->count; i++) {
+        differs = compare_id(id, &delivery->members[i]) != 0;
+    }
+    if (!differs) {
+        return 0; /* an error was reported, and must not stop the other recipients */
+    }
+    (void)snprintf(recipient->member, sizeof recipient->member, "%s", id);
+    state_member_close(&member->stored);
+    int status = state_read_member(cli, delivery->state, id, &member->stored);
+    forget_other_receiver(member);
+    return status;
+}
+
 int service_run(struct cli *cli, const struct state *state, const struct config *config, bool once)
 {
     ASSERT(cli != NULL && cli->client != NULL && config->count > 0);
@@ -369,7 +397,11 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     if (status == 0) {
         status = begin(&service, once);
     }
+    for (size_t i = 0; i < config->count && status == 0 && !stopping; i++) {
+        status = respell(delivery, &delivery->members[i], &config->recipients[i]);
+    }
     if (status == 0) {
+        qsort(delivery->members, delivery->count, sizeof *delivery->members, compare_members);
         status = once ? serve_all(&service) : follow(&service);
     }
     for (size_t i = 0; i < config->count; i++) {

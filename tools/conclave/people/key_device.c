@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "codec/envelope.h"
+#include "frame/member_id.h"
 #include "frame/prompt.h"
 #include "json/convert.h"
 #include "people/key.h"
@@ -79,11 +80,14 @@ int key_device_request(struct cli *cli)
         return cli_usage(cli, "--name has %zu bytes, at most %u are allowed", strlen(name),
                          LIMIT_NAME_BYTES);
     }
-    (void)snprintf(request.member, sizeof request.member, "%s", member);
     (void)snprintf(request.name, sizeof request.name, "%s", name == NULL ? "" : name);
     struct auth_key key = {.public_key = {0}};
     int status = read_cluster_id(cli, cluster);
     if (status == 0) {
+        status = member_id_resolve(cli, &member);
+    }
+    if (status == 0) {
+        (void)snprintf(request.member, sizeof request.member, "%s", member);
         status = take_file(cli, member, &key);
     }
     if (status == 0 && key_request_sign(&request, &key, cluster) != CONCLAVE_OK) {
@@ -204,9 +208,9 @@ static bool read_own(const struct cli *cli, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 
 int key_device_list(struct cli *cli, const char *member)
 {
-    int status;
+    int status = member_id_resolve(cli, &member);
     uint8_t own[AUTH_PUBLIC_KEY_BYTES], bytes[AUTH_PUBLIC_KEY_BYTES];
-    json_t *answer = ask_member(cli, member, &status);
+    json_t *answer = status == 0 ? ask_member(cli, member, &status) : NULL;
     if (answer == NULL) {
         return status;
     }
@@ -302,6 +306,7 @@ int key_device_remove(struct cli *cli)
     const char *member = args_text(&cli->args, "member");
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
     int status = session_load_key(cli);
+    status = status == 0 ? member_id_resolve(cli, &member) : status;
     const char *owner = member == NULL ? cli->author : member;
     if (status == 0) {
         status = find_key(cli, owner, text, key);

@@ -7,6 +7,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "json/convert.h"
@@ -87,11 +88,10 @@ static int write_labels(struct cli *cli, const struct label_option *option, bool
     return status;
 }
 
-static int write_common(struct cli *cli, struct body *body, const char *id, json_t **warnings)
+static int write_common(struct cli *cli, struct body *body, json_t **warnings)
 {
     static const struct label_option classes = {"class", "classes", member_words_class, NULL};
     static const struct label_option roles = {"role", "roles", member_words_role, NULL};
-    body_text(body, "id", id);
     body_text(body, "name", args_text(&cli->args, "name"));
     body_text(body, "model", args_text(&cli->args, "model"));
     int status = 0;
@@ -187,9 +187,12 @@ static int run_admit(struct cli *cli)
     struct body body;
     json_t *warnings = NULL;
     body_init(&body);
-    status = write_common(cli, &body, id, &warnings);
+    status = write_common(cli, &body, &warnings);
     if (status == 0) {
         status = write_status(cli, &body);
+    }
+    if (status == 0) {
+        status = member_id_check_new(cli, id);
     }
     if (status != 0) {
         body_close(&body);
@@ -197,6 +200,7 @@ static int run_admit(struct cli *cli)
         return status;
     }
     char kind[LIMIT_LABEL_BYTES + 1];
+    body_text(&body, "id", id);
     body_bytes(&body, "key", slice_of(key, sizeof key));
     body_text(&body, "kind", kind_option(cli, kind));
     json_t *reply;
@@ -220,9 +224,12 @@ static const struct label_option changes[] = {
 static int write_removed_roles(struct cli *cli, struct body *body, json_t **warnings)
 {
     struct body params;
-    int status = 0;
     if (!args_given(&cli->args, "remove-role")) {
         return 0;
+    }
+    int status = member_id_word(cli, 0);
+    if (status != 0) {
+        return status;
     }
     body_init(&params);
     body_text(&params, "id", args_word(&cli->args, 0));
@@ -262,16 +269,19 @@ static int run_update(struct cli *cli)
     struct body body;
     json_t *warnings = NULL;
     body_init(&body);
-    int status = write_common(cli, &body, id, &warnings);
+    int status = write_common(cli, &body, &warnings);
     if (status == 0) {
         status = write_changes(cli, &body, &warnings);
     }
     if (status == 0) {
         body_text(&body, "status", args_text(&cli->args, "status"));
-        if (body.count < 2) {
+        if (body.count == 0) {
             status = cli_usage(cli, "nothing to change: give --name, --model, --weight, --class, "
                                     "--add-class, --role, --add-role or --status");
         }
+    }
+    if (status == 0) {
+        status = member_id_resolve(cli, &id);
     }
     if (status != 0) {
         body_close(&body);
@@ -279,6 +289,7 @@ static int run_update(struct cli *cli)
         return status;
     }
     json_t *reply;
+    body_text(&body, "id", id);
     status = submit(cli, "member.update", &body, warnings, &reply);
     return status != 0 ? status : session_done(cli, reply, "updated %s", id);
 }
@@ -366,9 +377,12 @@ static void print_keys(const struct output *output, const json_t *keys, const ch
 static int run_show(struct cli *cli)
 {
     struct body params;
+    int status = member_id_word(cli, 0);
+    if (status != 0) {
+        return status;
+    }
     body_init(&params);
     body_text(&params, "id", args_word(&cli->args, 0));
-    int status;
     json_t *member = session_query(cli, "member.get", &params, &status);
     if (member == NULL) {
         return status;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "frame/member_id.h"
 #include "frame/pages.h"
 #include "frame/past.h"
 #include "frame/submit_many.h"
@@ -255,6 +256,9 @@ int member_clean_up(struct cli *cli)
                          "--since is needed, and --reason or --check");
     }
     int status = past_take(cli, "since", true, &work.since_ms);
+    if (status == 0) {
+        status = member_id_resolve(cli, &work.member);
+    }
     if (status != 0) {
         return status;
     }

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/memory.h"
 #include "codec/writer.h"
@@ -30,13 +31,14 @@ struct admission {
     size_t count, key_count;
     struct person **missing; /* people to admit, in the order of the list */
     size_t missing_count, keys_made;
+    json_t *similar; /* id in the list -> the members who have it in another letter case */
 };
 
 /* --- Existing members --- */
 
 static int compare_ids(const void *left, const void *right)
 {
-    return strcmp((*(struct person *const *)left)->id, (*(struct person *const *)right)->id);
+    return strcasecmp((*(struct person *const *)left)->id, (*(struct person *const *)right)->id);
 }
 
 static int compare_keys(const void *left, const void *right)
@@ -130,6 +132,19 @@ static bool had_key(struct admission *admission, const struct person *person, in
     return had;
 }
 
+/* Remembers a member whose id differs from the person's only in letter case. */
+static int note_similar(struct admission *admission, const struct person *person,
+                        const json_t *member)
+{
+    if (json_object_get(admission->similar, person->id) == NULL) {
+        (void)json_object_set_new(admission->similar, person->id, json_array());
+    }
+    json_t *members = json_object_get(admission->similar, person->id);
+    return json_array_append_new(members, json_deep_copy(member)) == 0
+               ? 0
+               : cli_error(admission->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+}
+
 static int take_member(struct admission *admission, const json_t *member)
 {
     struct person wanted;
@@ -148,6 +163,9 @@ static int take_member(struct admission *admission, const json_t *member)
     if (same_id == NULL) {
         return 0;
     }
+    if (strcmp(same_id->id, wanted.id) != 0) {
+        return note_similar(admission, same_id, member);
+    }
     same_id->is_member = true;
     admission->people.present++;
     if (same_id->has_key && same_id != same_key && !had_key(admission, same_id, &status)) {
@@ -159,6 +177,31 @@ static int take_member(struct admission *admission, const json_t *member)
         compare_member(admission, same_id, member);
     }
     return status;
+}
+
+/* Takes a person without a member of exactly the same id for the member who has the id in another
+ * letter case, by the rules of frame/member_id.h. */
+static int take_similar(struct admission *admission, struct person *person)
+{
+    const json_t *members = json_object_get(admission->similar, person->id);
+    const char *id = convert_text(json_array_get(members, 0), "id");
+    if (members == NULL || person->is_member) {
+        return 0;
+    }
+    if (json_array_size(members) > 1) {
+        problems_add(&admission->problems, person->line,
+                     "\"%s\" is ambiguous, because several members have this id in another letter "
+                     "case: write %s or %s",
+                     person->id, id, convert_text(json_array_get(members, 1), "id"));
+        person->is_member = true;
+        return 0;
+    }
+    warnings_add(&admission->warnings,
+                 "%s:%u: %s is already a member, as %s: if this is somebody else, give them "
+                 "another id",
+                 admission->problems.file, person->line, person->id, id);
+    (void)snprintf(person->id, sizeof person->id, "%s", id);
+    return take_member(admission, json_array_get(members, 0));
 }
 
 /* Compares the list with all members of the cluster. Returns 0, or the exit status. */
@@ -181,6 +224,9 @@ static int find_members(struct admission *admission)
         }
         more = convert_bool(page, "more") && i > 0;
         json_decref(page);
+    }
+    for (size_t i = 0; i < people_count(&admission->people) && status == 0; i++) {
+        status = take_similar(admission, people_at(&admission->people, i));
     }
     return status;
 }
@@ -523,9 +569,10 @@ int member_list_admit(struct cli *cli)
         return cli_usage(cli, "--file admits the members in the list: remove %s",
                          args_word(&cli->args, 0));
     }
-    struct admission admission = {.cli = cli, .problems = {.file = path}};
+    struct admission admission = {.cli = cli, .problems = {.file = path}, .similar = json_object()};
     int status = admit(&admission, path, args_text(&cli->args, "make-keys"));
     json_decref(admission.warnings);
+    json_decref(admission.similar);
     problems_close(&admission.problems);
     member_list_close(&admission.people);
     memory_free(admission.by_id);

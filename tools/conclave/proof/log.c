@@ -6,6 +6,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "json/entry_json.h"
@@ -301,6 +302,9 @@ static int run_log(struct cli *cli)
     }
     if (status == 0) {
         status = log_range_find(cli, &view.range);
+    }
+    if (status == 0) {
+        status = member_id_resolve(cli, &view.author);
     }
     if (status != 0) {
         return status;

@@ -7,6 +7,7 @@
 #include "codec/envelope.h"
 #include "frame/commands.h"
 #include "frame/kept_file.h"
+#include "frame/member_id.h"
 #include "json/convert.h"
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
@@ -20,8 +21,9 @@ static int take_ballot(struct cli *cli, struct body *params)
     const char *member = args_word(&cli->args, 1);
     body_text(params, "poll", args_word(&cli->args, 0));
     if (member != NULL) {
+        int status = member_id_resolve(cli, &member);
         body_text(params, "member", member);
-        return 0;
+        return status;
     }
     struct key_file file = {.locked = false};
     int status =

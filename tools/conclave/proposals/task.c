@@ -8,6 +8,7 @@
 #include "discussion/discussion.h"
 #include "frame/commands.h"
 #include "frame/format.h"
+#include "frame/member_id.h"
 #include "frame/prompt.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
@@ -33,10 +34,11 @@ static int take_due(struct cli *cli, bool may_remove, struct body *body, uint64_
     bool after_in = strncasecmp(text, "in ", 3) == 0;
     if (!until_parse(after_in ? text + 3 : text, now_ms, &until) ||
         (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
-        return cli_usage(cli,
-                         "--due %s: not a day such as 2026-12-31 or friday, a time such as "
-                         "2026-12-31T12:00:00Z, or a duration such as 'in 2 weeks'",
-                         text);
+        return cli_usage(
+            cli,
+            "--due %s: not a day such as 2026-12-31 or friday, a time such as " UNTIL_EXAMPLES
+            ", or a duration such as 'in 2 weeks'",
+            text);
     }
     int status = own_clock_check_zone(cli, &until);
     if (status != 0) {
@@ -91,6 +93,7 @@ static int run_add(struct cli *cli)
     const char *owner = args_text(&cli->args, "owner");
     int status = session_load_key(cli);
     status = status == 0 ? discussion_complete(cli, args_word(&cli->args, 0), on) : status;
+    status = status == 0 ? member_id_resolve(cli, &owner) : status;
     if (status != 0) {
         return status;
     }
@@ -106,8 +109,8 @@ static int run_add(struct cli *cli)
         return status;
     }
     status = session_submit(cli, "task.add", &body, &reply);
-    char due[FORMAT_TIME_BYTES];
-    format_time(due_ms, due);
+    char due[UNTIL_BOTH_BYTES];
+    until_both_text(due_ms, due);
     return status != 0 ? status
                        : session_done(cli, reply, "added task %s%s%s",
                                       convert_text(json_object_get(reply, "result"), "task"),
@@ -119,9 +122,10 @@ static int run_update(struct cli *cli)
     static const char *const texts[] = {"status", "note", "title", "owner"};
     struct body body;
     json_t *reply;
-    uint64_t due_ms;
+    uint64_t due_ms = 0;
     body_init(&body);
     int status = take_number(cli, &body);
+    status = status == 0 ? member_id_option(cli, "owner") : status;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         body_text(&body, texts[i], args_text(&cli->args, texts[i]));
     }
@@ -137,8 +141,11 @@ static int run_update(struct cli *cli)
         return status;
     }
     status = session_submit(cli, "task.update", &body, &reply);
+    char due[UNTIL_BOTH_BYTES];
+    until_both_text(due_ms, due);
     return status != 0 ? status
-                       : session_done(cli, reply, "updated task %s", args_word(&cli->args, 0));
+                       : session_done(cli, reply, "updated task %s%s%s", args_word(&cli->args, 0),
+                                      due_ms == 0 ? "" : ", due ", due_ms == 0 ? "" : due);
 }
 
 static int run_list(struct cli *cli)
@@ -154,6 +161,8 @@ static int run_list(struct cli *cli)
         }
         status = session_load_key(cli);
         owner = cli->author;
+    } else {
+        status = member_id_resolve(cli, &owner);
     }
     if (status == 0 && on != NULL) {
         status = discussion_complete(cli, on, reference);
@@ -304,7 +313,7 @@ static const struct args_option add_options[] = {
     {.name = "owner", .argument = "ID", .help = "The member who does it (default: you)"},
     {.name = "due",
      .argument = "TIME",
-     .help = "The deadline: a day, a time such as 2026-08-01T12:00:00Z (UTC without an offset), or "
+     .help = "The deadline: a day, a time such as " UNTIL_EXAMPLES ", or "
              "a duration such as 'in 2 weeks'"},
     {.name = "note", .argument = "TEXT", .help = "More about it"},
     ARGS_END};

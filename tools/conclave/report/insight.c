@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "frame/commands.h"
+#include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/past.h"
 #include "frame/session.h"
@@ -152,12 +153,7 @@ static int take_since(struct cli *cli, uint64_t *since_ms)
         return status;
     }
     json_decref(cluster);
-    return past_parse(text, own_clock_cluster_ms(cli), true, since_ms)
-               ? 0
-               : cli_usage(cli,
-                           "--since %s: not a day such as monday or 2026-08-01, a time such as "
-                           "2026-08-01T12:00:00Z, or a duration such as 30d",
-                           text);
+    return past_take_at(cli, "since", own_clock_cluster_ms(cli), true, since_ms);
 }
 
 static int run_insight(struct cli *cli)
@@ -166,6 +162,9 @@ static int run_insight(struct cli *cli)
     const char *members[INSIGHT_MEMBERS_MAX];
     size_t count = 0;
     int status = take_since(cli, &since_ms);
+    for (size_t i = 1; i <= INSIGHT_MEMBERS_MAX && status == 0; i++) {
+        status = member_id_word(cli, i);
+    }
     if (status != 0) {
         return status;
     }

@@ -74,19 +74,6 @@ static int choose_form(struct cli *cli, const struct form **form)
 
 /* --- The period --- */
 
-static int take_time(struct cli *cli, const char *option, bool starts, uint64_t now_ms,
-                     uint64_t *time_ms)
-{
-    const char *text = args_text(&cli->args, option);
-    if (text == NULL || past_parse(text, now_ms, starts, time_ms)) {
-        return 0;
-    }
-    return cli_usage(cli,
-                     "--%s %s: not a day such as yesterday, monday or 2026-08-01, a time such as "
-                     "2026-08-01T12:00:00Z or 'monday 17:00', or a duration such as 2h",
-                     option, text);
-}
-
 /* Reads --period. A length such as `week` ends at `end_ms`, but a calendar period has its own end
  * and excludes --until. Returns 0 or the exit status. */
 static int take_period(struct cli *cli, uint64_t end_ms, struct report_period *period)
@@ -121,9 +108,9 @@ static int choose_period(struct cli *cli, struct report_period *period)
     uint64_t since_ms = 0;
     json_decref(cluster);
     now_ms = now_ms > last_ms ? now_ms : last_ms;
-    status = take_time(cli, "since", true, now_ms, &since_ms);
+    status = past_take_at(cli, "since", now_ms, true, &since_ms);
     if (status == 0) {
-        status = take_time(cli, "until", false, now_ms, &last_ms);
+        status = past_take_at(cli, "until", now_ms, false, &last_ms);
     }
     if (status != 0) {
         return status;

@@ -5,6 +5,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "voting/answer_line.h"
@@ -132,10 +133,13 @@ static void print_by(const struct output *output, const json_t *by)
 static int run_show(struct cli *cli)
 {
     struct body params;
+    int status = member_id_word(cli, 1);
+    if (status != 0) {
+        return status;
+    }
     body_init(&params);
     body_text(&params, "poll", args_word(&cli->args, 0));
     body_text(&params, "member", args_word(&cli->args, 1));
-    int status;
     json_t *answer = session_query(cli, "ballot.get", &params, &status);
     if (answer == NULL) {
         return status;

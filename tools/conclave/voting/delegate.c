@@ -7,6 +7,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
+#include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
@@ -14,7 +15,7 @@
 #include "json/convert.h"
 
 #define SCOPE_BYTES (LIMIT_ID_BYTES + sizeof "the category ")
-#define UNTIL_BYTES (FORMAT_TIME_BYTES + sizeof " until ")
+#define UNTIL_BYTES (UNTIL_BOTH_BYTES + sizeof " until ")
 
 /* Writes the scope that --poll and --category name. */
 static void write_scope(const char *poll, const char *category, char text[SCOPE_BYTES])
@@ -108,18 +109,19 @@ static int write_until(struct cli *cli, struct body *body, char end[UNTIL_BYTES]
         return 0;
     }
     if (!until_parse(text, clock_wall_ms(&clock_system), &until)) {
-        return cli_usage(cli,
-                         "--until %s: not a day such as 2026-08-01 or friday, a time such as "
-                         "'friday 17:00', or a duration such as '2 weeks'",
-                         text);
+        return cli_usage(
+            cli,
+            "--until %s: not a day such as 2026-08-01 or friday, a time such as " UNTIL_EXAMPLES
+            ", or a duration such as '2 weeks'",
+            text);
     }
     int status = own_clock_check_zone(cli, &until);
     if (status == 0 && until.kind == UNTIL_DURATION) {
         status = session_connect(cli);
         until.ms += status == 0 ? own_clock_cluster_ms(cli) : 0;
     }
-    char time[FORMAT_TIME_BYTES];
-    format_time(until.ms, time);
+    char time[UNTIL_BOTH_BYTES];
+    until_both_text(until.ms, time);
     (void)snprintf(end, UNTIL_BYTES, " until %s", time);
     body_u64(body, "until", until.ms);
     return status;
@@ -196,15 +198,18 @@ static int set(struct cli *cli, struct body *body, const char *to, const char *s
     bool counts = true;
     json_t *warnings = NULL;
     json_t *reply;
+    int status = write_until(cli, body, end);
+    if (status == 0) {
+        status = member_id_resolve(cli, &to);
+    }
+    if (status != 0) {
+        body_close(body);
+        return status;
+    }
     if (to != NULL) {
         body_text(body, "to", to);
     } else {
         body_json(body, "to", json_null());
-    }
-    int status = write_until(cli, body, end);
-    if (status != 0) {
-        body_close(body);
-        return status;
     }
     status = session_submit(cli, "delegation.set", body, &reply);
     if (status != 0) {

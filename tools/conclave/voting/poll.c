@@ -7,6 +7,7 @@
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
+#include "frame/until.h"
 #include "json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
@@ -298,8 +299,8 @@ static const struct args_option open_options[] = {
      .help = "How long the poll is open, such as 90s, 1h30m or 2d"},
     {.name = "until",
      .argument = "TIME",
-     .help = "The last moment to vote: 2026-08-01T12:00:00Z (UTC without an offset), the end of a "
-             "day in your time zone (2026-08-01, friday), 'friday 17:00' or '2 days'"},
+     .help = "The last moment to vote: " UNTIL_EXAMPLES
+             "; the end of a day in your time zone (2026-08-01, friday); or '2 days'"},
     {.name = "class",
      .argument = "CLASS",
      .help = "Let only members with one of these classes vote (default: all active members)",
@@ -335,14 +336,15 @@ static const struct command poll_commands[] = {
      .summary = "Open a poll (chairs only)",
      .usage = "ID --title TEXT (--option ID[=TITLE]... | --question SPEC | --proposal ID)... "
               "(--for DURATION | --until TIME)",
-     .details = "With --option, members choose among the options. The policy says how: `approval` "
-                "(approve any number), `ranked` (rank them), `seats` (several winners that mirror "
-                "the voters), or one of your own. --option, --winners, --none and --order belong "
-                "to the --question before them. Without --question, the poll's title is the "
-                "question.\n\n"
-                "The voters, their weights and the policies are fixed when the poll opens. Days "
-                "and times of day in --until are in your time zone (TZ), and the output also shows "
-                "the closing time in UTC.",
+     .details =
+         "With --option, members choose among the options. The policy says how: `approval` "
+         "(approve any number), `ranked` (rank them), `seats` (several winners that mirror "
+         "the voters), or one of your own. --option, --winners, --none and --order belong "
+         "to the --question before them. Without --question, the poll's title is the "
+         "question.\n\n"
+         "The voters, their weights and the policies are fixed when the poll opens. Days "
+         "and times of day in --until are in your time zone (TZ), except in the form '2026-12-31 "
+         "17:00', which is UTC unless it has an offset. The output shows the closing time in both.",
      .examples = "conclave poll open lunch --title Lunch --question pizza,title='Pizza?' --for 1h\n"
                  "conclave poll open logo --title 'Which logo?' --option fox='A fox' \\\n"
                  "  --option owl='An owl' --policy ranked --for 2d\n"

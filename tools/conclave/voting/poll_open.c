@@ -6,10 +6,12 @@
 #include "base/clock.h"
 #include "frame/format.h"
 #include "frame/map_file.h"
+#include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
 #include "frame/warnings.h"
 #include "json/convert.h"
+#include "voting/option_titles.h"
 #include "voting/poll_questions.h"
 
 #define ROLL_PAGE_ITEMS 1000u
@@ -70,10 +72,11 @@ static int take_closing(struct cli *cli, json_t *poll, struct until *end)
     if (until != NULL) {
         if (!until_parse(until, clock_wall_ms(&clock_system), end) || end->ms > INT64_MAX) {
             return cli_usage(cli,
-                             "--until %s: not a time such as 2026-08-01T12:00:00Z or 'friday "
-                             "17:00', a day such as 2026-08-01, or a duration such as '2 days'",
+                             "--until %s: not a time such as " UNTIL_EXAMPLES
+                             ", a day such as 2026-08-01, or a duration such as '2 days'",
                              until);
         }
+        own_clock_warn_zone(cli, end);
         set_closing(poll, end->kind == UNTIL_DURATION, end->ms);
         return end->kind == UNTIL_DURATION ? check_duration(cli, "until", until, end->ms) : 0;
     }
@@ -245,6 +248,29 @@ static json_t *take_poll(struct cli *cli, struct until *end, int *status)
     return poll;
 }
 
+/* Checks the titles that the cluster has, because options for proposals get the titles of these. */
+static void check_titles(struct cli *cli, const json_t *questions, json_t **warnings)
+{
+    struct body params;
+    enum conclave_code code;
+    bool has_options = false;
+    for (size_t i = 0; i < json_array_size(questions); i++) {
+        has_options |= json_object_get(json_array_get(questions, i), "options") != NULL;
+    }
+    if (!has_options) {
+        return;
+    }
+    body_init(&params);
+    body_text(&params, "id", args_word(&cli->args, 0));
+    json_t *poll = session_try(cli, "poll.get", &params, &code);
+    if (poll == NULL) {
+        warnings_add(warnings, "cannot compare the titles of the options: %s",
+                     conclave_code_text(code));
+    }
+    option_titles_check(json_object_get(poll, "questions"), warnings);
+    json_decref(poll);
+}
+
 int poll_open_run(struct cli *cli)
 {
     int status = 0;
@@ -266,12 +292,7 @@ int poll_open_run(struct cli *cli)
     if (status == 0) {
         json_t *warnings = NULL;
         check_classes(cli, args_word(&cli->args, 0), json_object_get(poll, "classes"), &warnings);
-        if (end.kind == UNTIL_LOCAL_TIME && until_unknown_zone() != NULL) {
-            warnings_add(&warnings,
-                         "this machine does not know the time zone TZ=%s: days and times of day "
-                         "are read as UTC",
-                         until_unknown_zone());
-        }
+        check_titles(cli, json_object_get(poll, "questions"), &warnings);
         warnings_give(cli, warnings, reply);
     }
     json_decref(poll);
@@ -279,16 +300,15 @@ int poll_open_run(struct cli *cli)
         return status;
     }
     const json_t *result = json_object_get(reply, "result");
-    char closes[FORMAT_TIME_BYTES];
-    char zoned[UNTIL_TEXT_BYTES] = "";
-    format_time(convert_u64(result, "closes_at"), closes);
-    if (end.kind != UNTIL_DURATION) {
-        until_local_text(convert_u64(result, "closes_at"), zoned);
+    char closes[UNTIL_BOTH_BYTES];
+    if (end.kind == UNTIL_DURATION) {
+        format_time(convert_u64(result, "closes_at"), closes);
+    } else {
+        until_both_text(convert_u64(result, "closes_at"), closes);
     }
-    (void)session_done(cli, reply, "opened %s: %s on the roll (weight %s), closes %s%s%s",
+    (void)session_done(cli, reply, "opened %s: %s on the roll (weight %s), closes %s",
                        args_word(&cli->args, 0), convert_text(result, "roll"),
-                       convert_text(result, "weight"), closes, zoned[0] == '\0' ? "" : " = ",
-                       zoned);
+                       convert_text(result, "weight"), closes);
     poll_questions_explain(cli, args_word(&cli->args, 0));
     return 0;
 }

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "frame/commands.h"
+#include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/text.h"
@@ -129,7 +130,7 @@ static int run_todo(struct cli *cli)
     const char *member = args_word(&cli->args, 0);
     bool prompts;
     enum conclave_code code;
-    int status = member == NULL ? todo_own_id(cli, own_id) : 0;
+    int status = member == NULL ? todo_own_id(cli, own_id) : member_id_resolve(cli, &member);
     if (status == 0) {
         status = session_connect(cli);
     }

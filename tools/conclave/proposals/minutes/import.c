@@ -6,6 +6,9 @@
 #include <string.h>
 
 #include "frame/commands.h"
+#include "frame/format.h"
+#include "frame/member_id.h"
+#include "frame/own_clock.h"
 #include "json/convert.h"
 #include "proposals/election/command.h"
 #include "proposals/minutes/minutes_id.h"
@@ -146,6 +149,19 @@ static int open_minutes(struct import *import, struct minutes_option *options, s
     return 0;
 }
 
+/* Says how the first timestamp without an offset is read. */
+static void check_timestamps(struct import *import)
+{
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        const char *text = import->minutes.ballots[i].timestamp;
+        uint64_t time_ms;
+        if (format_lacks_offset(text) && format_parse_time(text, &time_ms)) {
+            own_clock_warn_utc(import->cli, time_ms);
+            return;
+        }
+    }
+}
+
 /* Checks and counts the minutes without the cluster. Returns 0, or the exit status. */
 static int understand(struct import *import)
 {
@@ -157,6 +173,7 @@ static int understand(struct import *import)
     if (status == 0) {
         import_count(import);
         import_check_ballots(import);
+        check_timestamps(import);
         status = check_options(import);
     }
     return status;
@@ -192,6 +209,19 @@ static int find_rules(struct import *import)
     return status;
 }
 
+/* Gives each voter the id as the cluster spells it. */
+static int resolve_voters(struct import *import)
+{
+    int status = 0;
+    for (size_t i = 0; i < import->minutes.ballot_count && status == 0; i++) {
+        char *voter = import->minutes.ballots[i].voter;
+        const char *id = voter;
+        status = member_id_resolve(import->cli, &id);
+        memmove(voter, id, strlen(id)); /* only the letter case can differ */
+    }
+    return status;
+}
+
 static int record(struct import *import)
 {
     json_t *poll = NULL;
@@ -201,6 +231,9 @@ static int record(struct import *import)
     }
     if (status == 0) {
         status = find_rules(import);
+    }
+    if (status == 0) {
+        status = resolve_voters(import);
     }
     if (status == 0) {
         status = import_find_version(import, &poll);

@@ -1,0 +1,11 @@
+/* Warns about the mentions in a comment that reach nobody. */
+#ifndef CONCLAVE_MENTION_WARNINGS_H
+#define CONCLAVE_MENTION_WARNINGS_H
+
+#include "frame/cli.h"
+
+/* Asks the cluster about a comment that was just written or edited, and gives its warnings with
+ * warnings_now. `text` is the comment's text. */
+void mention_warnings_give(struct cli *cli, uint64_t comment, const char *text);
+
+#endif
