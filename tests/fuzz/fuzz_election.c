@@ -57,7 +57,8 @@ static void count(struct election *election, unsigned form)
                  .unranked = form / 3 % 2 == 0 ? TALLY_UNRANKED_LAST : TALLY_UNRANKED_SKIP,
                  .tie = method == TALLY_STV ? TALLY_TIE_LISTED : TALLY_TIE_SAID},
         .overvotes = method == TALLY_STV ? RECOUNT_SKIP + form / 6 % 2 : form / 6 % 3,
-        .gaps = form / 18 % 2 == 0 ? RECOUNT_GAPS_ANY : 1};
+        .gaps = form / 18 % 2 == 0 ? RECOUNT_GAPS_ANY : 1,
+        .stops_at_repeat = form / 36 % 2 == 1};
     if (recount_open(&recount, election, &rules)) {
         look_at_count(&recount, election);
     }
