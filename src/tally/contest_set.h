@@ -16,7 +16,7 @@
 #define CONTEST_OPTIONS_MAX LIMIT_OPTIONS
 typedef uint8_t contest_index; /* the place of an option, or a number of options or stages */
 typedef uint32_t contest_set;
-#define CONTEST_SET_WORDS(set) (&(set))
+#define CONTEST_SET_WORDS(set) (set)
 
 #else
 
@@ -25,7 +25,7 @@ typedef uint16_t contest_index;
 typedef struct {
     uint32_t words[CONTEST_OPTIONS_MAX / 32];
 } contest_set;
-#define CONTEST_SET_WORDS(set) ((set).words)
+#define CONTEST_SET_WORDS(set) ((set)->words)
 
 #define contest_add         contest_wide_add
 #define contest_answer      contest_wide_answer
@@ -66,23 +66,24 @@ _Static_assert(sizeof(contest_set) * 8 == CONTEST_OPTIONS_MAX, "a set has a bit 
 
 static inline bool contest_set_has(const contest_set *set, uint32_t option)
 {
-    return (CONTEST_SET_WORDS(*set)[option / 32] >> option % 32 & 1u) != 0;
+    return (CONTEST_SET_WORDS(set)[option / 32] >> option % 32 & 1u) != 0;
 }
 
 static inline void contest_set_add(contest_set *set, uint32_t option)
 {
-    CONTEST_SET_WORDS(*set)[option / 32] |= 1u << option % 32;
+    CONTEST_SET_WORDS(set)[option / 32] |= 1u << option % 32;
 }
 
 static inline void contest_set_remove(contest_set *set, uint32_t option)
 {
-    CONTEST_SET_WORDS(*set)[option / 32] &= ~(1u << option % 32);
+    CONTEST_SET_WORDS(set)[option / 32] &= ~(1u << option % 32);
 }
 
 static inline void contest_set_remove_all(contest_set *set, const contest_set *options)
 {
     for (uint32_t i = 0; i < CONTEST_SET_WORD_COUNT; i++) {
-        CONTEST_SET_WORDS(*set)[i] &= ~CONTEST_SET_WORDS(*options)[i];
+        // NOLINTNEXTLINE(clang-analyzer-core.uninitialized.Assign): it loses track of the words
+        CONTEST_SET_WORDS(set)[i] &= ~CONTEST_SET_WORDS(options)[i];
     }
 }
 
@@ -90,7 +91,7 @@ static inline uint32_t contest_set_count(const contest_set *set)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < CONTEST_SET_WORD_COUNT; i++) {
-        count += (uint32_t)__builtin_popcount(CONTEST_SET_WORDS(*set)[i]);
+        count += (uint32_t)__builtin_popcount(CONTEST_SET_WORDS(set)[i]);
     }
     return count;
 }
@@ -99,7 +100,7 @@ static inline uint32_t contest_set_count(const contest_set *set)
 static inline uint32_t contest_set_next(const contest_set *set, uint32_t from)
 {
     for (; from < CONTEST_OPTIONS_MAX; from = (from / 32 + 1) * 32) {
-        uint32_t rest = CONTEST_SET_WORDS(*set)[from / 32] >> from % 32;
+        uint32_t rest = CONTEST_SET_WORDS(set)[from / 32] >> from % 32;
         if (rest != 0) {
             return from + (uint32_t)__builtin_ctz(rest);
         }

@@ -100,7 +100,7 @@ static void add_all(struct result_ids *ids, const json_t *list)
  * from options to votes. */
 static void add_by_votes(const json_t *tally, const json_t *votes, struct result_ids *ids)
 {
-    uint64_t figures[RESULT_IDS_MAX];
+    uint64_t figures[RESULT_IDS_MAX] = {0};
     size_t begin = ids->count;
     size_t i;
     const json_t *option;
