@@ -62,7 +62,7 @@ _conclave() {
     policy/show) options+=" --version-number" ;;
     import) words="minutes election" ;;
     import/minutes) options+=" --dry-run --skip --map --new-version --active --class --keys" ;;
-    import/election) options+=" --check --format --method --seats --unranked --overvotes --gaps --repeats --none --without --contest --id" ;;
+    import/election) options+=" --check --format --method --seats --unranked --overvotes --gaps --repeats --none --without --contest --ranks --candidates --ranking --count --header --map --id" ;;
     comment) words="add reply edit acknowledge hide reopen resolve unhide threads list show" ;;
     comment/add) options+=" --kind --file --reply-to --voter" ;;
     comment/reply) options+=" --kind --file" ;;

@@ -4,7 +4,7 @@
 
 #include "base/buffer.h"
 
-#define CSV_COLUMNS_MAX 256u
+#define CSV_COLUMNS_MAX 2048u
 
 /* The separators that spreadsheets write. */
 #define CSV_SEPARATORS      ",;\t|"

@@ -13,7 +13,7 @@
 
 #define HEADER_ROWS_MAX 20u /* the header must be among the first rows */
 
-_Static_assert(LIST_COLUMNS_MAX == CSV_COLUMNS_MAX, "a list has a field for each column");
+_Static_assert(LIST_COLUMNS_MAX <= CSV_COLUMNS_MAX, "a row has all fields of a list");
 
 struct reader {
     /* The list to fill, and its header. */

@@ -6,6 +6,7 @@
 
 #include "base/memory.h"
 #include "frame/session.h"
+#include "proposals/election/csv_options.h"
 #include "proposals/election/formats.h"
 #include "proposals/election/understood.h"
 #include "voting/count.h"
@@ -138,8 +139,9 @@ static void add_source(struct election_import *import, const char *separator, co
 
 static void add_options(struct election_import *import)
 {
-    static const char *const names[] = {"overvotes", "gaps",    "repeats",
-                                        "contest",   "without", "format"};
+    static const char *const names[] = {"overvotes", "gaps",   "repeats", "contest",
+                                        "without",   "format", "ranks",   "candidates",
+                                        "ranking",   "count",  "header",  "map"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         for (size_t j = 0; j < args_count(&import->cli->args, names[i]); j++) {
             add_source(import, " --", names[i]);
@@ -220,7 +222,7 @@ static int check_options(struct cli *cli, const struct election *election)
                              election->without[i]);
         }
     }
-    return 0;
+    return csv_options_check(election->table, cli);
 }
 
 /* Counts the election, and imports it unless --check is given. */
@@ -260,8 +262,9 @@ int election_import_run(struct cli *cli)
     struct election_import *import = memory_allocate_zeroed(1, sizeof *import);
     struct election *election = memory_allocate_zeroed(1, sizeof *election);
     struct buffer *contents = memory_allocate_zeroed(count, sizeof *contents);
+    struct csv_options *table = memory_allocate_zeroed(1, sizeof *table);
     int status = 0;
-    if (import == NULL || election == NULL || contents == NULL) {
+    if (import == NULL || election == NULL || table == NULL || contents == NULL) {
         status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
         goto done;
     }
@@ -271,6 +274,10 @@ int election_import_run(struct cli *cli)
     election->method = rules.rule.method;
     if (status == 0) {
         status = take_names(cli, election);
+    }
+    if (status == 0) {
+        election->table = table;
+        status = csv_options_take(table, cli, &rules);
     }
     if (status == 0) {
         status = read_files(import, election, contents, count);
@@ -283,6 +290,7 @@ int election_import_run(struct cli *cli)
         buffer_close(&contents[i]);
     }
 done:
+    memory_free(table);
     memory_free(contents);
     memory_free(election);
     memory_free(import);
@@ -331,6 +339,31 @@ const struct args_option election_import_options[] = {
     {.name = "contest",
      .argument = "NAME",
      .help = "The contest to count, by a part of its name, if the files have several"},
+    {.name = "ranks",
+     .argument = "COLUMNS",
+     .help = "The columns of a table that have the first choice, the second, and so on, in this "
+             "order. COLUMNS are names, numbers and ranges with commas between them, such as 2,4-6",
+     .repeatable = true},
+    {.name = "candidates",
+     .argument = "COLUMNS",
+     .help = "The columns of a table that are candidates, with ranks or approvals in their cells",
+     .repeatable = true},
+    {.name = "ranking",
+     .argument = "COLUMN",
+     .help = "The column of a table that has a whole ranking in each cell, or with --method "
+             "approval the approved candidates"},
+    {.name = "count",
+     .argument = "COLUMN",
+     .help = "The column of a table that says how many equal ballots a row stands for"},
+    {.name = "header",
+     .argument = "LINE|none",
+     .help =
+         "The line of a table that has the names of the columns. With none, every row is a ballot"},
+    {.name = "map",
+     .argument = "ANSWER=MEANING",
+     .help =
+         "What an answer in a table means: yes, no, blank, overvote or a rank, where 1 is the best",
+     .repeatable = true},
     {.name = "id",
      .argument = "ID",
      .help = "The id of the imported poll. Without this option it is election- and the first "

@@ -1,440 +1,531 @@
-/* See csv_columns.h.
- *
- * The first pass over the file finds the separator and the header. The header is the first row with
- * at least three quarters as many filled fields as the fullest row. The second pass finds out
- * whether the cells of each column are numbers or names. Then three forms are tried in this order:
- *
- *     Choice_1_1:Mayor:1:Vote For 1:Ann:Party    a column for each candidate at each rank
- *     Mayor Choice 1, Mayor Choice 2, ...        a column for each rank, with names
- *     Ann, Bob, ...                              a column for each candidate, with ranks
- */
-#include "proposals/election/csv_columns.h"
-
+/* Chooses the columns of a table that are the ballots. See csv_table.h. */
 #include <stdio.h>
 #include <strings.h>
 
-#define HEADER_ROWS_MAX 20u
-#define NAME_BYTES      (LIMIT_TITLE_BYTES + 1u)
+#include "proposals/election/csv_table.h"
+#include "proposals/minutes/minutes_value.h"
 
-/* --- Cells --- */
+#define TEXT_BYTES 600u
 
-static bool is_one_of(const char *text, const char *const *words)
+static size_t number_of(const struct csv_table *table, const struct csv_column *column)
 {
-    while (*words != NULL && strcasecmp(text, *words) != 0) {
-        words++;
-    }
-    return *words != NULL;
+    return (size_t)(column - table->columns) + 1;
 }
 
-int csv_cell_read(struct slice cell)
+/* Appends an item to a list in a message. Ends the list with "..." when it is full. */
+static void add_item(char list[TEXT_BYTES], const char *item)
 {
-    static const char *const empty[] = {
-        "", "undervote", "skipped", "skipped ranking", "blank", "-", "null", "no opinion", NULL};
-    static const char *const refused[] = {"no", "false", NULL};
-    static const char *const marked[] = {"x", "yes", "true", NULL};
-    char text[32];
-    if (cell.size >= sizeof text) {
-        return CSV_CELL_TEXT;
+    size_t used = strlen(list);
+    if (used + strlen(item) + sizeof ", , ..." <= TEXT_BYTES) {
+        (void)snprintf(list + used, TEXT_BYTES - used, "%s%s", used == 0 ? "" : ", ", item);
+    } else if (used > 3 && strcmp(list + used - 3, "...") != 0) {
+        (void)snprintf(list + used, TEXT_BYTES - used, ", ...");
     }
-    election_copy_text(text, sizeof text, cell);
-    if (is_one_of(text, empty)) {
-        return CSV_CELL_EMPTY;
-    }
-    if (is_one_of(text, refused)) {
-        return CSV_CELL_NO;
-    }
-    if (is_one_of(text, marked)) {
-        return 1;
-    }
-    int number = 0;
-    int size = 0;
-    while (text[size] >= '0' && text[size] <= '9' && size < 6) {
-        number = number * 10 + (text[size++] - '0');
-    }
-    static const char *const ends[] = {
-        "", ".0", "st", "nd", "rd", "th", "st choice", "nd choice", "rd choice", "th choice", NULL};
-    if (size > 0 && is_one_of(text + size, ends)) {
-        return number;
-    }
-    return strcasecmp(text, "overvote") == 0 ? CSV_CELL_OVERVOTE : CSV_CELL_TEXT;
 }
 
-/* --- The header --- */
-
-struct header {
-    size_t rows, most; /* rows that were read, and the most filled fields in one */
-    size_t filled[HEADER_ROWS_MAX];
-    uint32_t lines[HEADER_ROWS_MAX];
-};
-
-static bool measure_row(const struct csv_row *row, void *context)
+static void list_columns(const struct csv_table *table, char list[TEXT_BYTES])
 {
-    struct header *header = context;
-    header->filled[header->rows] = row->filled;
-    header->lines[header->rows++] = row->line;
-    header->most = row->filled > header->most ? row->filled : header->most;
-    return header->rows < HEADER_ROWS_MAX;
+    list[0] = '\0';
+    for (size_t i = 0; i < table->count; i++) {
+        char name[CSV_SAMPLE_BYTES];
+        char item[2 * CSV_SAMPLE_BYTES];
+        election_copy_text(name, sizeof name, slice_of_text(table->columns[i].name));
+        snprintf(item, sizeof item, "%zu \"%s\"", i + 1, name);
+        add_item(list, item);
+    }
 }
 
-static bool find_header(struct csv_columns *columns, struct slice text)
-{
-    size_t best = 0;
-    for (size_t i = 0; i < CSV_SEPARATOR_COUNT; i++) {
-        struct header header = {0};
-        uint32_t line;
-        size_t at = 0;
-        /* An error is reported when the ballots are read. */
-        if (csv_read_rows(text, CSV_SEPARATORS[i], measure_row, &header, &line) ==
-                CONCLAVE_NO_MEMORY ||
-            header.most <= best) {
-            continue;
-        }
-        while (4 * header.filled[at] < 3 * header.most) {
-            at++; /* a row above the header, such as a title */
-        }
-        best = header.most;
-        columns->separator = CSV_SEPARATORS[i];
-        columns->header_line = header.lines[at];
-    }
-    return best > 0;
-}
+/* --- Columns that the user names --- */
 
-/* The kinds of cells in each column below the header. */
-struct look {
-    struct csv_columns *columns;
-    char (*names)[NAME_BYTES];
-    uint32_t texts[CSV_COLUMNS_MAX], ranks[CSV_COLUMNS_MAX]; /* number of cells */
-    int highest[CSV_COLUMNS_MAX];
-    bool too_many; /* more columns than CSV_COLUMNS_MAX */
-};
-
-static bool look_at_row(const struct csv_row *row, void *context)
+/* Gives a column the role of an option. A contest collects the columns of ballots. */
+static bool name_column(struct csv_table *table, struct csv_column *column, enum csv_role role)
 {
-    struct look *look = context;
-    struct csv_columns *columns = look->columns;
-    size_t count = row->count < CSV_COLUMNS_MAX ? row->count : CSV_COLUMNS_MAX;
-    if (row->line == columns->header_line) {
-        look->too_many = row->count > CSV_COLUMNS_MAX;
-        columns->count = count;
-        for (size_t i = 0; i < count; i++) {
-            election_copy_text(look->names[i], NAME_BYTES, csv_field(row, i));
-        }
+    if (column->role != CSV_LEFT_OUT) {
+        return csv_table_refuse(table, "the options name the column \"%s\" twice", column->name);
     }
-    for (size_t i = 0; row->line > columns->header_line && i < count; i++) {
-        int cell = csv_cell_read(csv_field(row, i));
-        look->texts[i] += cell == CSV_CELL_TEXT || cell == CSV_CELL_OVERVOTE;
-        look->ranks[i] += cell >= 0;
-        look->highest[i] = cell > look->highest[i] ? cell : look->highest[i];
+    column->role = role;
+    if (role != CSV_COUNT) {
+        csv_contest_join(table->chosen, column);
+        column->rank = (uint32_t)table->chosen->count;
     }
     return true;
 }
 
-/* --- Columns for ranks --- */
-
-/* Finds the first number from `at` on. Returns the number, or -1 if there is none. Sets `at` to
- * where it begins, and `end` to where it ends. */
-static int find_number(const char *name, size_t *at, size_t *end)
+/* Returns the number of a column that the text is, or 0. */
+static size_t read_number(const struct csv_table *table, struct slice text)
 {
-    *at += strcspn(name + *at, "0123456789");
-    size_t size = strspn(name + *at, "0123456789");
-    *end = *at + size;
-    int number = 0;
-    for (size_t i = *at; i < *end; i++) {
-        number = number > 9999 ? number : number * 10 + (name[i] - '0');
-    }
-    return size == 0 ? -1 : number;
+    struct csv_cell cell = csv_cell_read(text);
+    return cell.kind == CSV_NUMBER && cell.number <= table->count ? cell.number : 0;
 }
 
-/* Returns how many columns from `first` on are the ranks of one contest: their names have the
- * numbers 1, 2, 3, ... after the same words. */
-static size_t count_ranks(const struct look *look, size_t first)
+/* Returns the number of the only column with this name or label, 0 if there is none, and SIZE_MAX
+ * if there are several. */
+static size_t find_name(const struct csv_table *table, struct slice text)
 {
-    const char *name = look->names[first];
-    for (size_t at = 0, end = 0; find_number(name, &at, &end) >= 0; at = end) {
-        size_t count = 0;
-        for (size_t i = first; i < look->columns->count; i++) {
-            size_t begin = at;
-            size_t behind;
-            if (strncasecmp(look->names[i], name, at) != 0 || strlen(look->names[i]) < at ||
-                find_number(look->names[i], &begin, &behind) != (int)count + 1 || begin != at) {
-                break;
-            }
-            count++;
-        }
-        bool named = strcasestr(name, "choice") != NULL || strcasestr(name, "rank") != NULL;
-        if (count > 1 || (count == 1 && named)) {
-            return count;
-        }
-    }
-    return 0;
-}
-
-/* Returns whether most cells of the columns are names. The others are reported as errors when the
- * ballots are read. */
-static bool has_texts(const struct look *look, size_t first, size_t count)
-{
-    uint64_t texts = 0;
-    uint64_t ranks = 0;
-    for (size_t i = first; i < first + count; i++) {
-        texts += look->texts[i];
-        ranks += look->ranks[i];
-    }
-    return texts > ranks;
-}
-
-/* Reports that the user must choose a contest. */
-static void ask_for_contest(struct election *election, uint32_t line, const char *names)
-{
-    problems_add(&election->problems, line,
-                 election->contest == NULL
-                     ? "several contests: choose one with --contest and a part of its name: %s"
-                     : "no contest, or more than one, has --contest in its name: %s",
-                 names);
-}
-
-static bool is_chosen(const struct election *election, const char *name)
-{
-    return election->contest == NULL || strcasestr(name, election->contest) != NULL;
-}
-
-/* Marks the columns of the chosen contest as ranks. Returns their number; 0: there are none, or a
- * problem was added. */
-static size_t take_ranks(const struct look *look, struct election *election)
-{
-    char names[512] = "";
+    char wanted[CSV_NAME_BYTES];
     size_t found = 0;
-    size_t begin = 0;
-    size_t size = 0;
-    size_t all = 0;
-    for (size_t i = 0; i < look->columns->count; i++) {
-        size_t count = count_ranks(look, i);
-        if (count == 0 || !has_texts(look, i, count)) {
-            continue;
+    csv_key(wanted, text);
+    for (size_t i = 0; i < table->count; i++) {
+        char name[CSV_NAME_BYTES];
+        char label[CSV_NAME_BYTES];
+        csv_key(name, slice_of_text(table->columns[i].name));
+        csv_key(label, table->columns[i].label);
+        if (strcmp(name, wanted) == 0 || strcmp(label, wanted) == 0) {
+            found = found == 0 ? i + 1 : SIZE_MAX;
         }
-        size_t used = strlen(names);
-        (void)snprintf(names + used, sizeof names - used, "%s%s", used == 0 ? "" : ", ",
-                       look->names[i]);
-        all++;
-        if (is_chosen(election, look->names[i])) {
-            found++;
-            begin = i;
-            size = count;
-        }
-        i += count - 1;
     }
-    if (all > 0 && found != 1) {
-        ask_for_contest(election, look->columns->header_line, names);
-        return 0;
-    }
-    election->is_unlisted = election->is_unlisted || size > 0;
-    for (size_t i = 0; i < size; i++) {
-        look->columns->items[begin + i] =
-            (struct csv_column){.kind = CSV_COLUMN_RANK, .rank = (uint16_t)(i + 1)};
-    }
-    return size;
+    return found;
 }
 
-/* --- Columns for candidates --- */
-
-/* Returns whether a column with this name describes the ballot, and so is not a candidate. */
-static bool is_about_ballot(const char *name)
+/* Takes a name, a number or a range of numbers such as "2-5" or "5-2". A number is always the
+ * number of a column, because a header may consist of numbers too. */
+static bool name_range(struct csv_table *table, const char *option, struct slice text,
+                       enum csv_role role)
 {
-    static const char *const names[] = {"id",
-                                        "ballot",
-                                        "ballotid",
-                                        "ballot id",
-                                        "cvr",
-                                        "cvr id",
-                                        "row",
-                                        "rownumber",
-                                        "record",
-                                        "record id",
-                                        "cast vote record",
-                                        "precinct",
-                                        "precinctid",
-                                        "precinct_id",
-                                        "precinct id",
-                                        "batch",
-                                        "batchid",
-                                        "batch_id",
-                                        "batch id",
-                                        "ballot style",
-                                        "ballotstyleid",
-                                        "boxid",
-                                        "boxposition",
-                                        "voter",
-                                        "voterid",
-                                        "voter id",
-                                        "timestamp",
-                                        "date",
-                                        "#",
-                                        "response id",
-                                        NULL};
-    return name[0] == '\0' || is_one_of(name, names);
-}
-
-static void find_count(const struct look *look)
-{
-    static const char *const names[] = {"count",     "weight",     "votes",
-                                        "ballots",   "number",     "number of ballots",
-                                        "frequency", "multiplier", NULL};
-    for (size_t i = 0; i < look->columns->count; i++) {
-        if (look->ranks[i] > 0 && !has_texts(look, i, 1) && is_one_of(look->names[i], names)) {
-            look->columns->items[i].kind = CSV_COLUMN_COUNT;
-            return;
+    struct slice rest = text;
+    size_t first = read_number(table, csv_split(&rest, "-"));
+    size_t last = rest.size == 0 ? first : read_number(table, rest);
+    if (first == 0 || last == 0) {
+        first = last = find_name(table, text);
+    }
+    if (first == 0 || first == SIZE_MAX) {
+        char list[TEXT_BYTES];
+        char name[CSV_NAME_BYTES];
+        list_columns(table, list);
+        election_copy_text(name, sizeof name, text);
+        return csv_table_refuse(
+            table, "--%s \"%s\": %s: give a name or a number of these: %s", option, name,
+            first == 0 ? "there is no such column" : "several columns have this name", list);
+    }
+    for (size_t at = first;; at = at < last ? at + 1 : at - 1) {
+        if (!name_column(table, &table->columns[at - 1], role)) {
+            return false;
+        }
+        if (at == last) {
+            return true;
         }
     }
 }
 
-static size_t take_candidates(const struct look *look, struct election *election)
+/* Takes the value of an option: a name, or several names, numbers and ranges with commas. */
+static bool name_columns(struct csv_table *table, const char *option, const char *value,
+                         enum csv_role role)
 {
-    struct csv_columns *columns = look->columns;
-    size_t count = 0;
-    columns->approvals = true;
-    for (size_t i = 0; i < columns->count; i++) {
-        if (columns->items[i].kind != CSV_COLUMN_OTHER || has_texts(look, i, 1) ||
-            is_about_ballot(look->names[i]) || election_is_without(election, look->names[i])) {
-            continue;
-        }
-        uint32_t candidate = election_candidate(election, slice_of_text(look->names[i]), true);
-        if (candidate == ELECTION_CANDIDATES_MAX) {
-            break;
-        }
-        columns->items[i] =
-            (struct csv_column){.kind = CSV_COLUMN_CANDIDATE, .candidate = (uint16_t)candidate};
-        columns->approvals = columns->approvals && look->highest[i] <= 1;
-        count++;
+    struct slice rest = slice_of_text(value);
+    if (rest.size == 0 || find_name(table, rest) != 0) {
+        return name_range(table, option, rest, role);
     }
-    for (size_t i = 0; i < columns->count; i++) {
-        if (columns->items[i].kind == CSV_COLUMN_CANDIDATE && look->highest[i] > (int)count) {
-            problems_add(&election->problems, columns->header_line,
-                         "column \"%s\" has the number %d, but there are only %zu candidates: if "
-                         "it is no candidate, leave it out with --without \"%s\"",
-                         look->names[i], look->highest[i], count, look->names[i]);
-            return 0;
+    while (rest.size > 0) {
+        if (!name_range(table, option, csv_split(&rest, ","), role)) {
+            return false;
         }
     }
-    return count;
+    return true;
 }
 
-/* --- Columns for marks --- */
-
-#define MARK_PARTS 6u /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
-
-/* Splits the name of a column of Clear Ballot at its colons. */
-static bool split_mark(const char *name, struct slice parts[MARK_PARTS])
+static bool take_named(struct csv_table *table)
 {
-    size_t count = 0;
-    if (strncmp(name, "Choice_", 7) != 0) {
+    const struct csv_options *options = table->options;
+    const char *option = csv_option_of(options->named);
+    struct csv_contest *contest = csv_contest_add(table, options->named, slice_of(NULL, 0));
+    table->chosen = contest;
+    for (size_t i = 0; i < args_count(options->args, option); i++) {
+        if (!name_columns(table, option, args_nth(options->args, option, i), options->named)) {
+            return false;
+        }
+    }
+    if (contest->count > (options->named == CSV_LIST ? 1 : ELECTION_RANKS_MAX)) {
+        return csv_table_refuse(table, "--%s names too many columns", option);
+    }
+    if (options->named == CSV_LIST) {
+        (void)csv_list_find(&contest->list, contest->first, true);
+    }
+    /* The labels of different questions may be equal. */
+    bool is_grid = true;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        is_grid = is_grid && (column->contest == NULL ||
+                              slice_equal(column->question, contest->first->question));
+    }
+    for (size_t i = 0; i < table->count && !is_grid; i++) {
+        table->columns[i].label = slice_of_text(table->columns[i].name);
+    }
+    return true;
+}
+
+/* --- The number of equal ballots --- */
+
+static bool find_count(struct csv_table *table)
+{
+    const struct csv_column *found = NULL;
+    bool is_named = table->options->count != NULL;
+    if (is_named && !name_columns(table, "count", table->options->count, CSV_COUNT)) {
         return false;
     }
-    while (count < MARK_PARTS) {
-        size_t size = strcspn(name, ":");
-        parts[count++] = slice_of(name, size);
-        if (name[size] == '\0') {
-            break;
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        /* "Number" and "Ballots" may also number the voters. */
+        bool is_id = minutes_key_is(column->name, "number")
+                         ? column->filled > 2 && bag_count(&column->values) == column->filled
+                         : column->is_serial && column->filled > 2 &&
+                               minutes_key_is(column->name, "ballots|votes");
+        if (!is_named && (column->hints & CSV_HINT_COUNT) != 0 && column->role == CSV_LEFT_OUT &&
+            !column->is_without && column->filled > 0 && !csv_column_has_texts(column)) {
+            if (is_id || (column->filled >= CSV_VALUES_MAX && column->is_serial)) {
+                return csv_table_refuse(table,
+                                        "column \"%s\" may number the ballots, or say how many are "
+                                        "equal: give --without \"%s\" or --count \"%s\"",
+                                        column->name, column->name, column->name);
+            }
+            column->role = CSV_COUNT;
         }
-        name += size + 1;
+        if (column->role == CSV_COUNT && found != NULL) {
+            return csv_table_refuse(table,
+                                    "\"%s\" and \"%s\" may both say how many ballots are equal: "
+                                    "choose one with --count, and give --without for the other",
+                                    found->name, column->name);
+        }
+        found = column->role == CSV_COUNT ? column : found;
     }
-    return count >= MARK_PARTS - 1;
+    if (found != NULL) {
+        csv_table_remark(table, "column \"%s\" is the number of equal ballots", found->name);
+    }
+    return true;
 }
 
-static size_t take_marks(const struct look *look, struct election *election)
+/* --- The contest --- */
+
+static void name_of(const struct csv_contest *contest, char name[CSV_NAME_BYTES])
 {
-    char names[512] = "";
-    char contest[NAME_BYTES] = "";
-    size_t contests = 0;
+    election_copy_text(name, CSV_NAME_BYTES,
+                       contest->name.size > 0 ? contest->name
+                                              : slice_of_text(contest->first->name));
+}
+
+static unsigned hints_of(const struct csv_contest *contest)
+{
+    char name[CSV_NAME_BYTES];
+    election_copy_text(name, sizeof name, contest->name);
+    return csv_hints(name);
+}
+
+/* Returns whether the cells of a list are certainly in the order of the voter's preference. */
+static bool is_ordered(const struct csv_contest *contest)
+{
+    return contest->list.separator[0] == '>' || (hints_of(contest) & CSV_HINT_ORDER) != 0 ||
+           (contest->list.is_complete && bag_count(&contest->first->values) > 1);
+}
+
+static bool is_ranking(const struct csv_contest *contest)
+{
+    return contest->role == CSV_LIST        ? is_ordered(contest)
+           : contest->role == CSV_CANDIDATE ? contest->has_ranks
+                                            : true;
+}
+
+/* Returns how well --contest fits: 0 not at all, 1 as a part of the name, 2 as all words that tell
+ * contests apart. So "President" chooses "Rank for President" beside "Rank for Vice President". */
+static int fit_of(const struct csv_contest *contest, const char *wanted)
+{
+    char name[CSV_NAME_BYTES];
+    struct csv_rank_name all;
+    struct csv_rank_name part;
+    name_of(contest, name);
+    if (strcasestr(name, wanted) == NULL && strcasestr(contest->first->name, wanted) == NULL) {
+        return 0;
+    }
+    csv_rank_name_read(&all, slice_of_text(name));
+    csv_rank_name_read(&part, slice_of_text(wanted));
+    bool is_all = strcmp(all.stem, part.stem) == 0 && (part.rank == 0 || part.rank == all.rank);
+    return is_all || strcasecmp(name, wanted) == 0 ? 2 : 1;
+}
+
+/* Beside a ranking, checkboxes and grids without ranks are other questions of the form, unless
+ * they ask for a vote. */
+static void drop_other_questions(struct csv_table *table)
+{
+    bool has_ranking = false;
+    for (size_t i = 0; i < table->contest_count; i++) {
+        const struct csv_contest *contest = &table->contests[i];
+        has_ranking = has_ranking || (contest->count > 0 && is_ranking(contest));
+    }
+    for (size_t i = 0; i < table->count && has_ranking && table->election->method != TALLY_APPROVAL;
+         i++) {
+        struct csv_contest *contest = table->columns[i].contest;
+        if (contest != NULL && contest->name.size > 0 && !is_ranking(contest) &&
+            (hints_of(contest) & (CSV_HINT_OFFICE | CSV_HINT_ORDER)) == 0) {
+            contest->count--;
+            table->columns[i].contest = NULL;
+        }
+    }
+}
+
+static bool ask_for_contest(struct csv_table *table, size_t count)
+{
+    char list[TEXT_BYTES] = "";
+    for (size_t i = 0; i < table->contest_count; i++) {
+        const struct csv_contest *contest = &table->contests[i];
+        char name[CSV_NAME_BYTES];
+        char item[CSV_NAME_BYTES + 64];
+        if (contest->count > 0) {
+            name_of(contest, name);
+            snprintf(item, sizeof item, "\"%s\" (%zu column%s from column %zu)", name,
+                     contest->count, contest->count == 1 ? "" : "s",
+                     number_of(table, contest->first));
+            add_item(list, item);
+        }
+    }
+    if (list[0] == '\0') {
+        list_columns(table, list);
+        return csv_table_refuse(
+            table,
+            "no ballots were recognised in the columns %s. Name their columns "
+            "with --ranks, --candidates or --ranking, and explain answers with "
+            "--map. Give --header LINE or --header none if this is not the header",
+            list);
+    }
+    return csv_table_refuse(
+        table, "%s: %s. Or name the columns with --ranks, --candidates or --ranking",
+        table->election->contest == NULL
+            ? "several contests: choose one with --contest and a part of its name"
+        : count == 0 ? "no contest has --contest in its name"
+                     : "more than one contest has --contest in its name",
+        list);
+}
+
+static bool choose_contest(struct csv_table *table)
+{
+    const char *wanted = table->election->contest;
+    int best = 1;
     size_t count = 0;
-    for (size_t i = 0; i < look->columns->count; i++) {
-        struct slice parts[MARK_PARTS];
-        char name[NAME_BYTES];
-        if (!split_mark(look->names[i], parts)) {
+    csv_contests_find(table);
+    if (wanted == NULL) {
+        drop_other_questions(table);
+    }
+    for (size_t i = 0; i < table->contest_count; i++) {
+        struct csv_contest *contest = &table->contests[i];
+        int fit = contest->count == 0 ? 0 : wanted == NULL ? 1 : fit_of(contest, wanted);
+        if (fit >= best) {
+            count = fit > best ? 1 : count + 1;
+            best = fit;
+            table->chosen = contest;
+        }
+    }
+    return count == 1 || ask_for_contest(table, count);
+}
+
+/* --- Contests with two readings --- */
+
+static bool check_list(struct csv_table *table)
+{
+    const struct csv_contest *contest = table->chosen;
+    const char *name = contest->first->name;
+    size_t number = number_of(table, contest->first);
+    if (contest->list.pair[0][0] != '\0') {
+        return csv_table_refuse(table,
+                                "\"%s, %s\" in column \"%s\" may be one candidate or two. If every "
+                                "comma separates candidates, give --ranking %zu. Otherwise put "
+                                "semicolons between the candidates",
+                                contest->list.pair[0], contest->list.pair[1], name, number);
+    }
+    if (table->election->method == TALLY_APPROVAL) {
+        return !contest->list.is_complete ||
+               csv_table_refuse(table,
+                                "every ballot in column \"%s\" has all candidates, like a ranking: "
+                                "choose another --method, or confirm with --ranking %zu",
+                                name, number);
+    }
+    return is_ordered(contest) ||
+           csv_table_refuse(table,
+                            "column \"%s\" may have ticked checkboxes or rankings: give --method "
+                            "approval for checkboxes, or --ranking %zu for rankings",
+                            name, number);
+}
+
+static bool check_ranks(struct csv_table *table, const struct csv_column *column)
+{
+    /* Numbers of candidates begin at 0 or at 1. */
+    if (column->lowest == 0 && column->cells[CSV_TEXT] == 0) {
+        return csv_table_refuse(
+            table,
+            "0 in column \"%s\" may be a candidate or an empty rank: give --map "
+            "0=blank, or name the columns with --ranks if it is a candidate",
+            column->name);
+    }
+    return true;
+}
+
+/* Returns whether another candidate is approved with a word of this column. */
+static bool shares_approval(struct csv_table *table, const struct csv_column *column)
+{
+    bool has_others = false;
+    char ours[CSV_NAME_BYTES] = "";
+    for (size_t i = 0; i < bag_count(&column->values) && ours[0] == '\0'; i++) {
+        if (csv_table_cell(table, csv_column_value(column, i), false).number == 1) {
+            csv_key(ours, csv_column_value(column, i));
+        }
+    }
+    for (size_t i = 0; i < table->count && ours[0] != '\0'; i++) {
+        const struct csv_column *other = &table->columns[i];
+        if (other == column || other->contest != column->contest || other->highest == 0) {
             continue;
         }
-        election_copy_text(name, sizeof name, parts[1]);
-        if (strstr(names, name) == NULL) {
-            size_t used = strlen(names);
-            (void)snprintf(names + used, sizeof names - used, "%s%s", used == 0 ? "" : ", ", name);
-        }
-        int rank = csv_cell_read(parts[2]);
-        if (!is_chosen(election, name) || rank < 1 || rank > (int)ELECTION_RANKS_MAX) {
-            continue;
-        }
-        contests += strcmp(contest, name) != 0;
-        memcpy(contest, name, sizeof contest);
-        uint32_t candidate = election_candidate(election, parts[4], true);
-        if (candidate < ELECTION_CANDIDATES_MAX) {
-            look->columns->items[i] = (struct csv_column){
-                .kind = CSV_COLUMN_MARK, .rank = (uint16_t)rank, .candidate = (uint16_t)candidate};
-            count++;
+        has_others = true;
+        for (size_t j = 0; j < bag_count(&other->values); j++) {
+            char theirs[CSV_NAME_BYTES];
+            csv_key(theirs, csv_column_value(other, j));
+            if (strcmp(ours, theirs) == 0) {
+                return true;
+            }
         }
     }
-    if (names[0] != '\0' && contests != 1) {
-        ask_for_contest(election, look->columns->header_line, names);
-        return 0;
-    }
-    election_copy_text(election->title, sizeof election->title, slice_of_text(contest));
-    return count;
+    return !has_others || table->options->answer_count > 0;
 }
 
-static void note_unused(const struct look *look, struct election *election)
+static bool check_candidate(struct csv_table *table, const struct csv_column *column, size_t count)
 {
-    for (size_t i = 0; i < look->columns->count; i++) {
-        size_t used = strlen(election->unused);
-        size_t size = strlen(look->names[i]);
-        if (look->columns->items[i].kind == CSV_COLUMN_OTHER && size > 0 &&
-            used + size + 3 < sizeof election->unused) {
-            (void)snprintf(election->unused + used, sizeof election->unused - used, "%s%s",
-                           used == 0 ? "" : ", ", look->names[i]);
+    const struct csv_contest *contest = table->chosen;
+    struct csv_cell header = csv_cell_read(slice_of_text(column->name));
+    const char *doubt = NULL;
+    if ((header.kind == CSV_NUMBER && header.number <= table->count) ||
+        ((header.kind == CSV_YES || header.kind == CSV_NO) && column->cells[CSV_NUMBER] == 0 &&
+         column->filled > 0)) {
+        return csv_table_refuse(table,
+                                "this row may be a ballot or the header: give --header none or "
+                                "--header LINE, and name the columns with --candidates (the cells "
+                                "are ranks) or --ranks (the cells are numbers of candidates)");
+    }
+    if (column->highest > count) {
+        return csv_table_refuse(
+            table,
+            "column \"%s\" has the number %u, but there are only %zu "
+            "candidates: if it is no candidate, leave it out with --without "
+            "\"%s\". If its numbers are ranks, name the columns with --candidates",
+            column->name, column->highest, count, column->name);
+    }
+    if (contest->has_ranks && column->cells[CSV_YES] > 0) {
+        doubt = "has approvals, but the table has ranks too, perhaps in a row of sums";
+    } else if (column->rank_name.is_sure && column->cells[CSV_ORDINAL] == 0 && column->filled > 0) {
+        doubt = "is named like a rank, but has no names";
+    } else if (!contest->is_sure && !contest->has_ranks && !shares_approval(table, column)) {
+        doubt = "has other answers than the other candidates";
+    }
+    return doubt == NULL ||
+           csv_table_refuse(table,
+                            "column \"%s\" %s: leave it out with --without \"%s\", or name the "
+                            "columns with --candidates or --ranks",
+                            column->name, doubt, column->name);
+}
+
+/* Checks whether the numbers in the columns of candidates are certainly ranks. */
+static bool check_numbers(struct csv_table *table)
+{
+    const struct csv_contest *contest = table->chosen;
+    const struct csv_column *first = contest->first;
+    bool is_numbered = (first->hints & CSV_HINT_OPTION) == 0;
+    bool has_ordinals = false;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->contest == contest) {
+            is_numbered = is_numbered && column->rank_name.rank > 0 &&
+                          column->rank_name.rank <= contest->count &&
+                          strcmp(column->rank_name.stem, first->rank_name.stem) == 0;
+            has_ordinals = has_ordinals || column->cells[CSV_ORDINAL] > 0;
         }
     }
-}
-
-static size_t find_columns(struct look *look, struct election *election, struct slice text)
-{
-    struct csv_columns *columns = look->columns;
-    uint32_t line;
-    enum conclave_code code = csv_read_rows(text, columns->separator, look_at_row, look, &line);
-    if (code != CONCLAVE_OK) {
-        problems_add(&election->problems, code == CONCLAVE_BAD_VALUE ? line : 0, "%s",
-                     code == CONCLAVE_BAD_VALUE
-                         ? "a quote is not closed, or is inside a value: put quotes around the "
-                           "whole value, and double each quote inside (\"\")"
-                         : "out of memory");
-        return 0;
-    }
-    if (look->too_many) {
-        problems_add(&election->problems, columns->header_line,
-                     "more than %u columns: remove those of other contests", CSV_COLUMNS_MAX);
-        return 0;
-    }
-    find_count(look);
-    size_t count = take_marks(look, election);
-    if (count == 0 && problems_count(&election->problems) == 0) {
-        count = take_ranks(look, election);
-    }
-    if (count == 0 && problems_count(&election->problems) == 0) {
-        count = take_candidates(look, election);
-    }
-    note_unused(look, election);
-    return count;
-}
-
-bool csv_columns_find(struct csv_columns *columns, struct election *election, struct slice text)
-{
-    ASSERT(columns != NULL && election != NULL);
-    *columns = (struct csv_columns){0};
-    char names[CSV_COLUMNS_MAX][NAME_BYTES];
-    struct look look = {.columns = columns, .names = names};
-    size_t before = problems_count(&election->problems);
-    if (find_header(columns, text) && find_columns(&look, election, text) > 0) {
+    if (!contest->has_ranks || has_ordinals) {
         return true;
     }
-    if (problems_count(&election->problems) == before) {
-        problems_add(
-            &election->problems, columns->header_line,
-            "no ballots: name the columns of the ranks \"Choice 1\", \"Choice 2\", ..., or "
-            "write a column for each candidate, with ranks");
+    if (is_numbered) {
+        return csv_table_refuse(table,
+                                "\"%s\" may be a candidate with ranks below it, or a rank with "
+                                "numbers of candidates: name the columns with --candidates or "
+                                "with --ranks",
+                                first->name);
     }
-    return false;
+    return (hints_of(contest) & CSV_HINT_SCORE) == 0 ||
+           csv_table_refuse(
+               table,
+               "the numbers of \"%s\" may be scores, of which the highest is the best: "
+               "give each its rank, as in --map 5=1. If 1 is the best, name the "
+               "columns with --candidates",
+               first->name);
+}
+
+static bool check_contest(struct csv_table *table)
+{
+    const struct csv_contest *contest = table->chosen;
+    size_t count = contest->count; /* with the candidates who have withdrawn */
+    bool good = true;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        count += column->is_without && column->highest > 0 && column->highest <= table->count;
+    }
+    for (size_t i = 0; i < table->count && good; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->contest == contest) {
+            good = contest->role == CSV_RANK        ? check_ranks(table, column)
+                   : contest->role == CSV_CANDIDATE ? check_candidate(table, column, count)
+                   : contest->role == CSV_LIST      ? check_list(table)
+                                                    : true;
+        }
+    }
+    return good && (contest->role != CSV_CANDIDATE || check_numbers(table));
+}
+
+/* --- The candidates --- */
+
+static bool add_candidates(struct csv_table *table)
+{
+    struct election *election = table->election;
+    const struct csv_column *columns[ELECTION_CANDIDATES_MAX] = {0};
+    const char *none = table->options->none;
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (column->role != CSV_CANDIDATE && column->role != CSV_MARK) {
+            continue;
+        }
+        bool is_none = none != NULL && strcasecmp(none, column->name) == 0;
+        column->candidate =
+            election_candidate(election, is_none ? slice_of_text(none) : column->label, true);
+        if (column->candidate == ELECTION_CANDIDATES_MAX) {
+            return csv_table_refuse(table, "more than %u candidates", ELECTION_CANDIDATES_MAX);
+        }
+        if (column->role == CSV_CANDIDATE && columns[column->candidate] != NULL) {
+            return csv_table_refuse(table,
+                                    "columns %zu and %zu are both \"%s\": choose the columns of "
+                                    "one contest by their numbers with --candidates",
+                                    number_of(table, columns[column->candidate]), i + 1,
+                                    election->candidates[column->candidate].name);
+        }
+        columns[column->candidate] = column;
+        if (column->is_without) {
+            election->candidates[column->candidate].withdrawn = true;
+        }
+    }
+    return true;
+}
+
+bool csv_columns_choose(struct csv_table *table)
+{
+    ASSERT(table != NULL && table->chosen == NULL);
+    struct election *election = table->election;
+    bool good = table->options->named != CSV_LEFT_OUT
+                    ? take_named(table) && find_count(table)
+                    : find_count(table) && choose_contest(table) && check_contest(table);
+    if (!good) {
+        return false;
+    }
+    const struct csv_contest *contest = table->chosen;
+    for (size_t i = 0; i < table->count; i++) {
+        if (table->columns[i].contest == contest) {
+            table->columns[i].role = contest->role;
+        }
+    }
+    if (contest->role == CSV_MARK) {
+        election_copy_text(election->title, sizeof election->title, contest->name);
+    }
+    election->is_unlisted = election->is_unlisted || contest->role == CSV_RANK ||
+                            contest->role == CSV_LIST;
+    return add_candidates(table);
 }

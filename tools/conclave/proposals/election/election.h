@@ -7,7 +7,7 @@
  * read_debian.c   the tally sheets of Debian's votes
  * read_abif.c     ABIF
  * scan.c          the parts that these four readers share
- * read_csv.c      CSV: columns for ranks or for candidates (csv_columns.c)
+ * read_csv.c      CSV: tables of spreadsheets, forms and voting machines (csv_table.h)
  * read_json.c     cast vote records in the common data format of NIST (cdf.c)
  * read_xml.c      the same in XML
  * settle.c        applies the rules for ballots that are not a plain ranking, such as overvotes

@@ -287,10 +287,14 @@ enum minutes_choice minutes_vote(const json_t *value)
     if (json_is_boolean(value)) {
         return json_is_true(value) ? MINUTES_YES : MINUTES_NO;
     }
-    if (json_is_null(value) || (text != NULL && is_one_of(text, words_nothing))) {
-        return MINUTES_LEFT_OUT;
-    }
-    return text == NULL                     ? MINUTES_UNREAD
+    return json_is_null(value) ? MINUTES_LEFT_OUT
+           : text == NULL      ? MINUTES_UNREAD
+                               : minutes_vote_word(text);
+}
+
+enum minutes_choice minutes_vote_word(const char *text)
+{
+    return is_one_of(text, words_nothing)   ? MINUTES_LEFT_OUT
            : is_one_of(text, words_abstain) ? MINUTES_ABSTAIN
            : is_one_of(text, words_yes)     ? MINUTES_YES
            : is_one_of(text, words_no)      ? MINUTES_NO

@@ -58,6 +58,7 @@ bool minutes_scale_fits(const json_t *value);
 /* Parses a vote in any letter case: SUPPORT, yes, "for", true; REJECT, no, "against", false;
  * ABSTAIN. */
 enum minutes_choice minutes_vote(const json_t *value) MUST_USE;
+enum minutes_choice minutes_vote_word(const char *text) MUST_USE;
 
 /* Parses a veto. Sets `veto`, and `why` to the justification if the value is one (borrowed), else
  * to NULL. False, null, "" and "no" are no veto. Returns false for a number, a list, an object, or

@@ -1,0 +1,404 @@
+/* Finds the separator and the header of a table, and surveys its columns. See csv_table.h. */
+#include "proposals/election/csv_table.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "base/memory.h"
+
+#define FIRST_ROWS   40u /* the rows that decide the separator and the header */
+#define HEADER_ROWS  20u /* the header is among these */
+#define HEADER_BYTES 4096u
+#define NO_SEPARATOR '\x1f' /* for a file with one column: ASCII's unit separator */
+
+bool csv_table_refuse(struct csv_table *table, const char *format, ...)
+{
+    char text[1024];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    problems_add(&table->election->problems, table->header_line, "%s", text);
+    return false;
+}
+
+void csv_table_remark(struct csv_table *table, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    json_t *text = json_vsprintf(format, arguments);
+    va_end(arguments);
+    if (text != NULL) {
+        election_remark(table->election, json_string_value(text));
+    }
+    json_decref(text);
+}
+
+/* --- Cells --- */
+
+struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts)
+{
+    if (text.size == 0) {
+        return (struct csv_cell){.kind = CSV_EMPTY};
+    }
+    if (table->options->answer_count > 0) {
+        char key[CSV_NAME_BYTES];
+        csv_key(key, text);
+        for (size_t i = 0; i < table->options->answer_count; i++) {
+            struct csv_answer *answer = &table->options->answers[i];
+            if (strcmp(answer->key, key) == 0) {
+                answer->is_found = answer->is_found || counts;
+                return answer->meaning;
+            }
+        }
+    }
+    if (text.size > sizeof table->known[0].text) {
+        return csv_cell_read(text);
+    }
+    size_t at = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        at = (at * 31 + text.data[i]) % CSV_KNOWN_MAX;
+    }
+    struct csv_known *known = &table->known[at];
+    if (!slice_equal(slice_of(known->text, known->size), text)) {
+        memcpy(known->text, text.data, text.size);
+        known->size = (uint8_t)text.size;
+        known->cell = csv_cell_read(text);
+    }
+    return known->cell;
+}
+
+struct slice csv_column_value(const struct csv_column *column, size_t i)
+{
+    return bag_key(&column->values, bag_at(&column->values, i));
+}
+
+void csv_column_sample(const struct csv_column *column, char sample[CSV_SAMPLE_BYTES])
+{
+    election_copy_text(sample, CSV_SAMPLE_BYTES,
+                       column->filled == 0 ? slice_of(NULL, 0) : csv_column_value(column, 0));
+}
+
+bool csv_column_has_texts(const struct csv_column *column)
+{
+    return 2 * (column->cells[CSV_TEXT] + column->cells[CSV_OVERVOTE]) > column->filled;
+}
+
+/* --- The separator and the header --- */
+
+/* The first rows of the file, as one separator divides them. */
+struct layout {
+    char separator;
+    size_t count;
+    struct {
+        uint32_t line;
+        size_t fields, filled;
+        bool is_header; /* it has names that only a header has */
+        char first[CSV_NAME_BYTES];
+    } rows[FIRST_ROWS];
+    uint32_t from_line;
+    size_t header; /* an index of `rows` */
+    size_t fit;    /* rows from the header on that have its number of fields */
+};
+
+static bool measure_row(const struct csv_row *row, void *context)
+{
+    struct layout *layout = context;
+    size_t signs = 0;
+    if (row->line < layout->from_line) {
+        return true;
+    }
+    for (size_t i = 0; i < row->count && i < CSV_COLUMNS_MAX && signs < 2; i++) {
+        char name[CSV_NAME_BYTES];
+        election_copy_text(name, sizeof name, csv_field(row, i));
+        signs += name[0] != '\0' && name[strlen(name) - 1] == ']' && strstr(name, " [") != NULL;
+    }
+    layout->rows[layout->count].line = row->line;
+    layout->rows[layout->count].fields = row->count;
+    layout->rows[layout->count].filled = row->filled;
+    layout->rows[layout->count].is_header = signs == 2;
+    csv_key(layout->rows[layout->count].first, csv_field(row, 0));
+    return ++layout->count < FIRST_ROWS;
+}
+
+/* Takes the first row with at least three quarters as many filled fields as the fullest row. The
+ * rows above it are titles. */
+static size_t find_header(const struct layout *layout)
+{
+    size_t most = 0;
+    size_t at = 0;
+    for (size_t i = 0; i < layout->count && i < HEADER_ROWS; i++) {
+        if (layout->rows[i].is_header) {
+            return i;
+        }
+        most = layout->rows[i].filled > most ? layout->rows[i].filled : most;
+    }
+    while (4 * layout->rows[at].filled < 3 * most) {
+        at++;
+    }
+    return at;
+}
+
+static void measure(struct layout *layout, const struct csv_table *table, char separator)
+{
+    uint32_t wanted = table->options->header_line;
+    uint32_t line;
+    *layout =
+        (struct layout){.separator = separator, .from_line = wanted == CSV_NO_HEADER ? 0 : wanted};
+    /* A wrong separator often breaks the quotes. The survey reports those that remain broken. */
+    if (csv_read_rows(table->text, separator, measure_row, layout, &line) == CONCLAVE_NO_MEMORY ||
+        layout->count == 0) {
+        return;
+    }
+    layout->header = wanted == 0 ? find_header(layout) : 0;
+    size_t fields = layout->rows[layout->header].fields;
+    for (size_t i = layout->header; i < layout->count; i++) {
+        size_t have = layout->rows[i].fields;
+        layout->fit += have > 1 && (have == fields || wanted == CSV_NO_HEADER);
+    }
+}
+
+/* Returns whether the file is one column of rankings such as "Ann;Bob" below its name. Then the
+ * supposed header is a ballot: its first field begins another row too. */
+static bool is_one_column(const struct layout *layout)
+{
+    if (layout->header == 0 || layout->rows[layout->header - 1].fields > 1) {
+        return false;
+    }
+    const char *first = layout->rows[layout->header].first;
+    struct csv_rank_name name;
+    csv_rank_name_read(&name, slice_of_text(first));
+    if (first[0] == '\0' || name.rank > 0 || csv_hints(first) != 0) {
+        return false; /* the header is repeated */
+    }
+    for (size_t i = layout->header + 1; i < layout->count; i++) {
+        if (strcmp(layout->rows[i].first, first) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_better(const struct layout *layout, const struct layout *best)
+{
+    if (layout->fit != best->fit) {
+        return layout->fit > best->fit;
+    }
+    return layout->rows[layout->header].fields > best->rows[best->header].fields;
+}
+
+static bool find_layout(struct csv_table *table)
+{
+    const struct csv_options *options = table->options;
+    struct layout best;
+    struct layout layout;
+    measure(&best, table, NO_SEPARATOR);
+    /* Without a header, --ranking 1 means whole lines. */
+    bool is_lines = options->header_line == CSV_NO_HEADER && options->named == CSV_LIST &&
+                    options->count == NULL && strcmp(args_text(options->args, "ranking"), "1") == 0;
+    for (size_t i = 0; i < CSV_SEPARATOR_COUNT && !is_lines; i++) {
+        measure(&layout, table, CSV_SEPARATORS[i]);
+        if (is_better(&layout, &best)) {
+            best = layout;
+        }
+    }
+    if (is_one_column(&best)) {
+        best.separator = NO_SEPARATOR;
+        best.header--;
+    }
+    table->separator = best.separator;
+    table->header_line = options->header_line == CSV_NO_HEADER ? 0 : best.rows[best.header].line;
+    if (options->header_line != 0 && options->header_line != CSV_NO_HEADER &&
+        options->header_line != table->header_line) {
+        table->header_line = 0;
+        return csv_table_refuse(table, "--header %u: no row begins in this line",
+                                options->header_line);
+    }
+    return true;
+}
+
+/* --- The survey --- */
+
+/* Splits "QUESTION [LABEL]", which is how Google Forms names the rows of a grid. */
+static void split_name(struct csv_column *column)
+{
+    size_t size = strlen(column->name);
+    size_t depth = 0;
+    column->label = slice_of(column->name, size);
+    for (size_t i = size; i-- > 0 && column->name[size - 1] == ']';) {
+        depth += column->name[i] == ']';
+        if (column->name[i] == '[' && --depth == 0) {
+            if (i + 2 < size) {
+                column->question =
+                    slice_of(column->name, i - (i > 0 && column->name[i - 1] == ' '));
+                column->label = slice_of(column->name + i + 1, size - i - 2);
+            }
+            return;
+        }
+    }
+}
+
+static bool add_column(struct csv_table *table, struct slice name)
+{
+    struct csv_column *column = &table->columns[table->count];
+    size_t size = (name.size < HEADER_BYTES ? name.size : HEADER_BYTES) + sizeof "column 65535";
+    char number[32];
+    column->name = memory_allocate(size);
+    if (column->name == NULL) {
+        return false;
+    }
+    table->count++;
+    bag_init(&column->values);
+    snprintf(number, sizeof number, "column %zu", table->count);
+    election_copy_text(column->name, size, name);
+    column->is_named = column->name[0] != '\0';
+    if (column->is_named) {
+        column->hints = csv_hints(column->name);
+    } else {
+        election_copy_text(column->name, size, slice_of_text(number));
+    }
+    column->is_without = election_is_without(table->election, column->name) ||
+                         election_is_without(table->election, number);
+    column->lowest = UINT32_MAX;
+    column->is_serial = true;
+    split_name(column);
+    table->is_form = table->is_form || (column->hints & CSV_HINT_TIMESTAMP) != 0;
+    return true;
+}
+
+static void survey_cell(struct csv_table *table, struct csv_column *column, struct slice text)
+{
+    struct csv_cell cell = csv_table_cell(table, text, false);
+    column->cells[cell.kind]++;
+    column->is_serial = column->is_serial && cell.kind == CSV_NUMBER &&
+                        (column->filled == 0 || cell.number == column->previous + 1);
+    if (cell.kind == CSV_EMPTY) {
+        return;
+    }
+    column->filled++;
+    if (cell.kind == CSV_NUMBER || cell.number > 0) {
+        column->previous = cell.number;
+        column->lowest = cell.number < column->lowest ? cell.number : column->lowest;
+        column->highest = cell.number > column->highest ? cell.number : column->highest;
+    }
+    if (bag_count(&column->values) < CSV_VALUES_MAX) {
+        bag_add(&column->values, text, &(struct bag_item){.weight = 1});
+    }
+}
+
+static bool is_header_again(const struct csv_table *table, const struct csv_row *row)
+{
+    bool has_name = false;
+    for (size_t i = 0; i < table->count; i++) {
+        char name[CSV_SAMPLE_BYTES];
+        if (!table->columns[i].is_named) {
+            continue;
+        }
+        election_copy_text(name, sizeof name, i < row->count ? csv_field(row, i) : slice_of("", 0));
+        size_t size = strlen(name);
+        if (strncmp(name, table->columns[i].name, size + (size + 5 < sizeof name)) != 0) {
+            return false;
+        }
+        /* A row of numbers or names may well be equal to a first row that is not a header. */
+        has_name = has_name || (table->columns[i].hints & CSV_HINT_OWN) != 0 ||
+                   csv_cell_read(slice_of_text(name)).kind == CSV_ORDINAL;
+    }
+    return has_name;
+}
+
+/* Returns whether the only text of the row is a label such as "Total", before its numbers. */
+static bool is_sum(struct csv_table *table, const struct csv_row *row)
+{
+    bool is_labelled = false;
+    for (size_t i = 0; i < row->count && i < table->count; i++) {
+        struct slice text = csv_field(row, i);
+        enum csv_cell_kind kind = csv_table_cell(table, text, false).kind;
+        if (kind == CSV_EMPTY || (is_labelled && text.data[0] >= '0' && text.data[0] <= '9')) {
+            continue;
+        }
+        if (is_labelled || kind != CSV_TEXT || !csv_is_total(text)) {
+            return false;
+        }
+        is_labelled = true;
+    }
+    return is_labelled;
+}
+
+const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row)
+{
+    return is_header_again(table, row) ? "the header again"
+           : is_sum(table, row)        ? "a row of sums"
+                                       : NULL;
+}
+
+struct survey {
+    struct csv_table *table;
+    size_t widest; /* the most fields of the header, or of any row if there is none */
+    bool failed;
+};
+
+static bool survey_row(const struct csv_row *row, void *context)
+{
+    struct survey *survey = context;
+    struct csv_table *table = survey->table;
+    if (row->line == table->header_line || table->header_line == 0) {
+        survey->widest = row->count > survey->widest ? row->count : survey->widest;
+        for (size_t i = table->count; i < row->count && i < CSV_COLUMNS_MAX && !survey->failed;
+             i++) {
+            survey->failed =
+                !add_column(table, table->header_line == 0 ? slice_of("", 0) : csv_field(row, i));
+        }
+    }
+    if (row->line > table->header_line && csv_table_other_row(table, row) == NULL) {
+        table->rows++;
+        for (size_t i = 0; i < row->count && i < table->count; i++) {
+            survey_cell(table, &table->columns[i], csv_field(row, i));
+        }
+    }
+    return !survey->failed && survey->widest <= CSV_COLUMNS_MAX;
+}
+
+bool csv_table_survey(struct csv_table *table)
+{
+    ASSERT(table != NULL && table->election != NULL && table->options != NULL);
+    struct survey survey = {.table = table};
+    uint32_t line;
+    table->columns = memory_allocate_zeroed(CSV_COLUMNS_MAX, sizeof *table->columns);
+    if (table->columns == NULL) {
+        return csv_table_refuse(table, "out of memory");
+    }
+    if (!find_layout(table)) {
+        return false;
+    }
+    enum conclave_code code =
+        csv_read_rows(table->text, table->separator, survey_row, &survey, &line);
+    if (code == CONCLAVE_BAD_VALUE) {
+        problems_add(&table->election->problems, line,
+                     "a quote is not closed, or is inside a value: put quotes around the whole "
+                     "value, and double each quote inside (\"\")");
+        return false;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        survey.failed = survey.failed || table->columns[i].values.failed;
+        table->columns[i].is_serial = table->columns[i].is_serial && table->columns[i].filled > 1;
+    }
+    table->contests = memory_allocate_zeroed(3 * table->count + 3, sizeof *table->contests);
+    if (code != CONCLAVE_OK || survey.failed || table->contests == NULL) {
+        return csv_table_refuse(table, "out of memory");
+    }
+    if (survey.widest > CSV_COLUMNS_MAX) {
+        return csv_table_refuse(table, "more than %u columns: remove those of other contests",
+                                CSV_COLUMNS_MAX);
+    }
+    return true;
+}
+
+void csv_table_close(struct csv_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        memory_free(table->columns[i].name);
+        bag_close(&table->columns[i].values);
+    }
+    memory_free(table->columns);
+    memory_free(table->contests);
+}
