@@ -125,7 +125,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
   await t.test('a track in YAML, whose poll the cluster opens itself', async () => {
     const steps = 'steps:\n  - {name: talk, kind: discussion, at_least: 1ms, at_most: 1 day}\n  - {name: vote, kind: vote, policy: simple-majority, open_for: 2s}\n';
     const put = (text) => cluster.conclave(['track', 'put', 'quick', write('track.yaml', text)]);
-    assert.match((await put(steps.replace('2s', 'soon'))).error, /track\.yaml: step 2: open_for: "soon" is no duration/);
+    assert.match((await put(steps.replace('2s', 'soon'))).error, /track\.yaml:\d: step 2: open_for: "soon" is no duration/);
     assert.match((await put(`${steps}steps: []\n`)).error, /track\.yaml:4: "steps" is there twice/);
     assert.match((await put(steps)).out, /^track quick is now version 1 /);
     assert.match((await cluster.conclave(['track', 'show', 'quick'])).out, /\nvote +vote +2s +its poll has passed by simple-majority\n/);

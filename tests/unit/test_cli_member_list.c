@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "json/convert.h"
-#include "tools/conclave/frame/list_tree.h"
+#include "tools/conclave/frame/tree.h"
 #include "tools/conclave/people/member_list.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
@@ -223,7 +223,7 @@ static void every_problem_is_reported(void **state)
          {{1, "several lists, such as \"members\""}, {2, "such as \"former\""}}},
         {"a.csv", BYTES(" \r\n"), {{0, "the file is empty"}}},
         {"a.yaml", BYTES("- id: lea\n\tname: x\n"), {{2, "there is a tab: use spaces"}}},
-        {"a.yaml", BYTES("- &a {id: lea}\n- *a\n"), {{2, "*a: write the value itself here"}}},
+        {"a.yaml", BYTES("- &a {id: lea}\n- *b\n"), {{2, "*b: there is no anchor &b"}}},
         {"a.yaml", BYTES("- id: lea\n  id: max\n"), {{2, "\"id\" has the same meaning"}}},
         {"a.yaml", BYTES("- id: {{ name }}\n"), {{1, "put quotes around text in { }"}}},
         {"a.json",
@@ -345,7 +345,8 @@ static void an_empty_file_is_yaml(void **state)
     struct tree tree;
     struct problems none = {.file = "a.yaml"};
     tree_init(&tree);
-    assert_true(tree_read_yaml(&tree, slice_of(NULL, 0), &none));
+    assert_true(tree_read_yaml(&tree, slice_of(NULL, 0),
+                               &(struct tree_limits){.bounds = list_limits}, &none));
     assert_int_equal(tree.nodes.size, 0);
     tree_close(&tree);
     problems_close(&none);

@@ -9,6 +9,7 @@
 
 #include "base/memory.h"
 #include "frame/format.h"
+#include "frame/map_file.h"
 #include "frame/message_times.h"
 #include "frame/nearest.h"
 #include "frame/text.h"
@@ -153,6 +154,15 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
 {
     ASSERT(code != CONCLAVE_OK && message != NULL);
     char text[HINT_BYTES];
+    char located[CLI_PATH_BYTES + MESSAGE_BYTES];
+    unsigned line = cli->source == NULL ? 0 : map_file_line(cli->source, code, message, reply);
+    if (line > 0) {
+        char *path = text_safe_copy(slice_of_text(cli->source->path), TEXT_ONE_LINE);
+        (void)snprintf(located, sizeof located, "%s:%u: %s", path == NULL ? "" : path, line,
+                       message);
+        memory_free(path);
+        message = located;
+    }
     hint = hint == NULL ? hint_for(cli, code, text) : hint;
     (void)fflush(cli->output.file);
     if (cli->output.json) {

@@ -81,7 +81,7 @@ struct cli {
     char author[LIMIT_ID_BYTES + 1];
     json_t *problems; /* errors in a file, included in the next JSON error; NULL: none */
     /* The file from which the command is made, so that errors get its lines. NULL: none. */
-    const struct map_file *source;
+    struct map_file *source;
     json_t *member_ids; /* owns the ids that member_id_resolve has returned; NULL: none */
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };

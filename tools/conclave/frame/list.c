@@ -7,6 +7,7 @@
 
 #include "frame/nearest.h"
 #include "frame/saved_text.h"
+#include "frame/tree.h"
 
 #define NEAR_LEAST_BYTES 4u /* shorter names resemble too many others */
 
@@ -237,33 +238,61 @@ static bool name_ends(const char *file, const char *end)
     return size >= end_size && strcasecmp(file + size - end_size, end) == 0;
 }
 
-/* Returns whether a file without a known extension is YAML: it begins with a comment, a document
- * mark, a list item or a key. */
+static bool begins_with(struct slice text, const char *start)
+{
+    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
+}
+
+/* Returns whether a file without a known extension is YAML. Its first line is then a comment, a
+ * directive, a document mark, a list item, or a key with no text behind it. */
 static bool looks_like_yaml(struct slice text)
 {
     const uint8_t *end = text.size == 0 ? NULL : memchr(text.data, '\n', text.size);
     struct slice line = slice_of(text.data, end == NULL ? text.size : (size_t)(end - text.data));
     line = trim(line);
-    return line.size > 0 && (line.data[0] == '#' || line.data[line.size - 1] == ':' ||
-                             (line.size >= 2 && memcmp(line.data, "- ", 2) == 0) ||
-                             (line.size >= 3 && memcmp(line.data, "---", 3) == 0));
+    if (line.size == 0) {
+        return false;
+    }
+    size_t key = 0;
+    while (key < line.size && memchr(" ,;\t|:", line.data[key], 6) == NULL) {
+        key++;
+    }
+    struct slice value = slice_of(line.data + key, line.size - key);
+    return line.data[line.size - 1] == ':' || begins_with(line, "#") || begins_with(line, "- ") ||
+           begins_with(line, "---") || begins_with(line, "%YAML ") || begins_with(line, "%TAG ") ||
+           begins_with(value, ": [") || begins_with(value, ": {") || begins_with(value, ": &");
+}
+
+enum list_format list_format_of(const char *file, struct slice start)
+{
+    struct slice visible = trim(start);
+    bool table = name_ends(file, ".csv") || name_ends(file, ".tsv") || name_ends(file, ".txt");
+    switch (tree_syntax_of(file, visible)) {
+    case TREE_JSON:
+        return LIST_JSON;
+    case TREE_YAML:
+        return table ? LIST_CSV : LIST_YAML; /* a table's title may be in brackets */
+    case TREE_JSON_OR_YAML:
+        return LIST_JSON_OR_YAML;
+    case TREE_NO_BRACKET:
+        break;
+    }
+    if (name_ends(file, ".json")) {
+        return LIST_JSON;
+    }
+    return tree_is_named_yaml(file) || (!table && looks_like_yaml(visible)) ? LIST_YAML : LIST_CSV;
 }
 
 static void read_format(struct list *list, struct buffer *contents, struct problems *problems)
 {
     struct slice text = buffer_slice(contents);
-    const char *file = problems->file;
-    struct slice visible = trim(text);
-    bool table = name_ends(file, ".csv") || name_ends(file, ".tsv") || name_ends(file, ".txt");
-    if (visible.size == 0) {
+    enum list_format format = list_format_of(problems->file, text);
+    if (trim(text).size == 0) {
         problems_add(problems, 0, "the file is empty");
-    } else if (visible.data[0] == '[' || visible.data[0] == '{' || name_ends(file, ".json")) {
-        list_read_json(list, contents, problems);
-    } else if (name_ends(file, ".yaml") || name_ends(file, ".yml") ||
-               (!table && looks_like_yaml(visible))) {
-        list_read_yaml(list, text, problems);
-    } else {
+    } else if (format == LIST_CSV) {
         list_read_csv(list, text, problems);
+    } else {
+        list_read_tree(list, format, contents, problems);
     }
 }
 

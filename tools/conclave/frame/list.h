@@ -10,8 +10,13 @@
 
 #include "base/buffer.h"
 #include "frame/problems.h"
+#include "json/bounds.h"
 
 #define LIST_FILE_BYTES   (256u * 1024u * 1024u)
+#define LIST_VALUE_BYTES  (8u * 1024u * 1024u) /* in CSV: of a row */
+#define LIST_ENTRIES_MAX  LIMIT_MEMBERS
+#define LIST_VALUES_MAX   (20u * LIST_ENTRIES_MAX) /* in YAML and JSON */
+#define LIST_ALIAS_FACTOR 16u /* aliases may repeat this many times the size of the file */
 #define LIST_COLUMNS_MAX  256u
 #define LIST_FIELDS_MAX   16u
 #define LIST_NAME_BYTES   64u /* of a normalised column name */
@@ -23,7 +28,8 @@
  * id. */
 struct list_field {
     const char *names;
-    bool several; /* an entry may have several such columns: "left" and "removed" */
+    bool several;   /* an entry may have several such columns: "left" and "removed" */
+    bool is_number; /* an integer of YAML, such as 0x10, becomes decimal digits */
 };
 
 struct list_cell {
@@ -45,6 +51,12 @@ struct list {
     bool is_record;                 /* the file has a single entry, not a list */
     char unused[LIST_UNUSED_BYTES]; /* names of unknown columns: "Phone, Notes" */
 };
+
+/* Reads a file into `contents`, for list_read. Checks the limits while it reads,
+ * and stops at the first one that is passed. Returns 0, or the exit status after it has printed an
+ * error. `nothing_done` is as for problems_tell. */
+int list_load(struct cli *cli, const char *path, struct buffer *contents, const char *nothing_done)
+    MUST_USE;
 
 /* Reads `contents` into rows, and modifies `contents` while decoding it. Adds errors to `problems`
  * and keeps the rows without errors. `fields` must outlive the list. Call list_close in any
@@ -94,10 +106,21 @@ void list_add_row(struct list *list, uint32_t line);
 /* Adds a value to the last row, without surrounding white space. Ignores an empty value. */
 void list_add_cell(struct list *list, unsigned field, uint32_t line, struct slice text, bool item);
 
-void list_read_csv(struct list *list, struct slice text, struct problems *problems);
-void list_read_yaml(struct list *list, struct slice text, struct problems *problems);
+enum list_format {
+    LIST_CSV,
+    LIST_JSON,
+    LIST_YAML,
+    LIST_JSON_OR_YAML /* YAML only if it is not valid JSON */
+};
 
-/* Reads a list in JSON. `contents` must be UTF-8. */
-void list_read_json(struct list *list, struct buffer *contents, struct problems *problems);
+/* Returns the format of a file by its name and the start of its text. */
+enum list_format list_format_of(const char *file, struct slice start);
+
+extern const struct bounds_limits list_limits;
+
+/* Read a list in UTF-8. */
+void list_read_csv(struct list *list, struct slice text, struct problems *problems);
+void list_read_tree(struct list *list, enum list_format format, struct buffer *contents,
+                    struct problems *problems);
 
 #endif

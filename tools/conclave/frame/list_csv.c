@@ -176,6 +176,10 @@ static bool take_values(const struct csv_row *row, void *context)
                          row->count, reader->column_count);
             return true;
         }
+        if (i < reader->column_count && reader->fields[i] != LIST_NO_FIELD && value.size > 0 &&
+            memchr(value.data, '\0', value.size) != NULL) {
+            problems_add(reader->problems, row->line, "a value has a NUL byte: remove it");
+        }
         bool is_id = i < reader->column_count && reader->fields[i] == 0; /* "nan" may be an id */
         if (i < reader->column_count && reader->fields[i] != LIST_NO_FIELD &&
             (is_id || !is_null(value))) {

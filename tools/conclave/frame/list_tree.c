@@ -1,103 +1,53 @@
-/* Builds the common tree of YAML and JSON files, and converts it to rows. */
-#include "frame/list_tree.h"
-
+/* Reads lists in YAML and JSON: builds their tree, and converts it to rows.
+ *
+ * The file may have a list of maps, such a list under a key, maps with their ids as keys, or a
+ * single map with an id. */
 #include <string.h>
 #include <strings.h>
 
-void tree_init(struct tree *tree)
-{
-    *tree = (struct tree){.open = TREE_NONE};
-    buffer_init(&tree->nodes, SIZE_MAX / 2);
-    buffer_init(&tree->text, SIZE_MAX / 2);
-    buffer_append(&tree->text, "", 1); /* so that text.data is never NULL */
-}
+#include "frame/list.h"
+#include "frame/saved_text.h"
+#include "frame/tree.h"
 
-void tree_close(struct tree *tree)
-{
-    buffer_close(&tree->nodes);
-    buffer_close(&tree->text);
-}
-
-static uint32_t add_node(struct tree *tree, enum tree_kind kind, uint32_t line)
-{
-    uint32_t number = (uint32_t)(tree->nodes.size / sizeof(struct tree_node));
-    const struct tree_node node = {.kind = kind,
-                                   .line = line,
-                                   .parent = tree->open,
-                                   .next = TREE_NONE,
-                                   .first = TREE_NONE,
-                                   .last = TREE_NONE,
-                                   .key = tree->key,
-                                   .key_size = tree->has_key ? tree->key_size : 0};
-    buffer_append(&tree->nodes, &node, sizeof node);
-    tree->has_key = false;
-    if (tree->nodes.status != CONCLAVE_OK) {
-        return TREE_NONE;
-    }
-    if (tree->open != TREE_NONE) {
-        struct tree_node *parent = tree_node(tree, tree->open);
-        if (parent->last == TREE_NONE) {
-            parent->first = number;
-        } else {
-            tree_node(tree, parent->last)->next = number;
-        }
-        parent->last = number;
-    }
-    return number;
-}
-
-static bool is_map(const struct tree *tree, uint32_t node)
-{
-    return node != TREE_NONE && tree_node(tree, node)->kind == TREE_MAP;
-}
-
-void tree_begin(struct tree *tree, enum tree_kind kind, uint32_t line)
-{
-    if (is_map(tree, tree->open) && !tree->has_key && tree->odd_line == 0) {
-        tree->odd_line = line;
-    }
-    uint32_t node = add_node(tree, kind, line);
-    tree->open = node == TREE_NONE ? tree->open : node;
-}
-
-void tree_end(struct tree *tree)
-{
-    if (tree->open != TREE_NONE) {
-        tree->open = tree_node(tree, tree->open)->parent;
-    }
-}
-
-void tree_value(struct tree *tree, enum tree_kind kind, uint32_t line, struct slice text)
-{
-    size_t at = tree->text.size;
-    buffer_append(&tree->text, text.data, text.size);
-    if (is_map(tree, tree->open) && !tree->has_key) {
-        tree->has_key = true;
-        tree->key = at;
-        tree->key_size = text.size;
-        return;
-    }
-    uint32_t node = add_node(tree, kind, line);
-    if (node != TREE_NONE) {
-        tree_node(tree, node)->text = at;
-        tree_node(tree, node)->text_size = text.size;
-    }
-}
-
-/* --- Rows --- */
+#define MIB               ((size_t)1024 * 1024)
+#define UNKNOWN_NAMES_MAX 1000u /* that are remembered, to report each only once */
 
 struct rows {
     const struct tree *tree;
     struct list *list;
     struct problems *problems;
+    json_t *unknown; /* {name: true}: the unknown names that were noted */
 };
+
+static void take_text(const struct rows *rows, unsigned field, const struct tree_node *value,
+                      bool item)
+{
+    char digits[TREE_NUMBER_BYTES];
+    if (tree_check_tag(rows->tree, value, rows->problems)) {
+        list_add_cell(rows->list, field, value->line,
+                      rows->list->fields[field].is_number ? tree_decimal(rows->tree, value, digits)
+                                                          : tree_text(rows->tree, value),
+                      item);
+    }
+}
+
+static void note_unknown(const struct rows *rows, struct slice key, uint32_t line)
+{
+    if (json_object_getn(rows->unknown, (const char *)key.data, key.size) != NULL) {
+        return;
+    }
+    if (json_object_size(rows->unknown) < UNKNOWN_NAMES_MAX) {
+        (void)json_object_setn_new(rows->unknown, (const char *)key.data, key.size, json_true());
+    }
+    list_note_unused(rows->list, key, line, rows->problems);
+}
 
 static void take_items(const struct rows *rows, unsigned field, const struct tree_node *array)
 {
     for (uint32_t i = array->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *item = tree_node(rows->tree, i);
         if (item->kind == TREE_TEXT) {
-            list_add_cell(rows->list, field, item->line, tree_text(rows->tree, item), true);
+            take_text(rows, field, item, true);
         } else {
             problems_add(rows->problems, item->line, "%.*s: write a list of texts",
                          (int)array->key_size, (const char *)tree_key(rows->tree, array).data);
@@ -118,9 +68,7 @@ static void take_record(struct rows *rows, const struct tree_node *map, struct s
         struct slice key = tree_key(rows->tree, value);
         unsigned field = list_field_named(rows->list, key);
         if (field == LIST_NO_FIELD) {
-            if (list_row_count(rows->list) == 1) {
-                list_note_unused(rows->list, key, value->line, rows->problems);
-            }
+            note_unknown(rows, key, value->key_line);
             continue;
         }
         if (seen[field] && !rows->list->fields[field].several) {
@@ -133,7 +81,7 @@ static void take_record(struct rows *rows, const struct tree_node *map, struct s
         if (value->kind == TREE_LIST) {
             take_items(rows, field, value);
         } else if (value->kind == TREE_TEXT) {
-            list_add_cell(rows->list, field, value->line, tree_text(rows->tree, value), false);
+            take_text(rows, field, value, false);
         } else if (value->kind == TREE_MAP) {
             problems_add(rows->problems, value->line, "%.*s: write a text or a list of texts",
                          (int)key.size, (const char *)key.data);
@@ -168,18 +116,32 @@ static bool has_id(const struct rows *rows, const struct tree_node *map)
     return false;
 }
 
-/* Returns whether the key is a usual name for a list of entries, such as "members". */
-static bool names_entries(struct slice key)
+static bool is_one_of(struct slice key, const char *const *names)
 {
-    static const char *const names[] = {"members", "people", "persons",   "users", "voters",
-                                        "models",  "items",  "proposals", "list",  "entries"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if (key.size == strlen(names[i]) &&
-            strncasecmp((const char *)key.data, names[i], key.size) == 0) {
+    for (; *names != NULL; names++) {
+        if (key.size == strlen(*names) &&
+            strncasecmp((const char *)key.data, *names, key.size) == 0) {
             return true;
         }
     }
     return false;
+}
+
+/* Returns whether the key is a usual name for a list of entries, such as "members". */
+static bool names_entries(struct slice key)
+{
+    static const char *const names[] = {"members", "people",  "persons", "users",
+                                        "voters",  "models",  "items",   "proposals",
+                                        "list",    "entries", NULL};
+    return is_one_of(key, names);
+}
+
+/* Returns whether the key is a usual name for a map that exists only for its anchor. */
+static bool names_template(struct slice key)
+{
+    static const char *const names[] = {"default",  "defaults", "base", "common",
+                                        "template", "shared",   NULL};
+    return is_one_of(key, names) || (key.size > 2 && memcmp(key.data, "x-", 2) == 0);
 }
 
 /* Returns whether the entries of a collection have ids. In a map of maps, the keys are the ids. */
@@ -226,7 +188,12 @@ static void take_named_records(struct rows *rows, const struct tree_node *map)
     for (uint32_t i = map->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *entry = tree_node(rows->tree, i);
         struct slice key = tree_key(rows->tree, entry);
-        if (entry->kind == TREE_MAP && has_known_name(rows, entry)) {
+        if (entry->anchored && names_template(key) && !has_id(rows, entry)) {
+            problems_add(rows->problems, entry->key_line,
+                         "\"%.*s\" may be an entry or only an anchor: put the entries under "
+                         "\"members\" or \"proposals\", or give this one an id",
+                         (int)key.size, (const char *)key.data);
+        } else if (entry->kind == TREE_MAP && has_known_name(rows, entry)) {
             take_record(rows, entry, has_id(rows, entry) ? slice_of("", 0) : key);
         } else if (entry->kind == TREE_LIST && entry->first != TREE_NONE &&
                    tree_node(rows->tree, entry->first)->kind == TREE_MAP) {
@@ -256,44 +223,80 @@ static void note_others(struct rows *rows, const struct tree_node *map,
     }
 }
 
-void tree_to_list(const struct tree *tree, struct list *list, struct problems *problems)
+static void take_root(struct rows *rows)
 {
-    struct rows rows = {.tree = tree, .list = list, .problems = problems};
-    if (tree->nodes.status != CONCLAVE_OK || tree->text.status != CONCLAVE_OK) {
-        problems_add(problems, 0, "out of memory");
-        return;
-    }
-    if (tree->odd_line != 0) {
-        problems_add(problems, tree->odd_line,
-                     "a list or map is used as a name: put quotes around text in { } or [ ]");
-        return;
-    }
-    if (tree->nodes.size == 0) {
-        problems_add(problems, 0, "the file has no entries");
-        return;
-    }
-    const struct tree_node *root = tree_node(tree, 0);
-    if (list->is_record) {
-        if (root->kind == TREE_MAP) {
-            take_record(&rows, root, slice_of("", 0));
+    if (rows->tree->nodes.size == 0) {
+        if (!rows->list->is_record) {
+            problems_add(rows->problems, 0, "the file has no entries");
         }
         return;
     }
-    if (root->kind == TREE_MAP && !has_id(&rows, root)) {
-        const struct tree_node *collection = only_collection(&rows, root);
+    const struct tree_node *root = tree_node(rows->tree, 0);
+    if (rows->list->is_record) {
+        if (root->kind == TREE_MAP) {
+            take_record(rows, root, slice_of("", 0));
+        }
+        return;
+    }
+    if (root->kind == TREE_MAP && !has_id(rows, root)) {
+        const struct tree_node *collection = only_collection(rows, root);
         if (collection != NULL) {
-            note_others(&rows, root, collection);
+            note_others(rows, root, collection);
             root = collection;
         }
     } else if (root->kind == TREE_MAP) {
-        take_record(&rows, root, slice_of("", 0));
+        take_record(rows, root, slice_of("", 0));
         return;
     }
     if (root->kind == TREE_LIST) {
-        take_records(&rows, root);
+        take_records(rows, root);
     } else if (root->kind == TREE_MAP) {
-        take_named_records(&rows, root);
+        take_named_records(rows, root);
     } else {
-        problems_add(problems, root->line, "not a list: write \"- id: ...\" for each entry");
+        problems_add(rows->problems, root->line, "not a list: write \"- id: ...\" for each entry");
     }
+}
+
+/* --- Formats --- */
+
+/* Builds the tree. Returns false after a problem. */
+static bool read_tree(struct tree *tree, enum list_format format, struct buffer *contents,
+                      struct problems *problems)
+{
+    if (format != LIST_YAML) {
+        struct saved_text_problem problem;
+        json_t *whole = saved_text_json_within(contents, &list_limits, &problem);
+        if (whole != NULL) {
+            json_decref(whole);
+            tree_read_json(tree, buffer_slice(contents));
+            return true;
+        }
+        if (format == LIST_JSON) {
+            problems_add(problems, (unsigned)problem.line, "%s", problem.text);
+            return false;
+        }
+    }
+    size_t alias_bytes = (contents->size * LIST_ALIAS_FACTOR / MIB + 1) * MIB;
+    const struct tree_limits limits = {
+        .bounds = list_limits,
+        .alias_bytes = alias_bytes < LIST_FILE_BYTES ? alias_bytes : LIST_FILE_BYTES};
+    return tree_read_yaml(tree, buffer_slice(contents), &limits, problems);
+}
+
+void list_read_tree(struct list *list, enum list_format format, struct buffer *contents,
+                    struct problems *problems)
+{
+    ASSERT(format != LIST_CSV);
+    struct tree tree;
+    struct rows rows = {
+        .tree = &tree, .list = list, .problems = problems, .unknown = json_object()};
+    tree_init(&tree);
+    bool good = read_tree(&tree, format, contents, problems);
+    if (good && tree_is_out_of_memory(&tree)) {
+        problems_add(problems, 0, "out of memory");
+    } else if (good) {
+        take_root(&rows);
+    }
+    json_decref(rows.unknown);
+    tree_close(&tree);
 }

@@ -207,10 +207,8 @@ json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limi
     return value;
 }
 
-const struct bounds_limits saved_text_limits = {
-    .value_bytes = SIZE_MAX, .items = SIZE_MAX, .values = SAVED_TEXT_VALUES};
-
 json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem)
 {
-    return saved_text_json_within(contents, &saved_text_limits, problem);
+    const struct bounds_limits limits = {SIZE_MAX, SIZE_MAX, SIZE_MAX};
+    return saved_text_json_within(contents, &limits, problem);
 }

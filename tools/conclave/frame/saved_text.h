@@ -12,7 +12,6 @@
 #include "json/bounds.h"
 
 #define SAVED_TEXT_PROBLEM_BYTES 256u
-#define SAVED_TEXT_VALUES        100000u
 
 struct saved_text_problem {
     int line, column; /* counted from 1; 0: the whole file */
@@ -36,8 +35,7 @@ bool saved_text_decode(struct buffer *contents, struct saved_text_problem *probl
 json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limits *limits,
                                struct saved_text_problem *problem) MUST_USE;
 
-/* Does the same with the limits for small files, such as a ballot: SAVED_TEXT_VALUES values. */
-extern const struct bounds_limits saved_text_limits;
+/* Does the same for a file that is small enough to need only the limit of depth. */
 json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem) MUST_USE;
 
 #endif

@@ -12,6 +12,7 @@
 #include "codec/envelope.h"
 #include "codec/writer.h"
 #include "frame/format.h"
+#include "frame/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/saved_text.h"
 #include "frame/text.h"
@@ -167,6 +168,7 @@ static int finish_body(struct cli *cli, struct body *body, struct buffer *packed
 {
     enum conclave_code code = body_finish(body, packed);
     if (code == CONCLAVE_USAGE) {
+        map_file_point_at_real(cli);
         return cli_error(cli, code, "", "the JSON has %s", body->problem);
     }
     if (code != CONCLAVE_OK) {
@@ -502,7 +504,8 @@ int session_read_file(struct cli *cli, const char *path, size_t limit, struct bu
     return session_check_file(cli, path, limit, contents, NULL, NULL);
 }
 
-static int say_problem(struct cli *cli, const char *name, const struct saved_text_problem *problem)
+int session_text_problem(struct cli *cli, const char *name,
+                         const struct saved_text_problem *problem)
 {
     return problem->line == 0 ? cli_error(cli, CONCLAVE_USAGE, "", "%s: %s", name, problem->text)
                               : cli_error(cli, CONCLAVE_USAGE, "", "%s:%d: %s", name, problem->line,
@@ -513,27 +516,5 @@ int session_decode_text(struct cli *cli, const char *name, struct buffer *conten
 {
     ASSERT(cli != NULL && name != NULL && contents != NULL);
     struct saved_text_problem problem;
-    return saved_text_decode(contents, &problem) ? 0 : say_problem(cli, name, &problem);
-}
-
-json_t *session_read_json(struct cli *cli, const char *path, int *status)
-{
-    ASSERT(cli != NULL && path != NULL && status != NULL);
-    struct buffer contents;
-    buffer_init(&contents, LIMIT_FRAME_BYTES + 1);
-    json_t *value = NULL;
-    *status = session_read_file(cli, path, LIMIT_FRAME_BYTES, &contents);
-    struct saved_text_problem problem;
-    if (*status == 0) {
-        value = saved_text_json(&contents, &problem);
-        if (value == NULL) {
-            *status = say_problem(cli, path, &problem);
-        } else if (!json_is_object(value)) {
-            json_decref(value);
-            value = NULL;
-            *status = cli_error(cli, CONCLAVE_USAGE, "", "%s: not a JSON object", path);
-        }
-    }
-    buffer_close(&contents);
-    return value;
+    return saved_text_decode(contents, &problem) ? 0 : session_text_problem(cli, name, &problem);
 }

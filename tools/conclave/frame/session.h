@@ -74,9 +74,10 @@ int session_take_request(struct cli *cli, const char *text, struct body *params)
 int session_done(struct cli *cli, json_t *reply, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Reads a JSON object from a file, or from standard input for "-". Returns a new reference, or NULL
- * with `*status` set and the position of the error printed. */
-json_t *session_read_json(struct cli *cli, const char *path, int *status) MUST_USE;
+/* Prints a problem of the text file `name`, with its line. Returns the exit status. */
+struct saved_text_problem;
+int session_text_problem(struct cli *cli, const char *name,
+                         const struct saved_text_problem *problem);
 
 /* Converts the contents of the text file `name` with saved_text_decode. Returns 0, or the exit
  * status after an error message with the file's name and the line. */

@@ -509,7 +509,7 @@ static int read_list(struct admission *admission, const char *path)
     struct buffer contents;
     struct list list;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = session_read_file(admission->cli, path, LIST_FILE_BYTES, &contents);
+    int status = list_load(admission->cli, path, &contents, "nobody was admitted");
     if (status != 0) {
         buffer_close(&contents);
         return status;

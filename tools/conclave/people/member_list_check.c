@@ -40,7 +40,8 @@ const struct list_field member_list_fields[] = {
     [CLASSES] = {.names = "classes class groups group"},
     [ROLES] = {.names = "roles role"},
     [WEIGHT] = {.names = "weight votes voteweight votingweight votingpower voterweight shares "
-                         "share stimmen stimmrechte gewicht voix poids votos peso voti"},
+                         "share stimmen stimmrechte gewicht voix poids votos peso voti",
+                .is_number = true},
     [CHAIR] = {.names = "chair ischair"},
     [STATUS] = {.names = "status active state", .several = true},
     [CAN_VOTE] = {.names = "canvote mayvote isactive enabled votingmember", .several = true},

@@ -53,14 +53,15 @@ static int warn_of_nobody(struct cli *cli, const char *id, const json_t *policy,
 static int run_put(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    int status;
-    json_t *file = map_file_read(cli, args_word(&cli->args, 1), &status);
-    if (file == NULL) {
+    struct map_file file;
+    int status = map_file_open(cli, &file, args_word(&cli->args, 1), text_keys);
+    if (status != 0) {
+        map_file_close(cli, &file);
         return status;
     }
     /* Accept the output of `policy show --json`, which has the policy in a member. */
-    json_t *inner = json_object_get(file, "policy");
-    json_t *policy = json_is_object(inner) ? inner : file;
+    json_t *inner = json_object_get(file.value, "policy");
+    json_t *policy = json_is_object(inner) ? inner : file.value;
     convert_restore_integers(policy, text_keys);
     map_file_flag(policy, "none");
     struct body body;
@@ -75,7 +76,7 @@ static int run_put(struct cli *cli)
         (void)warn_of_nobody(cli, id, policy, &warnings);
         warnings_give(cli, warnings, reply);
     }
-    json_decref(file);
+    map_file_close(cli, &file);
     if (status != 0) {
         return status;
     }

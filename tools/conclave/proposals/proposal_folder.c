@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/bounded_file.h"
 #include "base/memory.h"
 #include "codec/envelope.h"
 #include "frame/saved_text.h"
@@ -14,6 +15,7 @@
 #include "proposals/proposal_list.h"
 
 #define RATIONALE_HEADING "\n\n## Rationale\n\n"
+#define NOTHING_DONE      "nothing was submitted"
 #define FILE_BYTES_MAX    (4u * LIMIT_PROPOSAL_BODY_BYTES) /* a file, before it is decoded */
 
 const struct list_field proposal_list_fields[PROPOSAL_FIELDS] = {
@@ -151,7 +153,7 @@ static int read_metadata(struct drafts *drafts, const char *path)
 {
     struct buffer contents;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = session_read_file(drafts->cli, path, LIST_FILE_BYTES, &contents);
+    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
     if (status == 0) {
         drafts->metadata_file = strdup(path);
         drafts->problems.file = drafts->metadata_file == NULL ? "" : drafts->metadata_file;
@@ -163,6 +165,36 @@ static int read_metadata(struct drafts *drafts, const char *path)
 }
 
 /* --- Texts --- */
+
+static bool check_size(struct drafts *drafts, size_t size, unsigned line)
+{
+    if (size > LIMIT_PROPOSAL_BODY_BYTES) {
+        problems_add(&drafts->problems, line, "the text has %zu bytes, at most %u are allowed",
+                     size, LIMIT_PROPOSAL_BODY_BYTES);
+    }
+    return size <= LIMIT_PROPOSAL_BODY_BYTES;
+}
+
+/* Returns 0, or the exit status if the texts of all proposals are too large together. */
+static int check_total(struct drafts *drafts, const char *path, uint64_t bytes)
+{
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    return bytes <= LIST_FILE_BYTES
+               ? 0
+               : cli_error(
+                     drafts->cli, CONCLAVE_TOO_LARGE, "submit them in several parts",
+                     "%s: the files of the proposals together are larger than the limit of %s",
+                     path, bounded_file_size_text(LIST_FILE_BYTES, size));
+}
+
+/* Returns the size of a file, or 0 if it is unknown or the file will be refused by itself. */
+static uint64_t size_of(const char *path)
+{
+    struct stat about;
+    return stat(path, &about) == 0 && (uint64_t)about.st_size <= FILE_BYTES_MAX
+               ? (uint64_t)about.st_size
+               : 0;
+}
 
 /* Adds a draft with the text `body`. `path` is the file that the draft is from. */
 static void add_draft(struct drafts *drafts, const struct proposal_about *about, const char *path,
@@ -178,9 +210,9 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
                      "there is no title: begin the text with a heading, \"# ...\", or write "
                      "\"title: ...\"");
     }
-    if (body.size > LIMIT_PROPOSAL_BODY_BYTES) {
-        problems_add(&drafts->problems, line, "the text has %zu bytes, at most %u are allowed",
-                     body.size, LIMIT_PROPOSAL_BODY_BYTES);
+    if (!check_size(drafts, body.size, line)) {
+        body.size = 0; /* the draft is never submitted */
+        draft.body_size = 0;
     } else if (body.size == 0 || memchr(body.data, '\0', body.size) != NULL) {
         problems_add(&drafts->problems, line, "%s",
                      body.size == 0 ? "there is no text: write body or description, or name a file"
@@ -216,7 +248,8 @@ static int read_markdown(struct drafts *drafts, const char *path)
     buffer_init(&contents, FILE_BYTES_MAX + 1);
     size_t before = problems_count(&drafts->problems);
     int status = read_text(drafts, path, &contents);
-    if (status == 0 && problems_count(&drafts->problems) == before) {
+    if (status == 0 && problems_count(&drafts->problems) == before &&
+        check_size(drafts, contents.size, 0)) {
         proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
         take_metadata(drafts, path, &about);
         if (about.id[0] == '\0') {
@@ -232,6 +265,28 @@ static int read_markdown(struct drafts *drafts, const char *path)
 }
 
 /* --- Lists --- */
+
+/* Writes the path of a file that the list at `path` names. */
+static void name_beside(const char *path, const char *name, char place[CLI_PATH_BYTES])
+{
+    int folder = name[0] == '/' ? 0 : (int)(base_name(path) - path);
+    (void)snprintf(place, CLI_PATH_BYTES, "%.*s%s", folder, path, name);
+}
+
+/* Returns the sum of the sizes of the files that a list names, or a sum past the limit. */
+static uint64_t size_of_named_files(const struct list *list, const char *path)
+{
+    uint64_t bytes = 0;
+    for (size_t i = 0; i < list_row_count(list) && bytes <= LIST_FILE_BYTES; i++) {
+        const struct list_cell *file = list_find(list, list_row(list, i), PROPOSAL_FILE);
+        char place[CLI_PATH_BYTES];
+        if (file != NULL && list_find(list, list_row(list, i), PROPOSAL_BODY) == NULL) {
+            name_beside(path, list_text(list, file), place);
+            bytes += size_of(place);
+        }
+    }
+    return bytes;
+}
 
 /* Adds the draft in one entry of a list. Its text is the body, the file, or the description and
  * rationale. Returns 0, or the exit status. */
@@ -253,8 +308,7 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
     if (body == NULL && file != NULL) {
         char place[CLI_PATH_BYTES];
         const char *name = list_text(list, file);
-        int folder = name[0] == '/' ? 0 : (int)(base_name(path) - path);
-        (void)snprintf(place, sizeof place, "%.*s%s", folder, path, name);
+        name_beside(path, name, place);
         if (access(place, R_OK) == 0) {
             status = read_text(drafts, place, &text);
         } else if (description == NULL) {
@@ -284,7 +338,7 @@ static int read_list(struct drafts *drafts, const char *path)
     struct list list;
     drafts->problems.file = path;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
-    int status = session_read_file(drafts->cli, path, LIST_FILE_BYTES, &contents);
+    int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
     if (status != 0) {
         buffer_close(&contents);
         return status;
@@ -293,6 +347,7 @@ static int read_list(struct drafts *drafts, const char *path)
     if (list.unused[0] != '\0') {
         warnings_add(&drafts->warnings, "%s: not used: %s", path, list.unused);
     }
+    status = check_total(drafts, path, size_of_named_files(&list, path));
     for (size_t i = 0; i < list_row_count(&list) && status == 0; i++) {
         if (list_row(&list, i)->cell_count > 0) {
             status = read_row(drafts, &list, list_row(&list, i), path);
@@ -365,6 +420,13 @@ static int read_folder(struct drafts *drafts, const char *path)
     drafts->problems.file = path;
     if (count == 0) {
         problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
+    }
+    uint64_t bytes = 0;
+    for (int i = 0; i < count && status == 0; i++) {
+        char file[CLI_PATH_BYTES];
+        int size = snprintf(file, sizeof file, "%s/%s", path, entries[i]->d_name);
+        bytes += size > 0 && (size_t)size < sizeof file ? size_of(file) : 0;
+        status = check_total(drafts, path, bytes);
     }
     for (int i = 0; i < count; i++) {
         char file[CLI_PATH_BYTES];

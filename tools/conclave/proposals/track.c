@@ -22,7 +22,7 @@ static const char *const duration_keys[] = {"within", "at_least", "at_most", "op
 
 /* Changes the durations in a step from text, such as "5 days", to milliseconds. Returns 0 or the
  * exit status. */
-static int restore_step(struct cli *cli, const char *file, size_t number, json_t *step)
+static int restore_step(struct cli *cli, size_t number, json_t *step)
 {
     for (size_t i = 0; i < sizeof duration_keys / sizeof duration_keys[0]; i++) {
         const char *text = json_string_value(json_object_get(step, duration_keys[i]));
@@ -31,9 +31,10 @@ static int restore_step(struct cli *cli, const char *file, size_t number, json_t
             continue;
         }
         if (!until_parse_duration(text, &duration_ms)) {
+            map_file_point(cli, step, duration_keys[i]);
             return cli_error(cli, CONCLAVE_USAGE, "",
-                             "%s: step %zu: %s: \"%s\" is no duration, such as 5d or \"12 hours\"",
-                             file, number, duration_keys[i], text);
+                             "step %zu: %s: \"%s\" is no duration, such as 5d or \"12 hours\"",
+                             number, duration_keys[i], text);
         }
         (void)json_object_set_new(step, duration_keys[i], json_integer((json_int_t)duration_ms));
     }
@@ -45,22 +46,22 @@ static int restore_step(struct cli *cli, const char *file, size_t number, json_t
 static int run_put(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    const char *path = args_word(&cli->args, 1);
-    int status;
-    json_t *file = map_file_read(cli, path, &status);
-    if (file == NULL) {
+    struct map_file file;
+    int status = map_file_open(cli, &file, args_word(&cli->args, 1), text_keys);
+    if (status != 0) {
+        map_file_close(cli, &file);
         return status;
     }
     /* Accept the output of `track show --json`, which has the track in a member. */
-    json_t *inner = json_object_get(file, "track");
-    json_t *track = json_is_object(inner) ? inner : file;
+    json_t *inner = json_object_get(file.value, "track");
+    json_t *track = json_is_object(inner) ? inner : file.value;
     size_t i;
     json_t *step;
     convert_restore_integers(track, text_keys);
     map_file_flag(track, "admits");
     json_array_foreach(json_object_get(track, "steps"), i, step)
     {
-        status = status == 0 ? restore_step(cli, path, i + 1, step) : status;
+        status = status == 0 ? restore_step(cli, i + 1, step) : status;
     }
     json_t *reply = NULL;
     if (status == 0) {
@@ -70,7 +71,7 @@ static int run_put(struct cli *cli)
         body_json(&body, "track", track);
         status = session_submit(cli, "track.put", &body, &reply);
     }
-    json_decref(file);
+    map_file_close(cli, &file);
     return status != 0 ? status
                        : session_done(cli, reply, "track %s is now version %s", id,
                                       convert_text(json_object_get(reply, "result"), "version"));

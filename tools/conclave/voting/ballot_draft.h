@@ -39,6 +39,9 @@ struct draft {
     size_t answer_count;
     struct draft_by by;
     char problem[OPTION_PROBLEM_BYTES + LIMIT_ID_BYTES + 2]; /* the error message */
+    /* After an error of draft_take_json: the object that has it, and its key or NULL. */
+    const json_t *problem_in;
+    const char *problem_key;
 };
 
 void draft_init(struct draft *draft, const char *poll);

@@ -30,6 +30,14 @@ static const char *show(const json_t *value, char text[SHOWN_BYTES])
     return text;
 }
 
+/* Returns a field of an object, and remembers it as the place of the next error. */
+static const json_t *field_of(struct draft *draft, const json_t *object, const char *key)
+{
+    draft->problem_in = object;
+    draft->problem_key = key;
+    return json_object_get(object, key);
+}
+
 /* Returns whether a field counts as empty. For an empty field some programs write null, false, 0,
  * "", [] or {}. */
 static bool is_empty(const json_t *value)
@@ -60,6 +68,7 @@ static bool check_keys(struct draft *draft, const json_t *item)
                                                    {"choice", "a"},    {"score", "a"},
                                                    {"reason", "why"},  {"rationale", "why"},
                                                    {"comment", "why"}, {"justification", "why"}};
+            (void)field_of(draft, item, key);
             const char *near = nearest_word(key, known, count);
             for (size_t j = 0; j < sizeof meant / sizeof meant[0]; j++) {
                 near = strcasecmp(key, meant[j][0]) == 0 ? meant[j][1] : near;
@@ -76,7 +85,7 @@ static bool check_keys(struct draft *draft, const json_t *item)
 
 static struct draft_answer *take_question(struct draft *draft, const json_t *item)
 {
-    const json_t *question = json_object_get(item, "q");
+    const json_t *question = field_of(draft, item, "q");
     char text[SHOWN_BYTES];
     size_t before = draft->answer_count;
     if (!json_is_string(question) && !json_is_integer(question)) {
@@ -244,7 +253,7 @@ static bool take_veto(struct draft *draft, struct draft_answer *answer, const js
 static const char *take_text(struct draft *draft, const struct draft_answer *answer,
                              const json_t *item, const char *key)
 {
-    const json_t *value = json_object_get(item, key);
+    const json_t *value = field_of(draft, item, key);
     char shown[SHOWN_BYTES];
     if (is_empty(value)) {
         return "";
@@ -261,13 +270,15 @@ static bool take_json_answer(struct draft *draft, const json_t *item)
 {
     char shown[SHOWN_BYTES];
     if (!json_is_object(item)) {
+        draft->problem_in = item;
+        draft->problem_key = NULL;
         snprintf(draft->problem, sizeof draft->problem,
                  "an answer is an object such as {\"q\": \"P-001\", \"a\": \"yes\"}, not %s",
                  show(item, shown));
         return false;
     }
     struct draft_answer *answer = check_keys(draft, item) ? take_question(draft, item) : NULL;
-    if (answer == NULL || !take_choice(draft, answer, json_object_get(item, "a"))) {
+    if (answer == NULL || !take_choice(draft, answer, field_of(draft, item, "a"))) {
         return false;
     }
     const char *why = take_text(draft, answer, item, "why");
@@ -281,7 +292,7 @@ static bool take_json_answer(struct draft *draft, const json_t *item)
         (why[0] != '\0' && !draft_set_why(draft, answer, why))) {
         return false;
     }
-    return take_veto(draft, answer, json_object_get(item, "veto"));
+    return take_veto(draft, answer, field_of(draft, item, "veto"));
 }
 
 /* Returns false with `problem` set if a field of an answer is outside of the array "answers", where
@@ -290,7 +301,7 @@ static bool check_place(struct draft *draft, const json_t *ballot)
 {
     static const char *const keys[] = {"q", "a", "why", "veto", "review"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (!is_empty(json_object_get(ballot, keys[i]))) {
+        if (!is_empty(field_of(draft, ballot, keys[i]))) {
             snprintf(draft->problem, sizeof draft->problem,
                      "\"%s\" is outside the answers: move it into the answer that it belongs to",
                      keys[i]);
@@ -326,18 +337,18 @@ static bool take_by(struct draft *draft, const json_t *value)
 bool draft_take_json(struct draft *draft, const json_t *ballot)
 {
     ASSERT(draft != NULL);
-    const json_t *answers = json_object_get(ballot, "answers");
-    const char *poll = convert_text(ballot, "poll");
-    if (poll[0] != '\0' && strcmp(poll, draft->poll) != 0) {
+    const char *poll = json_string_value(field_of(draft, ballot, "poll"));
+    if (poll != NULL && poll[0] != '\0' && strcmp(poll, draft->poll) != 0) {
         snprintf(draft->problem, sizeof draft->problem, "the file is a ballot for the poll %.64s",
                  poll);
         return false;
     }
+    const json_t *answers = field_of(draft, ballot, "answers");
     if (!json_is_array(answers)) {
         snprintf(draft->problem, sizeof draft->problem, "the file has no array \"answers\"");
         return false;
     }
-    if (!check_place(draft, ballot) || !take_by(draft, json_object_get(ballot, "by"))) {
+    if (!check_place(draft, ballot) || !take_by(draft, field_of(draft, ballot, "by"))) {
         return false;
     }
     for (size_t i = 0; i < json_array_size(answers); i++) {

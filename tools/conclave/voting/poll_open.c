@@ -58,6 +58,8 @@ static int take_closing(struct cli *cli, json_t *poll, struct until *end)
     if (open_for == NULL && until == NULL) { /* a file may have them too */
         open_for = json_string_value(json_object_get(poll, "for"));
         until = json_string_value(json_object_get(poll, "until"));
+        map_file_point(cli, open_for == NULL && until == NULL ? NULL : poll,
+                       until == NULL ? "for" : "until");
     }
     if (open_for != NULL && until != NULL) {
         return cli_usage(cli, "use either --for or --until, not both");
@@ -180,11 +182,11 @@ static int take_delegation(struct cli *cli, json_t *poll)
     return status;
 }
 
-/* Reads the poll from a file, or makes an empty one. Returns a new reference, or NULL with `status`
- * set. */
-static json_t *read_file(struct cli *cli, const char *file, int *status)
+/* Takes the poll from the open file, or makes an empty one. Returns a new reference, or NULL with
+ * `status` set. */
+static json_t *take_file(struct cli *cli, int *status)
 {
-    json_t *poll = file == NULL ? json_object() : map_file_read(cli, file, status);
+    json_t *poll = cli->source == NULL ? json_object() : json_incref(cli->source->value);
     if (poll != NULL) {
         convert_restore_integers(poll, text_keys);
         map_file_flag(json_object_get(poll, "delegation"), "quorum");
@@ -223,6 +225,7 @@ static int take_options(struct cli *cli, json_t *poll, struct until *end)
     if (status == 0) {
         status = take_closing(cli, poll, end);
     }
+    map_file_point(cli, NULL, NULL);
     (void)json_object_del(poll, "for");
     (void)json_object_del(poll, "until");
     return status == 0 && json_object_get(poll, "title") == NULL
@@ -237,7 +240,7 @@ static int take_options(struct cli *cli, json_t *poll, struct until *end)
 static json_t *take_poll(struct cli *cli, struct until *end, int *status)
 {
     *status = 0;
-    json_t *poll = read_file(cli, args_text(&cli->args, "file"), status);
+    json_t *poll = take_file(cli, status);
     if (poll != NULL) {
         *status = take_options(cli, poll, end);
     }
@@ -271,7 +274,7 @@ static void check_titles(struct cli *cli, const json_t *questions, json_t **warn
     json_decref(poll);
 }
 
-int poll_open_run(struct cli *cli)
+static int open_poll(struct cli *cli)
 {
     int status = 0;
     struct until end = {.kind = UNTIL_DURATION};
@@ -311,4 +314,17 @@ int poll_open_run(struct cli *cli)
                        convert_text(result, "weight"), closes);
     poll_questions_explain(cli, args_word(&cli->args, 0));
     return 0;
+}
+
+int poll_open_run(struct cli *cli)
+{
+    const char *path = args_text(&cli->args, "file");
+    if (path == NULL) {
+        return open_poll(cli);
+    }
+    struct map_file file;
+    int status = map_file_open(cli, &file, path, text_keys);
+    status = status == 0 ? open_poll(cli) : status;
+    map_file_close(cli, &file);
+    return status;
 }

@@ -6,6 +6,7 @@
 
 #include "base/decimal.h"
 #include "codec/envelope.h"
+#include "frame/map_file.h"
 #include "frame/session.h"
 #include "json/convert.h"
 #include "voting/question.h"
@@ -245,7 +246,9 @@ static json_t *expand_options(struct cli *cli, const json_t *options, int *statu
     json_array_foreach(options, i, value)
     {
         const char *text = json_string_value(value);
+        map_file_point(cli, value, NULL);
         json_t *option = text == NULL ? json_incref(value) : parse_option(cli, text, status);
+        map_file_point(cli, NULL, NULL);
         if (*status == 0 && json_is_object(option)) {
             *status = complete_option(cli, option);
         }

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/memory.h"
 #include "frame/commands.h"
+#include "frame/map_file.h"
 #include "frame/prompt.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
@@ -28,14 +29,16 @@ static int take_file(struct cli *cli, struct draft *draft)
     if (path == NULL) {
         return 0;
     }
-    int status;
-    json_t *ballot = session_read_json(cli, path, &status);
-    if (ballot == NULL) {
-        return status;
+    /* A ballot is JSON unless its name says YAML, so that a program's mistake is never a vote. */
+    static const char *const text_keys[] = {"poll", "q", "a", "why", "review", "by", NULL};
+    struct map_file file;
+    int status = map_file_open(cli, &file, path, tree_is_named_yaml(path) ? text_keys : NULL);
+    if (status == 0 && !draft_take_json(draft, file.value)) {
+        map_file_point(cli, draft->problem_in, draft->problem_key);
+        status = cli_usage(cli, "%s", draft->problem);
     }
-    bool taken = draft_take_json(draft, ballot);
-    json_decref(ballot);
-    return taken ? 0 : cli_usage(cli, "%s: %s", path, draft->problem);
+    map_file_close(cli, &file);
+    return status;
 }
 
 /* Returns the author's entry in a page of the roll as a new reference, or NULL. Sets `after` to the
@@ -407,7 +410,7 @@ static const struct args_option vote_options[] = {
      .argument = "FILE",
      .help = "Read the ballot from JSON: {\"answers\": [{\"q\": ID, \"a\": \"yes\" or 7 or "
              "[\"fox\", \"owl\"], \"why\": TEXT, \"veto\": true, \"review\": \"approve\"}]} (- for "
-             "standard input)"},
+             "standard input), or from a file *.yaml"},
     {.name = "prompt",
      .argument = "FILE",
      .help = "For models: the file with all that the model was given. The ballot then says which "

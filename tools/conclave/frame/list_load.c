@@ -1,0 +1,153 @@
+/* Reads the file of a list, and checks its limits before it is in memory.
+ *
+ * A valid list may have 256 MiB, so the size of a file does not show a huge field or a flood of
+ * tiny entries. The check reads the file piece by piece, counts, and stops at the first limit that
+ * is passed. It sees an outline of the text, with one ASCII byte for each byte or unit of UTF-16.
+ * Mistakes of syntax and encoding are left to list_read, which explains them. */
+#include "frame/list.h"
+#include "frame/saved_text.h"
+#include "frame/session.h"
+#include "frame/tree.h"
+
+#define PIECE_BYTES    16384u
+#define TITLE_ROWS_MAX 20u /* rows of a table that are not entries: titles and the header */
+
+const struct bounds_limits list_limits = {
+    .value_bytes = LIST_VALUE_BYTES, .items = LIST_ENTRIES_MAX, .values = LIST_VALUES_MAX};
+
+struct outline {
+    const char *path;
+    struct bounded_file *input;
+    const char *utf16; /* as from saved_text_utf16_form */
+    bool begun;
+    uint8_t piece[PIECE_BYTES];
+    size_t at, size; /* the unread part of `piece` */
+    enum list_format format;
+    struct bounds bounds;
+};
+
+/* Reads the next piece if the last one is used up. Returns false at the end. */
+static bool fill(struct outline *outline)
+{
+    if (outline->at < outline->size) {
+        return true;
+    }
+    uint8_t *piece = outline->piece;
+    size_t size = bounded_file_next(outline->input, piece, PIECE_BYTES);
+    size_t mark = 0; /* the size of the byte-order mark */
+    if (!outline->begun) {
+        outline->begun = true;
+        outline->utf16 = saved_text_utf16_form(slice_of(piece, size));
+        mark = outline->utf16 != NULL                               ? (size_t)(piece[0] >= 0xfe)
+               : size >= 3 && memcmp(piece, "\xef\xbb\xbf", 3) == 0 ? 3
+                                                                    : 0;
+    }
+    if (outline->utf16 != NULL) {
+        size_t low = strcmp(outline->utf16, "UTF-16BE") == 0;
+        size /= 2;
+        for (size_t i = 0; i < size; i++) {
+            piece[i] = piece[2 * i + 1 - low] == 0 ? piece[2 * i + low] : 'x';
+        }
+    }
+    for (size_t i = 0; i < size; i++) {
+        uint8_t byte = piece[i];
+        bool is_kept = (byte >= ' ' && byte < 0x7f) || byte == '\n' || byte == '\r' || byte == '\t';
+        piece[i] = is_kept ? byte : 'x';
+    }
+    outline->at = mark;
+    outline->size = size;
+    return mark < size;
+}
+
+static struct slice unread(const struct outline *outline)
+{
+    return slice_of(outline->piece + outline->at, outline->size - outline->at);
+}
+
+static size_t read_yaml(void *context, uint8_t *piece, size_t size)
+{
+    struct outline *outline = context;
+    if (!fill(outline)) {
+        return 0;
+    }
+    size = unread(outline).size < size ? unread(outline).size : size;
+    memcpy(piece, unread(outline).data, size);
+    outline->at += size;
+    return size;
+}
+
+/* Counts the rows of a table and their bytes. A line end within quotes does not end a row. Rows
+ * with nothing but separators do not count, because spreadsheets may write a million of them. */
+static void count_csv(struct outline *outline)
+{
+    struct bounds *bounds = &outline->bounds;
+    size_t bytes = 0;
+    size_t rows = 0;
+    uint32_t line = 1;
+    uint8_t before = 0;
+    bool quoted = false;
+    bool filled = false;
+    for (; bounds->fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
+        for (size_t i = outline->at; i < outline->size && bounds->fault == BOUNDS_KEPT; i++) {
+            uint8_t byte = outline->piece[i];
+            bool ends_line = byte == '\n' || byte == '\r';
+            line += byte == '\r' || (byte == '\n' && before != '\r');
+            before = byte;
+            quoted = quoted != (byte == '"');
+            if (ends_line && !quoted) {
+                bytes = 0;
+                filled = false;
+                bounds->line = line;
+            } else if (++bytes > LIST_VALUE_BYTES) {
+                bounds->fault = BOUNDS_TOO_LONG;
+            } else if (!filled && byte > '"' && byte != ',' && byte != ';' && byte != '|') {
+                filled = true;
+                bounds->fault = ++rows > LIST_ENTRIES_MAX + TITLE_ROWS_MAX ? BOUNDS_TOO_MANY_ITEMS
+                                                                           : BOUNDS_KEPT;
+            }
+        }
+    }
+}
+
+static bool check(struct bounded_file *input, void *context)
+{
+    struct outline *outline = context;
+    outline->input = input;
+    if (!fill(outline)) {
+        return true;
+    }
+    outline->format = list_format_of(outline->path, unread(outline));
+    if (outline->format == LIST_CSV) {
+        count_csv(outline);
+    } else if (outline->format == LIST_YAML) {
+        tree_count_yaml(&outline->bounds, read_yaml, outline);
+    } else {
+        while (fill(outline) && bounds_take_json(&outline->bounds, unread(outline))) {
+            outline->at = outline->size;
+        }
+    }
+    return outline->bounds.fault == BOUNDS_KEPT;
+}
+
+int list_load(struct cli *cli, const char *path, struct buffer *contents, const char *nothing_done)
+{
+    ASSERT(cli != NULL && path != NULL && contents != NULL && nothing_done != NULL);
+    struct outline outline = {.path = path};
+    bounds_init(&outline.bounds, &list_limits);
+    int status = session_check_file(cli, path, LIST_FILE_BYTES, contents, check, &outline);
+    if (status != 0 || outline.bounds.fault == BOUNDS_KEPT) {
+        return status;
+    }
+    char text[BOUNDS_PROBLEM_BYTES];
+    struct problems problems = {.file = path};
+    if (outline.format == LIST_CSV && outline.bounds.fault == BOUNDS_TOO_LONG) {
+        problems_add(&problems, outline.bounds.line,
+                     "a row is longer than the limit of %s: shorten it, or close its quote",
+                     bounded_file_size_text(LIST_VALUE_BYTES, text));
+    } else {
+        problems_add(&problems, outline.bounds.line, "%s", bounds_problem(&outline.bounds, text));
+    }
+    status = problems_tell(cli, &problems, nothing_done);
+    problems_close(&problems);
+    return status;
+}
