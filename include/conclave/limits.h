@@ -150,12 +150,16 @@
 #define LIMIT_MEETING_MS       (7ull * 24u * 3600u * 1000u) /* longest duration of a meeting */
 /* How far ahead a meeting may begin: a hundred years. */
 #define LIMIT_MEETING_AHEAD_MS (36525ull * 24u * 3600u * 1000u)
-#define LIMIT_STEPS            12u   /* steps of a track */
-#define LIMIT_STEP_POLICIES    16u   /* categories with a policy of their own in a vote's step */
-#define LIMIT_TRACK_CATEGORIES 16u   /* categories that a track lists */
-#define LIMIT_APPROVALS        1000u /* approvals that a review may need */
-#define LIMIT_STEP_MS          LIMIT_POLL_DURATION_MS
-#define LIMIT_REPORT_LEAST_MS  1000u /* shortest time between two reports on the work */
+/* Occurrences of one meeting that are cancelled or moved. Those of the past make way. */
+#define LIMIT_MEETING_EXCEPTIONS 64u
+#define LIMIT_ZONE_NAME_BYTES    64u
+#define LIMIT_ZONE_CHANGES       128u  /* changes of the offset in the time zone of a meeting */
+#define LIMIT_STEPS              12u   /* steps of a track */
+#define LIMIT_STEP_POLICIES      16u   /* categories with a policy of their own in a vote's step */
+#define LIMIT_TRACK_CATEGORIES   16u   /* categories that a track lists */
+#define LIMIT_APPROVALS          1000u /* approvals that a review may need */
+#define LIMIT_STEP_MS            LIMIT_POLL_DURATION_MS
+#define LIMIT_REPORT_LEAST_MS    1000u /* shortest time between two reports on the work */
 /* The range of the time after which a standby automatically replaces an unreachable voter. */
 #define LIMIT_AUTO_REPLACE_LEAST_S 10u
 #define LIMIT_AUTO_REPLACE_MOST_S  (30u * 24u * 3600u)

@@ -23,6 +23,7 @@ static const struct {
     {"delegation.set", AUDIT_SENDERS_MEMBERS},
     {"meeting.call", AUDIT_SENDERS_CHAIRS},
     {"meeting.cancel", AUDIT_SENDERS_CHAIRS},
+    {"meeting.set-occurrence", AUDIT_SENDERS_CHAIRS},
     {"meeting.update", AUDIT_SENDERS_CHAIRS},
     {"member.add-key", AUDIT_SENDERS_KEY_HOLDERS},
     {"member.admit", AUDIT_SENDERS_CHAIRS},

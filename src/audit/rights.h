@@ -7,6 +7,7 @@
 #ifndef AUDIT_RIGHTS_H
 #define AUDIT_RIGHTS_H
 
+#include "audit/meeting_series.h"
 #include "audit/links.h"
 #include "audit/tracks.h"
 
@@ -87,16 +88,9 @@ struct audit_task {
     bool finished; /* done or dropped */
 };
 
-enum audit_meeting_repeat {
-    AUDIT_MEETING_ONCE,
-    AUDIT_MEETING_WEEKLY,
-    AUDIT_MEETING_MONTHLY
-};
-
 struct audit_meeting {
     char id[LIMIT_ID_BYTES + 1];
-    uint64_t at_ms, for_ms; /* of the first occurrence */
-    enum audit_meeting_repeat repeat;
+    struct audit_series series;
     bool cancelled;
     struct audit_meeting *next;
 };

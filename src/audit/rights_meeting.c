@@ -1,69 +1,26 @@
-/* Checks commands about meetings. Calculates dates with the C library, so that it shares no code
- * with the state machine. */
-#include <time.h>
-
+/* Checks commands about meetings. meeting_series.h calculates their times. */
 #include "audit/rights.h"
-#include "base/mutant.h"
 
-#define WEEK_MS       UINT64_C(604800000)
-#define YEAR_10000_MS UINT64_C(253402300800000)
-#define ENDLESS_MS    UINT64_MAX /* state machine version 4 accepts a meeting of this duration */
+/* Later times count as this one, so that no calculation overflows. */
+#define TIME_MAX_MS (INT64_C(1) << 62)
 
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
 {
     return audit_index_find(&rights->meetings, id);
 }
 
-/* --- Dates --- */
-
-static struct tm date_of(uint64_t time_ms)
+static int64_t time_of(uint64_t time_ms)
 {
-    time_t seconds = (time_t)(time_ms / 1000);
-    struct tm date = {0};
-    (void)gmtime_r(&seconds, &date);
-    return date;
+    return time_ms > TIME_MAX_MS ? TIME_MAX_MS : (int64_t)time_ms;
 }
 
-static int64_t month_of(uint64_t time_ms)
+/* Returns a time of the command, or 0 if it has none. */
+static int64_t time_in(const struct audit_action *action, const char *field)
 {
-    struct tm date = date_of(time_ms);
-    return (int64_t)date.tm_year * 12 + date.tm_mon;
+    return time_of(value_u64(value_get(action->body, field), 0));
 }
 
-/* Returns the beginning of the occurrence `number`, counted from 0. timegm accepts months after
- * December. */
-static uint64_t occurrence(const struct audit_meeting *meeting, int64_t number)
-{
-    struct tm date = date_of(meeting->at_ms);
-    if (meeting->repeat == AUDIT_MEETING_WEEKLY) {
-        return meeting->at_ms + (uint64_t)number * WEEK_MS;
-    }
-    date.tm_mon += (int)number;
-    return (uint64_t)timegm(&date) * 1000 + meeting->at_ms % 1000;
-}
-
-/* Returns the beginning of the first occurrence that has not ended, or 0 if the meeting is over. */
-static uint64_t next_of(const struct audit_meeting *meeting, uint64_t now_ms)
-{
-    bool endless = meeting->for_ms == ENDLESS_MS && !MUTANT(203);
-    if (endless || now_ms < meeting->at_ms + meeting->for_ms || now_ms > YEAR_10000_MS) {
-        return meeting->at_ms;
-    }
-    if (meeting->repeat == AUDIT_MEETING_ONCE) {
-        return 0;
-    }
-    /* An occurrence lasts at most a week, so only the last two that began can still be running. */
-    int64_t number = meeting->repeat == AUDIT_MEETING_WEEKLY
-                         ? (int64_t)((now_ms - meeting->at_ms) / WEEK_MS)
-                         : month_of(now_ms) - month_of(meeting->at_ms);
-    number = number > 0 ? number - 1 : 0;
-    while (occurrence(meeting, number) + meeting->for_ms <= now_ms) {
-        number++;
-    }
-    return occurrence(meeting, number);
-}
-
-/* --- Commands --- */
+/* --- Whole meetings --- */
 
 /* Checks that all references on the agenda name something that existed. */
 static enum conclave_code check_agenda(const struct audit_action *action)
@@ -84,30 +41,101 @@ static enum conclave_code check_agenda(const struct audit_action *action)
     return CONCLAVE_OK;
 }
 
-/* Changes the times of the meeting as the command says. `next_ms` is its next occurrence. */
-static enum conclave_code take_times(const struct audit_action *action, uint64_t next_ms,
-                                     struct audit_meeting *meeting)
+static bool take_offset(const msgpack_object *seconds, int32_t *offset_ms)
 {
+    bool valid = seconds != NULL && (seconds->type == MSGPACK_OBJECT_NEGATIVE_INTEGER
+                                         ? seconds->via.i64 > -AUDIT_DAY_MS / 1000
+                                         : value_u64(seconds, UINT64_MAX) < AUDIT_DAY_MS / 1000);
+    *offset_ms = valid ? (int32_t)seconds->via.i64 * 1000 : 0;
+    return valid;
+}
+
+static bool take_zone(const msgpack_object *map, struct audit_zone *zone)
+{
+    struct slice name = value_bytes(value_get(map, "name"));
+    const msgpack_object *changes = value_get(map, "changes");
+    *zone = (struct audit_zone){.change_count = value_count(changes)};
+    if (name.size == 0 || name.size > LIMIT_ZONE_NAME_BYTES ||
+        zone->change_count > LIMIT_ZONE_CHANGES) {
+        return false;
+    }
+    memcpy(zone->name, name.data, name.size);
+    bool valid = take_offset(value_get(map, "offset"), &zone->offsets_ms[0]);
+    for (uint32_t i = 0; valid && i < zone->change_count; i++) {
+        const msgpack_object *change = value_item(changes, i);
+        zone->changes_ms[i] = time_of(value_u64(value_item(change, 0), 0));
+        valid = take_offset(value_item(change, 1), &zone->offsets_ms[i + 1]) &&
+                zone->changes_ms[i] - (i == 0 ? 0 : zone->changes_ms[i - 1]) >= 2 * AUDIT_DAY_MS;
+    }
+    return valid;
+}
+
+/* Sets the first occurrence of `series` after a change without `at`. */
+static void go_on(const struct audit_series *was, int64_t now_ms, struct audit_series *series)
+{
+    bool same_zone = strcmp(series->zone.name, was->zone.name) == 0;
+    if (was->repeat != AUDIT_MEETING_ONCE && (series->repeat != was->repeat || !same_zone)) {
+        int64_t day;
+        int64_t next_ms = audit_series_next(was, now_ms, &day);
+        bool is_last = series->repeat == AUDIT_MEETING_ONCE;
+        series->at_ms = is_last ? next_ms : audit_series_regular(was, day);
+        series->local_ms = is_last ? audit_zone_local(&was->zone, next_ms)
+                                   : audit_series_local(was, day);
+    }
+    if (same_zone && audit_zone_utc(&was->zone, series->local_ms) == series->at_ms) {
+        series->at_ms = audit_zone_utc(&series->zone, series->local_ms);
+    } else {
+        series->local_ms = audit_zone_local(&series->zone, series->at_ms);
+    }
+}
+
+/* Drops the exceptions of days that the meeting no longer has, and that of `named_day`. */
+static void drop_exceptions(struct audit_series *series, int64_t named_day)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < series->exception_count; i++) {
+        int64_t day = series->exceptions[i].day;
+        if (day != named_day && audit_series_has_day(series, day)) {
+            series->exceptions[kept++] = series->exceptions[i];
+        }
+    }
+    series->exception_count = kept;
+}
+
+/* Changes the times of the meeting as the command says. */
+static enum conclave_code take_times(const struct audit_action *action, struct audit_series *series)
+{
+    const struct audit_series was = *series;
     const msgpack_object *repeat = value_get(action->body, "repeat");
-    uint64_t at_ms = value_u64(value_get(action->body, "at"), 0);
-    enum audit_meeting_repeat before = meeting->repeat;
+    const msgpack_object *zone = value_get(action->body, "zone");
+    int64_t at_ms = time_in(action, "at");
+    int64_t local_ms = time_in(action, "local");
     if (repeat != NULL) {
-        meeting->repeat = value_is(repeat, "weekly")    ? AUDIT_MEETING_WEEKLY
-                          : value_is(repeat, "monthly") ? AUDIT_MEETING_MONTHLY
-                                                        : AUDIT_MEETING_ONCE;
+        series->repeat = value_is(repeat, "weekly")    ? AUDIT_MEETING_WEEKLY
+                         : value_is(repeat, "monthly") ? AUDIT_MEETING_MONTHLY
+                                                       : AUDIT_MEETING_ONCE;
     }
-    meeting->for_ms = value_u64(value_get(action->body, "for_ms"), meeting->for_ms);
-    if (at_ms != 0) {
-        meeting->at_ms = at_ms;
-    } else if (meeting->repeat != before) {
-        meeting->at_ms = next_ms;
+    series->for_ms = value_u64(value_get(action->body, "for_ms"), series->for_ms);
+    if (zone != NULL && !take_zone(zone, &series->zone)) {
+        return audit_action_wrong(action, "its time zone was not valid");
     }
-    if (at_ms != 0 && at_ms <= action->time_ms) {
+    if (at_ms == 0) {
+        go_on(&was, time_of(action->time_ms), series);
+    } else if (value_u64(value_get(action->body, "at"), 0) <= action->time_ms) {
         return audit_action_wrong(action, "it would have begun in the past");
+    } else {
+        series->at_ms = at_ms;
+        series->local_ms = local_ms == 0 ? audit_zone_local(&series->zone, at_ms) : local_ms;
     }
-    if (meeting->repeat == AUDIT_MEETING_MONTHLY && date_of(meeting->at_ms).tm_mday > 28) {
+    if ((series->repeat != AUDIT_MEETING_ONCE || local_ms != 0) &&
+        audit_zone_utc(&series->zone, series->local_ms) != series->at_ms) {
+        return audit_action_wrong(action, "its local time did not mean its beginning");
+    }
+    int64_t day = series->local_ms / AUDIT_DAY_MS;
+    if (series->repeat == AUDIT_MEETING_MONTHLY && audit_day_of_month(day) > 28) {
         return audit_action_wrong(action, "some months do not have its day");
     }
+    drop_exceptions(series, at_ms == 0 ? -1 : day);
     return CONCLAVE_OK;
 }
 
@@ -115,7 +143,7 @@ static enum conclave_code call(const struct audit_action *action)
 {
     struct audit_rights *rights = action->rights;
     struct slice id = value_bytes(value_get(action->body, "id"));
-    struct audit_meeting draft = {.for_ms = ENDLESS_MS, .repeat = AUDIT_MEETING_ONCE};
+    struct audit_meeting draft = {.series = {.for_ms = UINT64_MAX, .repeat = AUDIT_MEETING_ONCE}};
     if (audit_meeting_find(rights, id) != NULL) {
         return audit_action_wrong(action, "there was such a meeting already");
     }
@@ -123,7 +151,7 @@ static enum conclave_code call(const struct audit_action *action)
         return audit_action_wrong(action, "the meeting has no valid id");
     }
     memcpy(draft.id, id.data, id.size);
-    enum conclave_code code = take_times(action, 0, &draft);
+    enum conclave_code code = take_times(action, &draft.series);
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
@@ -145,6 +173,61 @@ static enum conclave_code call(const struct audit_action *action)
     return CONCLAVE_OK;
 }
 
+/* --- Single occurrences --- */
+
+/* Returns the place of the oldest exception whose times have both ended, or `exception_count`. */
+static uint32_t find_oldest(const struct audit_series *series, int64_t now_ms)
+{
+    uint32_t oldest = series->exception_count;
+    for (uint32_t i = 0; i < series->exception_count; i++) {
+        const struct audit_exception *exception = &series->exceptions[i];
+        if (audit_series_ended(series, audit_series_regular(series, exception->day), now_ms) &&
+            audit_series_ended(series, exception->moved_ms, now_ms) &&
+            (oldest == series->exception_count ||
+             exception->day < series->exceptions[oldest].day)) {
+            oldest = i;
+        }
+    }
+    return oldest;
+}
+
+static enum conclave_code set_occurrence(const struct audit_action *action,
+                                         struct audit_series *series)
+{
+    const msgpack_object *status = value_get(action->body, "status");
+    const struct audit_exception wanted = {
+        .day = audit_day_parse(value_bytes(value_get(action->body, "day"))),
+        .moved_ms = time_in(action, "at")};
+    int64_t now_ms = time_of(action->time_ms);
+    if (!audit_series_has_day(series, wanted.day)) {
+        return audit_action_wrong(action, "the meeting had no occurrence on that day");
+    }
+    uint32_t place = audit_series_find(series, wanted.day);
+    int64_t regular_ms = audit_series_regular(series, wanted.day);
+    int64_t moved_ms = place < series->exception_count ? series->exceptions[place].moved_ms : 0;
+    if (audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
+        return audit_action_wrong(action, "the occurrence was over");
+    }
+    if (value_is(status, "moved") ? wanted.moved_ms <= now_ms : wanted.moved_ms != 0) {
+        return audit_action_wrong(action, "the occurrence could not be moved to that time");
+    }
+    if (value_is(status, "regular")) {
+        drop_exceptions(series, wanted.day);
+        return audit_series_ended(series, regular_ms, now_ms)
+                   ? audit_action_wrong(action, "the regular time of the occurrence was over")
+                   : CONCLAVE_OK;
+    }
+    place = place == LIMIT_MEETING_EXCEPTIONS ? find_oldest(series, now_ms) : place;
+    if (place == LIMIT_MEETING_EXCEPTIONS) {
+        return audit_action_wrong(action, "the meeting had too many exceptions");
+    }
+    series->exceptions[place] = wanted;
+    series->exception_count += place == series->exception_count;
+    return CONCLAVE_OK;
+}
+
+/* --- Commands --- */
+
 enum conclave_code audit_meeting_take(const struct audit_action *action)
 {
     if (audit_action_is(action, "meeting.call")) {
@@ -155,8 +238,10 @@ enum conclave_code audit_meeting_take(const struct audit_action *action)
     if (meeting == NULL) {
         return audit_action_wrong(action, "there was no such meeting");
     }
-    uint64_t next_ms = next_of(meeting, action->time_ms);
-    if (meeting->cancelled || next_ms == 0) {
+    const struct audit_series *series = &meeting->series;
+    if (meeting->cancelled ||
+        (series->repeat == AUDIT_MEETING_ONCE &&
+         audit_series_ended(series, series->at_ms, time_of(action->time_ms)))) {
         return audit_action_wrong(action, "the meeting was over or cancelled");
     }
     if (audit_action_is(action, "meeting.cancel")) {
@@ -164,7 +249,9 @@ enum conclave_code audit_meeting_take(const struct audit_action *action)
         return CONCLAVE_OK;
     }
     struct audit_meeting changed = *meeting;
-    enum conclave_code code = take_times(action, next_ms, &changed);
+    enum conclave_code code = audit_action_is(action, "meeting.set-occurrence")
+                                  ? set_occurrence(action, &changed.series)
+                                  : take_times(action, &changed.series);
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }

@@ -13,6 +13,7 @@
 #define CODEC_REFUSALS_H
 
 #include "codec/refusals_halt.h"
+#include "codec/refusals_meetings.h"
 #include "codec/refusals_options.h"
 #include "codec/refusals_shares.h"
 
@@ -693,6 +694,7 @@
     X(RESTORE_KEY, "restore_key", KEY_REVOKED, WITH_MEMBER, "member \"{member}\" has another key") \
     REFUSALS_OF_SHARES(X)                                                                          \
     REFUSALS_OF_HALTS(X)                                                                           \
+    REFUSALS_OF_MEETINGS(X)                                                                        \
     REFUSALS_OF_OPTIONS(X)
 
 #endif

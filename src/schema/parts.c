@@ -29,6 +29,7 @@
 #define BASE  MAY_WORD("base", "decisive, cast or eligible")
 #define TIE   MAY_WORD("tie", "said or listed")
 #define LATE  MAY_WORD("late", "remind, escalate, return or next")
+#define ZONE_OFFSET MUST("offset", NUMBER, 0, 24 * 3600 - 1) /* can also be negative */
 #define EVERY_QUESTION \
     MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES), MUST("policy", ID, 0, 0), \
     MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)
@@ -67,6 +68,10 @@ static const struct schema_part parts[] = {
 
     /* meeting.call and meeting.update */
     ITEMS_OF("agenda", 0, LIMIT_AGENDA, MUST("topic", TEXT, 1, LIMIT_TITLE_BYTES)),
+    MAP_OF("zone", MUST("name", TEXT, 1, LIMIT_ZONE_NAME_BYTES), ZONE_OFFSET,
+           MAY("changes", LIST, 0, 0)),
+    ITEMS_OF("zone changes", 0, LIMIT_ZONE_CHANGES, MUST("offset_change", LIST, 0, 0)),
+    ROW_OF("offset_change", MUST("from", TIME, 1, UINT64_MAX), ZONE_OFFSET),
 
     /* policy.put */
     MAP_OF("policy", MUST_WORD("method", "yesno"), MUST("pass", LIST, 0, 0), BASE, GATES,

@@ -49,6 +49,11 @@ const struct fuzz_body fuzz_bodies[] = {
     {0, "comment.resolve", "{'comment': 6}"},
     {0, "comment.hide", "{'comment': 6, 'reason': 'r'}"},
     {0, "meeting.update", "{'id': 'weekly', 'at': 9000000, 'for_ms': 60000, 'repeat': 'monthly'}"},
+    {0, "meeting.update",
+     "{'id': 'weekly', 'at': 500000000, 'local': 503600000, 'zone': {'name': 'A/b', "
+     "'offset': 3600, 'changes': [[900000000, -1800], [1900000000, 3600]]}}"},
+    {0, "meeting.set-occurrence",
+     "{'id': 'weekly', 'day': '1970-01-08', 'status': 'moved', 'at': 9000000}"},
     {0, "meeting.cancel", "{'id': 'weekly', 'reason': 'r'}"},
     {1, "proposal.submit", "{'id': 'q', 'title': 'Q', 'body': 'b', 'track': 'quick'}"},
     {1, "proposal.submit",

@@ -8,6 +8,7 @@
 #include "governance/cluster/signers.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+#define DAY_S            INT64_C(86400)
 #define MINUTE_MS        UINT64_C(60000)
 
 struct range {
@@ -50,6 +51,9 @@ static const struct range presences[] = {
     {NULL, "experts", 15, 0},
     {"policy", "by", 10, 0},
     {NULL, "after", 25, 0},
+    {NULL, "local", 4, 0},
+    {"meeting.call", "repeat", 70, 0},
+    {"meeting.set-occurrence", "reason", 20, 0},
     {"cluster.set", "auto_replace_s", 70, 0},
 };
 
@@ -206,10 +210,27 @@ static void write_wanted_signers(const struct history *history, struct buffer *o
     }
 }
 
+/* Writes changes of a zone that come as fast as they may, with offsets up to their limits. */
+static void write_zone_changes(struct draft *draft, struct buffer *out)
+{
+    uint32_t count = chance(&draft->random, 20) ? LIMIT_ZONE_CHANGES : 3;
+    uint64_t time_ms = draft->history->now_ms / 1000u * 1000u;
+    codec_write_array(out, count);
+    for (uint32_t i = 0; i < count; i++) {
+        codec_write_array(out, 2);
+        codec_write_u64(out, time_ms + (uint64_t)(2 * DAY_S * 1000) * i);
+        codec_write_i64(out, (int64_t)sim_random_between(&draft->random, 1, 2 * DAY_S - 1) - DAY_S);
+    }
+}
+
 bool fitting_whole(struct draft *draft, const struct schema_field *field, struct buffer *out)
 {
     if (field->type != SCHEMA_LIST || draft->rich) {
         return false;
+    }
+    if (same(draft->owner, "zone")) {
+        write_zone_changes(draft, out);
+        return true;
     }
     if (same(draft->owner, "cluster.signers")) {
         write_wanted_signers(draft->history, out);

@@ -170,6 +170,21 @@ static void append_place(struct draft *draft, struct buffer *text)
     }
 }
 
+/* Appends the day of a coming occurrence of the draft's meeting. */
+static void append_day(struct draft *draft, struct buffer *text)
+{
+    struct answer answer;
+    const msgpack_object *items =
+        value_get(queries_get(draft->history, "meeting.occurrences",
+                              draft->subject == NULL ? "" : draft->subject->id, &answer),
+                  "items");
+    const msgpack_object *item = value_item(items, (uint32_t)sim_random_below(&draft->random, 4));
+    struct slice day = item == NULL ? slice_of_text("2026-01-08")
+                                    : value_bytes(value_get(item, "day"));
+    buffer_append(text, day.data, day.size);
+    queries_close(&answer);
+}
+
 static void append_text(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
     static const char *const categories[] = {"technical", "docs", "Process"};
@@ -185,6 +200,11 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
     }
     if (same(name, "on") || (same(name, "topic") && chance(&draft->random, 40))) {
         append_subject(draft, text);
+    } else if (same(name, "day") ||
+               (same(name, "after") && same(draft->name, "meeting.occurrences"))) {
+        append_day(draft, text);
+    } else if (same(draft->owner, "zone")) {
+        append(text, "Zone/%" PRIu64, sim_random_below(&draft->random, 2));
     } else if (same(name, "after")) {
         append_place(draft, text);
     } else if (same(name, "supersedes")) {

@@ -139,8 +139,14 @@ static enum conclave_code load_track_category(const struct record *record)
 
 static enum conclave_code load_meetings(const struct record *record)
 {
-    uint32_t count;
-    return meeting_count_coming(record->transaction, 0, &count);
+    struct meeting_scan scan;
+    struct meeting_coming coming;
+    enum conclave_code code = CONCLAVE_OK;
+    meeting_scan_begin(&scan, record->transaction, 0);
+    while (code == CONCLAVE_OK) {
+        code = meeting_scan_next(&scan, &coming);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 static enum conclave_code load_comment_waiting(const struct record *record)

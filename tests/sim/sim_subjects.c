@@ -204,6 +204,9 @@ bool sim_subjects_decide_kind(const msgpack_object *kind)
 
 bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind)
 {
+    if (unpack_is(kind, "meeting.set-occurrence")) {
+        return sim->model->rules >= SIM_ZONES_FROM;
+    }
     return sim_subjects_can_discuss(sim) ||
            (!begins(kind, "comment.") && !begins(kind, "task.") && !begins(kind, "meeting.") &&
             !unpack_is(kind, "proposal.transfer") && !unpack_is(kind, "proposal.review"));

@@ -22,8 +22,9 @@ enum sim_number {
     SIM_QUESTIONS_OPEN,
     SIM_CONCERNS_OPEN,
     SIM_TASKS_UNFINISHED,
-    SIM_MEETING_AT,      /* the start time in ms */
-    SIM_MEETING_CHANGES, /* the field `sequence` */
+    SIM_MEETING_AT,         /* the start time in ms */
+    SIM_MEETING_EXCEPTIONS, /* the sum of the times of the exceptions */
+    SIM_MEETING_CHANGES,    /* the field `sequence` */
     SIM_NUMBERS
 };
 
@@ -58,10 +59,23 @@ enum sim_repeat {
     SIM_MONTHLY
 };
 
+/* A time zone with one change of its offset. All zeros: none. */
+struct sim_zone {
+    uint8_t name; /* the only letter of its name */
+    int64_t before_ms, after_ms;
+    uint64_t change_ms;
+};
+
+#define SIM_ZONES_FROM   5u   /* the first state machine version with zones and exceptions */
+#define SIM_MEETING_DAYS 128u /* only occurrences in the first days of a run get exceptions */
+
 struct sim_meeting {
     bool called, cancelled;
     uint64_t at_ms, for_ms;
+    uint64_t local_ms;
     enum sim_repeat repeat;
+    struct sim_zone zone;
+    uint64_t exceptions[SIM_MEETING_DAYS]; /* by day; 0: none, 1: cancelled, else the new time */
     uint64_t changes;
 };
 

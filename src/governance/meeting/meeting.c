@@ -4,14 +4,17 @@
 #include "base/mutant.h"
 #include "governance/state/recent.h"
 
-#define MEETING_VERSION        1u
-#define MEETING_COMING_VERSION 1u
+/* A meeting with a zone or with exceptions has the later versions, and only such a meeting. */
+#define MEETING_VERSION              1u
+#define MEETING_VERSION_LOCAL        2u
+#define MEETING_COMING_VERSION       1u
+#define MEETING_COMING_VERSION_LOCAL 2u
 
 #define MEETING_FIELDS(FIELD) \
     FIELD(SLICE, title)       \
-    FIELD(U64, at_ms)         \
-    FIELD(U64, for_ms)        \
-    FIELD(U8, repeat)         \
+    FIELD(U64, times.at_ms)   \
+    FIELD(U64, times.for_ms)  \
+    FIELD(U8, times.repeat)   \
     FIELD(SLICE, place)       \
     FIELD(SLICE, agenda)      \
     FIELD(SLICE, author)      \
@@ -23,8 +26,21 @@
     FIELD(U64, changed_ms)
 RECORD_FUNCTIONS(meeting, MEETING_FIELDS)
 
+/* What follows in a record of MEETING_VERSION_LOCAL. */
+struct local_times {
+    struct meeting_zone zone;
+    uint64_t local_ms;
+    struct slice exceptions;
+};
+#define LOCAL_FIELDS(FIELD)    \
+    FIELD(SLICE, zone.name)    \
+    FIELD(SLICE, zone.offsets) \
+    FIELD(U64, local_ms)       \
+    FIELD(SLICE, exceptions)
+RECORD_FUNCTIONS(local_times, LOCAL_FIELDS)
+
 /* The value in the index. It has the times of the meeting, so that a scan need not read the whole
- * record. */
+ * record. MEETING_COMING_VERSION_LOCAL has nothing, because zones and exceptions are large. */
 #define TIMES_FIELDS(FIELD) \
     FIELD(U64, at_ms)       \
     FIELD(U64, for_ms)      \
@@ -50,25 +66,57 @@ uint8_t meeting_repeat_from_name(struct slice name)
     return 0;
 }
 
+const char *meeting_occurrence_status_name(uint8_t status)
+{
+    static const char *const names[] = {[OCCURRENCE_REGULAR] = "regular",
+                                        [OCCURRENCE_CANCELLED] = "cancelled",
+                                        [OCCURRENCE_MOVED] = "moved"};
+    ASSERT(status <= OCCURRENCE_MOVED);
+    return names[status];
+}
+
 /* --- Records --- */
 
 static bool times_valid(const struct meeting_times *times)
 {
-    bool endless = times->for_ms == MEETING_ENDLESS_MS && !MUTANT(200);
-    return times->for_ms > 0 && (times->for_ms <= LIMIT_MEETING_MS || endless) &&
-           times->repeat >= MEETING_ONCE && times->repeat <= MEETING_MONTHLY;
+    return meeting_times_valid(times) && !(times->for_ms == MEETING_ENDLESS_MS && MUTANT(200));
+}
+
+static bool is_local(const struct meeting_times *times)
+{
+    return meeting_zone_given(&times->zone) || times->exceptions.size > 0;
 }
 
 static enum conclave_code decode(struct slice value, struct slice id, struct meeting *meeting)
 {
     struct decoder decoder = decoder_of(value);
+    struct local_times local = {0};
     uint8_t version = decode_u8(&decoder);
     meeting_decode(&decoder, meeting);
+    if (version == MEETING_VERSION_LOCAL) {
+        local_times_decode(&decoder, &local);
+    }
     meeting->id = id;
-    const struct meeting_times times = meeting_times_of(meeting);
-    bool valid = decoder_done(&decoder) && version == MEETING_VERSION && times_valid(&times) &&
+    meeting->times.zone = local.zone;
+    meeting->times.local_ms = local.local_ms;
+    meeting->times.exceptions = local.exceptions;
+    bool valid = decoder_done(&decoder) && times_valid(&meeting->times) &&
+                 version == (is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION) &&
                  (meeting->status == MEETING_CALLED || meeting->status == MEETING_CANCELLED);
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+static struct buffer *encode(struct model_context *context, const struct meeting *meeting)
+{
+    const struct meeting_times *times = &meeting->times;
+    const struct local_times local = {times->zone, times->local_ms, times->exceptions};
+    struct buffer *record =
+        record_begin(context, is_local(times) ? MEETING_VERSION_LOCAL : MEETING_VERSION);
+    meeting_encode(record, meeting);
+    if (is_local(times)) {
+        local_times_encode(record, &local);
+    }
+    return record;
 }
 
 /* Finds the record of a meeting. Returns NOT_FOUND for an id above the limit, because no meeting
@@ -107,18 +155,20 @@ enum conclave_code meeting_load_copy(struct kv_transaction *transaction, struct 
 
 static void coming_key(struct key *key, const struct meeting *meeting)
 {
-    const struct meeting_times times = meeting_times_of(meeting);
     key_begin(key, KEY_MEETING_COMING);
-    key_u64(key, meeting_end(&times));
+    key_u64(key, meeting_end(&meeting->times));
     key_bytes(key, meeting->id);
 }
 
 static enum conclave_code put_coming(struct model_context *context, const struct meeting *meeting)
 {
     struct key key;
-    const struct meeting_times times = meeting_times_of(meeting);
-    struct buffer *record = record_begin(context, MEETING_COMING_VERSION);
-    meeting_times_encode(record, &times);
+    bool local = is_local(&meeting->times);
+    struct buffer *record =
+        record_begin(context, local ? MEETING_COMING_VERSION_LOCAL : MEETING_COMING_VERSION);
+    if (!local) {
+        meeting_times_encode(record, &meeting->times);
+    }
     coming_key(&key, meeting);
     return store_put(context->transaction, &key, record);
 }
@@ -127,10 +177,10 @@ static enum conclave_code put_coming(struct model_context *context, const struct
  * all meetings, because a meeting ends without a command. */
 static struct recent_item recent_item_of(const struct meeting *meeting)
 {
-    const struct meeting_times times = meeting_times_of(meeting);
     bool is_called = meeting->status == MEETING_CALLED;
     return (struct recent_item){.list = RECENT_MEETINGS,
-                                .time_ms = is_called ? meeting_end(&times) : meeting->changed_ms,
+                                .time_ms = is_called ? meeting_end(&meeting->times)
+                                                     : meeting->changed_ms,
                                 .id = meeting->id};
 }
 
@@ -139,8 +189,7 @@ enum conclave_code meeting_save(struct model_context *context, const struct meet
 {
     struct key key;
     ASSERT(was == NULL || slice_equal(was->id, meeting->id));
-    struct buffer *record = record_begin(context, MEETING_VERSION);
-    meeting_encode(record, meeting);
+    const struct buffer *record = encode(context, meeting);
     key_of_id(&key, KEY_MEETING, meeting->id);
     enum conclave_code code = store_put(context->transaction, &key, record);
     if (code == CONCLAVE_OK && was != NULL) {
@@ -170,35 +219,50 @@ void meeting_scan_begin(struct meeting_scan *scan, struct kv_transaction *transa
     scan_after(&scan->scan, &key);
 }
 
+/* Reads the times of a meeting from its value in the index, or from its record. */
+static enum conclave_code load_times(struct kv_transaction *transaction, struct slice id,
+                                     struct slice value, struct meeting_times *times)
+{
+    struct decoder decoder = decoder_of(value);
+    struct meeting meeting = {0};
+    uint8_t version = decode_u8(&decoder);
+    enum conclave_code code = CONCLAVE_CORRUPT;
+    if (version == MEETING_COMING_VERSION_LOCAL) {
+        code = meeting_load(transaction, id, &meeting);
+    } else if (version == MEETING_COMING_VERSION) {
+        meeting_times_decode(&decoder, &meeting.times);
+        code = times_valid(&meeting.times) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    }
+    *times = meeting.times;
+    return code == CONCLAVE_NOT_FOUND || !decoder_done(&decoder) ? CONCLAVE_CORRUPT : code;
+}
+
 enum conclave_code meeting_scan_next(struct meeting_scan *scan, struct meeting_coming *coming)
 {
     struct slice rest;
     struct slice value;
-    struct meeting_times times = {0};
+    struct meeting_times times;
     enum conclave_code code = scan_next(scan->transaction, &scan->scan, &rest, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct decoder decoder = decoder_of(value);
-    uint8_t version = decode_u8(&decoder);
-    meeting_times_decode(&decoder, &times);
-    if (!decoder_done(&decoder) || version != MEETING_COMING_VERSION || !times_valid(&times) ||
-        rest.size <= 8 || !meeting_next(&times, scan->now_ms, &coming->next_ms)) {
-        return CONCLAVE_CORRUPT;
+    if (code != CONCLAVE_OK || rest.size <= 8) {
+        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
     }
     coming->id = slice_of(rest.data + 8, rest.size - 8);
-    return CONCLAVE_OK;
+    code = load_times(scan->transaction, coming->id, value, &times);
+    return code == CONCLAVE_OK && !meeting_next(&times, scan->now_ms, &coming->next_ms)
+               ? CONCLAVE_CORRUPT
+               : code;
 }
 
 enum conclave_code meeting_count_coming(struct kv_transaction *transaction, uint64_t now_ms,
                                         uint32_t *count)
 {
     struct meeting_scan scan;
-    struct meeting_coming coming;
+    struct slice rest;
+    struct slice value;
     enum conclave_code code;
     *count = 0;
     meeting_scan_begin(&scan, transaction, now_ms);
-    while ((code = meeting_scan_next(&scan, &coming)) == CONCLAVE_OK) {
+    while ((code = scan_next(transaction, &scan.scan, &rest, &value)) == CONCLAVE_OK) {
         ++*count;
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

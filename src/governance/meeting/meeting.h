@@ -4,11 +4,14 @@
  * log time, so it needs no timer. An index lists the meetings that are not over, in the order of
  * their ends, so that no scan reads past meetings.
  *
- * meeting_times.c   occurrences
- * meeting.c         records and the index
- * meeting_apply.c   the commands
- * query_meeting.c   the queries
- * todo_meetings.c   the meetings in a member's to-do list
+ * meeting_date.c       the calendar
+ * meeting_zone.c       time zones
+ * meeting_times.c      occurrences
+ * meeting.c            records and the index
+ * meeting_apply.c      the commands about a whole meeting
+ * occurrence_apply.c   the command about one occurrence
+ * query_meeting.c      the queries
+ * todo_meetings.c      the meetings in a member's to-do list
  */
 #ifndef GOVERNANCE_MEETING_H
 #define GOVERNANCE_MEETING_H
@@ -25,9 +28,7 @@ enum meeting_status {
 struct meeting {
     struct slice id;
     struct slice title;
-    uint64_t at_ms; /* at_ms, for_ms and repeat: see struct meeting_times */
-    uint64_t for_ms;
-    uint8_t repeat;
+    struct meeting_times times;
     struct slice place;  /* empty: none */
     struct slice agenda; /* a packed array of strings */
     struct slice author; /* the chair who called it */
@@ -44,11 +45,8 @@ struct meeting {
 const char *meeting_repeat_name(uint8_t repeat);
 uint8_t meeting_repeat_from_name(struct slice name);
 
-static inline struct meeting_times meeting_times_of(const struct meeting *meeting)
-{
-    return (struct meeting_times){
-        .at_ms = meeting->at_ms, .for_ms = meeting->for_ms, .repeat = meeting->repeat};
-}
+/* Returns "regular", "cancelled" or "moved". */
+const char *meeting_occurrence_status_name(uint8_t status);
 
 /* Load a meeting, or return NOT_FOUND. The slices of meeting_load point into the store. Those of
  * meeting_load_copy point into `copy`, so they stay valid after writes. */

@@ -1,11 +1,42 @@
 /* meeting.call, meeting.update and meeting.cancel. */
 #include "base/mutant.h"
 #include "codec/reader.h"
-#include "governance/meeting/meeting.h"
+#include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/subject.h"
 #include "schema/meeting.h"
+
+/* The memory of the slices in a meeting that a command makes. */
+struct drafting {
+    struct buffer copy; /* the record before the change */
+    struct buffer agenda, offsets, exceptions;
+};
+
+static void drafting_open(struct drafting *drafting)
+{
+    buffer_init(&drafting->copy, KV_VALUE_BYTES);
+    buffer_init(&drafting->agenda, LIMIT_FRAME_BYTES);
+    buffer_init(&drafting->offsets, UINT16_MAX);
+    buffer_init(&drafting->exceptions, UINT16_MAX);
+}
+
+static void drafting_close(struct drafting *drafting)
+{
+    buffer_close(&drafting->exceptions);
+    buffer_close(&drafting->offsets);
+    buffer_close(&drafting->agenda);
+    buffer_close(&drafting->copy);
+}
+
+/* Decodes the body of meeting.call or meeting.update. Its `local` must be SCHEMA_ABSENT. */
+static enum conclave_code decode(struct model_context *context, const struct command *command,
+                                 void *body)
+{
+    return context->head.state_version < STATE_VERSION_5
+               ? body_decode_until(context, command, "zone", body)
+               : body_decode(context, command, body);
+}
 
 /* --- Checks --- */
 
@@ -53,7 +84,7 @@ static enum conclave_code take_repeat(struct model_context *context, struct slic
     return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPEAT, .value = word) : CONCLAVE_OK;
 }
 
-static enum conclave_code check_beginning(struct model_context *context, uint64_t at_ms)
+enum conclave_code meeting_check_beginning(struct model_context *context, uint64_t at_ms)
 {
     uint64_t now_ms = context->head.time_ms;
     if (at_ms <= now_ms) {
@@ -65,10 +96,30 @@ static enum conclave_code check_beginning(struct model_context *context, uint64_
     return CONCLAVE_OK;
 }
 
-static enum conclave_code check_day(struct model_context *context, const struct meeting *meeting)
+/* Sets the first occurrence, in the zone that `times` has. `local_ms` may be SCHEMA_ABSENT. */
+static enum conclave_code set_first(struct model_context *context, uint64_t at_ms,
+                                    uint64_t local_ms, struct meeting_times *times)
 {
-    unsigned day = meeting_day_of_month(meeting->at_ms);
-    return meeting->repeat == MEETING_MONTHLY && day > MEETING_LAST_DAY
+    bool is_given = local_ms != SCHEMA_ABSENT;
+    times->at_ms = at_ms;
+    if (!meeting_zone_given(&times->zone)) {
+        return is_given ? refuse(context, REFUSAL_MEETING_LOCAL) : CONCLAVE_OK;
+    }
+    times->local_ms = is_given ? local_ms : meeting_zone_to_local(&times->zone, at_ms);
+    /* Only a single meeting may begin when clocks show a time for the second time. From the second
+     * day of 1970 on, no offset leads to a time before 1970. */
+    bool agrees = meeting_zone_to_utc(&times->zone, times->local_ms) == at_ms ||
+                  (times->repeat == MEETING_ONCE && !is_given);
+    return agrees && times->local_ms >= MEETING_DAY_MS
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_MEETING_CLOCK, .time = at_ms);
+}
+
+static enum conclave_code check_day(struct model_context *context,
+                                    const struct meeting_times *times)
+{
+    unsigned day = meeting_day_of_month(meeting_local(times));
+    return times->repeat == MEETING_MONTHLY && day > MEETING_LAST_DAY
                ? refuse(context, REFUSAL_MEETING_DAY, .got = day, .limit = MEETING_LAST_DAY)
                : CONCLAVE_OK;
 }
@@ -96,13 +147,11 @@ static enum conclave_code check_new(struct model_context *context, struct slice 
 }
 
 static enum conclave_code call(struct model_context *context, const struct command *command,
-                               const struct meeting_call_body *body, struct buffer *agenda)
+                               const struct meeting_call_body *body, struct drafting *drafting)
 {
     struct meeting meeting = {.id = body->id,
                               .title = body->title,
-                              .at_ms = body->at,
-                              .for_ms = body->for_ms,
-                              .repeat = MEETING_ONCE,
+                              .times = {.for_ms = body->for_ms, .repeat = MEETING_ONCE},
                               .place = body->place,
                               .author = command->envelope->author,
                               .status = MEETING_CALLED,
@@ -111,61 +160,64 @@ static enum conclave_code call(struct model_context *context, const struct comma
                               .changed_ms = context->head.time_ms};
     enum conclave_code code = check_new(context, body->id);
     if (code == CONCLAVE_OK && body->repeat.data != NULL) {
-        code = take_repeat(context, body->repeat, &meeting.repeat);
+        code = take_repeat(context, body->repeat, &meeting.times.repeat);
     }
     if (code == CONCLAVE_OK) {
-        code = check_beginning(context, body->at);
+        code = meeting_check_beginning(context, body->at);
+    }
+    if (code == CONCLAVE_OK && body->zone != NULL) {
+        code = meeting_zone_take(context, body->zone, &drafting->offsets, &meeting.times.zone);
     }
     if (code == CONCLAVE_OK) {
-        code = check_day(context, &meeting);
+        code = set_first(context, body->at, body->local, &meeting.times);
     }
     if (code == CONCLAVE_OK) {
-        code = take_agenda(context, body->agenda, agenda);
+        code = check_day(context, &meeting.times);
+    }
+    if (code == CONCLAVE_OK) {
+        code = take_agenda(context, body->agenda, &drafting->agenda);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    meeting.agenda = buffer_slice(agenda);
+    meeting.agenda = buffer_slice(&drafting->agenda);
     code = meeting_save(context, NULL, &meeting);
     const struct meeting_called_event event = {
         .meeting = meeting.id,
         .title = meeting.title,
-        .at = meeting.at_ms,
-        .for_ms = meeting.for_ms,
-        .repeat = slice_of_text(meeting_repeat_name(meeting.repeat)),
+        .at = meeting.times.at_ms,
+        .for_ms = meeting.times.for_ms,
+        .repeat = slice_of_text(meeting_repeat_name(meeting.times.repeat)),
         .author = meeting.author};
     return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
 }
 
 enum conclave_code meeting_apply_call(struct model_context *context, const struct command *command)
 {
-    struct meeting_call_body body = {0};
-    struct buffer agenda;
-    buffer_init(&agenda, LIMIT_FRAME_BYTES);
-    enum conclave_code code = body_decode(context, command, &body);
+    struct meeting_call_body body = {.local = SCHEMA_ABSENT};
+    struct drafting drafting;
+    drafting_open(&drafting);
+    enum conclave_code code = decode(context, command, &body);
     if (code == CONCLAVE_OK) {
-        code = call(context, command, &body, &agenda);
+        code = call(context, command, &body, &drafting);
     }
-    buffer_close(&agenda);
+    drafting_close(&drafting);
     return code;
 }
 
 /* --- meeting.update --- */
 
-/* Loads a meeting, with the slices in `copy`. Refuses the command if the meeting is over or
- * cancelled. Sets `next_ms` to the beginning of the occurrence that is running or comes next. */
-static enum conclave_code load_coming(struct model_context *context, struct slice id,
-                                      struct buffer *copy, struct meeting *meeting,
-                                      uint64_t *next_ms)
+enum conclave_code meeting_load_coming(struct model_context *context, struct slice id,
+                                       struct buffer *copy, struct meeting *meeting)
 {
+    uint64_t next_ms;
     enum conclave_code code = meeting_load_copy(context->transaction, id, copy, meeting);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? refuse(context, REFUSAL_MEETING_UNKNOWN, .meeting = id)
                                           : code;
     }
-    const struct meeting_times times = meeting_times_of(meeting);
     bool cancelled = meeting->status == MEETING_CANCELLED;
-    bool comes = meeting_next(&times, context->head.time_ms, next_ms) || MUTANT(95);
+    bool comes = meeting_next(&meeting->times, context->head.time_ms, &next_ms) || MUTANT(95);
     if (cancelled || !comes) {
         return refuse(context, REFUSAL_MEETING_ENDED, .meeting = id,
                       .state = slice_of_text(cancelled ? "cancelled" : "over"));
@@ -173,26 +225,91 @@ static enum conclave_code load_coming(struct model_context *context, struct slic
     return CONCLAVE_OK;
 }
 
-/* Changes the times of the meeting as the command says. If only `repeat` changes, the new
- * repetition begins with the occurrence at `next_ms`. */
-static enum conclave_code change_times(struct model_context *context,
-                                       const struct meeting_update_body *body, uint64_t next_ms,
-                                       struct meeting *meeting)
+/* Returns the first regular day whose occurrence is neither cancelled nor over. */
+static uint64_t day_to_come(const struct meeting_times *times, uint64_t now_ms)
 {
+    struct meeting_occurrence occurrence = meeting_coming_from(times, 0, now_ms);
+    while (occurrence.status == OCCURRENCE_CANCELLED) {
+        occurrence = meeting_coming_from(times, occurrence.day + 1u, now_ms);
+    }
+    return occurrence.day;
+}
+
+/* Sets the first occurrence of `times` for a command without `at`. Another repetition or another
+ * zone begins with the occurrence to come. Renewed offsets of the same zone keep the local time. */
+static enum conclave_code continue_from(struct model_context *context,
+                                        const struct meeting_times *was, bool has_zone,
+                                        struct meeting_times *times)
+{
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t at_ms = was->at_ms;
+    uint64_t local_ms = was->local_ms;
+    bool is_same_zone = slice_equal(times->zone.name, was->zone.name);
+    if (is_same_zone && times->repeat == was->repeat && !has_zone) {
+        return CONCLAVE_OK;
+    }
+    if (was->repeat != MEETING_ONCE && times->repeat == MEETING_ONCE) {
+        (void)meeting_next(was, now_ms, &at_ms);
+        local_ms = meeting_zone_to_local(&was->zone, at_ms);
+    } else if (was->repeat != MEETING_ONCE && (times->repeat != was->repeat || !is_same_zone)) {
+        uint64_t day = day_to_come(was, now_ms);
+        at_ms = meeting_regular(was, day);
+        local_ms = meeting_regular_local(was, day);
+    }
+    /* The local time cannot describe the second of two times that clocks show. */
+    if (!is_same_zone || !meeting_zone_given(&was->zone) ||
+        meeting_zone_to_utc(&was->zone, local_ms) != at_ms) {
+        return set_first(context, at_ms, SCHEMA_ABSENT, times);
+    }
+    return set_first(context, meeting_zone_to_utc(&times->zone, local_ms), local_ms, times);
+}
+
+/* Keeps the exceptions whose days are regular days of `times`. If the command names the first
+ * occurrence, that one loses its exception. */
+static enum conclave_code keep_exceptions(const struct meeting_times *was, bool has_at,
+                                          struct buffer *packed, struct meeting_times *times)
+{
+    struct decoder decoder = decoder_of(was->exceptions);
+    struct meeting_occurrence exception;
+    while (meeting_exception_read(was, &decoder, &exception)) {
+        bool is_named = has_at && exception.day == meeting_local(times) / MEETING_DAY_MS;
+        if (meeting_has_day(times, exception.day) && !is_named) {
+            meeting_exception_write(packed, &exception);
+        }
+    }
+    times->exceptions = buffer_slice(packed);
+    return packed->status;
+}
+
+/* Changes the times of the meeting as the command says. */
+static enum conclave_code change_times(struct model_context *context,
+                                       const struct meeting_update_body *body,
+                                       struct drafting *drafting, struct meeting_times *times)
+{
+    const struct meeting_times was = *times;
+    bool has_at = body->at != SCHEMA_ABSENT;
     enum conclave_code code = CONCLAVE_OK;
-    uint8_t repeat = meeting->repeat;
+    times->for_ms = body->for_ms == SCHEMA_ABSENT ? was.for_ms : body->for_ms;
     if (body->repeat.data != NULL) {
-        code = take_repeat(context, body->repeat, &repeat);
+        code = take_repeat(context, body->repeat, &times->repeat);
     }
-    if (code == CONCLAVE_OK && body->at != SCHEMA_ABSENT) {
-        code = check_beginning(context, body->at);
-        meeting->at_ms = body->at;
-    } else if (repeat != meeting->repeat) {
-        meeting->at_ms = next_ms;
+    if (code == CONCLAVE_OK && has_at) {
+        code = meeting_check_beginning(context, body->at);
     }
-    meeting->repeat = repeat;
-    meeting->for_ms = body->for_ms == SCHEMA_ABSENT ? meeting->for_ms : body->for_ms;
-    return code == CONCLAVE_OK ? check_day(context, meeting) : code;
+    if (code == CONCLAVE_OK && body->zone != NULL) {
+        code = meeting_zone_take(context, body->zone, &drafting->offsets, &times->zone);
+    }
+    if (code == CONCLAVE_OK && has_at) {
+        code = set_first(context, body->at, body->local, times);
+    } else if (code == CONCLAVE_OK) {
+        code = body->local == SCHEMA_ABSENT
+                   ? continue_from(context, &was, body->zone != NULL, times)
+                   : refuse(context, REFUSAL_MEETING_LOCAL);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_day(context, times);
+    }
+    return code == CONCLAVE_OK ? keep_exceptions(&was, has_at, &drafting->exceptions, times) : code;
 }
 
 static enum conclave_code emit_changed(struct model_context *context, const struct command *command,
@@ -201,21 +318,19 @@ static enum conclave_code emit_changed(struct model_context *context, const stru
     const struct meeting_changed_event event = {
         .meeting = meeting->id,
         .title = meeting->title,
-        .at = meeting->at_ms,
-        .for_ms = meeting->for_ms,
-        .repeat = slice_of_text(meeting_repeat_name(meeting->repeat)),
+        .at = meeting->times.at_ms,
+        .for_ms = meeting->times.for_ms,
+        .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
         .author = command->envelope->author,
         .sequence = meeting->sequence};
     return event_emit(context, "meeting.changed", &event);
 }
 
 static enum conclave_code update(struct model_context *context, const struct command *command,
-                                 const struct meeting_update_body *body, struct buffer *copy,
-                                 struct buffer *agenda)
+                                 const struct meeting_update_body *body, struct drafting *drafting)
 {
     struct meeting was;
-    uint64_t next_ms = 0;
-    enum conclave_code code = load_coming(context, body->id, copy, &was, &next_ms);
+    enum conclave_code code = meeting_load_coming(context, body->id, &drafting->copy, &was);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -224,10 +339,10 @@ static enum conclave_code update(struct model_context *context, const struct com
     meeting.place = body->place.data == NULL ? was.place : body->place;
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    code = change_times(context, body, next_ms, &meeting);
+    code = change_times(context, body, drafting, &meeting.times);
     if (code == CONCLAVE_OK && body->agenda != NULL) {
-        code = take_agenda(context, body->agenda, agenda);
-        meeting.agenda = buffer_slice(agenda);
+        code = take_agenda(context, body->agenda, &drafting->agenda);
+        meeting.agenda = buffer_slice(&drafting->agenda);
     }
     if (code == CONCLAVE_OK) {
         code = meeting_save(context, &was, &meeting);
@@ -238,22 +353,20 @@ static enum conclave_code update(struct model_context *context, const struct com
 enum conclave_code meeting_apply_update(struct model_context *context,
                                         const struct command *command)
 {
-    struct meeting_update_body body = {0};
-    struct buffer copy;
-    struct buffer agenda;
-    enum conclave_code code = body_decode(context, command, &body);
+    struct meeting_update_body body = {.local = SCHEMA_ABSENT};
+    struct drafting drafting;
+    enum conclave_code code = decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }
     if (body.title.data == NULL && body.at == SCHEMA_ABSENT && body.for_ms == SCHEMA_ABSENT &&
-        body.repeat.data == NULL && body.place.data == NULL && body.agenda == NULL) {
+        body.repeat.data == NULL && body.place.data == NULL && body.agenda == NULL &&
+        body.zone == NULL) {
         return refuse(context, REFUSAL_MEETING_EMPTY);
     }
-    buffer_init(&copy, KV_VALUE_BYTES);
-    buffer_init(&agenda, LIMIT_FRAME_BYTES);
-    code = update(context, command, &body, &copy, &agenda);
-    buffer_close(&agenda);
-    buffer_close(&copy);
+    drafting_open(&drafting);
+    code = update(context, command, &body, &drafting);
+    drafting_close(&drafting);
     return code;
 }
 
@@ -263,8 +376,7 @@ static enum conclave_code cancel(struct model_context *context, const struct com
                                  const struct meeting_cancel_body *body, struct buffer *copy)
 {
     struct meeting was;
-    uint64_t next_ms;
-    enum conclave_code code = load_coming(context, body->id, copy, &was, &next_ms);
+    enum conclave_code code = meeting_load_coming(context, body->id, copy, &was);
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -1,90 +1,212 @@
-/* See meeting_times.h.
- *
- * The dates are calculated here, because all nodes must get the same result. The calendar functions
- * of the C library depend on the time zone files of the machine, which may count leap seconds. The
- * algorithms are days_from_civil and civil_from_days from Howard Hinnant's "chrono-Compatible
- * Low-Level Date Algorithms". Their year begins in March, so that February 29 is its last day. */
+/* See meeting_times.h. */
 #include "governance/meeting/meeting_times.h"
 
-#include "base/assert.h"
+#include <conclave/limits.h>
 
-#define DAY_MS         UINT64_C(86400000)
-#define WEEK_MS        (7u * DAY_MS)
-#define DAYS_TO_1970   719468u /* from 0000-03-01 */
-#define DAYS_IN_400    146097u /* in 400 years */
-#define MONTHS_A_YEAR  12u
-#define DAYS_BEFORE(m) ((153u * (m) + 2u) / 5u) /* days of a year before month `m`; 0 is March */
+#define WEEK_DAYS 7u
 
-/* A date. `month` counts from March of the year 0. `day` is the day of the month, from 0. */
-struct date {
-    uint64_t month;
-    uint64_t day;
-};
+/* --- The regular days --- */
 
-static struct date date_of(uint64_t time_ms)
+uint64_t meeting_local(const struct meeting_times *times)
 {
-    uint64_t days = time_ms / DAY_MS + DAYS_TO_1970;
-    uint64_t era = days / DAYS_IN_400;
-    uint64_t rest = days % DAYS_IN_400;
-    uint64_t year = (rest - rest / 1460u + rest / 36524u - rest / 146096u) / 365u;
-    uint64_t day = rest - (365u * year + year / 4u - year / 100u);
-    uint64_t month = (5u * day + 2u) / 153u;
-    return (struct date){.month = (era * 400u + year) * MONTHS_A_YEAR + month,
-                         .day = day - DAYS_BEFORE(month)};
+    return meeting_zone_given(&times->zone) ? times->local_ms : times->at_ms;
 }
 
-/* Returns the beginning of the day in milliseconds since 1970. */
-static uint64_t time_of(struct date date)
+static uint64_t first_day(const struct meeting_times *times)
 {
-    uint64_t year = date.month / MONTHS_A_YEAR;
-    uint64_t in_era = year % 400u;
-    uint64_t days = year / 400u * DAYS_IN_400 + 365u * in_era + in_era / 4u - in_era / 100u +
-                    DAYS_BEFORE(date.month % MONTHS_A_YEAR) + date.day;
-    return (days - DAYS_TO_1970) * DAY_MS;
+    return meeting_local(times) / MEETING_DAY_MS;
 }
 
-unsigned meeting_day_of_month(uint64_t time_ms)
+/* Returns the first regular day that is not before `day`. */
+static uint64_t day_from(const struct meeting_times *times, uint64_t day)
 {
-    return (unsigned)date_of(time_ms).day + 1u;
-}
-
-/* Returns the beginning of the first monthly occurrence after `after_ms`, which must not be before
- * `at_ms`. */
-static uint64_t next_monthly(uint64_t at_ms, uint64_t after_ms)
-{
-    struct date date = {.month = date_of(after_ms).month, .day = date_of(at_ms).day};
-    uint64_t next_ms = time_of(date) + at_ms % DAY_MS;
-    if (next_ms <= after_ms) {
-        date.month++;
-        next_ms = time_of(date) + at_ms % DAY_MS;
+    uint64_t first = first_day(times);
+    ASSERT(times->repeat == MEETING_WEEKLY || times->repeat == MEETING_MONTHLY);
+    if (day <= first) {
+        return first;
     }
-    return next_ms;
+    if (times->repeat == MEETING_WEEKLY) {
+        return first + (day - first + WEEK_DAYS - 1u) / WEEK_DAYS * WEEK_DAYS;
+    }
+    struct meeting_date date = meeting_date_of(day);
+    uint64_t wanted = meeting_date_of(first).day;
+    return meeting_date_days(
+        (struct meeting_date){.month = date.month + (date.day > wanted), .day = wanted});
+}
+
+/* Returns the regular day before `day`, which is a regular day but not the first. */
+static uint64_t day_before(const struct meeting_times *times, uint64_t day)
+{
+    struct meeting_date date = meeting_date_of(day);
+    date.month--;
+    return times->repeat == MEETING_WEEKLY ? day - WEEK_DAYS : meeting_date_days(date);
+}
+
+bool meeting_has_day(const struct meeting_times *times, uint64_t day)
+{
+    return times->repeat != MEETING_ONCE && day_from(times, day) == day;
+}
+
+uint64_t meeting_regular_local(const struct meeting_times *times, uint64_t day)
+{
+    return day * MEETING_DAY_MS + meeting_local(times) % MEETING_DAY_MS;
+}
+
+uint64_t meeting_regular(const struct meeting_times *times, uint64_t day)
+{
+    return meeting_zone_to_utc(&times->zone, meeting_regular_local(times, day));
+}
+
+/* Returns the first regular day whose regular beginning is after `time_ms`. */
+static uint64_t day_after(const struct meeting_times *times, uint64_t time_ms)
+{
+    /* A local day differs by at most one from the day in UTC. So only the first regular day from
+     * the day before can begin too early, because the following one is at least a week later. */
+    uint64_t utc_day = time_ms / MEETING_DAY_MS;
+    uint64_t day = day_from(times, utc_day == 0 ? 0 : utc_day - 1u);
+    return meeting_regular(times, day) > time_ms ? day : day_from(times, day + 1u);
+}
+
+bool meeting_has_ended(const struct meeting_times *times, uint64_t begin_ms, uint64_t now_ms)
+{
+    return now_ms >= begin_ms && now_ms - begin_ms >= times->for_ms;
+}
+
+/* Returns the first regular day whose regular time has not ended. */
+static uint64_t day_not_ended(const struct meeting_times *times, uint64_t now_ms)
+{
+    return now_ms < times->for_ms ? first_day(times) : day_after(times, now_ms - times->for_ms);
+}
+
+/* --- Exceptions --- */
+
+void meeting_exception_write(struct buffer *buffer, const struct meeting_occurrence *exception)
+{
+    ASSERT(exception->status != OCCURRENCE_REGULAR && exception->day <= UINT32_MAX);
+    encode_u32(buffer, (uint32_t)exception->day);
+    encode_u64(buffer, exception->status == OCCURRENCE_MOVED ? exception->at_ms : 0);
+    encode_slice(buffer, exception->reason);
+}
+
+bool meeting_exception_read(const struct meeting_times *times, struct decoder *decoder,
+                            struct meeting_occurrence *exception)
+{
+    if (decoder->offset >= decoder->bytes.size) {
+        return false;
+    }
+    exception->day = decode_u32(decoder);
+    uint64_t moved_ms = decode_u64(decoder);
+    exception->reason = decode_slice(decoder);
+    exception->status = moved_ms == 0 ? OCCURRENCE_CANCELLED : OCCURRENCE_MOVED;
+    exception->at_ms = moved_ms == 0 ? meeting_regular(times, exception->day) : moved_ms;
+    return !decoder->failed;
+}
+
+/* --- Occurrences --- */
+
+struct meeting_occurrence meeting_occurrence_on(const struct meeting_times *times, uint64_t day)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    while (meeting_exception_read(times, &decoder, &exception) && exception.day <= day) {
+        if (exception.day == day) {
+            return exception;
+        }
+    }
+    return (struct meeting_occurrence){.day = day, .at_ms = meeting_regular(times, day)};
 }
 
 bool meeting_next(const struct meeting_times *times, uint64_t now_ms, uint64_t *next_ms)
 {
-    ASSERT(times->for_ms > 0 && (times->for_ms <= WEEK_MS || times->for_ms == MEETING_ENDLESS_MS));
-    *next_ms = times->at_ms;
-    if (now_ms < times->at_ms || now_ms - times->at_ms < times->for_ms) {
-        return true;
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint64_t moved_ms = UINT64_MAX;
+    ASSERT(times->for_ms > 0);
+    if (times->repeat == MEETING_ONCE) {
+        *next_ms = times->at_ms;
+        return !meeting_has_ended(times, times->at_ms, now_ms);
     }
-    uint64_t ended_ms = now_ms - times->for_ms; /* an occurrence that began by then has ended */
-    switch (times->repeat) {
-    case MEETING_ONCE:
-        return false;
-    case MEETING_WEEKLY:
-        *next_ms += ((ended_ms - times->at_ms) / WEEK_MS + 1u) * WEEK_MS;
-        return true;
-    case MEETING_MONTHLY:
-        *next_ms = next_monthly(times->at_ms, ended_ms);
-        return true;
-    default:
-        UNREACHABLE("repetition of a meeting");
+    uint64_t day = day_not_ended(times, now_ms);
+    while (meeting_exception_read(times, &decoder, &exception)) {
+        day = exception.day == day ? day_from(times, day + 1u) : day;
+        if (exception.status == OCCURRENCE_MOVED && exception.at_ms < moved_ms &&
+            !meeting_has_ended(times, exception.at_ms, now_ms)) {
+            moved_ms = exception.at_ms;
+        }
     }
+    uint64_t regular_ms = meeting_regular(times, day);
+    *next_ms = moved_ms < regular_ms ? moved_ms : regular_ms;
+    return true;
+}
+
+uint64_t meeting_before(const struct meeting_times *times, uint64_t time_ms)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint64_t days[LIMIT_MEETING_EXCEPTIONS];
+    size_t count = 0;
+    uint64_t before_ms = 0;
+    if (times->repeat == MEETING_ONCE || time_ms == 0) {
+        return times->at_ms < time_ms ? times->at_ms : 0;
+    }
+    while (count < LIMIT_MEETING_EXCEPTIONS &&
+           meeting_exception_read(times, &decoder, &exception)) {
+        days[count++] = exception.day;
+        if (exception.status == OCCURRENCE_MOVED && exception.at_ms < time_ms &&
+            exception.at_ms > before_ms) {
+            before_ms = exception.at_ms;
+        }
+    }
+    for (uint64_t day = day_after(times, time_ms - 1u); day > first_day(times);) {
+        day = day_before(times, day);
+        while (count > 0 && days[count - 1] > day) {
+            count--;
+        }
+        if (count == 0 || days[count - 1] != day) {
+            uint64_t regular_ms = meeting_regular(times, day);
+            return regular_ms > before_ms ? regular_ms : before_ms;
+        }
+    }
+    return before_ms;
+}
+
+struct meeting_occurrence meeting_coming_from(const struct meeting_times *times, uint64_t day,
+                                              uint64_t now_ms)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint64_t not_ended = day_not_ended(times, now_ms);
+    uint64_t regular = day_from(times, day > not_ended ? day : not_ended);
+    while (meeting_exception_read(times, &decoder, &exception) && exception.day <= regular) {
+        if (exception.day >= day && !meeting_has_ended(times, exception.at_ms, now_ms)) {
+            return exception;
+        }
+        regular = exception.day == regular ? day_from(times, regular + 1u) : regular;
+    }
+    return (struct meeting_occurrence){.day = regular, .at_ms = meeting_regular(times, regular)};
 }
 
 uint64_t meeting_end(const struct meeting_times *times)
 {
     bool ends = times->repeat == MEETING_ONCE && times->at_ms < UINT64_MAX - times->for_ms;
     return ends ? times->at_ms + times->for_ms : UINT64_MAX;
+}
+
+bool meeting_times_valid(const struct meeting_times *times)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint64_t from_day = 0;
+    uint32_t count = 0;
+    bool valid = times->for_ms > 0 &&
+                 (times->for_ms <= LIMIT_MEETING_MS || times->for_ms == MEETING_ENDLESS_MS) &&
+                 times->repeat >= MEETING_ONCE && times->repeat <= MEETING_MONTHLY &&
+                 meeting_zone_valid(&times->zone);
+    while (valid && meeting_exception_read(times, &decoder, &exception)) {
+        count++;
+        valid = count <= LIMIT_MEETING_EXCEPTIONS && exception.day >= from_day &&
+                meeting_has_day(times, exception.day);
+        from_day = exception.day + 1u;
+    }
+    return valid && decoder_done(&decoder);
 }

@@ -1,9 +1,16 @@
-/* Calculates when meetings take place, in UTC. Pure functions on integers. */
+/* Calculates when meetings take place. Pure functions on integers. Their cost depends on the number
+ * of exceptions, which is limited, and never on the number of past occurrences.
+ *
+ * A meeting repeats at the same local time of its zone (meeting_zone.h). An occurrence is known by
+ * its regular day: the local day on which the repetition puts it, counted from 1970-01-01. An
+ * exception cancels or moves the occurrence of one day.
+ */
 #ifndef GOVERNANCE_MEETING_TIMES_H
 #define GOVERNANCE_MEETING_TIMES_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "governance/meeting/meeting_date.h"
+#include "governance/meeting/meeting_zone.h"
+#include "governance/state/encoding.h"
 
 /* The last day that every month has. A monthly meeting may not begin on a later day. */
 #define MEETING_LAST_DAY 28u
@@ -19,19 +26,68 @@ enum meeting_repeat {
 };
 
 struct meeting_times {
-    uint64_t at_ms;  /* when the first occurrence begins */
+    uint64_t at_ms;  /* the regular beginning of the first occurrence */
     uint64_t for_ms; /* duration of each occurrence, at most a week or MEETING_ENDLESS_MS */
     uint8_t repeat;  /* enum meeting_repeat */
+    /* From STATE_VERSION_5 on: */
+    struct meeting_zone zone;
+    /* `at_ms` as a local time; 0 without a zone. It is stored, because clocks may skip it. */
+    uint64_t local_ms;
+    struct slice exceptions; /* in the order of their days; see meeting_exception_write */
 };
 
+enum meeting_occurrence_status {
+    OCCURRENCE_REGULAR,
+    OCCURRENCE_CANCELLED,
+    OCCURRENCE_MOVED
+};
+
+struct meeting_occurrence {
+    uint64_t day;
+    uint8_t status;      /* enum meeting_occurrence_status */
+    uint64_t at_ms;      /* its beginning; the regular one unless it is moved */
+    struct slice reason; /* empty: none */
+};
+
+/* Returns the local time of the first occurrence. */
+uint64_t meeting_local(const struct meeting_times *times);
+
+/* Returns whether the meeting repeats, and has an occurrence with this regular day. */
+bool meeting_has_day(const struct meeting_times *times, uint64_t day);
+
+/* Return the regular beginning of the occurrence of a day, as a local time and in UTC. */
+uint64_t meeting_regular_local(const struct meeting_times *times, uint64_t day);
+uint64_t meeting_regular(const struct meeting_times *times, uint64_t day);
+
+/* Returns the occurrence of a day that the meeting has. */
+struct meeting_occurrence meeting_occurrence_on(const struct meeting_times *times, uint64_t day);
+
+/* Returns whether an occurrence that begins at `begin_ms` has ended. */
+bool meeting_has_ended(const struct meeting_times *times, uint64_t begin_ms, uint64_t now_ms);
+
 /* Sets `next_ms` to the beginning of the occurrence that is running or comes next. Returns false if
- * the meeting is over. The cost does not depend on the number of past occurrences. */
+ * the meeting is over, and then sets the beginning of its only occurrence. */
 bool meeting_next(const struct meeting_times *times, uint64_t now_ms, uint64_t *next_ms);
 
-/* Returns the day of the month, from 1. */
-unsigned meeting_day_of_month(uint64_t time_ms);
+/* Returns the beginning of the last occurrence before `time_ms` that is not cancelled, or 0. */
+uint64_t meeting_before(const struct meeting_times *times, uint64_t time_ms);
+
+/* Returns the first occurrence from `day` on that has not ended, also a cancelled one. The meeting
+ * must repeat. */
+struct meeting_occurrence meeting_coming_from(const struct meeting_times *times, uint64_t day,
+                                              uint64_t now_ms);
 
 /* Returns when the last occurrence ends, or UINT64_MAX if the meeting repeats. */
 uint64_t meeting_end(const struct meeting_times *times);
+
+/* Appends an occurrence that is cancelled or moved to packed exceptions. */
+void meeting_exception_write(struct buffer *buffer, const struct meeting_occurrence *exception);
+
+/* Reads the next exception with a decoder of `times->exceptions`. Returns false at their end. */
+bool meeting_exception_read(const struct meeting_times *times, struct decoder *decoder,
+                            struct meeting_occurrence *exception);
+
+/* Returns whether stored times can be used with these functions. */
+bool meeting_times_valid(const struct meeting_times *times);
 
 #endif

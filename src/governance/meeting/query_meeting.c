@@ -1,4 +1,4 @@
-/* meeting.get and meeting.list. */
+/* meeting.get, meeting.list and meeting.occurrences. */
 #include <stdlib.h>
 
 #include "base/memory.h"
@@ -7,36 +7,74 @@
 #include "governance/state/recent.h"
 #include "schema/meeting.h"
 
-#define MEETING_PAIRS 15u
+#define MEETING_PAIRS 19u
+
+static void pair_time_or_nil(struct buffer *buffer, const char *key, uint64_t time_ms)
+{
+    codec_write_text(buffer, key);
+    if (time_ms != 0) {
+        codec_write_u64(buffer, time_ms);
+    } else {
+        codec_write_nil(buffer);
+    }
+}
+
+static void write_occurrence(struct buffer *buffer, const struct meeting_times *times,
+                             const struct meeting_occurrence *occurrence)
+{
+    char day[MEETING_DATE_BYTES];
+    codec_write_map(buffer, 5);
+    pair_string(buffer, "day", meeting_date_text(occurrence->day, day));
+    pair_text(buffer, "status", meeting_occurrence_status_name(occurrence->status));
+    pair_u64(buffer, "at", occurrence->at_ms);
+    pair_u64(buffer, "regular", meeting_regular(times, occurrence->day));
+    pair_string_or_nil(buffer, "reason", occurrence->reason);
+}
+
+static void write_exceptions(struct buffer *buffer, const struct meeting_times *times)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint32_t count = 0;
+    while (meeting_exception_read(times, &decoder, &exception)) {
+        count++;
+    }
+    codec_write_array(buffer, count);
+    decoder = decoder_of(times->exceptions);
+    while (meeting_exception_read(times, &decoder, &exception)) {
+        write_occurrence(buffer, times, &exception);
+    }
+}
 
 static void write_meeting(struct buffer *buffer, const struct meeting *meeting, uint64_t now_ms)
 {
-    const struct meeting_times times = meeting_times_of(meeting);
-    uint64_t next_ms;
-    bool comes = meeting->status == MEETING_CALLED && meeting_next(&times, now_ms, &next_ms);
+    const struct meeting_times *times = &meeting->times;
+    uint64_t next_ms = 0;
+    bool comes = meeting->status == MEETING_CALLED && meeting_next(times, now_ms, &next_ms);
     pair_string(buffer, "id", meeting->id);
     pair_string(buffer, "title", meeting->title);
-    pair_u64(buffer, "at", meeting->at_ms);
-    pair_u64(buffer, "for_ms", meeting->for_ms);
+    pair_u64(buffer, "at", times->at_ms);
+    pair_u64(buffer, "for_ms", times->for_ms);
     pair_string_or_nil(
         buffer, "repeat",
-        slice_of_text(meeting->repeat == MEETING_ONCE ? "" : meeting_repeat_name(meeting->repeat)));
+        slice_of_text(times->repeat == MEETING_ONCE ? "" : meeting_repeat_name(times->repeat)));
     pair_string_or_nil(buffer, "place", meeting->place);
     codec_write_text(buffer, "agenda");
     codec_write_raw(buffer, meeting->agenda);
     pair_string(buffer, "author", meeting->author);
     pair_text(buffer, "status", meeting->status == MEETING_CALLED ? "called" : "cancelled");
     pair_string_or_nil(buffer, "reason", meeting->reason);
-    codec_write_text(buffer, "next");
-    if (comes) {
-        codec_write_u64(buffer, next_ms);
-    } else {
-        codec_write_nil(buffer);
-    }
+    pair_time_or_nil(buffer, "next", comes ? next_ms : 0);
     pair_u64(buffer, "sequence", meeting->sequence);
     pair_u64(buffer, "index", meeting->index);
     pair_u64(buffer, "time", meeting->time_ms);
     pair_u64(buffer, "changed", meeting->changed_ms);
+    pair_time_or_nil(buffer, "previous", comes ? meeting_before(times, next_ms) : 0);
+    codec_write_text(buffer, "zone");
+    meeting_zone_write(&times->zone, buffer);
+    pair_u64(buffer, "local", meeting_local(times));
+    codec_write_text(buffer, "exceptions");
+    write_exceptions(buffer, times);
 }
 
 static enum conclave_code load_named(const struct query *query, struct slice id,
@@ -65,6 +103,51 @@ enum conclave_code query_meeting_get(const struct query *query)
         query_begin_shape(query, MEETING_PAIRS);
         write_meeting(query->answer, &meeting, now_ms);
     }
+    return code;
+}
+
+/* --- The occurrences of one meeting --- */
+
+static void fill_occurrences(const struct meeting_times *times, uint64_t day, uint64_t now_ms,
+                             struct page *page)
+{
+    struct meeting_occurrence occurrence = meeting_coming_from(times, day, now_ms);
+    uint64_t last_day = (now_ms / MEETING_DAY_MS) + (LIMIT_MEETING_AHEAD_MS / MEETING_DAY_MS);
+    while (occurrence.day <= last_day && !page_full(page)) {
+        write_occurrence(&page->item, times, &occurrence);
+        if (!page_take(page)) {
+            break;
+        }
+        occurrence = meeting_coming_from(times, occurrence.day + 1u, now_ms);
+    }
+}
+
+enum conclave_code query_meeting_occurrences(const struct query *query)
+{
+    struct meeting_occurrences_params params;
+    struct meeting meeting;
+    struct page page;
+    uint64_t now_ms;
+    uint64_t after = 0;
+    enum conclave_code code = query_decode(query, &params);
+    if (code == CONCLAVE_OK && params.after.size > 0 && !meeting_date_parse(params.after, &after)) {
+        code = query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not a date such as 2027-01-14");
+    }
+    if (code == CONCLAVE_OK) {
+        code = load_named(query, params.id, &meeting);
+    }
+    if (code == CONCLAVE_OK) {
+        code = query_now(query, &now_ms);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    page_open(&page, params.limit);
+    if (meeting.status == MEETING_CALLED && meeting.times.repeat != MEETING_ONCE) {
+        fill_occurrences(&meeting.times, params.after.size > 0 ? after + 1u : 0, now_ms, &page);
+    }
+    code = page_finish(&page, query);
+    page_close(&page);
     return code;
 }
 
@@ -122,8 +205,7 @@ static enum conclave_code find_after(const struct query *query, struct slice id,
     }
     enum conclave_code code = load_named(query, id, &meeting);
     if (code == CONCLAVE_OK) {
-        const struct meeting_times times = meeting_times_of(&meeting);
-        (void)meeting_next(&times, now_ms, &after->next_ms);
+        (void)meeting_next(&meeting.times, now_ms, &after->next_ms);
     }
     return code;
 }

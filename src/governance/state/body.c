@@ -46,10 +46,9 @@ static enum conclave_code check_number(struct model_context *context,
                   .least = field->min, .limit = most);
 }
 
-enum conclave_code body_decode(struct model_context *context, const struct command *command,
-                               void *body)
+static enum conclave_code decode(struct model_context *context, const struct command *command,
+                                 const struct schema_field *fields, void *body)
 {
-    const struct schema_field *fields = command->schema->fields();
     enum conclave_code code =
         schema_decode(fields, command->envelope->body, true, body, &context->error);
     for (const struct schema_field *field = fields; code == CONCLAVE_OK && field->name != NULL;
@@ -66,6 +65,24 @@ enum conclave_code body_decode(struct model_context *context, const struct comma
         }
     }
     return code;
+}
+
+enum conclave_code body_decode(struct model_context *context, const struct command *command,
+                               void *body)
+{
+    return decode(context, command, command->schema->fields(), body);
+}
+
+enum conclave_code body_decode_until(struct model_context *context, const struct command *command,
+                                     const char *first_unknown, void *body)
+{
+    const struct schema_field *all = command->schema->fields();
+    struct schema_field known[SCHEMA_FIELDS_MAX] = {0};
+    for (size_t i = 0; strcmp(all[i].name, first_unknown) != 0; i++) {
+        ASSERT(all[i + 1].name != NULL && i + 1 < SCHEMA_FIELDS_MAX);
+        known[i] = all[i];
+    }
+    return decode(context, command, known, body);
 }
 
 /* Returns whether the value is or contains SCHEMA_ABSENT. Sets `key` to the innermost key of a map

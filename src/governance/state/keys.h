@@ -76,7 +76,8 @@
  *   TASK_ORDER      see task_record.h           empty                            task.c
  *   TASK_DUE        deadline u64, task u32      subject; only its earliest one   task.c
  *   MEETING         id                          a meeting                        meeting.c
- *   MEETING_COMING  end u64, id                 its times; the end is the        meeting.c
+ *   MEETING_COMING  end u64, id                 its times, unless it has a zone  meeting.c
+ *                                               or exceptions; the end is the
  *                                               maximum if the meeting repeats
  *   TASK_ABANDONED  member u32                  empty; an inactive member with   task_abandoned.c
  *                                               unfinished tasks

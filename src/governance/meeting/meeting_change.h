@@ -1,0 +1,15 @@
+/* What the commands that change a meeting share. Only files in this folder include this header. */
+#ifndef GOVERNANCE_MEETING_CHANGE_H
+#define GOVERNANCE_MEETING_CHANGE_H
+
+#include "governance/meeting/meeting.h"
+
+/* Loads a meeting, with the slices in `copy`. Refuses the command if the meeting is over or
+ * cancelled. */
+enum conclave_code meeting_load_coming(struct model_context *context, struct slice id,
+                                       struct buffer *copy, struct meeting *meeting) MUST_USE;
+
+/* Refuses a beginning that is not after log time, or too far ahead. */
+enum conclave_code meeting_check_beginning(struct model_context *context, uint64_t at_ms) MUST_USE;
+
+#endif

@@ -1,0 +1,154 @@
+/* meeting.set-occurrence: cancels, moves or restores one occurrence of a meeting that repeats. */
+#include "governance/meeting/meeting_change.h"
+#include "governance/state/body.h"
+#include "governance/state/events.h"
+#include "schema/meeting.h"
+
+/* Sets all of `wanted` from the command, but its beginning only if it is moved. */
+static enum conclave_code take_wanted(struct model_context *context,
+                                      const struct meeting_set_occurrence_body *body,
+                                      struct meeting_occurrence *wanted)
+{
+    *wanted = (struct meeting_occurrence){.at_ms = body->at, .reason = body->reason};
+    if (!meeting_date_parse(body->day, &wanted->day)) {
+        return refuse(context, REFUSAL_OCCURRENCE_DAY, .value = body->day);
+    }
+    while (wanted->status <= OCCURRENCE_MOVED &&
+           !slice_is_text(body->status, meeting_occurrence_status_name(wanted->status))) {
+        wanted->status++;
+    }
+    bool fits = wanted->status <= OCCURRENCE_MOVED &&
+                (wanted->status == OCCURRENCE_MOVED) == (body->at != SCHEMA_ABSENT) &&
+                (wanted->status != OCCURRENCE_REGULAR || body->reason.size == 0);
+    return fits ? CONCLAVE_OK : refuse(context, REFUSAL_OCCURRENCE_STATUS);
+}
+
+/* Checks that the meeting has the occurrence, and that the change is about the future. Completes
+ * `wanted`. */
+static enum conclave_code check_wanted(struct model_context *context, const struct meeting *meeting,
+                                       struct slice day, struct meeting_occurrence *wanted)
+{
+    const struct meeting_times *times = &meeting->times;
+    uint64_t now_ms = context->head.time_ms;
+    if (times->repeat == MEETING_ONCE) {
+        return refuse(context, REFUSAL_MEETING_SINGLE, .meeting = meeting->id);
+    }
+    if (!meeting_has_day(times, wanted->day)) {
+        return refuse(context, REFUSAL_OCCURRENCE_UNKNOWN, .meeting = meeting->id, .value = day);
+    }
+    uint64_t present_ms = meeting_occurrence_on(times, wanted->day).at_ms;
+    if (meeting_has_ended(times, present_ms, now_ms)) {
+        return refuse(context, REFUSAL_OCCURRENCE_OVER, .meeting = meeting->id, .time = present_ms);
+    }
+    if (wanted->status == OCCURRENCE_MOVED) {
+        return meeting_check_beginning(context, wanted->at_ms);
+    }
+    wanted->at_ms = meeting_regular(times, wanted->day);
+    return wanted->status == OCCURRENCE_REGULAR && meeting_has_ended(times, wanted->at_ms, now_ms)
+               ? refuse(context, REFUSAL_OCCURRENCE_OVER, .meeting = meeting->id,
+                        .time = wanted->at_ms)
+               : CONCLAVE_OK;
+}
+
+/* Sets `day` to that of the exception which makes way for `wanted`: its own day, or if the list is
+ * full, the oldest one in the past. An exception is in the past only if its regular time is too,
+ * because without it the occurrence would come back. */
+static enum conclave_code find_replaced(struct model_context *context,
+                                        const struct meeting *meeting,
+                                        const struct meeting_occurrence *wanted, uint64_t *day)
+{
+    const struct meeting_times *times = &meeting->times;
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t oldest = UINT64_MAX;
+    uint32_t others = 0;
+    while (meeting_exception_read(times, &decoder, &exception)) {
+        others += exception.day != wanted->day;
+        if (oldest == UINT64_MAX && meeting_has_ended(times, exception.at_ms, now_ms) &&
+            meeting_has_ended(times, meeting_regular(times, exception.day), now_ms)) {
+            oldest = exception.day;
+        }
+    }
+    bool is_full = others == LIMIT_MEETING_EXCEPTIONS && wanted->status != OCCURRENCE_REGULAR;
+    *day = is_full ? oldest : wanted->day;
+    return *day == UINT64_MAX ? refuse(context, REFUSAL_OCCURRENCES_FULL, .meeting = meeting->id,
+                                       .limit = LIMIT_MEETING_EXCEPTIONS)
+                              : CONCLAVE_OK;
+}
+
+/* Packs the exceptions of `times` with `wanted`, and without that of the day `replaced`. */
+static void pack(const struct meeting_times *times, const struct meeting_occurrence *wanted,
+                 uint64_t replaced, struct buffer *packed)
+{
+    struct decoder decoder = decoder_of(times->exceptions);
+    struct meeting_occurrence exception;
+    bool is_pending = wanted->status != OCCURRENCE_REGULAR;
+    while (meeting_exception_read(times, &decoder, &exception)) {
+        if (is_pending && exception.day > wanted->day) {
+            meeting_exception_write(packed, wanted);
+            is_pending = false;
+        }
+        if (exception.day != replaced) {
+            meeting_exception_write(packed, &exception);
+        }
+    }
+    if (is_pending) {
+        meeting_exception_write(packed, wanted);
+    }
+}
+
+static enum conclave_code set(struct model_context *context, const struct command *command,
+                              const struct meeting_set_occurrence_body *body, struct buffer *copy,
+                              struct buffer *packed)
+{
+    struct meeting was;
+    struct meeting_occurrence wanted;
+    uint64_t replaced = 0;
+    enum conclave_code code = take_wanted(context, body, &wanted);
+    if (code == CONCLAVE_OK) {
+        code = meeting_load_coming(context, body->id, copy, &was);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_wanted(context, &was, body->day, &wanted);
+    }
+    if (code == CONCLAVE_OK) {
+        code = find_replaced(context, &was, &wanted, &replaced);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    pack(&was.times, &wanted, replaced, packed);
+    struct meeting meeting = was;
+    meeting.times.exceptions = buffer_slice(packed);
+    meeting.sequence++;
+    meeting.changed_ms = context->head.time_ms;
+    code = packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status;
+    const struct meeting_occurrence_set_event event = {.meeting = meeting.id,
+                                                       .title = meeting.title,
+                                                       .day = body->day,
+                                                       .status = body->status,
+                                                       .at = wanted.at_ms,
+                                                       .reason = body->reason,
+                                                       .author = command->envelope->author,
+                                                       .sequence = meeting.sequence};
+    return code == CONCLAVE_OK ? event_emit(context, "meeting.occurrence", &event) : code;
+}
+
+enum conclave_code meeting_apply_set_occurrence(struct model_context *context,
+                                                const struct command *command)
+{
+    struct meeting_set_occurrence_body body = {0};
+    struct buffer copy;
+    struct buffer packed;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    buffer_init(&packed, UINT16_MAX);
+    code = set(context, command, &body, &copy, &packed);
+    buffer_close(&packed);
+    buffer_close(&copy);
+    return code;
+}
