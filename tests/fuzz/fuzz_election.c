@@ -1,6 +1,6 @@
-/* Fuzzes the readers of elections in BLT, CSV and JSON (tools/conclave/proposals/election). What
- * they accept must be countable by every method, with the same number of ballots. Everything else
- * must be reported as a problem with a line of the file.
+/* Fuzzes the readers of elections in all formats, and the check of their limits
+ * (tools/conclave/proposals/election). What they accept must be countable by every method, with the
+ * same number of ballots. Everything else must be reported as a problem with a line of the file.
  *
  * fuzz: -max_len=800
  */
@@ -8,7 +8,10 @@
 #include "codec/utf8.h"
 #include "fuzz/harness.h"
 #include "json/convert.h"
+#include "tools/conclave/proposals/election/formats.h"
 #include "tools/conclave/proposals/election/recount.h"
+
+static const enum tally_method methods[] = {TALLY_STV, TALLY_RANKED, TALLY_APPROVAL};
 
 void fuzz_open(void)
 {
@@ -46,7 +49,6 @@ static void look_at_count(const struct recount *recount, const struct election *
 
 static void count(struct election *election, unsigned form)
 {
-    static const enum tally_method methods[] = {TALLY_STV, TALLY_RANKED, TALLY_APPROVAL};
     struct recount recount;
     enum tally_method method = methods[form % 3];
     const struct recount_rules rules = {
@@ -65,16 +67,48 @@ static void count(struct election *election, unsigned form)
     recount_close(&recount);
 }
 
+/* Returns the value of --format with this index, or NULL behind the last one. */
+static const char *form_at(unsigned index)
+{
+    unsigned i = 0;
+    while (i < index && election_forms[i] != NULL) {
+        i++;
+    }
+    return election_forms[i];
+}
+
+static void check_and_read(struct election *election, struct slice input, struct buffer *contents)
+{
+    struct bounded_file file;
+    FILE *stream = input.size == 0 ? NULL
+                                   : fmemopen((void *)(uintptr_t)input.data, input.size, "r");
+    if (stream == NULL) {
+        election_read(election, contents);
+        return;
+    }
+    bounded_file_begin(&file, stream, contents->limit, contents);
+    if (election_check(election, &file)) {
+        ASSERT(bounded_file_finish(&file) == CONCLAVE_OK);
+        ASSERT(slice_equal(buffer_slice(contents), input));
+        election_read(election, contents);
+    } else {
+        ASSERT(problems_count(&election->problems) == 1);
+    }
+    bounded_file_close(&file);
+    (void)fclose(stream);
+}
+
 void fuzz_run(struct slice input)
 {
     static struct election election; /* large */
     struct buffer contents;
     unsigned form = fuzz_take(&input);
     buffer_init(&contents, 1u << 20);
-    buffer_append(&contents, input.data, input.size);
     election_init(&election);
     election.problems.file = "ballots";
-    election_read(&election, &contents);
+    election.method = methods[form % 3];
+    election.form = form < 128 ? NULL : form_at(form % 16);
+    check_and_read(&election, input, &contents);
     if (problems_count(&election.problems) == 0) {
         count(&election, form);
     }
@@ -98,6 +132,24 @@ void fuzz_seeds(void)
                           "4 2\n-2\n3 1 3 4 0\n2 4 1=3 0\n1 - 2 0\n0\n\"A\"\n\"B\"\nC\nD\nT\n");
     fuzz_seed_text("lines", "\2"
                             "# x\n2 1 /* y */\n[withdrawn 1]\n(a) 1 2\n7 2 1\n0\n\"A \"\"\"\nB\nT");
+    fuzz_seed_text("ids", "\1"
+                          "2 1\n[nick a b]\n(x) 1 1 b 0\n0\n\"A\" \"P\"\n\"B\" \"Q\"\n\"T\"\n");
+    fuzz_seed_text("comments",
+                   "\1"
+                   "2 1,\n1 2 0,\n0\n# ALTERNATIVE NAME 1: A\n# ALTERNATIVE NAME 2: B\nT");
+    fuzz_seed_text("preflib", "\1"
+                              "# TITLE: T\n# DATA TYPE: toi\n# NUMBER ALTERNATIVES: 3\n"
+                              "# NUMBER VOTERS: 7\n5: 3,{1,2}\n2: 1\n");
+    fuzz_seed_text("categories", "\2"
+                                 "# NUMBER ALTERNATIVES: 2\n# NUMBER CATEGORIES: 2\n"
+                                 "# ALTERNATIVE NAME 0: A\n# ALTERNATIVE NAME 1: B\n1: {0,1},{}\n");
+    fuzz_seed_text("old", "\1"
+                          "2\n1,A\n2,B\n3,3,2\n2,1,2\n1,{1,2}\n");
+    fuzz_seed_text("debian", "\1"
+                             " Option 1-->: A\n/ Option 2->: B |/\nV: 21 x\nV: -1\ty\n");
+    fuzz_seed_text("abif", "\1"
+                           "{title: \"T\"}\n{ballotcount: 7}\n=A:[A a]\n5: A>B=[C c] # x\n"
+                           "2: A/1, \"B\"/5\n");
     fuzz_seed_text("ranks", "\3"
                             "Id,Mayor 1,Mayor 2,Count\n1,Ann,Bob,2\n2,overvote,,1\n");
     fuzz_seed_text("grid", "\4"

@@ -58,39 +58,61 @@ static bool find_contest(struct cdf *cdf)
     return found == 1;
 }
 
+/* Returns an object that maps the ids of candidates to the candidates, or NULL. */
+static json_t *candidates_by_id(const struct cdf *cdf)
+{
+    json_t *candidates = json_object();
+    size_t i;
+    size_t j;
+    const json_t *election;
+    json_t *candidate;
+    json_array_foreach(cdf->elections, i, election)
+    {
+        json_array_foreach(json_object_get(election, "Candidate"), j, candidate)
+        {
+            const char *id = convert_text(candidate, "@id");
+            if (id[0] != '\0' && json_object_get(candidates, id) == NULL) {
+                (void)json_object_set(candidates, id, candidate);
+            }
+        }
+    }
+    return candidates;
+}
+
 /* Returns the name of the candidate that a ContestSelection chooses: its first one, or "Write-in"
  * for all names that voters have written. Returns "" if it has no candidate. */
-static const char *name_of(const struct cdf *cdf, const json_t *selection)
+static const char *name_of(const json_t *candidates, const json_t *selection)
 {
     const char *id = convert_item_text(json_object_get(selection, "CandidateIds"), 0);
-    size_t i;
-    const json_t *election;
     if (json_is_true(json_object_get(selection, "IsWriteIn")) ||
         strcmp(convert_text(selection, "IsWriteIn"), "true") == 0) {
         return "Write-in";
     }
-    json_array_foreach(cdf->elections, i, election)
-    {
-        const json_t *candidate = find_by_id(json_object_get(election, "Candidate"), id);
-        if (candidate != NULL && id[0] != '\0') {
-            return convert_text(candidate, "Name");
-        }
-    }
-    return "";
+    return convert_text(json_object_get(candidates, id), "Name");
 }
 
-static bool take_candidates(struct cdf *cdf)
+/* Reads a number, which XML and some programs write as a string. Returns 0 if there is none, or if
+ * it is greater than `most`. */
+static uint32_t number_of(const json_t *object, const char *key, uint32_t most)
+{
+    const json_t *value = json_object_get(object, key);
+    uint64_t number = json_is_integer(value) && json_integer_value(value) > 0
+                          ? (uint64_t)json_integer_value(value)
+                          : convert_u64(object, key);
+    return number > most ? 0 : (uint32_t)number;
+}
+
+static bool take_candidates(struct cdf *cdf, const json_t *candidates)
 {
     size_t i;
     const json_t *selection;
     election_copy_text(cdf->election->title, sizeof cdf->election->title,
                        slice_of_text(convert_text(cdf->contest, "Name")));
-    json_int_t seats = json_integer_value(json_object_get(cdf->contest, "NumberElected"));
-    cdf->election->seats = seats > 0 && seats <= (int)ELECTION_CANDIDATES_MAX ? (uint32_t)seats : 0;
+    cdf->election->seats = number_of(cdf->contest, "NumberElected", ELECTION_CANDIDATES_MAX);
     json_array_foreach(json_object_get(cdf->contest, "ContestSelection"), i, selection)
     {
         const char *id = convert_text(selection, "@id");
-        const char *name = name_of(cdf, selection);
+        const char *name = name_of(candidates, selection);
         uint32_t candidate = name[0] == '\0'
                                  ? ELECTION_CANDIDATES_MAX
                                  : election_candidate(cdf->election, slice_of_text(name), true);
@@ -110,7 +132,10 @@ bool cdf_choose(struct cdf *cdf)
 {
     ASSERT(cdf != NULL && cdf->selections == NULL);
     cdf->selections = json_object();
-    return find_contest(cdf) && take_candidates(cdf);
+    json_t *candidates = candidates_by_id(cdf);
+    bool good = find_contest(cdf) && take_candidates(cdf, candidates);
+    json_decref(candidates);
+    return good;
 }
 
 void cdf_close(struct cdf *cdf)
@@ -120,16 +145,6 @@ void cdf_close(struct cdf *cdf)
 }
 
 /* --- The records --- */
-
-/* Reads a rank, which some programs write as a string. Returns 0 if there is none. */
-static uint32_t rank_of(const json_t *object)
-{
-    const json_t *rank = json_object_get(object, "Rank");
-    uint64_t number = json_is_integer(rank) && json_integer_value(rank) > 0
-                          ? (uint64_t)json_integer_value(rank)
-                          : convert_u64(object, "Rank");
-    return number > ELECTION_RANKS_MAX ? 0 : (uint32_t)number;
-}
 
 static bool says_no(const json_t *position, const char *key)
 {
@@ -143,7 +158,7 @@ static bool take_selection(const json_t *selection, uint32_t candidate,
 {
     size_t i;
     const json_t *position;
-    uint32_t own = rank_of(selection);
+    uint32_t own = number_of(selection, "Rank", ELECTION_RANKS_MAX);
     if (own > 0) {
         return election_mark(marks, own, candidate);
     }
@@ -152,7 +167,7 @@ static bool take_selection(const json_t *selection, uint32_t candidate,
         if (says_no(position, "HasIndication") || says_no(position, "IsAllocable")) {
             continue;
         }
-        uint32_t rank = rank_of(position);
+        uint32_t rank = number_of(position, "Rank", ELECTION_RANKS_MAX);
         if (rank == 0 || !election_mark(marks, rank, candidate)) {
             return false;
         }

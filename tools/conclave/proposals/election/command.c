@@ -11,9 +11,6 @@
 #include "proposals/election/understood.h"
 #include "voting/count.h"
 
-#define FILES_MAX  1000u
-#define FILE_BYTES (2048ull * 1024u * 1024u)
-
 /* --- Options --- */
 
 /* Returns the index of the option's value among the words, or `otherwise` without the option.
@@ -155,18 +152,17 @@ static int read_files(struct election_import *import, struct election *election,
                       struct buffer *contents, size_t count)
 {
     struct buffer hashes; /* SHA-256 of each file */
-    buffer_init(&hashes, FILES_MAX * AUTH_SHA256_BYTES);
+    buffer_init(&hashes, count * AUTH_SHA256_BYTES);
     int status = 0;
     for (size_t i = 0; i < count && status == 0; i++) {
         const char *path = args_word(&import->cli->args, i);
         const char *slash = strrchr(path, '/');
-        buffer_init(&contents[i], FILE_BYTES);
-        status = session_read_file(import->cli, path, FILE_BYTES, &contents[i]);
-        if (status == 0) {
+        size_t problems = problems_count(&election->problems);
+        status = election_load(import->cli, election, path, &contents[i]);
+        if (status == 0 && problems_count(&election->problems) == problems) {
             auth_sha256(buffer_slice(&contents[i]), import->sha256);
             buffer_append(&hashes, import->sha256, sizeof import->sha256);
             add_source(import, i == 0 ? "" : " ", slash == NULL ? path : slash + 1);
-            election->problems.file = path;
             election_read(election, &contents[i]);
         }
     }

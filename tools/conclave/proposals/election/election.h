@@ -2,6 +2,7 @@
  *
  * election.c      collects candidates and ballots, for the readers
  * read_file.c     decodes a file and finds its format
+ * file_limits.c   checks the limits of a file before it is in memory
  * read_blt.c      BLT, the format of most programs that count single transferable votes
  * read_preflib.c  the orders and categories of PrefLib
  * read_debian.c   the tally sheets of Debian's votes

@@ -6,6 +6,7 @@
 #ifndef CONCLAVE_ELECTION_FORMATS_H
 #define CONCLAVE_ELECTION_FORMATS_H
 
+#include "base/bounded_file.h"
 #include "proposals/election/election.h"
 
 /* The values of --format, which election->form has. The last one is NULL. */
@@ -27,5 +28,15 @@ bool election_is_abif(struct slice start);
 void election_read_preflib(struct election *election, struct slice text);
 void election_read_debian(struct election *election, struct slice text);
 void election_read_abif(struct election *election, struct slice text);
+
+/* Reads a file, or standard input for "-", into `contents`, which it initialises. Leaves `contents`
+ * incomplete and adds a problem if election_check fails. Returns 0, or the exit status after an
+ * error message. */
+int election_load(struct cli *cli, struct election *election, const char *path,
+                  struct buffer *contents) MUST_USE;
+
+/* Reads the input to its end, or until it is past a limit of file_limits.h for its format. Then it
+ * adds a problem and returns false. */
+bool election_check(struct election *election, struct bounded_file *input) MUST_USE;
 
 #endif

@@ -210,15 +210,14 @@ static bool read_options(struct blt *blt)
 
 /* --- The reading of the ballots --- */
 
-/* Skips the id of a ballot. Returns false if there is none. */
+/* Skips the id of a ballot. Returns false if there is none, or if its bracket is not closed. */
 static bool skip_id(struct blt_place *place)
 {
-    if (!blt_skip(place) || !scan_take(&place->rest, "(")) {
+    if (!blt_skip(place) || scan_peek(&place->rest) != '(' || !scan_contains(place->rest, ")")) {
         return false;
     }
     (void)scan_until(&place->rest, ")");
-    (void)scan_take(&place->rest, ")"); /* without it, the ballot lacks its 0 */
-    return true;
+    return scan_take(&place->rest, ")");
 }
 
 static bool has_rank(struct slice ranks, struct slice candidate)
@@ -351,6 +350,9 @@ static bool read_count(struct blt *blt, uint32_t *count)
     if (has_id) {
         return scan_is_number(word, 1, ELECTION_WEIGHT_MAX, count) ||
                refuse(blt, blt->place.scan.line, "write the weight of the ballot after its id");
+    }
+    if (scan_peek(&word) == '(') {
+        return refuse(blt, word, "close the id of the ballot with )");
     }
     return scan_is_number(word, 0, ELECTION_WEIGHT_MAX, count) ||
            refuse(blt, word, "write here how many voters ranked so, or 0 after the last ballot");

@@ -127,6 +127,19 @@ static bool choose_layout(const struct blt_place *place, struct layout layout, b
     return true;
 }
 
+/* Refuses a ballot at this place. A count of 0 would otherwise drop all ballots after it. */
+static bool check_no_ballot(struct blt_place place)
+{
+    struct slice line = blt_skip(&place) ? scan_until(&place.rest, "#") : nothing;
+    if (!scan_has_only(line, "0123456789=- \t") ||
+        !(slice_is_text(line, "0") || scan_contains(line, " ") || scan_contains(line, "\t"))) {
+        return true;
+    }
+    return scan_refuse(&place.scan, line,
+                       "a ballot in place of the names, because a 0 before it ends the list of "
+                       "ballots: remove that 0, or its whole ballot if it is a count");
+}
+
 static bool read_candidate(struct blt_place *place, uint32_t candidate, bool by_lines)
 {
     char name[NAME_BYTES];
@@ -139,12 +152,8 @@ static bool read_candidate(struct blt_place *place, uint32_t candidate, bool by_
                            "the name of candidate %u is missing: write the names after the ballots",
                            candidate + 1);
     }
-    if (scan_has_only(line, "0123456789=- \t") &&
-        (slice_is_text(line, "0") || scan_contains(line, " ") || scan_contains(line, "\t"))) {
-        return scan_refuse(&start, line,
-                           "a ballot in place of the name of candidate %u: the 0 before it ends "
-                           "the list of ballots, so remove that 0, or its line if it is a count",
-                           candidate + 1);
+    if (!check_no_ballot(*place)) {
+        return false;
     }
     bool closed = read_string(place, name);
     (void)snprintf(whole, sizeof whole, "%s", name);
@@ -196,6 +205,9 @@ void blt_read_names(struct blt_place place, struct slice text)
     struct election *election = place.scan.election;
     struct layout layout = layout_of(place);
     bool by_lines;
+    if (!check_no_ballot(place)) {
+        return;
+    }
     if (layout.strings >= election->candidate_count || !read_comments(election, text)) {
         if (!choose_layout(&place, layout, &by_lines)) {
             return;

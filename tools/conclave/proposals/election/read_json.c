@@ -6,12 +6,13 @@
 #include <string.h>
 
 #include "proposals/election/cdf.h"
+#include "proposals/election/file_limits.h"
 
 struct report {
     struct cdf cdf;
     struct slice text;
     size_t at;
-    size_t records; /* where the list CVR begins; 0: not found */
+    size_t records, elections; /* where the lists CVR and Election begin; 0: not found */
 };
 
 /* --- Parsing a part of the file --- */
@@ -70,11 +71,18 @@ static bool expect(struct report *report, char sign)
     return true;
 }
 
-/* Skips the list at the current place by counting brackets. Its records are parsed later. */
-static bool skip_list(struct report *report)
+/* Skips the value at the current place. A list or an object may be large, so it is not parsed: only
+ * its brackets are counted. */
+static bool skip_value(struct report *report)
 {
+    if (look(report) != '[' && look(report) != '{') {
+        json_t *value = parse(report);
+        bool is_valid = value != NULL;
+        json_decref(value);
+        return is_valid;
+    }
     const uint8_t *data = report->text.data;
-    uint64_t depth = 1; /* the bracket before the current place */
+    uint64_t depth = 0;
     bool quoted = false;
     for (; report->at < report->text.size; report->at++) {
         uint8_t byte = data[report->at];
@@ -90,11 +98,28 @@ static bool skip_list(struct report *report)
             return true;
         }
     }
-    complain(report, "not valid JSON: the list CVR does not end");
+    complain(report, "not valid JSON: a list or an object does not end");
     return false;
 }
 
-/* Reads everything except the records. */
+/* Notes where the value of a member begins, and skips it. */
+static bool take_member(struct report *report, const char *name)
+{
+    size_t *place = strcmp(name, "CVR") == 0        ? &report->records
+                    : strcmp(name, "Election") == 0 ? &report->elections
+                                                    : NULL;
+    (void)look(report);
+    if (place != NULL && *place != 0) {
+        complain(report, "the report has this list twice: join the two");
+        return false;
+    }
+    if (place != NULL) {
+        *place = report->at;
+    }
+    return skip_value(report);
+}
+
+/* Finds the records and the elections. */
 static bool read_frame(struct report *report)
 {
     if (!expect(report, '{')) {
@@ -102,33 +127,40 @@ static bool read_frame(struct report *report)
     }
     while (look(report) != '}') {
         json_t *name = parse(report);
-        if (name == NULL || !expect(report, ':')) {
-            json_decref(name);
-            return false;
-        }
-        bool is_records = json_is_string(name) && strcmp(json_string_value(name), "CVR") == 0;
-        bool is_election = json_is_string(name) && strcmp(json_string_value(name), "Election") == 0;
+        bool good = name != NULL && expect(report, ':') &&
+                    take_member(report, json_is_string(name) ? json_string_value(name) : "");
         json_decref(name);
-        json_t *value = NULL;
-        (void)look(report);
-        if (is_records) {
-            report->records = report->at;
-            if (!expect(report, '[') || !skip_list(report)) {
-                return false;
-            }
-        } else if ((value = parse(report)) == NULL) {
-            return false;
-        }
-        if (is_election) {
-            json_decref(report->cdf.elections);
-            report->cdf.elections = json_incref(value);
-        }
-        json_decref(value);
-        if (look(report) != '}' && !expect(report, ',')) {
+        if (!good || (look(report) != '}' && !expect(report, ','))) {
             return false;
         }
     }
+    report->at++;
+    if (look(report) != 0) {
+        complain(report, "more text follows the report: give each report a file of its own");
+        return false;
+    }
     return true;
+}
+
+/* Parses the elections, which stay in memory, so that the limits of one record hold for all. */
+static bool read_elections(struct report *report)
+{
+    if (report->elections == 0) {
+        return true; /* cdf_choose reports that there is no contest */
+    }
+    struct bounds bounds;
+    bounds_init(&bounds, &file_limits_record);
+    report->at = report->elections;
+    bool kept = skip_value(report);
+    struct slice text =
+        slice_of(report->text.data + report->elections, report->at - report->elections);
+    report->at = report->elections;
+    if (!kept || text.size > FILE_LIMITS_RECORD_BYTES || !bounds_take_json(&bounds, text)) {
+        complain(report, FILE_LIMITS_ELECTIONS);
+        return false;
+    }
+    report->cdf.elections = parse(report);
+    return report->cdf.elections != NULL;
 }
 
 /* Reads each record of the list at the current place. */
@@ -163,7 +195,7 @@ void election_read_json(struct election *election, struct slice text)
     ASSERT(election != NULL);
     election->format = "cast vote records of NIST in JSON";
     struct report report = {.cdf = {.election = election}, .text = text};
-    if (read_frame(&report) && cdf_choose(&report.cdf)) {
+    if (read_frame(&report) && read_elections(&report) && cdf_choose(&report.cdf)) {
         report.at = report.records;
         if (report.records == 0) {
             problems_add(&election->problems, 0, "no ballots: the list CVR is missing");

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "proposals/election/cdf.h"
+#include "proposals/election/file_limits.h"
 
-#define DEPTH_MAX   32u
 #define PIECE_BYTES (1024u * 1024u) /* expat's sizes are of the type int */
 
 struct report {
@@ -18,10 +18,11 @@ struct report {
     XML_Parser parser;
     const char *wanted; /* the elements to read in this pass: "Election" or "CVR" */
     uint32_t depth;
-    json_t *values[DEPTH_MAX]; /* open elements from `wanted` on; NULL: outside */
-    struct buffer words;       /* text of the innermost element */
-    size_t begin;              /* where the record begins */
+    json_t *values[FILE_LIMITS_XML_DEPTH]; /* open elements from `wanted` on; NULL: outside */
+    struct buffer words;                   /* text of the innermost element */
+    size_t begin;                          /* where the record begins */
     uint32_t line;
+    size_t kept_values, kept_bytes; /* of the elections, which stay in memory */
 };
 
 /* Returns the name without a prefix for its namespace. */
@@ -38,11 +39,21 @@ static void stop(struct report *report, const char *what)
     (void)XML_StopParser(report->parser, XML_FALSE);
 }
 
+static void begin_doctype(void *context, const char *name, const char *system, const char *public,
+                          int has_subset)
+{
+    (void)name;
+    (void)system;
+    (void)public;
+    (void)has_subset;
+    stop(context, FILE_LIMITS_NO_DOCTYPE);
+}
+
 static void begin_element(void *context, const char *name, const char **attributes)
 {
     struct report *report = context;
-    if (report->depth == DEPTH_MAX) {
-        stop(report, "more than 32 elements in each other");
+    if (report->depth == FILE_LIMITS_XML_DEPTH) {
+        stop(report, FILE_LIMITS_TOO_DEEP);
         return;
     }
     bool inside = report->depth > 0 && report->values[report->depth - 1] != NULL;
@@ -57,6 +68,7 @@ static void begin_element(void *context, const char *name, const char **attribut
         report->begin = (size_t)XML_GetCurrentByteIndex(report->parser);
         report->line = (uint32_t)XML_GetCurrentLineNumber(report->parser);
     }
+    report->kept_values += value != NULL ? 1 : 0;
     report->values[report->depth++] = value;
     buffer_clear(&report->words);
 }
@@ -109,14 +121,19 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
 static void take_part(struct report *report, json_t *part)
 {
     struct election *election = report->cdf.election;
-    if (strcmp(report->wanted, "Election") == 0) {
-        (void)json_array_append(report->cdf.elections, part);
-        return;
-    }
     char problem[CDF_PROBLEM_BYTES];
     size_t end = (size_t)XML_GetCurrentByteIndex(report->parser) +
                  (size_t)XML_GetCurrentByteCount(report->parser);
     struct slice source = slice_of(report->text.data + report->begin, end - report->begin);
+    if (strcmp(report->wanted, "Election") == 0) {
+        (void)json_array_append(report->cdf.elections, part);
+        report->kept_bytes += source.size;
+        if (report->kept_bytes > FILE_LIMITS_RECORD_BYTES ||
+            report->kept_values > FILE_LIMITS_VALUES) {
+            stop(report, FILE_LIMITS_ELECTIONS);
+        }
+        return;
+    }
     if (!cdf_take_record(&report->cdf, part, source, problem)) {
         problems_add(&election->problems, report->line, "%s", problem);
     }
@@ -152,6 +169,7 @@ static bool read_parts(struct report *report, const char *wanted)
         return false;
     }
     XML_SetUserData(report->parser, report);
+    XML_SetStartDoctypeDeclHandler(report->parser, begin_doctype);
     XML_SetElementHandler(report->parser, begin_element, end_element);
     XML_SetCharacterDataHandler(report->parser, take_words);
     enum XML_Status status = XML_STATUS_OK;

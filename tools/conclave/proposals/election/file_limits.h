@@ -1,0 +1,55 @@
+/* The limits of a file of ballots, checked piece by piece before the file is in memory.
+ *
+ * Real cast vote records have some hundred megabytes, so a limit for the whole file would not stop
+ * one huge line or value. Therefore each part that a reader needs at once has a limit too: a line,
+ * a row of a table, or a record. This is no parser. It follows only what separates the parts, and
+ * accepts invalid text. docs/ELECTIONS.md states the limits. */
+#ifndef CONCLAVE_ELECTION_FILE_LIMITS_H
+#define CONCLAVE_ELECTION_FILE_LIMITS_H
+
+#include "frame/problems.h"
+#include "json/bounds.h"
+
+#define FILE_LIMITS_MIB          ((size_t)1024 * 1024)
+#define FILE_LIMITS_BYTES        (2048 * FILE_LIMITS_MIB)
+#define FILE_LIMITS_PIPE_BYTES   (128 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
+#define FILE_LIMITS_LINE_BYTES   FILE_LIMITS_MIB
+#define FILE_LIMITS_RECORD_BYTES (16 * FILE_LIMITS_MIB)
+#define FILE_LIMITS_VALUES       200000u /* of a record; in XML, elements and attributes */
+#define FILE_LIMITS_XML_DEPTH    32u     /* JSON has BOUNDS_DEPTH */
+
+/* Problems that the readers of records also report. Entities could expand a small file to any size,
+ * or stand for other files. */
+#define FILE_LIMITS_TOO_DEEP   "elements are nested deeper than the limit of 32 levels"
+#define FILE_LIMITS_NO_DOCTYPE "cast vote records have no DOCTYPE and no entities: remove them"
+#define FILE_LIMITS_ELECTIONS \
+    "the elections together are past the limit of 16 MiB and 200000 values"
+
+enum file_limits_shape {
+    FILE_LIMITS_LINES,
+    FILE_LIMITS_ROWS, /* lines, except in quotes */
+    FILE_LIMITS_JSON, /* a record is a member of the report, or an item of such a member */
+    FILE_LIMITS_XML   /* a record is a child of the root element */
+};
+
+struct file_limits {
+    enum file_limits_shape shape;
+    struct problems *problems;
+    uint32_t line, part_line; /* the current line, and where the current part begins */
+    size_t part_bytes;
+    uint32_t recent; /* the last four bytes */
+    uint32_t state, depth, values;
+    struct bounds json;
+};
+
+/* The limits of a record in JSON. */
+extern const struct bounds_limits file_limits_record;
+
+void file_limits_init(struct file_limits *limits, enum file_limits_shape shape,
+                      struct problems *problems);
+
+/* Checks the next piece of a text in which ASCII has one byte a character. Returns false after
+ * adding a problem. */
+bool file_limits_take(struct file_limits *limits, struct slice piece) MUST_USE;
+
+#endif
