@@ -1,10 +1,12 @@
-/* Fuzzes the parsers in tools/conclave-web/server/http: targets, Host headers, addresses and
- * X-Forwarded-For. Checks that libevent interprets accepted text in the same way.
+/* Fuzzes the parsers in tools/conclave-web/server/http: targets, queries, Host headers, addresses,
+ * X-Forwarded-For and Accept-Encoding. Checks that libevent interprets accepted text in the same
+ * way.
  *
  * fuzz: -max_len=256
  */
 #include <event2/buffer.h>
 #include <event2/http.h>
+#include <event2/keyvalq_struct.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <strings.h>
@@ -12,6 +14,8 @@
 #include "fuzz/harness.h"
 #include "server/http/address.h"
 #include "server/http/check.h"
+#include "server/http/coding.h"
+#include "server/http/query.h"
 
 static struct http_network proxies[2];
 
@@ -91,10 +95,43 @@ static void run_forwarded(const char *forwarded)
     ASSERT(memcmp(&client, &sender, sizeof sender) == 0 || !http_network_has(proxies, 2, &client));
 }
 
+/* Checks that a query has the same parameters as for libevent, if libevent can parse it. */
+static void run_query(const char *query)
+{
+    struct query_parameter *first;
+    struct evkeyvalq expected;
+    bool parsed = query_parse(query, &first);
+    ASSERT(parsed);
+    if (evhttp_parse_query_str(query, &expected) == 0) {
+        const struct query_parameter *ours = first;
+        for (const struct evkeyval *theirs = expected.tqh_first; theirs != NULL;
+             theirs = theirs->next.tqe_next) {
+            ASSERT(ours != NULL && strcmp(ours->name, theirs->key) == 0 &&
+                   strcmp(ours->value, theirs->value) == 0);
+            ours = ours->next;
+        }
+        ASSERT(ours == NULL);
+        evhttp_clear_headers(&expected);
+    }
+    query_free(first);
+}
+
+/* Checks that only a client that names gzip or every coding gets gzip. */
+static void run_codings(const char *accepted)
+{
+    struct coding_weights weights = {0};
+    coding_read(&weights, accepted);
+    ASSERT(coding_choose(&weights, false) != CODING_GZIP);
+    ASSERT(coding_choose(&weights, true) != CODING_GZIP || strcasestr(accepted, "gzip") != NULL ||
+           strchr(accepted, '*') != NULL);
+}
+
 void fuzz_run(struct slice input)
 {
     char *text = text_of(input);
     run_target(text);
+    run_query(text);
+    run_codings(text);
     run_host(text);
     run_address(input);
     run_forwarded(text);
@@ -105,6 +142,8 @@ void fuzz_seeds(void)
 {
     fuzz_seed_text("target", "/api/v1/polls/a%2Fb?after=12&x=%20");
     fuzz_seed_text("parent", "/a/%2e%2E/../b");
+    fuzz_seed_text("query", "state=a+b%2B&newest&&x=");
+    fuzz_seed_text("codings", "br, gzip ; q=0.5, identity;q=1.000, *;q=0");
     fuzz_seed_text("host", "a.example:8443");
     fuzz_seed_text("host6", "[::1]:443");
     fuzz_seed_text("address", "192.0.2.1:5000");

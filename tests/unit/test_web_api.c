@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -109,7 +110,7 @@ static void test_bounded(void **state)
 static void check_route(const char *path, const char *method)
 {
     struct route route;
-    assert_true(routes_find(path, &route));
+    assert_true(routes_find(path, true, &route));
     assert_string_equal(route.query->rule.name, method);
 }
 
@@ -124,10 +125,34 @@ static void test_routes(void **state)
     check_route("polls/lunch/ballots/bob", "ballot.get");
     check_route("polls/lunch/ballots/bob/receipt", "record.receipt");
     check_route("commands/bob/00/receipt", "record.receipt");
-    assert_false(routes_find("polls/", &route));
-    assert_false(routes_find("polls//tally", &route));
-    assert_false(routes_find("polls/lunch/tally/", &route));
-    assert_false(routes_find("nothing", &route));
+    assert_false(routes_find("polls/", true, &route));
+    assert_false(routes_find("polls//tally", true, &route));
+    assert_false(routes_find("polls/lunch/tally/", true, &route));
+    assert_false(routes_find("nothing", true, &route));
+}
+
+/* Checks that every route with an id is reached if the id is a word of any route. */
+static void test_ids_that_are_words(void **state)
+{
+    (void)state;
+    struct route route;
+    struct route other;
+    struct route found;
+    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+        const char *field = strstr(route.path, "{id}");
+        field = field != NULL ? field : strstr(route.path, "{poll}");
+        for (size_t k = 0; field != NULL && (other = routes_get(k)).path != NULL; k++) {
+            const char *slash = strchr(other.path, '/');
+            const char *word = slash == NULL ? "none" : slash + 1;
+            char path[128];
+            (void)snprintf(path, sizeof path, "%.*s%.*s%s", (int)(field - route.path), route.path,
+                           (int)strcspn(word, "/"), word, strchr(field, '}') + 1);
+            assert_true(routes_find(path, false, &found));
+            assert_string_equal(found.path, route.path);
+        }
+    }
+    assert_true(routes_find("comments/count", false, &found)); /* comments have numbers */
+    assert_string_equal(found.path, "comments/count");
 }
 
 static void check_link(const char *method, const char *target, const char *page, const char *want)
@@ -289,10 +314,16 @@ static void test_signer(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_reuse),     cmocka_unit_test(test_taken),
-        cmocka_unit_test(test_bounded),   cmocka_unit_test(test_routes),
-        cmocka_unit_test(test_links),     cmocka_unit_test(test_notation),
-        cmocka_unit_test(test_statement), cmocka_unit_test(test_signer),
+        cmocka_unit_test(test_reuse),
+        cmocka_unit_test(test_taken),
+        cmocka_unit_test(test_bounded),
+        cmocka_unit_test(test_routes),
+        cmocka_unit_test(test_ids_that_are_words),
+
+        cmocka_unit_test(test_links),
+        cmocka_unit_test(test_notation),
+        cmocka_unit_test(test_statement),
+        cmocka_unit_test(test_signer),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,8 +2,8 @@
 //
 //   node build.mjs FILE.c
 //
-// The files are compressed here, so the gateway never compresses them. The names of scripts and styles contain a hash of their contents, so
-// browsers can cache them for ever.
+// Each file is there twice, plain and compressed, so the gateway does no such work. The names of scripts and styles contain a hash of their
+// contents, so browsers can cache them for ever.
 import * as esbuild from 'esbuild';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -71,11 +71,13 @@ const bytes = (data) => {
   return lines.join(',\n');
 };
 const tables = [];
+const table = (name, data) => {
+  tables.push(`static const unsigned char ${name}[] = {\n${bytes(data)}};\n`);
+  return `{${name}, sizeof ${name}}`;
+};
 const rows = files.map(({ path: name, type = types[path.extname(name)], contents, constant }, i) => {
-  const data = zlib.gzipSync(contents, { level: 9 });
-  const etag = createHash('sha256').update(contents).digest('hex').slice(0, 16);
-  tables.push(`static const unsigned char file_${i}[] = {\n${bytes(data)}};\n`);
-  return `    {"${name}", "${type}", "\\"${etag}\\"", file_${i}, sizeof file_${i}, ${constant}},\n`;
+  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
+  return `    {"${name}", "${type}", "${hash}", ${table(`plain_${i}`, contents)}, ${table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }))}, ${constant}},\n`;
 });
 fs.writeFileSync(process.argv[2], `/* Written by tools/conclave-web/pages/build.mjs. */
 #include "server/pages.h"

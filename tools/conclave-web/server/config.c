@@ -6,10 +6,12 @@
 
 #include "base/rate.h"
 #include "net/address.h"
+#include "server/http/check.h"
 #include "server/http/tls.h"
 #include "server/limits.h"
 
-#define SEPARATORS ", \t"
+#define SEPARATORS      ", \t"
+#define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-"
 
 /* --- Single values --- */
 
@@ -63,8 +65,6 @@ static enum conclave_code check_addresses(const char *text, const char *where,
 static enum conclave_code check_hosts(const char *text, const char *where,
                                       struct settings_error *error)
 {
-    static const char allowed[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-";
     struct web_list list;
     if (!split(&list, text, WEB_HOSTS_MAX)) {
         return refuse_count(where, WEB_HOSTS_MAX, error);
@@ -74,11 +74,38 @@ static enum conclave_code check_hosts(const char *text, const char *where,
         struct http_address address;
         bool ipv6 = name[0] == '[' && name[strlen(name) - 1] == ']' &&
                     http_address_parse(name, strlen(name), &address);
-        if (!ipv6 && name[strspn(name, allowed)] != '\0') {
+        if (!ipv6 && name[strspn(name, NAME_CHARACTERS)] != '\0') {
             settings_error_set(error,
                                "%s: \"%s\" is no host name: write it without https:// and port, "
                                "such as vote.example.org",
                                where, name);
+            return CONCLAVE_CONFIG;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_path(const char *text, const char *where,
+                                     struct settings_error *error)
+{
+    /* Below these, a request could be read both with and without the path. */
+    static const char *const own[] = {"api",    "assets",   "livez",
+                                      "readyz", "icon.svg", "licenses.txt"};
+    if (text[0] == '\0') {
+        return CONCLAVE_OK;
+    }
+    if (strlen(text) >= HTTP_ROOT_BYTES || text[strspn(text, NAME_CHARACTERS "/_~")] != '\0' ||
+        check_target(text) != NULL) {
+        settings_error_set(error,
+                           "%s: \"%s\" is no path such as /vote: a slash, then up to %u letters, "
+                           "digits and / . - _ ~",
+                           where, text, HTTP_ROOT_BYTES - 2);
+        return CONCLAVE_CONFIG;
+    }
+    for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
+        if (slice_is_text(slice_of(text + 1, strcspn(text + 1, "/")), own[i])) {
+            settings_error_set(error, "%s: the gateway uses /%s itself: choose another path", where,
+                               own[i]);
             return CONCLAVE_CONFIG;
         }
     }
@@ -123,6 +150,10 @@ static const struct setting_info settings[WEB_SETTINGS] = {
     [WEB_HOSTS] = {"web", "hosts", "CONCLAVE_WEB_HOSTS", "hosts", SETTING_TEXT,
                    .check = check_hosts, .standard = "", .value_name = "NAME...",
                    .help = "names under which browsers reach the pages; other names are refused"},
+    [WEB_PATH] = {"web", "path", "CONCLAVE_WEB_PATH", "path", SETTING_TEXT, .check = check_path,
+                  .standard = "", .value_name = "PATH",
+                  .help = "path below which browsers reach the pages, such as /vote; a proxy may "
+                          "remove it or not"},
     [WEB_CERTIFICATE] = {"web", "certificate", "CONCLAVE_WEB_CERTIFICATE", "certificate",
                          SETTING_TEXT, .standard = "", .value_name = "FILE",
                          .help = "certificate for browsers, with its chain (PEM); SIGHUP reloads "
@@ -266,9 +297,13 @@ static void fill_options(struct web_config *config)
         fits = http_network_parse(proxies.words[i], strlen(proxies.words[i]), &config->proxies[i]);
         ASSERT(fits);
     }
+    const char *path = settings_text(from, WEB_PATH);
+    size_t size = strlen(path);
+    memcpy(config->root, path, size > 0 && path[size - 1] == '/' ? size - 1 : size);
     config->http = (struct http_options){
         .addresses = config->listen.words,
         .hosts = config->hosts.words,
+        .root = config->root,
         .proxies = config->proxies,
         .proxy_count = proxies.count,
         .certificate = text_of(config, WEB_CERTIFICATE),

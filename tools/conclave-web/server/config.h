@@ -14,6 +14,7 @@
 enum web_setting {
     WEB_LISTEN,
     WEB_HOSTS,
+    WEB_PATH,
     WEB_CERTIFICATE,
     WEB_CERTIFICATE_KEY,
     WEB_PROXIES,
@@ -47,6 +48,7 @@ struct web_config {
     enum settings_action action;
     struct settings settings;
     struct web_list listen, hosts, endpoints;
+    char root[HTTP_ROOT_BYTES]; /* the setting `path` without a slash at its end */
     struct http_network proxies[WEB_PROXIES_MAX];
     struct http_options http; /* everything except the handler */
     struct conclave_options cluster;

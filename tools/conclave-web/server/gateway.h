@@ -11,6 +11,8 @@
 struct api;
 struct feed;
 struct forks;
+struct monitoring;
+struct pages;
 
 struct gateway {
     const struct conclave_options *cluster;
@@ -18,6 +20,8 @@ struct gateway {
     struct http_server *http;
     struct upstream *upstream;
     struct forks *forks;
+    struct monitoring *monitoring;
+    struct pages *pages;
     struct feed *feed; /* the cluster's events */
     struct api *api;   /* the state of the HTTP API */
 };

@@ -9,6 +9,7 @@
 #define LIMIT_WEB_REQUEST_MS   10000u /* longest time in which a whole request must arrive */
 #define LIMIT_WEB_IDLE_S       60     /* how long a connection may stay open without a request */
 #define LIMIT_WEB_CROWDED_MS   2000u  /* the same while all connections are in use */
+#define LIMIT_WEB_LINGER_MS    2000u  /* longest pause in the rest of a refused request */
 /* Time limit for reading an answer: this constant, plus the time for its size at
  * LIMIT_WEB_ANSWER_BYTES_S. */
 #define LIMIT_WEB_ANSWER_MS      30000u

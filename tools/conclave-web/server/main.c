@@ -34,15 +34,18 @@ static enum exit_status exit_status_of(enum conclave_code code)
 
 static void handle(void *context, struct http_request *request)
 {
+    struct gateway *gateway = context;
     const char *path = http_path(request);
     if (strncmp(path, "/api/v1", 7) == 0 && (path[7] == '/' || path[7] == '\0')) {
-        api_handle(context, request);
+        api_handle(gateway, request);
     } else if (http_method(request) != HTTP_GET) {
         http_add_header(request, "Allow", "GET, HEAD");
         http_answer(request, 405, "text/plain; charset=utf-8",
                     slice_of_text("Pages can only be read.\n"));
+    } else if (monitoring_is_check(path)) {
+        monitoring_answer_check(gateway->monitoring, request, false);
     } else {
-        pages_answer(request);
+        pages_answer(gateway->pages, request);
     }
 }
 
@@ -120,14 +123,17 @@ static void serve(struct gateway *gateway, const struct web_config *config)
 static enum exit_status run(struct web_config *config)
 {
     struct gateway gateway = {.cluster = &config->cluster, .base = event_base_new()};
-    struct monitoring *monitoring = NULL;
     char problem[HTTP_PROBLEM_BYTES] = "";
     struct conclave_failure failure = {0};
     ASSERT(gateway.base != NULL);
     config->http.handler = handle;
+    config->http.is_probe = monitoring_is_check;
     config->http.context = &gateway;
     config->cluster.failure = &failure;
     enum conclave_code code = api_open(&gateway);
+    if (code == CONCLAVE_OK) {
+        code = pages_open(config->http.root, &gateway.pages);
+    }
     if (code == CONCLAVE_OK) {
         code = http_open(gateway.base, &config->http, &gateway.http, problem);
     }
@@ -142,8 +148,8 @@ static enum exit_status run(struct web_config *config)
         code = feed_open(gateway.base, &config->cluster, publish, stream_resume, &gateway,
                          &gateway.feed);
     }
-    if (code == CONCLAVE_OK && config->metrics_address != NULL) {
-        code = monitoring_open(&gateway, config->metrics_address, &monitoring, problem);
+    if (code == CONCLAVE_OK) {
+        code = monitoring_open(&gateway, config->metrics_address, &gateway.monitoring, problem);
     }
     if (code == CONCLAVE_OK) {
         serve(&gateway, config);
@@ -155,11 +161,12 @@ static enum exit_status run(struct web_config *config)
     }
     upstream_close(gateway.upstream);
     forks_close(gateway.forks);
-    monitoring_close(monitoring);
+    monitoring_close(gateway.monitoring);
     http_close(gateway.http);
     stream_resume(&gateway);
     feed_close(gateway.feed); /* after http_close, because streams use it */
     api_close(&gateway);
+    pages_close(gateway.pages);
     event_base_free(gateway.base);
     return exit_status_of(code);
 }

@@ -170,11 +170,15 @@ static void answer_metrics(const struct monitoring *monitoring, struct http_requ
     buffer_close(&text);
 }
 
-static void answer_ready(const struct monitoring *monitoring, struct http_request *request)
+/* The cause can name addresses of nodes, so only operators get it. */
+static void answer_ready(const struct monitoring *monitoring, struct http_request *request,
+                         bool with_cause)
 {
     char text[sizeof monitoring->problem + 64];
     bool answers = node_answers(monitoring);
-    const char *problem = answers ? feed_problem(monitoring->gateway->feed) : monitoring->problem;
+    const char *problem = !with_cause ? ""
+                          : answers   ? feed_problem(monitoring->gateway->feed)
+                                      : monitoring->problem;
     if (is_ready(monitoring)) {
         http_answer(request, 200, "text/plain; charset=utf-8", slice_of_text("ok\n"));
         return;
@@ -183,6 +187,22 @@ static void answer_ready(const struct monitoring *monitoring, struct http_reques
                    answers ? "events cannot be read" : "no node answers",
                    problem[0] == '\0' ? "" : ": ", problem);
     http_answer(request, 503, "text/plain; charset=utf-8", slice_of_text(text));
+}
+
+bool monitoring_is_check(const char *path)
+{
+    return strcmp(path, "/readyz") == 0 || strcmp(path, "/livez") == 0;
+}
+
+void monitoring_answer_check(const struct monitoring *monitoring, struct http_request *request,
+                             bool with_cause)
+{
+    http_add_header(request, "Cache-Control", "no-store");
+    if (strcmp(http_path(request), "/readyz") == 0) {
+        answer_ready(monitoring, request, with_cause);
+    } else {
+        http_answer(request, 200, "text/plain", slice_of_text("ok\n"));
+    }
 }
 
 static void handle(void *context, struct http_request *request)
@@ -194,10 +214,8 @@ static void handle(void *context, struct http_request *request)
         http_answer(request, 405, "text/plain", slice_of_text("read only: GET or HEAD\n"));
     } else if (strcmp(path, "/metrics") == 0) {
         answer_metrics(monitoring, request);
-    } else if (strcmp(path, "/readyz") == 0) {
-        answer_ready(monitoring, request);
-    } else if (strcmp(path, "/livez") == 0) {
-        http_answer(request, 200, "text/plain", slice_of_text("ok\n"));
+    } else if (monitoring_is_check(path)) {
+        monitoring_answer_check(monitoring, request, true);
     } else {
         http_answer(request, 404, "text/plain",
                     slice_of_text("there are /metrics, /livez and /readyz\n"));
@@ -219,7 +237,9 @@ enum conclave_code monitoring_open(struct gateway *gateway, const char *address,
                                           .limits = {.connections = LIMIT_WEB_MONITORS},
                                           .handler = handle,
                                           .context = made};
-    enum conclave_code code = http_open(gateway->base, &made->options, &made->http, problem);
+    enum conclave_code code = address == NULL
+                                  ? CONCLAVE_OK
+                                  : http_open(gateway->base, &made->options, &made->http, problem);
     if (code != CONCLAVE_OK) {
         memory_free(made);
         return code;

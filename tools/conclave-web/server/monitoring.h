@@ -1,4 +1,5 @@
-/* Serves /metrics, /livez and /readyz on a separate address, without TLS.
+/* Answers the health checks /livez and /readyz. Serves them and /metrics on a separate address,
+ * without TLS.
  *
  * The gateway is ready if a node has answered recently, and the feed of events works. To find out,
  * it queries a node every few seconds in the same way as for browsers. */
@@ -9,10 +10,18 @@
 
 struct monitoring;
 
-/* Starts to listen. Returns an error with a sentence in `problem` if that fails. */
+/* Starts to query the nodes, and to listen unless `address` is NULL. Returns an error with a
+ * sentence in `problem` if that fails. */
 enum conclave_code monitoring_open(struct gateway *gateway, const char *address,
                                    struct monitoring **monitoring, char problem[HTTP_PROBLEM_BYTES])
     MUST_USE;
+
+/* Returns whether the path is that of a health check. */
+bool monitoring_is_check(const char *path);
+
+/* Answers a GET request for such a path. `with_cause` adds details that are not for the public. */
+void monitoring_answer_check(const struct monitoring *monitoring, struct http_request *request,
+                             bool with_cause);
 
 /* Call it after upstream_close. NULL is allowed. */
 void monitoring_close(struct monitoring *monitoring);

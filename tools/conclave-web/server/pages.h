@@ -4,20 +4,32 @@
 
 #include "server/http/http.h"
 
-/* A file, compressed with gzip. tools/conclave-web/pages/build.mjs writes the table. */
-struct page_file {
-    const char *path; /* "/app-4QX7.js" */
-    const char *type;
-    const char *etag; /* with its quotes */
+struct page_bytes {
     const unsigned char *data;
     size_t size;
+};
+
+/* A file. tools/conclave-web/pages/build.mjs writes the table. */
+struct page_file {
+    const char *path; /* "/assets/app-4QX7.js" */
+    const char *type;
+    const char *hash; /* of the contents */
+    struct page_bytes plain, gzip;
     bool constant; /* its name changes with its contents, so browsers may keep it for ever */
 };
 
 extern const struct page_file page_files[];
 extern const size_t page_file_count;
 
+struct pages;
+
+/* Prepares the pages for a gateway below the path `root` ("": none). Returns NO_MEMORY or OK. */
+enum conclave_code pages_open(const char *root, struct pages **pages) MUST_USE;
+
+/* Call it after http_close. NULL is allowed. */
+void pages_close(struct pages *pages);
+
 /* Answers a GET request for a page or a file. */
-void pages_answer(struct http_request *request);
+void pages_answer(const struct pages *pages, struct http_request *request);
 
 #endif

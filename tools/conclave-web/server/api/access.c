@@ -17,6 +17,9 @@
 
 #define TOKEN_BYTES 512u /* of a decoded token, at most */
 
+/* Takes the place of Authorization, which a proxy may need for itself. */
+#define OWN_HEADER "Conclave-Authorization"
+
 struct access_member {
     uint64_t generation, since_ms;
     char id[CONCLAVE_MEMBER_BYTES];
@@ -207,6 +210,11 @@ static void keep_token(struct access *access, const struct access_question *ques
 
 static bool refuse(struct http_request *request, enum conclave_code code, const char *detail)
 {
+    /* After a 401, Chromium would forget the password that it has sent to a proxy. */
+    if (code == CONCLAVE_PROOF_NEEDED && http_header(request, OWN_HEADER) != NULL) {
+        problem_answer_as(request, 403, code, detail);
+        return false;
+    }
     if (code == CONCLAVE_PROOF_NEEDED) {
         http_add_header(request, "WWW-Authenticate", "Bearer");
     }
@@ -304,12 +312,24 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
 
 /* --- Tokens --- */
 
-/* Reads "Bearer TOKEN". `bytes` gets the decoded token, into which the result points. */
-static bool read_token(const char *header, struct buffer *bytes, struct token *token)
+/* Returns the text of the request's token, or NULL if it has none. Other schemes than Bearer are
+ * meant for a proxy. So are JSON Web Tokens, which differ from ours by their dots. */
+static const char *find_token(const struct http_request *request)
+{
+    const char *header = http_header(request, OWN_HEADER);
+    header = header != NULL ? header : http_header(request, "Authorization");
+    if (header == NULL || strncasecmp(header, "Bearer", 6) != 0 ||
+        (header[6] != ' ' && header[6] != '\0') || strchr(header, '.') != NULL) {
+        return NULL;
+    }
+    return header + 6 + strspn(header + 6, " ");
+}
+
+/* Decodes a token. `bytes` gets the decoded token, into which the result points. */
+static bool read_token(const char *text, struct buffer *bytes, struct token *token)
 {
     struct slice member;
-    if (strncasecmp(header, "Bearer ", 7) != 0 || !convert_base64_parse(header + 7, bytes) ||
-        bytes->size <= AUTH_SIGNATURE_BYTES) {
+    if (!convert_base64_parse(text, bytes) || bytes->size <= AUTH_SIGNATURE_BYTES) {
         return false;
     }
     struct slice statement = slice_of(bytes->data, bytes->size - AUTH_SIGNATURE_BYTES);
@@ -365,22 +385,22 @@ bool access_check(struct gateway *gateway, struct http_request *request,
                   const struct role_rule *rule)
 {
     struct access *access = &gateway->api->access;
-    const char *header = http_header(request, "Authorization");
-    if (header == NULL && role_allows(rule, ROLE_SET(ROLE_NOBODY), false)) {
+    const char *text = find_token(request);
+    if (text == NULL && role_allows(rule, ROLE_SET(ROLE_NOBODY), false)) {
         return true;
     }
     if (!is_fresh(access, access->settings.generation, access->settings.since_ms)) {
         ask(gateway, request, "", NULL);
         return false;
     }
-    if (header == NULL) {
+    if (text == NULL) {
         return role_allows(rule, ROLE_SET(ROLE_NOBODY), access->settings.reads_public) ||
                refuse(request, CONCLAVE_PROOF_NEEDED, NULL);
     }
     struct buffer bytes;
     struct token token;
     buffer_init(&bytes, TOKEN_BYTES);
-    bool allowed = read_token(header, &bytes, &token)
+    bool allowed = read_token(text, &bytes, &token)
                        ? check_token(gateway, request, rule, &token)
                        : refuse(request, CONCLAVE_PROOF_NEEDED,
                                 "the Authorization header has no token of Conclave");
@@ -390,11 +410,11 @@ bool access_check(struct gateway *gateway, struct http_request *request,
 
 bool access_reader(const struct http_request *request, char member[CONCLAVE_MEMBER_BYTES])
 {
-    const char *header = http_header(request, "Authorization");
+    const char *text = find_token(request);
     struct buffer bytes;
     struct token token = {0};
     buffer_init(&bytes, TOKEN_BYTES);
-    bool has_token = header != NULL && read_token(header, &bytes, &token);
+    bool has_token = text != NULL && read_token(text, &bytes, &token);
     memcpy(member, token.member, sizeof token.member);
     buffer_close(&bytes);
     return has_token;

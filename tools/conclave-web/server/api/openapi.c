@@ -17,9 +17,7 @@ static json_t *parameters_of(const struct route *route)
 {
     json_t *parameters = json_array();
     for (const struct schema_field *field = route->query->fields(); field->name != NULL; field++) {
-        char part[64];
-        (void)snprintf(part, sizeof part, "{%s}", field->name);
-        bool in_path = strstr(route->path, part) != NULL;
+        bool in_path = routes_in_path(route, field);
         (void)json_array_append_new(
             parameters, json_pack("{s:s, s:s, s:b, s:s, s:o}", "name", field->name, "in",
                                   in_path ? "path" : "query", "required",
@@ -249,29 +247,30 @@ static json_t *tags_of(const json_t *paths)
     return tags;
 }
 
-static json_t *make(void)
+static json_t *make(const char *root)
 {
     json_t *paths = json_object();
     add_queries(paths);
     add_others(paths);
     return json_pack(
-        "{s:s, s:{s:s, s:s, s:s}, s:[{s:s}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "
+        "{s:s, s:{s:s, s:s, s:s}, s:[{s:s+}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "
         "s:{s:{s:s, s:{s:{s:{s:s}}}}}, s:{s:{s:s, s:s, s:s}}}}",
         "openapi", "3.1.0", "info", "title", "Conclave", "version", CONCLAVE_VERSION, "description",
         "The HTTP API of a Conclave cluster. Integers in answers are strings of decimal digits, "
         "and times are milliseconds since 1970.",
-        "servers", "url", "/api/v1", "security", "token", "tags", tags_of(paths), "paths", paths,
-        "components", "schemas", schemas(), "responses", "Problem", "description",
+        "servers", "url", root, "/api/v1", "security", "token", "tags", tags_of(paths), "paths",
+        paths, "components", "schemas", schemas(), "responses", "Problem", "description",
         "The reason (RFC 9457)", "content", "application/problem+json", "schema", "$ref",
         REFERENCE "problem", "securitySchemes", "token", "type", "http", "scheme", "bearer",
         "description",
         "Needed if reads are for members: a statement that the member's key has signed. "
-        "docs/HTTP.md shows how to make it.");
+        "docs/HTTP.md shows how to make it, and how to send it through a proxy that uses the "
+        "header Authorization itself.");
 }
 
 bool openapi_print(FILE *file)
 {
-    json_t *document = make();
+    json_t *document = make("");
     bool printed = document != NULL && json_dumpf(document, file, JSON_INDENT(2)) == 0 &&
                    fputc('\n', file) != EOF && fflush(file) == 0;
     json_decref(document);
@@ -282,7 +281,7 @@ void openapi_answer(struct http_request *request)
 {
     static char *text;
     if (text == NULL) {
-        json_t *document = make();
+        json_t *document = make(http_root(request));
         text = document == NULL ? NULL : json_dumps(document, JSON_COMPACT);
         json_decref(document);
         ASSERT(text != NULL);

@@ -151,14 +151,6 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 
 /* --- On the event loop --- */
 
-/* Returns whether the header If-None-Match has this tag. */
-static bool is_known(const struct http_request *request, const char *etag)
-{
-    const char *known = http_header(request, "If-None-Match");
-    const char *opaque = strchr(etag, '"'); /* a weak comparison (RFC 9110, 13.1.2) */
-    return known != NULL && (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
-}
-
 static void answer_with(struct http_request *request, const struct cache_answer *answer)
 {
     char index[24];
@@ -167,12 +159,14 @@ static void answer_with(struct http_request *request, const struct cache_answer 
     http_add_header(request, "Conclave-Index", index);
     http_add_header(request, "ETag", answer->etag);
     if (answer->link[0] != '\0') {
-        http_add_header(request, "Link", answer->link);
+        char link[HTTP_ROOT_BYTES + PAGING_LINK_BYTES];
+        (void)snprintf(link, sizeof link, "<%s%s", http_root(request), answer->link + 1);
+        http_add_header(request, "Link", link);
     }
     if (strncmp(answer->type, "text/html", 9) == 0) {
         http_add_header(request, "Content-Security-Policy", DOCUMENT_POLICY);
     }
-    bool known = is_known(request, answer->etag);
+    bool known = http_is_known(request, answer->etag);
     http_answer(request, known ? 304 : 200, answer->type, known ? slice_of(NULL, 0) : answer->body);
 }
 
@@ -298,14 +292,14 @@ static bool join(struct api *api, const char *target, struct waiter *waiter)
     return false;
 }
 
-static bool find_source(const char *path, struct source *source)
+static bool find_source(const struct http_request *request, const char *path, struct source *source)
 {
     source->document = documents_find(path);
     if (source->document != NULL) {
         source->rule = access_readers();
         return true;
     }
-    bool found = routes_find(path, &source->route);
+    bool found = routes_find(path, http_has_parameters(request), &source->route);
     source->rule = found ? &source->route.query->rule : NULL;
     return found;
 }
@@ -363,7 +357,7 @@ void reads_answer(struct gateway *gateway, struct http_request *request, const c
     needed = needed > cache_known(api->cache) ? needed : cache_known(api->cache);
     const struct cache_answer *answer =
         cache_find(api->cache, http_target(request), needed, now_ms());
-    if (answer == NULL && !find_source(path, &source)) {
+    if (answer == NULL && !find_source(request, path, &source)) {
         problem_answer(request, CONCLAVE_NOT_FOUND, "the HTTP API has no such path");
         return;
     }

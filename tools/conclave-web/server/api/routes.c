@@ -71,16 +71,53 @@ struct route routes_get(size_t i)
                           : (struct route){NULL, NULL};
 }
 
-bool routes_find(const char *path, struct route *route)
+/* Returns whether the route has a field that must be given as a parameter. */
+static bool needs_parameter(const struct route *route)
+{
+    for (const struct schema_field *field = route->query->fields(); field->name != NULL; field++) {
+        if (field->needed == SCHEMA_REQUIRED && !routes_in_path(route, field)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether the route's path names its objects by ids, which can be any word. */
+static bool takes_words(const struct route *route)
+{
+    for (const struct schema_field *field = route->query->fields(); field->name != NULL; field++) {
+        if (field->type != SCHEMA_ID && routes_in_path(route, field)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool routes_in_path(const struct route *route, const struct schema_field *field)
+{
+    char part[64];
+    (void)snprintf(part, sizeof part, "{%s}", field->name);
+    return strstr(route->path, part) != NULL;
+}
+
+bool routes_find(const char *path, bool has_parameters, struct route *route)
 {
     unsigned best_fit = 0;
+    struct route second = {NULL, NULL}; /* a route that fits with fewer literal parts */
     struct route each;
+    *route = second;
     for (size_t i = 0; (each = routes_get(i)).path != NULL; i++) {
         unsigned this_fit = fit(each.path, path);
         if (this_fit > best_fit) {
+            second = *route;
             *route = each;
             best_fit = this_fit;
+        } else if (this_fit > 0) {
+            second = each;
         }
+    }
+    if (second.path != NULL && !has_parameters && needs_parameter(route) && takes_words(&second)) {
+        *route = second;
     }
     return best_fit > 0;
 }

@@ -16,9 +16,14 @@ struct route {
 /* Returns the i-th route. Its path is NULL after the last one. */
 struct route routes_get(size_t i);
 
-/* Finds the route of a path such as "polls/lunch/tally". If several fit, the one with more literal
- * parts wins: polls/waiting is not the poll "waiting". Returns false if none fits. */
-bool routes_find(const char *path, struct route *route) MUST_USE;
+/* Returns whether a field of the route's query is part of its path. */
+bool routes_in_path(const struct route *route, const struct schema_field *field);
+
+/* Finds the route of a path such as "polls/lunch/tally". Returns false if none fits.
+ *
+ * If several fit, the one with more literal parts wins, unless it needs a parameter and the request
+ * has none. So polls/waiting?member=ada is a list, and polls/waiting is the poll "waiting". */
+bool routes_find(const char *path, bool has_parameters, struct route *route) MUST_USE;
 
 /* Writes the params of the query, from the path and the query string, as a packed map. A list of
  * labels is a repeated parameter. Returns false with a sentence in `problem` if a parameter is

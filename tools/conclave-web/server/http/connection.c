@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/logger.h"
 #include "base/memory.h"
+#include "server/http/refusal.h"
 #include "server/http/request.h"
 #include "server/limits.h"
 
@@ -71,7 +72,48 @@ static void update_listeners(struct connections *connections)
     }
 }
 
-/* --- New connections --- */
+/* --- Requests that evhttp is still reading --- */
+
+/* Notes whether the input begins with a HEAD request, before evhttp consumes the first line. */
+static void examine_start(struct connection *connection, struct evbuffer *input)
+{
+    static const char head[] = "HEAD ";
+    char start[sizeof head - 1];
+    connection->begun = evbuffer_copyout(input, start, sizeof start) == sizeof start;
+    connection->head = connection->begun && memcmp(start, head, sizeof start) == 0;
+}
+
+/* Notices that evhttp begins an answer of its own. Registered only while no handler has the
+ * connection. */
+static void bytes_written(struct evbuffer *output, const struct evbuffer_cb_info *info,
+                          void *context)
+{
+    struct connection *connection = context;
+    struct http_metrics *metrics = connection->connections->metrics;
+    int status = info->n_added == 0 || connection->state == CONNECTION_REFUSED
+                     ? 0
+                     : refusal_status(output, info->orig_size);
+    if (status != 0) {
+        enter(connection, CONNECTION_REFUSED, LIMIT_WEB_REQUEST_MS);
+        metric_add(&metrics->refused[HTTP_REFUSED_INVALID], 1);
+        metric_add(&metrics->answers[status / 100 - 1], 1);
+        refusal_complete(output, status, connection->head);
+    }
+}
+
+/* Prepares for the next request, which may be in the input already. Returns false if there is no
+ * memory. */
+static bool await_request(struct connection *connection)
+{
+    examine_start(connection, bufferevent_get_input(connection->stream));
+    return evbuffer_add_cb(bufferevent_get_output(connection->stream), bytes_written, connection) !=
+           NULL;
+}
+
+static void stop_awaiting(struct connection *connection)
+{
+    (void)evbuffer_remove_cb(bufferevent_get_output(connection->stream), bytes_written, connection);
+}
 
 static void bytes_arrived(struct evbuffer *input, const struct evbuffer_cb_info *info,
                           void *context)
@@ -81,7 +123,13 @@ static void bytes_arrived(struct evbuffer *input, const struct evbuffer_cb_info 
         return;
     }
     connection->heard = true;
-    if (connection->state == CONNECTION_IDLE) {
+    if (!connection->begun) {
+        examine_start(connection, input);
+    }
+    if (connection->state == CONNECTION_REFUSED) {
+        connection->since_ms = now_ms();
+        (void)evbuffer_drain(input, evbuffer_get_length(input));
+    } else if (connection->state == CONNECTION_IDLE) {
         enter(connection, CONNECTION_ARRIVING, LIMIT_WEB_REQUEST_MS);
     } else if (connection->state != CONNECTION_ARRIVING &&
                evbuffer_get_length(input) > LIMIT_WEB_HEADER_BYTES + LIMIT_WEB_BODY_BYTES) {
@@ -90,10 +138,13 @@ static void bytes_arrived(struct evbuffer *input, const struct evbuffer_cb_info 
     }
 }
 
+/* --- New connections --- */
+
 /* Frees a connection, and releases its reference to the stream. */
 static void connection_free(struct connection *connection)
 {
     (void)evbuffer_remove_cb(bufferevent_get_input(connection->stream), bytes_arrived, connection);
+    stop_awaiting(connection);
     (void)bufferevent_decref(connection->stream);
     memory_free(connection);
 }
@@ -120,7 +171,8 @@ static struct connection *make_connection(struct connections *connections)
         return NULL;
     }
     if (evbuffer_add_cb(bufferevent_get_input(connection->stream), bytes_arrived, connection) ==
-        NULL) {
+            NULL ||
+        !await_request(connection)) {
         bufferevent_free(connection->stream);
         memory_free(connection);
         return NULL;
@@ -251,7 +303,9 @@ static void connection_closed(struct evhttp_connection *evhttp, void *context)
     if (connection->request != NULL) {
         request_lost(connection->request);
     }
-    release(connection);
+    if (connection->state != CONNECTION_REFUSED) { /* otherwise a sweep releases it */
+        release(connection);
+    }
 }
 
 /* Returns whether evhttp still uses the stream. evhttp clears the callbacks of a stream when it
@@ -273,6 +327,13 @@ static bool is_silent(const struct connection *connection)
            (connection->state == CONNECTION_ARRIVING && !connection->heard);
 }
 
+/* Returns whether a refused client may still be sending its request. */
+static bool lingers(const struct connection *connection, uint64_t now)
+{
+    return connection->state == CONNECTION_REFUSED && now <= connection->until_ms &&
+           now - connection->since_ms < LIMIT_WEB_LINGER_MS;
+}
+
 /* Releases closed connections, and closes those whose deadline has passed. While the server is
  * full, also closes connections without a request. */
 static void sweep(evutil_socket_t none, short what, void *context)
@@ -287,6 +348,9 @@ static void sweep(evutil_socket_t none, short what, void *context)
     for (struct connection *connection = connections->first; connection != NULL;
          connection = next) {
         next = connection->next;
+        if (lingers(connection, now)) {
+            continue;
+        }
         if (!in_use(connection)) {
             release(connection);
         } else if (connection->until_ms > 0 && now > connection->until_ms) {
@@ -322,6 +386,7 @@ struct connection *connection_handle(struct connections *connections, struct evh
     }
     struct connection *connection = connections->by_socket[socket];
     enter(connection, CONNECTION_HANDLED, 0);
+    stop_awaiting(connection);
     evhttp_connection_set_closecb(evhttp, connection_closed, connection);
     /* Disable evhttp's timeout, because it would end a long answer while the client is still
      * reading. */
@@ -335,6 +400,9 @@ static void answered(struct evhttp_request *raw, void *context)
     struct connection *connection = context;
     connection->request = NULL;
     enter(connection, CONNECTION_IDLE, 0);
+    if (!await_request(connection)) {
+        connection_shut(connection);
+    }
     evhttp_connection_set_timeout(evhttp_request_get_connection(raw), LIMIT_WEB_IDLE_S);
     check_drained(connection->connections);
 }
@@ -347,10 +415,15 @@ void connection_answer(struct connection *connection, struct evhttp_request *raw
     evhttp_request_set_on_complete_cb(raw, answered, connection);
 }
 
+bool connections_have_stream(const struct connections *connections)
+{
+    return connections->stream_count < connections->streams_max && !connections->stopping;
+}
+
 bool connection_begin_stream(struct connection *connection, const struct http_address *client)
 {
     struct connections *connections = connection->connections;
-    if (connections->stream_count >= connections->streams_max || connections->stopping) {
+    if (!connections_have_stream(connections)) {
         return false;
     }
     if (connection->quota == NULL) { /* the peer is a proxy: count the client's address */

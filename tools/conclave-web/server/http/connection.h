@@ -4,11 +4,17 @@
  * connection has a state with a deadline here:
  *
  *     arriving -> handled -> answering -> idle -> arriving -> ...
- *                    `-> streaming
+ *        |           `-> streaming
+ *        `-> refused
  *
  * `arriving` includes the TLS handshake, and `answering` lasts until the client has the whole
  * answer. Closed connections are released when evhttp reports their end, or by the next sweep if no
- * complete request ever arrived on them. */
+ * complete request ever arrived on them.
+ *
+ * A connection is `refused` if evhttp cannot read its request, for example because the body is too
+ * large. The answer is sent at once, because the client may wait for it (Expect: 100-continue).
+ * Other clients read only after they have sent the whole body, and would lose the answer if the
+ * socket were closed. So their bytes are discarded while they arrive (RFC 9112, section 9.6). */
 #ifndef WEB_HTTP_CONNECTION_H
 #define WEB_HTTP_CONNECTION_H
 
@@ -23,7 +29,8 @@ enum connection_state {
     CONNECTION_ARRIVING,
     CONNECTION_HANDLED,
     CONNECTION_ANSWERING,
-    CONNECTION_STREAMING
+    CONNECTION_STREAMING,
+    CONNECTION_REFUSED
 };
 
 struct connections;
@@ -34,11 +41,13 @@ struct connection {
     struct connection *next, **link;
     int socket; /* -1 until the stream has a socket */
     bool heard; /* the client has sent something */
+    bool begun; /* the first bytes of the present request have been examined */
+    bool head;  /* they are those of a HEAD request */
     bool proxy; /* the peer is a trusted proxy */
     struct http_address peer;
     struct quota_entry *quota; /* the quota that counts this connection, or NULL */
     enum connection_state state;
-    uint64_t since_ms;            /* when the present state began */
+    uint64_t since_ms;            /* when the state began, or `refused` last got bytes */
     uint64_t until_ms;            /* deadline of the present state; 0: none */
     struct http_request *request; /* the request that is handled or streaming, or NULL */
 };
@@ -86,6 +95,9 @@ struct connection *connection_handle(struct connections *connections, struct evh
 
 /* Notes that an answer of `size` bytes is being sent, and sets the deadline for reading it. */
 void connection_answer(struct connection *connection, struct evhttp_request *raw, size_t size);
+
+/* Returns whether the server can take another stream. */
+bool connections_have_stream(const struct connections *connections);
 
 /* Turns the connection into a stream. Returns false if there are too many streams, or too many
  * connections from the client's address. */

@@ -19,9 +19,11 @@
 #include "base/buffer.h"
 #include "base/metric.h"
 #include "server/http/address.h"
+#include "server/http/coding.h"
 
 #define HTTP_PROBLEM_BYTES 512u
 #define HTTP_ADDRESSES_MAX 8u
+#define HTTP_ROOT_BYTES    128u /* with the terminating zero */
 
 struct http_server;
 struct http_request;
@@ -42,6 +44,11 @@ struct http_options {
      * addresses are always allowed if the server listens on one. */
     const char *const *hosts;
     bool any_host; /* allow every name */
+    /* Returns whether a path is for health checks, which need no known name. NULL: none is. */
+    bool (*is_probe)(const char *path);
+    /* The path below which clients reach the server, such as "/vote". Requests may come with or
+     * without it, because some proxies remove it. NULL or "": none. */
+    const char *root;
     /* Proxies that may name the client's address in X-Forwarded-For. */
     const struct http_network *proxies;
     size_t proxy_count;
@@ -106,13 +113,20 @@ enum http_method {
 
 enum http_method http_method(const struct http_request *request);
 
-/* Returns the path as it was sent, with its percent-encoding. */
+/* Returns the server's root, or "". Addresses in answers must begin with it. */
+const char *http_root(const struct http_request *request);
+
+/* Returns the path below the root as it was sent, with its percent-encoding. */
 const char *http_path(const struct http_request *request);
 
-/* Returns path and query string as they were sent. */
+/* Returns the path below the root and the query string, as they were sent. */
 const char *http_target(const struct http_request *request);
 
-/* Returns the decoded value of a parameter of the query string, or NULL. */
+/* Returns whether the query string has a parameter. */
+bool http_has_parameters(const struct http_request *request);
+
+/* Returns the decoded value of a parameter of the query string, or NULL. A parameter without "="
+ * has the value "". */
 const char *http_parameter(const struct http_request *request, const char *name);
 
 /* Calls `each` for every parameter of the query string, until it returns false. Returns what the
@@ -129,6 +143,12 @@ void http_charge(struct http_server *server, const struct http_request *request,
 
 /* Returns the value of a header, or NULL. */
 const char *http_header(const struct http_request *request, const char *name);
+
+/* Returns whether the client has this version already: whether If-None-Match has the tag. */
+bool http_is_known(const struct http_request *request, const char *etag);
+
+/* Returns the content coding that the client prefers, and adds the header Vary to the answer. */
+enum coding http_negotiate(struct http_request *request, bool has_gzip);
 
 struct slice http_body(const struct http_request *request);
 

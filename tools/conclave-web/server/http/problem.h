@@ -6,6 +6,8 @@
 
 #include "server/http/http.h"
 
+#define PROBLEM_TYPE "application/problem+json"
+
 /* Answers with the status of the code and
  *
  *     {"type": "about:blank", "title": the code's sentence, "status": 404, "detail": `detail`,
@@ -19,6 +21,13 @@ void problem_answer(struct http_request *request, enum conclave_code code, const
  * `more` (NULL: none). */
 void problem_answer_with(struct http_request *request, enum conclave_code code, const char *detail,
                          json_t *more);
+
+/* Answers as problem_answer does, but with another status than that of the code. */
+void problem_answer_as(struct http_request *request, int status, enum conclave_code code,
+                       const char *detail);
+
+/* Returns the body of such an answer, which the caller frees, or NULL if there is no memory. */
+char *problem_text(int status, enum conclave_code code, const char *detail) MUST_USE;
 
 /* Returns the HTTP status of a code: 404 for unknown_poll. */
 int problem_status(enum conclave_code code);

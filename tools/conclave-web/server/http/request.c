@@ -16,6 +16,7 @@
 #include "base/clock.h"
 #include "base/logger.h"
 #include "base/memory.h"
+#include "server/http/query.h"
 
 #define POLICY "Content-Security-Policy"
 
@@ -24,7 +25,8 @@ struct http_request {
     struct connection *connection; /* NULL: the client has left */
     struct http_address client;
     uint64_t arrived_us;
-    struct evkeyvalq parameters;
+    const char *root;
+    struct query_parameter *parameters;
     void (*closed)(void *context); /* callback of a stream; NULL: this request is not a stream */
     void (*sent)(void *context);   /* callback of http_stream_send_all, or NULL */
     void *context;
@@ -51,6 +53,15 @@ static struct http_address find_client(struct evhttp_request *raw,
     return client;
 }
 
+static void request_free(struct http_request *request)
+{
+    if (request->ending != NULL) {
+        event_free(request->ending);
+    }
+    query_free(request->parameters);
+    memory_free(request);
+}
+
 struct http_request *request_open(struct evhttp_request *raw, struct connection *connection)
 {
     struct http_request *request = memory_allocate_zeroed(1, sizeof *request);
@@ -61,28 +72,21 @@ struct http_request *request_open(struct evhttp_request *raw, struct connection 
     request->connection = connection;
     request->client = find_client(raw, connection);
     request->arrived_us = clock_monotonic_us(&clock_system);
-    connection->request = request;
+    const char *root = connection->connections->options->root;
+    request->root = root == NULL ? "" : root;
     const struct evhttp_uri *uri = evhttp_request_get_evhttp_uri(raw);
     const char *query = uri == NULL ? NULL : evhttp_uri_get_query(uri);
-    TAILQ_INIT(&request->parameters);
-    if (query != NULL && evhttp_parse_query_str(query, &request->parameters) != 0) {
-        TAILQ_INIT(&request->parameters); /* evhttp has already freed the parameters */
+    if (query != NULL && !query_parse(query, &request->parameters)) {
+        request_free(request);
+        return NULL;
     }
+    connection->request = request;
     return request;
 }
 
 void request_client(const struct http_request *request, struct http_address *client)
 {
     *client = request->client;
-}
-
-static void request_free(struct http_request *request)
-{
-    if (request->ending != NULL) {
-        event_free(request->ending);
-    }
-    evhttp_clear_headers(&request->parameters);
-    memory_free(request);
 }
 
 void request_lost(struct http_request *request)
@@ -117,10 +121,25 @@ enum http_method http_method(const struct http_request *request)
     }
 }
 
+const char *http_root(const struct http_request *request)
+{
+    return request->root;
+}
+
+/* Returns a path or target without the root, if it begins with that. */
+static const char *below_root(const struct http_request *request, const char *target)
+{
+    size_t size = strlen(request->root);
+    bool below = strncmp(target, request->root, size) == 0 &&
+                 (target[size] == '/' || target[size] == '?' || target[size] == '\0');
+    return below ? target + size : target;
+}
+
 const char *http_path(const struct http_request *request)
 {
     const char *path = evhttp_uri_get_path(evhttp_request_get_evhttp_uri(request->raw));
-    return path == NULL || path[0] == '\0' ? "/" : path;
+    path = below_root(request, path == NULL ? "" : path);
+    return path[0] == '\0' ? "/" : path;
 }
 
 bool http_client_left(const struct http_request *request)
@@ -130,25 +149,31 @@ bool http_client_left(const struct http_request *request)
 
 const char *http_target(const struct http_request *request)
 {
-    return evhttp_request_get_uri(request->raw);
+    return below_root(request, evhttp_request_get_uri(request->raw));
+}
+
+bool http_has_parameters(const struct http_request *request)
+{
+    return request->parameters != NULL;
 }
 
 const char *http_parameter(const struct http_request *request, const char *name)
 {
-    return evhttp_find_header(&request->parameters, name);
+    const struct query_parameter *parameter = request->parameters;
+    while (parameter != NULL && strcmp(parameter->name, name) != 0) {
+        parameter = parameter->next;
+    }
+    return parameter == NULL ? NULL : parameter->value;
 }
 
 bool http_parameters(const struct http_request *request, void *context,
                      bool (*each)(void *context, const char *name, const char *value))
 {
-    const struct evkeyval *parameter;
-    TAILQ_FOREACH(parameter, &request->parameters, next)
-    {
-        if (!each(context, parameter->key, parameter->value)) {
-            return false;
-        }
+    const struct query_parameter *parameter = request->parameters;
+    while (parameter != NULL && each(context, parameter->name, parameter->value)) {
+        parameter = parameter->next;
     }
-    return true;
+    return parameter == NULL;
 }
 
 const char *http_header(const struct http_request *request, const char *name)
@@ -156,6 +181,27 @@ const char *http_header(const struct http_request *request, const char *name)
     return request->raw == NULL /* after answer_without_stream */
                ? NULL
                : evhttp_find_header(evhttp_request_get_input_headers(request->raw), name);
+}
+
+bool http_is_known(const struct http_request *request, const char *etag)
+{
+    const char *known = http_header(request, "If-None-Match");
+    const char *opaque = strchr(etag, '"'); /* a weak comparison (RFC 9110, 13.1.2) */
+    return known != NULL && (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
+}
+
+enum coding http_negotiate(struct http_request *request, bool has_gzip)
+{
+    struct coding_weights weights = {0};
+    const struct evkeyval *header;
+    TAILQ_FOREACH(header, evhttp_request_get_input_headers(request->raw), next)
+    {
+        if (strcasecmp(header->key, "Accept-Encoding") == 0) {
+            coding_read(&weights, header->value);
+        }
+    }
+    http_add_header(request, "Vary", "Accept-Encoding");
+    return coding_choose(&weights, has_gzip);
 }
 
 struct slice http_body(const struct http_request *request)
@@ -203,6 +249,11 @@ static void count_answer(const struct http_request *request, int status)
     }
 }
 
+static bool is_head(const struct http_request *request)
+{
+    return evhttp_request_get_command(request->raw) == EVHTTP_REQ_HEAD;
+}
+
 /* Sends the answer. evhttp frees its part of the request afterwards. */
 static void send_answer(struct http_request *request, int status, const char *type,
                         struct slice body, bool constant)
@@ -212,20 +263,24 @@ static void send_answer(struct http_request *request, int status, const char *ty
         evhttp_request_free(raw); /* the client has left */
         return;
     }
-    struct evbuffer *buffer = evbuffer_new();
     add_common_headers(request, type);
-    int failed = buffer == NULL ? -1
-                 : constant     ? evbuffer_add_reference(buffer, body.data, body.size, NULL, NULL)
-                                : evbuffer_add(buffer, body.data, body.size);
-    if (failed != 0) {
+    if (body.size > 0) { /* evhttp would omit the size for HEAD and for HTTP/1.0 */
+        char size[24];
+        (void)snprintf(size, sizeof size, "%zu", body.size);
+        http_add_header(request, "Content-Length", size);
+    }
+    if (is_head(request)) { /* evhttp would send the body */
+        body.size = 0;
+    }
+    struct evbuffer *buffer = evhttp_request_get_output_buffer(raw);
+    if (body.size > 0 &&
+        (constant ? evbuffer_add_reference(buffer, body.data, body.size, NULL, NULL)
+                  : evbuffer_add(buffer, body.data, body.size)) != 0) {
         connection_shut(request->connection); /* no memory */
     }
     count_answer(request, status);
     connection_answer(request->connection, raw, body.size);
-    evhttp_send_reply(raw, status, NULL, buffer);
-    if (buffer != NULL) {
-        evbuffer_free(buffer);
-    }
+    evhttp_send_reply(raw, status, NULL, NULL);
 }
 
 void http_answer(struct http_request *request, int status, const char *type, struct slice body)
@@ -272,15 +327,17 @@ void http_stream_begin(struct http_request *request, const char *type,
     struct evkeyvalq *headers = evhttp_request_get_input_headers(request->raw);
     request->closed = closed;
     request->context = context;
-    if (evhttp_request_get_command(request->raw) == EVHTTP_REQ_HEAD) {
-        answer_without_stream(request, 200, type, "");
-        return;
-    }
-    if (!connection_begin_stream(request->connection, &request->client)) {
+    if (is_head(request) ? !connections_have_stream(request->connection->connections)
+                         : !connection_begin_stream(request->connection, &request->client)) {
         metric_add(&request->connection->connections->metrics->refused[HTTP_REFUSED_STREAMS], 1);
         http_add_header(request, "Retry-After", "10");
         answer_without_stream(request, 503, "text/plain; charset=utf-8",
                               "There are too many readers. Try again later.\n");
+        return;
+    }
+    http_add_header(request, "X-Accel-Buffering", "no"); /* or nginx waits for a full buffer */
+    if (is_head(request)) {
+        answer_without_stream(request, 200, type, "");
         return;
     }
     count_answer(request, 200);

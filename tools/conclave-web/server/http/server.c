@@ -49,6 +49,11 @@ static void refuse_host(struct http_server *server, struct http_request *request
                               "with the setting `hosts`.\n"));
 }
 
+static bool is_probe(const struct http_options *options, const char *path)
+{
+    return options->is_probe != NULL && options->is_probe(path);
+}
+
 static void receive(struct evhttp_request *raw, void *context)
 {
     struct http_server *server = context;
@@ -62,10 +67,11 @@ static void receive(struct evhttp_request *raw, void *context)
     struct http_address client;
     request_client(request, &client);
     struct quota *quota = server->connections.quota;
-    const char *problem = check_request(raw, options->any_host);
+    bool any_host = options->any_host || is_probe(options, http_path(request));
+    const char *problem = check_request(raw, any_host);
     if (problem != NULL) {
         refuse(server, request, HTTP_REFUSED_INVALID, CONCLAVE_BAD_REQUEST, problem);
-    } else if (!options->any_host &&
+    } else if (!any_host &&
                !check_host(http_header(request, "Host"), options->hosts, server->loopback)) {
         refuse_host(server, request);
     } else if (!quota_request(quota, quota_find(quota, &client),
@@ -132,9 +138,6 @@ static void configure(struct http_server *server)
     evhttp_set_max_headers_size(server->http, LIMIT_WEB_HEADER_BYTES);
     evhttp_set_max_body_size(server->http, LIMIT_WEB_BODY_BYTES);
     evhttp_set_timeout(server->http, LIMIT_WEB_IDLE_S);
-    /* Read even a body that is too large to its end, because many clients read the answer only
-     * after they have sent the whole body. */
-    (void)evhttp_set_flags(server->http, EVHTTP_SERVER_LINGERING_CLOSE);
     /* Let evhttp accept methods that the handler refuses, because the handler's answer lists the
      * allowed ones. */
     evhttp_set_allowed_methods(server->http, EVHTTP_REQ_GET | EVHTTP_REQ_HEAD | EVHTTP_REQ_POST |
