@@ -4,6 +4,7 @@ import { cast, dismiss, useCast } from '../lib/cast.js';
 import { useDraft } from '../lib/draft.js';
 import { answersOf, answerWords, entriesOf, problemsOf } from '../lib/entries.js';
 import { html } from '../lib/html.js';
+import { own } from '../lib/own.js';
 import { ordinal } from '../lib/rule.js';
 import { prepare } from '../lib/sign.js';
 import { Time } from '../lib/time.js';
@@ -72,7 +73,7 @@ function Form({ poll, voter, ballot, entries, change, done, cancel, refusal }) {
   const put = (/** @type {string} */ id, /** @type {any} */ values) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
     const left = problemsOf(poll.questions, next);
-    setProblems((shown) => Object.fromEntries(Object.entries(left).filter(([question]) => question in shown)));
+    setProblems((shown) => Object.fromEntries(Object.entries(left).filter(([question]) => own(shown, question))));
     setIsSaved(change(next));
   };
   const check = (/** @type {Event} */ event) => {
@@ -87,7 +88,7 @@ function Form({ poll, voter, ballot, entries, change, done, cancel, refusal }) {
     ${refusal && !refused && html`<${Failure} problem=${refusal} />`}
     ${ballot && html`<p class="note">You have voted <${Time} at=${ballot.time} />. The new ballot replaces the whole old one.</p>`}
     ${poll.questions.map((/** @type {any} */ question) => html`<${QuestionFields} key=${question.question} question=${question} voter=${voter}
-      isOnly=${poll.questions.length === 1 && question.title === poll.title} entry=${entries[question.question]} problem=${problems[question.question]}
+      isOnly=${poll.questions.length === 1 && question.title === poll.title} entry=${entries[question.question]} problem=${own(problems, question.question)}
       change=${(/** @type {any} */ values) => put(question.question, values)} />`)}
     ${!isSaved && html`<p class="note warn">This browser cannot save your draft. It is lost if you close the page.</p>`}
     ${isFinal(poll, answersOf(poll.questions, entries)) && html`<p class="note warn">Your vote is final: you cannot change it after you have sent it.</p>`}

@@ -2,6 +2,7 @@
 import { choicesOf, vetoesOf } from '../lib/option_entries.js';
 import { NONE } from '../lib/options.js';
 import { html } from '../lib/html.js';
+import { own } from '../lib/own.js';
 import { Checkboxes, Choices } from './choices.js';
 import { Ranking } from './ranking.js';
 
@@ -41,12 +42,12 @@ function Scores({ question, name, value, choose, wrong }) {
     const next = { ...scores, [id]: score.trim() };
     choose(Object.values(next).every((each) => each === '') ? '' : next);
   };
-  const isWrong = (/** @type {string} */ score) => !/^\d+$/.test(score ?? '') || Number(score) < Number(min) || Number(score) > Number(max);
+  const isWrong = (/** @type {string | undefined} */ score) => !/^\d+$/.test(score ?? '') || Number(score) < Number(min) || Number(score) > Number(max);
   return html`<p class="help">Give each option a score from ${min} (worst) to ${max} (best).</p>
     <div class="scores">${question.options.map((/** @type {{id: string, title: string}} */ { id, title }) => html`<div class="row spread" key=${id}>
-      <label for=${`${name}-${id}`}>${title}</label>
-      <input id=${`${name}-${id}`} type="number" inputmode="numeric" autocomplete="off" min=${min} max=${max} step="1" value=${scores[id] ?? ''}
-        onInput=${(/** @type {any} */ event) => put(id, event.target.value)} aria-invalid=${Boolean(wrong) && isWrong(scores[id])}
+      <label for=${`${name}/${id}`}>${title}</label>
+      <input id=${`${name}/${id}`} type="number" inputmode="numeric" autocomplete="off" min=${min} max=${max} step="1" value=${own(scores, id) ?? ''}
+        onInput=${(/** @type {any} */ event) => put(id, event.target.value)} aria-invalid=${Boolean(wrong) && isWrong(own(scores, id))}
         aria-describedby=${wrong ? `${name}-wrong` : undefined} /></div>`)}</div>
     <${Abstain} isOn=${value === 'abstain'} change=${(/** @type {boolean} */ isOn) => choose(isOn ? 'abstain' : '')} />`;
 }
@@ -84,6 +85,6 @@ export function OptionReviews({ question, entry, change }) {
   };
   return html`<fieldset><legend>Your reviews as an expert for "${question.rule.experts.domain}"</legend>
     ${question.options.map((/** @type {{id: string, title: string}} */ { id, title }) => html`<div key=${id}><p>${title}</p>
-      <${Choices} name=${`review-${question.question}-${id}`} label=${`Your review of ${title}`} choices=${[['approve', 'Approve'], ['object', 'Object'], ['', 'No review']]}
-        value=${reviews[id] ?? ''} choose=${(/** @type {string} */ review) => put(id, review)} /></div>`)}</fieldset>`;
+      <${Choices} name=${`review-${question.question}/${id}`} label=${`Your review of ${title}`} choices=${[['approve', 'Approve'], ['object', 'Object'], ['', 'No review']]}
+        value=${own(reviews, id) ?? ''} choose=${(/** @type {string} */ review) => put(id, review)} /></div>`)}</fieldset>`;
 }

@@ -1,6 +1,7 @@
 // The figures of a question with several options: bars for approval and score, a table of pairs for ranked, and a table of stages for stv.
 import { html } from '../lib/html.js';
 import { titleOf, NONE, openTieOf } from '../lib/options.js';
+import { own } from '../lib/own.js';
 import { beats, moveOf, preferring, reasonsOf, stageWords, votesOf } from '../lib/result_reasons.js';
 import { neededWords } from '../lib/rule.js';
 import { Badge } from './parts.js';
@@ -41,7 +42,7 @@ function Bars({ tally, open }) {
     if (method !== 'score') return `${(approvals ?? first)[id]} of ${total}`;
     return total === 0 ? 'no score yet' : `average ${Math.round((100 * Number(rule.max) * Number(sums[id])) / total) / 100} of ${rule.max}`;
   };
-  const carriedOf = (/** @type {string} */ id) => Number(carried?.votes[id] ?? 0);
+  const carriedOf = (/** @type {string} */ id) => Number(own(carried?.votes, id) ?? 0);
   return html`${rule.pass && html`<p class="quiet small needed">${neededWords(rule)}</p>`}<ul class="option-bars">${byResult(tally).map((id) => {
     const all = Number((approvals ?? sums ?? first)[id]);
     return html`<li key=${id}><p class="tally-line"><span>${titleOf(tally, id)}<${Mark} tally=${tally} id=${id} open=${open} /></span>
@@ -78,7 +79,7 @@ function Stages({ tally }) {
       <thead><tr><td></td>${stages.map((/** @type {any} */ stage, /** @type {number} */ i) => html`<th scope="col" class="number">${i + 1}. ${headOf(stage)}</th>`)}</tr></thead>
       <tbody>${byResult(tally).map((id) => html`<tr><th scope="row">${titleOf(tally, id)}<${Mark} tally=${tally} id=${id} open=${false} /></th>
         ${stages.map((/** @type {any} */ { votes, elected }, /** @type {number} */ i) => html`<td class=${`number ${elected.includes(id) ? 'more' : ''}`}>
-          ${isOver(id, i) || votes[id] === undefined ? '' : html`${votesOf(votes[id])}${elected.includes(id) && html`<span class="hidden"> elected</span>`}`}</td>`)}</tr>`)}
+          ${isOver(id, i) || own(votes, id) === undefined ? '' : html`${votesOf(votes[id])}${elected.includes(id) && html`<span class="hidden"> elected</span>`}`}</td>`)}</tr>`)}
         ${rest.map(([name, units]) => units.some((each) => each > 0) && html`<tr class="quiet"><th scope="row">${name}</th>${units.map((each) => html`<td class="number">${votesOf(each)}</td>`)}</tr>`)}
       </tbody></table></div>
     <details><summary>What happened at each stage</summary><ol>${stages.map((/** @type {any} */ _, /** @type {number} */ i) => html`<li>${stageWords(tally, i)}</li>`)}</ol></details>`;
