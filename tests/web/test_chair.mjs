@@ -176,11 +176,11 @@ async function openWithShortToken(context, site, keyFile) {
   await signIn(page, site, keyFile);
   await page.evaluateOnNewDocument((earlier) => {
     const { fetch } = globalThis;
-    let isFirst = true;
-    globalThis.fetch = async (...request) => {
-      const answer = await fetch(...request);
-      if (!isFirst || request.length > 1) return answer; // the requests for pages have options
-      isFirst = false;
+    let hasToken = false;
+    globalThis.fetch = async (address, options) => {
+      hasToken ||= options.headers.get('Conclave-Authorization').startsWith('Bearer ');
+      const answer = await fetch(address, options);
+      if (hasToken || address !== '/api/v1/') return answer;
       const start = await answer.json();
       return Response.json({ ...start, clock: String(Number(start.clock) - earlier) });
     };
@@ -197,7 +197,7 @@ async function readAsMember({ t, cluster, browser, team }) {
 
   const page = await openWithShortToken(await browser.createBrowserContext(), site, team.keyFile('bob'));
   let authorization;
-  page.on('request', (request) => { authorization ??= request.headers().authorization; });
+  page.on('request', (request) => { authorization ??= request.headers()['conclave-authorization']?.match(/^Bearer .*/)?.[0]; });
   await page.goto(`${site}/polls`);
   await sees(page, 'Reviews within two days');
   await until('the end of the token', async () => (await fetch(`${site}/api/v1/polls`, { headers: { authorization } })).status === 401);

@@ -35,7 +35,8 @@ globalThis.BroadcastChannel = class {
 // A gateway whose reads are for members. It answers with the token that it got. Its clock differs for each token.
 globalThis.fetch = async (path, options) => {
   if (path === '/api/v1/') return Response.json({ cluster: '00'.repeat(16), clock: String(Date.now() + 1000 * tokensMade++) });
-  return options.headers.has('Authorization') ? Response.json(options.headers.get('Authorization')) : new Response(null, { status: 401 });
+  const token = options.headers.get('Conclave-Authorization');
+  return token.startsWith('Bearer ') ? Response.json(token) : Response.json({ code: 'proof_needed' }, { status: 403 });
 };
 
 const api = await import('../../tools/conclave-web/pages/lib/api.js');

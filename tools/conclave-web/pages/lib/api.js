@@ -1,4 +1,5 @@
 // Requests to the gateway's HTTP API.
+import { ROOT, urlOf } from './root.js';
 
 /** An answer of the API, as JSON: integers are strings of decimal digits.
  * @typedef {any} Answer */
@@ -33,18 +34,25 @@ export function authoriseWith(source) {
   authorise = source;
 }
 
+/** Whether the address of the page has a proxy's password. fetch refuses addresses that are relative to such a one. */
+const hasPassword = /^\w+:\/\/[^/]*@/.test(globalThis.document?.baseURI ?? '');
+
+/** Returns true if the gateway asks for a token, or for another one. @param {Response} response */
+const needsToken = async (response) => response.status === 403 && (await problemOf(response.clone())).code === 'proof_needed';
+
 /** @param {string} path @param {RequestInit} [options] */
 export async function request(path, options = {}) {
   /** @param {string | null} bearer */
   const send = (bearer) => {
     const headers = new Headers(options.headers);
-    if (bearer) headers.set('Authorization', `Bearer ${bearer}`);
-    return fetch(`/api/v1/${path}`, { ...options, headers });
+    headers.set('Conclave-Authorization', bearer ? `Bearer ${bearer}` : 'none'); // a proxy may need Authorization for its password
+    return fetch(hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`, { ...options, headers });
   };
   try {
-    const bearer = path === '' ? null : await authorise(null); // everybody may read the start, also who is suspended
+    if (path === '') return await send(null); // everybody may read the start, also who is suspended
+    const bearer = await authorise(null);
     const response = await send(bearer);
-    const renewed = response.status === 401 ? await authorise(bearer ?? '') : null;
+    const renewed = await needsToken(response) ? await authorise(bearer ?? '') : null;
     return renewed ? await send(renewed) : response;
   } catch (error) {
     if (options.signal?.aborted) throw error;

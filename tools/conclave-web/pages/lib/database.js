@@ -3,6 +3,7 @@
 // Chromium can freeze a page in its back/forward cache while the page creates a database, and all other pages then wait for that database.
 // So a page that has to wait sends messages on a channel: a browser discards a frozen page that gets one.
 // Web Locks do not serve, because Chromium 156 stops granting a lock if a page is frozen while it waits for that lock.
+import { storedName } from './root.js';
 
 const NOT_STORED = 'This browser could not store it. Free some space on this device, and try again.';
 const EVICT_EACH_MS = 500;
@@ -29,7 +30,7 @@ export const storeAccess = (databaseName, storeName, parameters) => async (mode,
   const evicting = setInterval(() => evictions.postMessage(''), EVICT_EACH_MS);
   let database;
   try {
-    const opening = indexedDB.open(databaseName, 1);
+    const opening = indexedDB.open(storedName(databaseName), 1);
     opening.onupgradeneeded = () => { opening.result.createObjectStore(storeName, parameters); };
     database = await finished(opening);
     const transaction = database.transaction(storeName, mode, { durability: 'strict' });

@@ -6,6 +6,7 @@
 // that docs/PROTOCOL.md describes, so nobody can add a key that somebody else has.
 import { get } from './api.js';
 import { fromBase64, toBase64 } from './keys.js';
+import { urlOf } from './root.js';
 import { fromHex } from './sign.js';
 
 const HEAD = 'conclave-key~1~';
@@ -44,7 +45,7 @@ export function readRequest(text) {
 }
 
 /** Returns the link that the other device opens. @param {string} request */
-export const requestLink = (request) => `${location.origin}/keys/add?request=${encodeURIComponent(request)}`;
+export const requestLink = (request) => urlOf(`/keys/add?request=${encodeURIComponent(request)}`);
 
 /** Returns the beginning of a key, which people compare on two screens. @param {Uint8Array} key */
 export const checkCode = (key) => /** @type {string[]} */ (toBase64(key).slice(0, 12).match(/.{4}/g)).join(' ');

@@ -3,6 +3,7 @@
 // Both are in localStorage, because it is synchronous. So nothing is lost if the page is closed.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { fromBase64, toBase64 } from './keys.js';
+import { storedName } from './root.js';
 
 /** The voter's entries for one question. `a` is '' if the question is not answered. For a question with options, `a` has the approved options, the
  * places of a ranking, or the score of each option as text, and there is a veto and a review for each option.
@@ -14,7 +15,7 @@ const DRAFT = 'conclave-draft';
 const PENDING = 'conclave-ballot';
 
 /** @param {string} kind @param {string} member @param {string} poll */
-const nameOf = (kind, member, poll) => `${kind} ${member} ${poll}`;
+const nameOf = (kind, member, poll) => storedName(`${kind} ${member} ${poll}`);
 
 /** @param {string} name @returns {any} */
 function read(name) {

@@ -1,10 +1,14 @@
 // Stores values in this browser that must survive a reload: unsent texts, and what the reader has already seen.
 import { useEffect, useState } from 'preact/hooks';
+import { storedName } from './root.js';
+
+/** @param {string} name */
+const keyOf = (name) => storedName(`conclave-${name}`);
 
 /** @param {string} name @returns {any} null if there is nothing */
 export function readKept(name) {
   try {
-    return JSON.parse(localStorage.getItem(`conclave-${name}`) ?? 'null');
+    return JSON.parse(localStorage.getItem(keyOf(name)) ?? 'null');
   } catch {
     return null; // the browser forbids storage, or the text is not from this module
   }
@@ -13,8 +17,8 @@ export function readKept(name) {
 /** Stores a value. Returns false if the browser cannot store it. @param {string} name @param {any} value null removes it */
 export function keep(name, value) {
   try {
-    if (value === null) localStorage.removeItem(`conclave-${name}`);
-    else localStorage.setItem(`conclave-${name}`, JSON.stringify(value));
+    if (value === null) localStorage.removeItem(keyOf(name));
+    else localStorage.setItem(keyOf(name), JSON.stringify(value));
     return true;
   } catch {
     return false;
@@ -28,7 +32,7 @@ export function useKept(name, standard) {
   const current = state.name === name ? state.value : readKept(name);
   useEffect(() => {
     const follow = (/** @type {StorageEvent} */ { key }) => {
-      if (key === `conclave-${name}`) setState({ name, value: readKept(name) });
+      if (key === keyOf(name)) setState({ name, value: readKept(name) });
     };
     addEventListener('storage', follow);
     return () => removeEventListener('storage', follow);

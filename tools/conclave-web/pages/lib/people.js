@@ -1,4 +1,5 @@
 // Checks and texts about members that several pages share.
+import { urlOf } from './root.js';
 
 /** Matches valid ids of members, polls and meetings, as src/codec/envelope.c does. */
 const ID = /^[A-Za-z0-9][\w.:+-]{0,63}$/;
@@ -32,7 +33,7 @@ export const aboutMember = (id) => (event) => event.type.startsWith('member.') &
 export const labelsOf = (text) => text.split(/[\s,]+/).filter(Boolean);
 
 /** Returns the link with which a chair admits a new member. @param {{id: string, key: string, name: string}} applicant */
-export const admitLink = ({ id, key, name }) => `${location.origin}/chair/admit?${new URLSearchParams({ id, key, name })}`;
+export const admitLink = ({ id, key, name }) => urlOf(`/chair/admit?${new URLSearchParams({ id, key, name })}`);
 
 /** Quotes a word for a shell. @param {string} text */
 export const shellWord = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);

@@ -1,5 +1,7 @@
 // Follows links between pages without a request for a new document.
+import { options } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { ROOT } from './root.js';
 
 /** How the reader came to the present page: by loading it, by a link, or by "back" or "forward". `scroll` is the scroll position at which the
  * reader last left the page, and `from` the address of the previous page.
@@ -30,15 +32,18 @@ function arrive(by, next) {
 export function navigate(address, { replace = false } = {}) {
   scrolls.set(here, scrollY);
   if (replace) {
-    history.replaceState(history.state, '', address);
+    history.replaceState(history.state, '', ROOT + address);
     arrive('link', here);
   } else {
     const next = Math.max(here, ...scrolls.keys()) + 1;
-    history.pushState({ page: next }, '', address);
+    history.pushState({ page: next }, '', ROOT + address);
     arrive('link', next);
   }
   changed();
 }
+
+/** Returns a path without the root, or null if it is not below the root. @param {string} path */
+const belowRoot = (path) => (`${path}/`.startsWith(`${ROOT}/`) ? path.slice(ROOT.length) || '/' : null);
 
 /** Returns the present address. */
 export function useLocation() {
@@ -48,11 +53,24 @@ export function useLocation() {
     listeners.add(listener);
     return () => { listeners.delete(listener); };
   }, []);
-  return { path: location.pathname.replace(/(?<=.)\/+$/, ''), search: new URLSearchParams(location.search) };
+  return { path: (belowRoot(location.pathname) ?? location.pathname).replace(/(?<=.)\/+$/, ''), search: new URLSearchParams(location.search) };
 }
+
+/** Puts the root before the address of every link to this site that any page renders from now on, so no page can forget it. */
+function addRootToLinks() {
+  const { vnode: next } = options;
+  options.vnode = (/** @type {import('preact').VNode<any>} */ node) => {
+    if (node.type === 'a' && node.props.href?.startsWith('/')) node.props.href = ROOT + node.props.href;
+    next?.(node);
+  };
+}
+
+/** Paths that are no pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt is not a file. */
+const NO_PAGE = /^\/api\/|^\/[^/]+\.[a-z]+$/;
 
 /** Handles clicks on links to other pages of this site. */
 export function followLinks() {
+  if (ROOT) addRootToLinks();
   history.scrollRestoration = 'manual'; // otherwise the browser scrolls before the page has its contents
   addEventListener('pagehide', () => { history.scrollRestoration = 'auto'; });
   addEventListener('popstate', ({ state }) => {
@@ -67,10 +85,11 @@ export function followLinks() {
     const plain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
     if (!link?.href || !plain || event.defaultPrevented || link.target || link.hasAttribute('download')) return;
     const address = new URL(link.href);
-    if (address.origin !== location.origin || /\.[a-z]+$/.test(address.pathname) || address.pathname.startsWith('/api/')) return;
+    const path = belowRoot(address.pathname);
+    if (address.origin !== location.origin || path === null || NO_PAGE.test(path)) return;
     if (address.pathname === location.pathname && address.search === location.search && address.hash) return;
     event.preventDefault();
-    navigate(address.pathname + address.search + address.hash);
+    navigate(path + address.search + address.hash);
   });
 }
 

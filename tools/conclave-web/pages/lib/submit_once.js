@@ -4,6 +4,7 @@
 // the same contents, the same bytes are sent, and the cluster applies them only once.
 import { Problem } from './api.js';
 import { fromBase64, identity, keyText, toBase64 } from './keys.js';
+import { storedName } from './root.js';
 import { sign, submitSigned } from './sign.js';
 
 /** A second command of these kinds with the same contents has no further effect. They are signed for each attempt, because the state may
@@ -17,7 +18,7 @@ const REPEATABLE = new Set(['comment.edit', 'comment.hide', 'comment.reopen', 'c
 export async function submitOnce(kind, body) {
   const given = Object.fromEntries(Object.entries(body).filter(([, value]) => value !== undefined));
   const signer = await identity();
-  const name = `conclave-sent ${signer && keyText(signer.publicKey)} ${kind} ${JSON.stringify(given)}`;
+  const name = storedName(`conclave-sent ${signer && keyText(signer.publicKey)} ${kind} ${JSON.stringify(given)}`);
   const kept = REPEATABLE.has(kind) ? null : sessionStorage.getItem(name);
   const command = kept ? fromBase64(kept) : await sign(kind, given);
   sessionStorage.setItem(name, toBase64(command));

@@ -1,5 +1,5 @@
 // The bearer token with which this browser reads if reads are for members: a statement that the browser's key signs, valid for some minutes.
-import { authoriseWith } from './api.js';
+import { authoriseWith, get } from './api.js';
 import { identity, toBase64 } from './keys.js';
 import { fromHex } from './sign.js';
 
@@ -11,7 +11,7 @@ let token = null;
 
 /** @param {import('./keys.js').Identity} signer */
 async function make(signer) {
-  const { cluster, clock } = await (await fetch('/api/v1/')).json(); // everybody may read this
+  const { cluster, clock } = await get(''); // everybody may read this
   const encoder = new TextEncoder();
   const statement = new Uint8Array([...encoder.encode('conclave web v1\n'), ...fromHex(cluster), ...new Uint8Array(8), ...encoder.encode(signer.member)]);
   new DataView(statement.buffer).setBigUint64(32, BigInt((Number(clock) || Date.now()) + LIFETIME_MS));

@@ -5,6 +5,7 @@ import { get, list, pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { useIdentity } from '../lib/keys.js';
 import { useReader } from '../lib/reader.js';
+import { urlOf } from '../lib/root.js';
 import { navigate } from '../lib/router.js';
 import { saveAnswer } from '../lib/save.js';
 import { clockTime, dayOf, Time, timeZone } from '../lib/time.js';
@@ -50,7 +51,7 @@ function Days({ items }) {
 function Subscribe({ member }) {
   const [copied, setCopied] = useState(false);
   const start = useAnswer('').value;
-  const address = `${location.origin}/api/v1/calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`;
+  const address = urlOf(`/api/v1/calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`);
   const copy = async () => {
     await navigator.clipboard.writeText(address);
     setCopied(true);

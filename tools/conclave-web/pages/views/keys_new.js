@@ -16,7 +16,7 @@ async function findMember(id) {
     return await get(pathOf('members', id));
   } catch (error) {
     if (error instanceof Problem && error.status === 404) return null;
-    if (error instanceof Problem && (error.status === 401 || error.status === 403)) return undefined;
+    if (error instanceof Problem && error.status === 403) return undefined;
     throw error;
   }
 }

@@ -35,7 +35,7 @@ export function WaitingKey({ waiting }) {
   const known = keys.includes(keyText(waiting.publicKey));
   useEffect(() => { if (known) signWith(waiting); }, [known]);
   const taken = waiting.way === 'join' && value && !known;
-  const unreadable = problem instanceof Problem && (problem.status === 401 || problem.status === 403);
+  const unreadable = problem instanceof Problem && problem.status === 403;
   return html`<h1 tabindex="-1">${waiting.way === 'join' ? `Almost there, ${waiting.name}` : 'Almost there'}</h1>
     ${taken ? html`<p class="note bad" role="alert">Somebody else is now the member ${waiting.member}. Start again with another id.</p>`
       : html`<p class="note" role="status">${unreadable ? 'Only members can read this cluster, so this page cannot see when your key is known.'
