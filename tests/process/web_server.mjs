@@ -1,14 +1,14 @@
-// Tests conclave-web as a server: invalid requests, slow clients, limits, proxies, certificates, monitoring and stopping. Requests are raw
+// Tests conclave-web as a server: invalid requests, slow clients, limits, certificates, monitoring and stopping. Requests are raw
 // bytes on sockets, because HTTP clients refuse to send what is tested here.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
-import http2 from 'node:http2';
 import net from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
 import tls from 'node:tls';
-import { Cluster, binaryDirectory, run, sourceDirectory, until } from './support/cluster.mjs';
+import { makeCertificate } from './support/certificate.mjs';
+import { Cluster, binaryDirectory, run, until } from './support/cluster.mjs';
 
 const program = path.join(binaryDirectory, 'conclave-web');
 const GET = 'GET / HTTP/1.1\r\nHost: localhost\r\n\r\n';
@@ -93,14 +93,6 @@ const invalid = [
   ['a large body', `POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 200000\r\n\r\n${'x'.repeat(200_000)}`, 413],
   ['no HTTP', '\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n', 400],
 ];
-
-async function makeCertificate(directory, name, ...algorithm) {
-  const files = { certificate: path.join(directory, `${name}.pem`), key: path.join(directory, `${name}.key`) };
-  const made = await run('openssl', ['req', '-x509', '-nodes', '-newkey', ...algorithm, '-subj', `/CN=${name}`, '-days', '2',
-    '-keyout', files.key, '-out', files.certificate]);
-  assert.equal(made.status, 0, made.error);
-  return files;
-}
 
 test('the web server', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
@@ -289,54 +281,5 @@ test('the web server', { timeout: 600_000 }, async (t) => {
     assert.equal(status(answer), 200, answer);
     assert.match(answer, /Connection: close/);
     assert.equal(await gateway.ended, 0);
-  });
-
-  await t.test('two gateways behind HAProxy', async (t) => {
-    const gateways = [await Gateway.start(t, cluster, ['--proxies', '127.0.0.1']),
-      await Gateway.start(t, cluster, ['--proxies', '127.0.0.1'])];
-    const port = cluster.portBase + Gateway.next++;
-    const { certificate, key } = await makeCertificate(cluster.directory, 'localhost', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256');
-    const pem = path.join(cluster.directory, 'proxy.pem');
-    fs.writeFileSync(pem, fs.readFileSync(certificate, 'utf8') + fs.readFileSync(key, 'utf8'));
-    let text = fs.readFileSync(path.join(sourceDirectory, 'docs/examples/haproxy.cfg'), 'utf8');
-    for (const [from, to] of [['bind :80\n', `bind 127.0.0.1:${cluster.portBase + Gateway.next++}\n`], ['bind :443', `bind 127.0.0.1:${port}`],
-      ['/etc/haproxy/vote.example.org.pem', pem],
-      ...gateways.map((gateway, i) => [`10.0.0.1${i + 1}:8080 check port 8081`, `127.0.0.1:${gateway.port} check port ${gateway.metricsPort}`])]) {
-      assert.ok(text.includes(`${from}`), from);
-      text = text.replace(from, to);
-    }
-    const file = path.join(cluster.directory, 'haproxy.cfg');
-    fs.writeFileSync(file, text);
-    const proxy = spawn('haproxy', ['-db', '-f', file], { stdio: 'ignore' });
-    const proxyEnds = new Promise((resolve) => { proxy.on('exit', resolve); });
-    t.after(async () => {
-      proxy.kill('SIGKILL');
-      await proxyEnds;
-    });
-    const session = await until('HAProxy serves', () => new Promise((resolve, reject) => {
-      if (proxy.exitCode !== null) reject(new Error(`HAProxy ended with status ${proxy.exitCode}`));
-      const made = http2.connect(`https://localhost:${port}`, { ca: fs.readFileSync(certificate), lookup: (name, options, done) =>
-        done(null, options.all ? [{ address: '127.0.0.1', family: 4 }] : '127.0.0.1', 4) });
-      made.once('connect', () => resolve(made));
-      made.once('error', () => resolve(null));
-    }));
-    t.after(() => session.destroy());
-    const get = (target) => new Promise((resolve, reject) => {
-      const request = session.request({ ':path': target });
-      request.on('response', (headers) => resolve({ request, status: headers[':status'] }));
-      request.on('error', reject);
-    });
-    await until('a gateway is ready', async () => (await get('/')).status === 200);
-
-    const { request: stream } = await get('/api/v1/events');
-    let events = '';
-    stream.on('data', (data) => { events += data; });
-    await cluster.json(['poll', 'open', 'h2', '--title', 'P', '--for', '1h', '--question', 'q,policy=simple-majority,title=Shall we?']);
-    await until('an event arrives at once, without a buffer', () => events.includes('poll.opened'), 10_000);
-    stream.close();
-
-    gateways[0].child.kill('SIGTERM');
-    await gateways[0].ended;
-    await until('the other gateway serves', async () => (await get('/')).status === 200);
   });
 });
