@@ -384,6 +384,7 @@ static void reading_stops_at_a_limit(void **state)
     } cases[] = {
         {"3 1\n1 1 0\n", "1 2 3 1 ", 2, "line 3: longer than the limit of 1 MiB"},
         {"1:A\n1:[", "AAAAAAAA", 2, "line 2: longer than the limit of 1 MiB"},
+        {"2 1\n1 1 0\n0\n\"", "Ann Lee\n", 2, "line 4: close its quote"},
         {"Choice 1\nAnn\n\"", "B\"\"ob\n", 2, "line 3: close its quote"},
         {"{\"CVR\":\n", "[[[[", 1, "line 2: limit of 64 levels"},
         {"{\"CVR\": [{\"a\": [", "{},{},", 2, "line 1: 200000 values"},
@@ -454,7 +455,7 @@ static void endless_input_is_refused(void **state)
     input.size = FILE_LIMITS_PIPE_BYTES; /* as if so much had come before */
     assert_false(election_check(&election, &input));
     assert_non_null(strstr(convert_text(json_array_get(election.problems.items, 0), "text"),
-                           "128 MiB for pipes"));
+                           "64 MiB for pipes"));
     bounded_file_close(&input);
     assert_int_equal(fclose(file), 0);
     election_close(&election);

@@ -12,7 +12,7 @@
 
 #define FILE_LIMITS_MIB          ((size_t)1024 * 1024)
 #define FILE_LIMITS_BYTES        (2048 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_PIPE_BYTES   (128 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
+#define FILE_LIMITS_PIPE_BYTES   (64 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
 #define FILE_LIMITS_LINE_BYTES   FILE_LIMITS_MIB
 #define FILE_LIMITS_RECORD_BYTES (16 * FILE_LIMITS_MIB)
 #define FILE_LIMITS_VALUES       200000u /* of a record; in XML, elements and attributes */
@@ -27,7 +27,7 @@
 
 enum file_limits_shape {
     FILE_LIMITS_LINES,
-    FILE_LIMITS_ROWS, /* lines, except in quotes */
+    FILE_LIMITS_ROWS, /* lines, which may go on in quotes, as fields of CSV and names of BLT do */
     FILE_LIMITS_JSON, /* a record is a member of the report, or an item of such a member */
     FILE_LIMITS_XML   /* a record is a child of the root element */
 };

@@ -34,9 +34,9 @@ static bool is_xml(struct slice start)
 
 /* The order matters twice: BLT may have PrefLib's comments, and ABIF may begin with a brace. */
 static const struct format formats[] = {
-    {"blt", election_is_blt, election_read_blt, FILE_LIMITS_LINES},
-    {ELECTION_FORM_OPENSTV, NULL, election_read_blt, FILE_LIMITS_LINES},
-    {ELECTION_FORM_DROOP, NULL, election_read_blt, FILE_LIMITS_LINES},
+    {"blt", election_is_blt, election_read_blt, FILE_LIMITS_ROWS},
+    {ELECTION_FORM_OPENSTV, NULL, election_read_blt, FILE_LIMITS_ROWS},
+    {ELECTION_FORM_DROOP, NULL, election_read_blt, FILE_LIMITS_ROWS},
     {"preflib", election_is_preflib, election_read_preflib, FILE_LIMITS_LINES},
     {"debian", election_is_debian, election_read_debian, FILE_LIMITS_LINES},
     {"abif", election_is_abif, election_read_abif, FILE_LIMITS_LINES},
