@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "json/convert.h"
+#include "tools/conclave/proposals/election/csv_options.h"
 #include "tools/conclave/proposals/election/file_limits.h"
 #include "tools/conclave/proposals/election/formats.h"
 
@@ -18,6 +19,7 @@ struct example {
     const char *form;
     enum tally_method method;
     const char *name;
+    struct csv_options *table;
 };
 
 static struct election election; /* large */
@@ -56,6 +58,7 @@ static size_t read_bytes(const struct example *example, struct slice bytes, stru
     election_init(&election);
     election.problems.file = example->name == NULL ? "ballots" : example->name;
     election.form = example->form;
+    election.table = example->table;
     election.method = example->method;
     bounded_file_begin(&input, file, FILE_LIMITS_BYTES, &contents);
     if (election_check(&election, &input)) {
@@ -186,11 +189,17 @@ static void names_of_blt_are_found(void **state)
     "# DATA TYPE: " kind "\n# NUMBER ALTERNATIVES: 3\n# NUMBER VOTERS: " voters "\n" \
     "# ALTERNATIVE NAME 1: Ann\n# ALTERNATIVE NAME 2: Bob\n# ALTERNATIVE NAME 3: Cem\n"
 #define YES_NO HEADER("cat", "3") "# NUMBER CATEGORIES: 2\n2: {1,3},2\n1: {},{1,2,3}\n"
-#define OLD    "3\n1,Ann \n2,\"Bob\"\n3,Cem, Jr.\n"
+#define MAYBE                                          \
+    HEADER("cat", "1")                                 \
+    "# NUMBER CATEGORIES: 3\n# CATEGORY NAME 1: Yes\n" \
+    "# CATEGORY NAME 2: Maybe\n# CATEGORY NAME 3: No\n1: 2,1,3\n"
+#define OLD "3\n1,Ann \n2,\"Bob\"\n3,Cem, Jr.\n"
 
 static void preflib_is_read(void **state)
 {
     (void)state;
+    static struct csv_options maybe_approves = {.answers = {{"maybe", {CSV_YES, 1}}},
+                                                .answer_count = 1};
     static const struct example examples[] = {
         {HEADER("soc", "9") "9: 3,1,2\n", .expected = "9 Cem>Ann>Bob"},
         {HEADER("toi", "8") "5: 3, {2, 1}\n2: 1\n1:\n", .expected = "5 Cem>Ann=Bob; 2 Ann; 1"},
@@ -209,10 +218,9 @@ static void preflib_is_read(void **state)
         {YES_NO, "2 Ann=Cem>Bob; 1 Ann=Bob=Cem", .method = TALLY_RANKED},
         {YES_NO, "line 7: --method approval", .method = TALLY_STV},
         {HEADER("cat", "1") "# NUMBER CATEGORIES: 2\n1: 2\n", .expected = "line 8: 2 categories"},
-        {HEADER("cat", "1") "# NUMBER CATEGORIES: 3\n1: 2,1,3\n", "line 7: which of its categories",
-         .method = TALLY_APPROVAL},
-        {HEADER("cat", "1") "1: 2,1,3\n", "line 6: which of its categories",
-         .method = TALLY_APPROVAL},
+        {MAYBE, "line 10: --map \"Maybe=yes\"", .method = TALLY_APPROVAL},
+        {MAYBE, "1 Ann=Bob", .method = TALLY_APPROVAL, .table = &maybe_approves},
+        {HEADER("cat", "1") "1: 2,1,3\n", .expected = "line 6: NUMBER CATEGORIES"},
         {OLD "7,7,2\n5,3,{1,2}\n2,1\n", .expected = "5 Cem, Jr.>Ann=Bob; 2 Ann"},
         {"2,,\n0,Ann,\n1,Bob,\n3,3,1\n3,1,\n", .expected = "3 Bob"},
         {OLD "7,7,2\n5,3\n", .expected = "line 5: declares 7 voters"},
@@ -350,12 +358,13 @@ static void the_option_names_each_format(void **state)
     for (; election_forms[i] != NULL; i++) {
         struct buffer contents;
         buffer_init(&contents, 100);
-        append(&contents, "?");
+        append(&contents, "Choice 1,Choice 2\nAnn,Bob\n");
         election_init(&election);
         election.problems.file = "ballots";
         election.form = election_forms[i];
         election_read(&election, &contents);
         assert_true(i < sizeof formats / sizeof formats[0]);
+        assert_non_null(election.format);
         assert_non_null(strstr(election.format, formats[i]));
         election_close(&election);
         buffer_close(&contents);

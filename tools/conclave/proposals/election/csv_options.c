@@ -83,7 +83,7 @@ int csv_options_take(struct csv_options *options, struct cli *cli,
 
 int csv_options_check(const struct csv_options *options, struct cli *cli)
 {
-    static const char *const names[] = {"ranks", "candidates", "ranking", "count", "header", "map"};
+    static const char *const names[] = {"ranks", "candidates", "ranking", "count", "header"};
     ASSERT(options != NULL && cli != NULL);
     for (size_t i = 0; !options->is_used && i < sizeof names / sizeof names[0]; i++) {
         if (args_given(&cli->args, names[i])) {

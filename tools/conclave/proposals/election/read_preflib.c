@@ -14,10 +14,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "proposals/election/csv_options.h"
 #include "proposals/election/formats.h"
 #include "proposals/election/scan.h"
 
-#define UNDECLARED UINT32_MAX
+#define UNDECLARED     UINT32_MAX
+#define CATEGORIES_MAX 256u
 
 struct preflib {
     struct scan scan;
@@ -28,6 +30,8 @@ struct preflib {
     bool has_categories;
     uint64_t counted;
     struct slice names[ELECTION_CANDIDATES_MAX + 1]; /* by number */
+    struct slice category_names[CATEGORIES_MAX];
+    bool approves[CATEGORIES_MAX]; /* if approvals are counted */
 };
 
 static const struct slice nothing = {0};
@@ -114,21 +118,65 @@ static bool take_kind(struct preflib *preflib, struct slice kind)
                        "PrefLib's kinds with ballots are soc, soi, toc, toi and cat");
 }
 
-/* Refuses categories with a method for which they have no single reading. */
-static bool check_method(const struct preflib *preflib)
+/* --- Categories --- */
+
+/* Returns what a category means: by --map, or else by its name. */
+static enum csv_cell_kind meaning_of(struct csv_options *options, struct slice name)
 {
-    const struct election *election = preflib->scan.election;
-    if (preflib->has_categories && election->method == TALLY_STV) {
+    char key[CSV_NAME_BYTES];
+    csv_key(key, name);
+    for (size_t i = 0; options != NULL && i < options->answer_count; i++) {
+        if (strcmp(options->answers[i].key, key) == 0) {
+            options->answers[i].is_found = true;
+            return options->answers[i].meaning.kind;
+        }
+    }
+    return csv_cell_read(name).kind;
+}
+
+/* Finds the categories that approve, and reports them. They are in order from the best to the
+ * worst, so of two categories the first approves, unless its name says otherwise. */
+static bool choose_approving(struct preflib *preflib)
+{
+    struct election *election = preflib->scan.election;
+    for (uint32_t i = 0; i < preflib->categories; i++) {
+        char name[LIMIT_TITLE_BYTES + 1];
+        char remark[sizeof name + 32];
+        (void)snprintf(name, sizeof name, "category %u", i + 1);
+        if (preflib->category_names[i].size > 0) {
+            election_copy_text(name, sizeof name, preflib->category_names[i]);
+        }
+        enum csv_cell_kind kind = meaning_of(election->table, slice_of_text(name));
+        bool is_clear = kind == CSV_YES || kind == CSV_NO || kind == CSV_EMPTY;
+        if (!is_clear && preflib->categories > 2) {
+            return scan_refuse(&preflib->scan, nothing,
+                               "say whether a category approves: --map \"%s=yes\" or --map "
+                               "\"%s=no\". Or count the categories as ranks with --method ranked",
+                               name, name);
+        }
+        preflib->approves[i] = is_clear ? kind == CSV_YES : i == 0;
+        (void)snprintf(remark, sizeof remark, "\"%s\" %s", name,
+                       preflib->approves[i] ? "approves" : "does not approve");
+        election_remark(election, remark);
+    }
+    return true;
+}
+
+/* Prepares the reading of categories for the method of counting. */
+static bool check_categories(struct preflib *preflib)
+{
+    enum tally_method method = preflib->scan.election->method;
+    if (preflib->categories == 0 || preflib->categories > CATEGORIES_MAX) {
+        return scan_refuse(&preflib->scan, nothing,
+                           "add a line \"# NUMBER CATEGORIES: N\", with N from 1 to %u",
+                           CATEGORIES_MAX);
+    }
+    if (method == TALLY_STV) {
         return scan_refuse(&preflib->scan, nothing,
                            "the ballots sort the candidates into categories, which are no strict "
                            "ranking: choose --method approval or --method ranked");
     }
-    if (preflib->has_categories && election->method == TALLY_APPROVAL && preflib->categories > 2) {
-        return scan_refuse(&preflib->scan, nothing,
-                           "the file does not say which of its categories approve: count them as "
-                           "ranks with --method ranked");
-    }
-    return true;
+    return method != TALLY_APPROVAL || choose_approving(preflib);
 }
 
 /* --- The header --- */
@@ -180,6 +228,9 @@ static bool take_comment(struct preflib *preflib)
     } else if (scan_take(&rest, "NUMBER CATEGORIES:")) {
         preflib->has_categories = true;
         return take_declared(scan, rest, &preflib->categories);
+    } else if (scan_take(&rest, "CATEGORY NAME") && scan_number(&rest, CATEGORIES_MAX, &number) &&
+               number > 0 && scan_take(&rest, ":")) {
+        preflib->category_names[number - 1] = scan_trimmed(rest);
     }
     return true;
 }
@@ -290,7 +341,7 @@ static bool name_candidates(const struct preflib *preflib)
 
 /* --- The ballots --- */
 
-/* Reads one rank or category: "3", "{1,2}" or "{}". */
+/* Reads one rank or category: "3", "{1,2}" or "{}". Marks nothing if `marks` is NULL. */
 static bool read_rank(const struct preflib *preflib, struct slice *rest, uint32_t rank,
                       struct election_marks *marks)
 {
@@ -308,7 +359,7 @@ static bool read_rank(const struct preflib *preflib, struct slice *rest, uint32_
                                "write the number of an alternative, from %u to %u", preflib->first,
                                last);
         }
-        if (!scan_mark(scan, marks, rank, number - preflib->first)) {
+        if (marks != NULL && !scan_mark(scan, marks, rank, number - preflib->first)) {
             return false;
         }
     } while (is_group && scan_take(rest, ","));
@@ -321,7 +372,7 @@ static bool read_ballot(struct preflib *preflib, struct election_marks *marks)
     struct slice rest = unpadded(scan->line);
     uint32_t count;
     uint32_t rank = 0;
-    uint32_t first_marks = 0;
+    bool approvals = preflib->has_categories && scan->election->method == TALLY_APPROVAL;
     marks->count = 0;
     if (!scan_number(&rest, ELECTION_WEIGHT_MAX, &count) ||
         (rest.size > 0 && !scan_take(&rest, preflib->separator))) {
@@ -333,19 +384,17 @@ static bool read_ballot(struct preflib *preflib, struct election_marks *marks)
         if (rank > 0 && !scan_take(&rest, ",")) {
             return scan_refuse(scan, rest, "a comma is missing before this");
         }
-        if (!read_rank(preflib, &rest, ++rank, marks)) {
+        bool counts = !approvals || (rank < CATEGORIES_MAX && preflib->approves[rank]);
+        if (!read_rank(preflib, &rest, approvals ? 1 : rank + 1, counts ? marks : NULL)) {
             return false;
         }
-        first_marks = rank == 1 ? marks->count : first_marks;
+        rank++;
     }
-    if (preflib->categories != UNDECLARED && rank != preflib->categories) {
+    if (preflib->has_categories && rank != preflib->categories) {
         return scan_refuse(scan, scan->line,
                            "the file declares %u categories, and this line has %u: write {} for an "
                            "empty one",
                            preflib->categories, rank);
-    }
-    if (preflib->has_categories && scan->election->method == TALLY_APPROVAL) {
-        marks->count = first_marks; /* the second category means "no" */
     }
     preflib->counted += count;
     return scan_ballots(scan, marks, count);
@@ -377,12 +426,11 @@ void election_read_preflib(struct election *election, struct slice text)
                               .categories = UNDECLARED};
     bool is_old = !scan_line(&preflib.scan) || preflib.scan.line.data[0] != '#';
     bool good = is_old ? read_old_header(&preflib) : read_header(&preflib);
-    election->format = is_old                    ? "PrefLib, orders in the old form"
-                       : !preflib.has_categories ? "PrefLib, orders"
-                       : election->method == TALLY_APPROVAL
-                           ? "PrefLib, categories, of which the first approves"
-                           : "PrefLib, categories as ranks";
-    if (good && check_method(&preflib) && name_candidates(&preflib)) {
+    election->format = is_old                   ? "PrefLib, orders in the old form"
+                       : preflib.has_categories ? "PrefLib, categories"
+                                                : "PrefLib, orders";
+    if (good && (!preflib.has_categories || check_categories(&preflib)) &&
+        name_candidates(&preflib)) {
         read_ballots(&preflib);
     }
 }
