@@ -7,11 +7,6 @@
 
 #define TEXT_BYTES 600u
 
-static size_t number_of(const struct csv_table *table, const struct csv_column *column)
-{
-    return (size_t)(column - table->columns) + 1;
-}
-
 /* Appends an item to a list in a message. Ends the list with "..." when it is full. */
 static void add_item(char list[TEXT_BYTES], const char *item)
 {
@@ -41,7 +36,7 @@ static void list_columns(const struct csv_table *table, char list[TEXT_BYTES])
 static bool name_column(struct csv_table *table, struct csv_column *column, enum csv_role role)
 {
     if (column->role != CSV_LEFT_OUT) {
-        return csv_table_refuse(table, "the options name the column \"%s\" twice", column->name);
+        return csv_table_refuse(table, "the options name the column \"%s\" twice", column->shown);
     }
     column->role = role;
     if (role != CSV_COUNT) {
@@ -175,7 +170,7 @@ static bool find_count(struct csv_table *table)
                 return csv_table_refuse(table,
                                         "column \"%s\" may number the ballots, or say how many are "
                                         "equal: give --without \"%s\" or --count \"%s\"",
-                                        column->name, column->name, column->name);
+                                        column->shown, column->handle, column->handle);
             }
             column->role = CSV_COUNT;
         }
@@ -183,7 +178,7 @@ static bool find_count(struct csv_table *table)
             return csv_table_refuse(table,
                                     "\"%s\" and \"%s\" may both say how many ballots are equal: "
                                     "choose one with --count, and give --without for the other",
-                                    found->name, column->name);
+                                    found->shown, column->shown);
         }
         found = column->role == CSV_COUNT ? column : found;
     }
@@ -200,27 +195,6 @@ static void name_of(const struct csv_contest *contest, char name[CSV_NAME_BYTES]
     election_copy_text(name, CSV_NAME_BYTES,
                        contest->name.size > 0 ? contest->name
                                               : slice_of_text(contest->first->name));
-}
-
-static unsigned hints_of(const struct csv_contest *contest)
-{
-    char name[CSV_NAME_BYTES];
-    election_copy_text(name, sizeof name, contest->name);
-    return csv_hints(name);
-}
-
-/* Returns whether the cells of a list are certainly in the order of the voter's preference. */
-static bool is_ordered(const struct csv_contest *contest)
-{
-    return contest->list.separator[0] == '>' || (hints_of(contest) & CSV_HINT_ORDER) != 0 ||
-           (contest->list.is_complete && bag_count(&contest->first->values) > 1);
-}
-
-static bool is_ranking(const struct csv_contest *contest)
-{
-    return contest->role == CSV_LIST        ? is_ordered(contest)
-           : contest->role == CSV_CANDIDATE ? contest->has_ranks
-                                            : true;
 }
 
 /* Returns how well --contest fits: 0 not at all, 1 as a part of the name, 2 as all words that tell
@@ -247,13 +221,13 @@ static void drop_other_questions(struct csv_table *table)
     bool has_ranking = false;
     for (size_t i = 0; i < table->contest_count; i++) {
         const struct csv_contest *contest = &table->contests[i];
-        has_ranking = has_ranking || (contest->count > 0 && is_ranking(contest));
+        has_ranking = has_ranking || (contest->count > 0 && csv_contest_is_ranking(contest));
     }
     for (size_t i = 0; i < table->count && has_ranking && table->election->method != TALLY_APPROVAL;
          i++) {
         struct csv_contest *contest = table->columns[i].contest;
-        if (contest != NULL && contest->name.size > 0 && !is_ranking(contest) &&
-            (hints_of(contest) & (CSV_HINT_OFFICE | CSV_HINT_ORDER)) == 0) {
+        if (contest != NULL && contest->name.size > 0 && !csv_contest_is_ranking(contest) &&
+            (csv_contest_hints(contest) & (CSV_HINT_OFFICE | CSV_HINT_ORDER)) == 0) {
             contest->count--;
             table->columns[i].contest = NULL;
         }
@@ -271,7 +245,7 @@ static bool ask_for_contest(struct csv_table *table, size_t count)
             name_of(contest, name);
             snprintf(item, sizeof item, "\"%s\" (%zu column%s from column %zu)", name,
                      contest->count, contest->count == 1 ? "" : "s",
-                     number_of(table, contest->first));
+                     csv_column_number(table, contest->first));
             add_item(list, item);
         }
     }
@@ -314,165 +288,6 @@ static bool choose_contest(struct csv_table *table)
     return count == 1 || ask_for_contest(table, count);
 }
 
-/* --- Contests with two readings --- */
-
-static bool check_list(struct csv_table *table)
-{
-    const struct csv_contest *contest = table->chosen;
-    const char *name = contest->first->name;
-    size_t number = number_of(table, contest->first);
-    if (contest->list.pair[0][0] != '\0') {
-        return csv_table_refuse(table,
-                                "\"%s, %s\" in column \"%s\" may be one candidate or two. If every "
-                                "comma separates candidates, give --ranking %zu. Otherwise put "
-                                "semicolons between the candidates",
-                                contest->list.pair[0], contest->list.pair[1], name, number);
-    }
-    if (table->election->method == TALLY_APPROVAL) {
-        return !contest->list.is_complete ||
-               csv_table_refuse(table,
-                                "every ballot in column \"%s\" has all candidates, like a ranking: "
-                                "choose another --method, or confirm with --ranking %zu",
-                                name, number);
-    }
-    return is_ordered(contest) ||
-           csv_table_refuse(table,
-                            "column \"%s\" may have ticked checkboxes or rankings: give --method "
-                            "approval for checkboxes, or --ranking %zu for rankings",
-                            name, number);
-}
-
-static bool check_ranks(struct csv_table *table, const struct csv_column *column)
-{
-    /* Numbers of candidates begin at 0 or at 1. */
-    if (column->lowest == 0 && column->cells[CSV_TEXT] == 0) {
-        return csv_table_refuse(
-            table,
-            "0 in column \"%s\" may be a candidate or an empty rank: give --map "
-            "0=blank, or name the columns with --ranks if it is a candidate",
-            column->name);
-    }
-    return true;
-}
-
-/* Returns whether another candidate is approved with a word of this column. */
-static bool shares_approval(struct csv_table *table, const struct csv_column *column)
-{
-    bool has_others = false;
-    char ours[CSV_NAME_BYTES] = "";
-    for (size_t i = 0; i < bag_count(&column->values) && ours[0] == '\0'; i++) {
-        if (csv_table_cell(table, csv_column_value(column, i), false).number == 1) {
-            csv_key(ours, csv_column_value(column, i));
-        }
-    }
-    for (size_t i = 0; i < table->count && ours[0] != '\0'; i++) {
-        const struct csv_column *other = &table->columns[i];
-        if (other == column || other->contest != column->contest || other->highest == 0) {
-            continue;
-        }
-        has_others = true;
-        for (size_t j = 0; j < bag_count(&other->values); j++) {
-            char theirs[CSV_NAME_BYTES];
-            csv_key(theirs, csv_column_value(other, j));
-            if (strcmp(ours, theirs) == 0) {
-                return true;
-            }
-        }
-    }
-    return !has_others || table->options->answer_count > 0;
-}
-
-static bool check_candidate(struct csv_table *table, const struct csv_column *column, size_t count)
-{
-    const struct csv_contest *contest = table->chosen;
-    struct csv_cell header = csv_cell_read(slice_of_text(column->name));
-    const char *doubt = NULL;
-    if ((header.kind == CSV_NUMBER && header.number <= table->count) ||
-        ((header.kind == CSV_YES || header.kind == CSV_NO) && column->cells[CSV_NUMBER] == 0 &&
-         column->filled > 0)) {
-        return csv_table_refuse(table,
-                                "this row may be a ballot or the header: give --header none or "
-                                "--header LINE, and name the columns with --candidates (the cells "
-                                "are ranks) or --ranks (the cells are numbers of candidates)");
-    }
-    if (column->highest > count) {
-        return csv_table_refuse(
-            table,
-            "column \"%s\" has the number %u, but there are only %zu "
-            "candidates: if it is no candidate, leave it out with --without "
-            "\"%s\". If its numbers are ranks, name the columns with --candidates",
-            column->name, column->highest, count, column->name);
-    }
-    if (contest->has_ranks && column->cells[CSV_YES] > 0) {
-        doubt = "has approvals, but the table has ranks too, perhaps in a row of sums";
-    } else if (column->rank_name.is_sure && column->cells[CSV_ORDINAL] == 0 && column->filled > 0) {
-        doubt = "is named like a rank, but has no names";
-    } else if (!contest->is_sure && !contest->has_ranks && !shares_approval(table, column)) {
-        doubt = "has other answers than the other candidates";
-    }
-    return doubt == NULL ||
-           csv_table_refuse(table,
-                            "column \"%s\" %s: leave it out with --without \"%s\", or name the "
-                            "columns with --candidates or --ranks",
-                            column->name, doubt, column->name);
-}
-
-/* Checks whether the numbers in the columns of candidates are certainly ranks. */
-static bool check_numbers(struct csv_table *table)
-{
-    const struct csv_contest *contest = table->chosen;
-    const struct csv_column *first = contest->first;
-    bool is_numbered = (first->hints & CSV_HINT_OPTION) == 0;
-    bool has_ordinals = false;
-    for (size_t i = 0; i < table->count; i++) {
-        const struct csv_column *column = &table->columns[i];
-        if (column->contest == contest) {
-            is_numbered = is_numbered && column->rank_name.rank > 0 &&
-                          column->rank_name.rank <= contest->count &&
-                          strcmp(column->rank_name.stem, first->rank_name.stem) == 0;
-            has_ordinals = has_ordinals || column->cells[CSV_ORDINAL] > 0;
-        }
-    }
-    if (!contest->has_ranks || has_ordinals) {
-        return true;
-    }
-    if (is_numbered) {
-        return csv_table_refuse(table,
-                                "\"%s\" may be a candidate with ranks below it, or a rank with "
-                                "numbers of candidates: name the columns with --candidates or "
-                                "with --ranks",
-                                first->name);
-    }
-    return (hints_of(contest) & CSV_HINT_SCORE) == 0 ||
-           csv_table_refuse(
-               table,
-               "the numbers of \"%s\" may be scores, of which the highest is the best: "
-               "give each its rank, as in --map 5=1. If 1 is the best, name the "
-               "columns with --candidates",
-               first->name);
-}
-
-static bool check_contest(struct csv_table *table)
-{
-    const struct csv_contest *contest = table->chosen;
-    size_t count = contest->count; /* with the candidates who have withdrawn */
-    bool good = true;
-    for (size_t i = 0; i < table->count; i++) {
-        const struct csv_column *column = &table->columns[i];
-        count += column->is_without && column->highest > 0 && column->highest <= table->count;
-    }
-    for (size_t i = 0; i < table->count && good; i++) {
-        const struct csv_column *column = &table->columns[i];
-        if (column->contest == contest) {
-            good = contest->role == CSV_RANK        ? check_ranks(table, column)
-                   : contest->role == CSV_CANDIDATE ? check_candidate(table, column, count)
-                   : contest->role == CSV_LIST      ? check_list(table)
-                                                    : true;
-        }
-    }
-    return good && (contest->role != CSV_CANDIDATE || check_numbers(table));
-}
-
 /* --- The candidates --- */
 
 static bool add_candidates(struct csv_table *table)
@@ -495,7 +310,7 @@ static bool add_candidates(struct csv_table *table)
             return csv_table_refuse(table,
                                     "columns %zu and %zu are both \"%s\": choose the columns of "
                                     "one contest by their numbers with --candidates",
-                                    number_of(table, columns[column->candidate]), i + 1,
+                                    csv_column_number(table, columns[column->candidate]), i + 1,
                                     election->candidates[column->candidate].name);
         }
         columns[column->candidate] = column;
@@ -512,7 +327,7 @@ bool csv_columns_choose(struct csv_table *table)
     struct election *election = table->election;
     bool good = table->options->named != CSV_LEFT_OUT
                     ? take_named(table) && find_count(table)
-                    : find_count(table) && choose_contest(table) && check_contest(table);
+                    : find_count(table) && choose_contest(table) && csv_readings_check(table);
     if (!good) {
         return false;
     }

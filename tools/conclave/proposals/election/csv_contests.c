@@ -12,7 +12,8 @@
 
 #include "proposals/election/csv_table.h"
 
-#define MARK_PARTS 6u /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
+#define JOINED_MAX 64u /* differently worded ranks, because all pairs of them are compared */
+#define MARK_PARTS 6u  /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
 
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name)
 {
@@ -26,7 +27,25 @@ void csv_contest_join(struct csv_contest *contest, struct csv_column *column)
 {
     contest->first = contest->count++ == 0 ? column : contest->first;
     contest->has_ranks = contest->has_ranks || column->highest > 1;
+    contest->ranks[column->rank / 64] |= UINT64_C(1) << (column->rank % 64);
     column->contest = contest;
+}
+
+unsigned csv_contest_hints(const struct csv_contest *contest)
+{
+    char name[4 * CSV_NAME_BYTES];
+    election_copy_text(name, sizeof name, contest->name);
+    return csv_hints(name);
+}
+
+bool csv_contest_is_ranking(const struct csv_contest *contest)
+{
+    if (contest->role != CSV_LIST) {
+        return contest->role != CSV_CANDIDATE || contest->has_ranks;
+    }
+    return contest->list.separator[0] == '>' ||
+           (csv_contest_hints(contest) & CSV_HINT_ORDER) != 0 ||
+           (contest->list.is_complete && bag_count(&contest->first->values) > 1);
 }
 
 /* Moves the columns of a contest to another one, or to none. */
@@ -113,15 +132,9 @@ static void find_marks(struct csv_table *table)
 
 /* --- A column for each rank --- */
 
-static bool has_rank(const struct csv_table *table, const struct csv_contest *contest,
-                     uint32_t rank)
+static bool has_rank(const struct csv_contest *contest, uint32_t rank)
 {
-    for (size_t i = 0; i < table->count; i++) {
-        if (table->columns[i].contest == contest && table->columns[i].rank == rank) {
-            return true;
-        }
-    }
-    return false;
+    return (contest->ranks[rank / 64] >> (rank % 64) & 1) != 0;
 }
 
 /* Reads the rank in the name of a column. In a grid it is in the label, unless the label is the
@@ -146,7 +159,7 @@ static void add_rank(struct csv_table *table, struct csv_column *column)
         struct csv_contest *other = &table->contests[i];
         if (other->role == CSV_RANK && slice_equal(other->first->question, column->question) &&
             strcmp(other->first->rank_name.stem, column->rank_name.stem) == 0 &&
-            !has_rank(table, other, column->rank_name.rank)) {
+            !has_rank(other, column->rank_name.rank)) {
             contest = other;
         }
     }
@@ -180,7 +193,7 @@ static bool continues(const struct csv_table *table, const struct csv_contest *w
     bool shares = sums_of(table, part).filled == 0;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
-        if (column->contest == part && has_rank(table, whole, column->rank)) {
+        if (column->contest == part && has_rank(whole, column->rank)) {
             return false;
         }
         if (column->contest == whole && !shares &&
@@ -194,10 +207,13 @@ static bool continues(const struct csv_table *table, const struct csv_contest *w
 /* Joins each contest without a first rank to the only contest that it can continue. */
 static void join_later_ranks(struct csv_table *table)
 {
-    bool begins[CSV_COLUMNS_MAX]; /* there is at most one contest for each column so far */
+    bool begins[JOINED_MAX];
+    if (table->contest_count > JOINED_MAX) {
+        return;
+    }
     for (size_t i = 0; i < table->contest_count; i++) {
         const struct csv_contest *contest = &table->contests[i];
-        begins[i] = contest->role == CSV_RANK && contest->is_sure && has_rank(table, contest, 1);
+        begins[i] = contest->role == CSV_RANK && contest->is_sure && has_rank(contest, 1);
     }
     for (size_t i = 0; i < table->contest_count; i++) {
         struct csv_contest *part = &table->contests[i];
@@ -223,7 +239,7 @@ static bool are_ranks(const struct csv_table *table, struct csv_contest *contest
 {
     struct sums sums = sums_of(table, contest);
     uint64_t names = sums.cells[CSV_TEXT] + sums.cells[CSV_OVERVOTE];
-    if (!has_rank(table, contest, 1) || sums.filled == 0) {
+    if (!has_rank(contest, 1) || sums.filled == 0) {
         return false;
     }
     if (contest->count == 1 && csv_list_find(&contest->list, contest->first, false) &&
@@ -234,8 +250,7 @@ static bool are_ranks(const struct csv_table *table, struct csv_contest *contest
         return names > 0 ? names >= sums.cells[CSV_ORDINAL]
                          : sums.highest > 1 && sums.cells[CSV_ORDINAL] == 0;
     }
-    return 2 * names > sums.filled && contest->count > 1 && sums.last_rank == contest->count &&
-           (contest->first->hints & (CSV_HINT_DETAIL | CSV_HINT_COMMENT)) != CSV_HINT_COMMENT;
+    return 2 * names > sums.filled && contest->count > 1 && sums.last_rank == contest->count;
 }
 
 static void find_ranks(struct csv_table *table)
@@ -245,7 +260,7 @@ static void find_ranks(struct csv_table *table)
         if (is_free(column)) {
             read_rank_name(column);
         }
-        /* "Why is she your first choice?" has different cells, and a rank has the same ones. */
+        /* "Why is she your first choice?" */
         bool is_comment = (column->hints & CSV_HINT_COMMENT) != 0 && column->question.size == 0 &&
                           csv_column_has_texts(column);
         if (column->rank_name.rank > 0 && !is_comment) {
@@ -268,7 +283,10 @@ static bool has_votes(const struct csv_table *table, const struct csv_column *co
 {
     bool is_too_high = column->lowest != UINT32_MAX && table->rows > 1 &&
                        (column->is_serial ? column->highest : column->lowest) > table->count;
-    return !csv_column_has_texts(column) && !is_too_high;
+    /* A weak candidate may mostly have an answer that we do not know. */
+    bool has_answers = column->cells[CSV_ORDINAL] + column->cells[CSV_YES] > 0 &&
+                       !csv_column_is_aside(column) && bag_count(&column->values) < column->filled;
+    return (!csv_column_has_texts(column) || has_answers) && !is_too_high;
 }
 
 /* Returns the size of "Mayor" in "Mayor: Ann", "Mayor - Ann" or "Who is best?.Ann", or 0. Sets
@@ -360,7 +378,7 @@ static void find_lists(struct csv_table *table)
             csv_contest_join(csv_contest_add(table, CSV_LIST, slice_of_text(column->name)), column);
             column->contest->list = list;
         } else if (table->is_form && !column->rank_name.is_sure &&
-                   (column->hints & (CSV_HINT_OFFICE | CSV_HINT_DETAIL)) == CSV_HINT_OFFICE &&
+                   (column->hints & CSV_HINT_OFFICE) != 0 &&
                    bag_count(&column->values) < column->filled) { /* a question with one choice */
             column->rank = 1;
             csv_contest_join(csv_contest_add(table, CSV_RANK, slice_of_text(column->name)), column);
@@ -381,17 +399,18 @@ static bool has_other_contest(const struct csv_table *table, const struct csv_co
     return false;
 }
 
-static bool is_aside(const struct csv_column *column)
-{
-    return (column->hints & (CSV_HINT_QUESTION | CSV_HINT_COMMENT | CSV_HINT_DETAIL)) != 0;
-}
-
 /* Returns whether a column whose name suggests another question has the same kind of ranks as the
- * candidates. "Who Framed Roger Rabbit?" and "Ann Ward" can be candidates. */
-static bool is_like_ranks(const struct csv_column *column, const struct sums *ranks, size_t count)
+ * candidates. "Who Framed Roger Rabbit?" and "Ann Ward" can be candidates. `is_only` says that the
+ * table has no other contest. */
+static bool is_like_ranks(const struct csv_column *column, const struct sums *ranks, size_t count,
+                          bool is_only)
 {
-    return column->cells[CSV_ORDINAL] > 0 ||
-           (column->cells[CSV_NUMBER] > 0 && ranks->cells[CSV_NUMBER] > 0 && column->lowest > 0 &&
+    bool has_numbers = ranks->cells[CSV_NUMBER] > 0 ||
+                       (is_only && ranks->filled == 0 && column->highest > 1 &&
+                        (column->hints & CSV_HINT_QUESTION) == 0);
+    return (column->cells[CSV_ORDINAL] > 0 &&
+            (ranks->cells[CSV_ORDINAL] > 0 || ranks->filled == 0)) ||
+           (column->cells[CSV_NUMBER] > 0 && has_numbers && column->lowest > 0 &&
             column->highest <= count);
 }
 
@@ -407,23 +426,22 @@ static void find_candidates(struct csv_table *table)
             continue;
         }
         count++;
-        if (!is_aside(column) && (column->highest > 1 || column->cells[CSV_YES] > 0)) {
+        if (!csv_column_is_aside(column) && (column->highest > 1 || column->cells[CSV_YES] > 0)) {
             csv_contest_join(column->highest > 1 ? ranks : approvals, column);
         }
     }
     struct sums sums = sums_of(table, ranks);
     /* A column with only ones or blanks fits both. */
-    struct csv_contest *rest = ranks->count > 0 && approvals->count < 2 ? ranks
-                               : ranks->count > 1                       ? ranks
-                                                                        : approvals;
+    struct csv_contest *rest = ranks->count > (approvals->count > 1 ? 1 : 0) ? ranks : approvals;
+    bool is_only = approvals->count == 0 && !has_other_contest(table, ranks);
     for (size_t i = 0; i < table->count; i++) {
         struct csv_column *column = &table->columns[i];
         if (!is_free(column) || !has_votes(table, column)) {
             continue;
         }
-        if (!is_aside(column)) {
+        if (!csv_column_is_aside(column)) {
             csv_contest_join(rest, column);
-        } else if (is_like_ranks(column, &sums, count)) {
+        } else if (is_like_ranks(column, &sums, count, is_only)) {
             csv_contest_join(ranks, column);
         }
     }

@@ -1,11 +1,11 @@
 /* Looks for signs that a table was misread: ballots that do not look like rankings of one contest,
  * and columns that were left out although they could hold votes. See csv_table.h. A user who names
- * the columns has settled these doubts. */
+ * the columns has settled these doubts, except those about weights. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "proposals/election/csv_table.h"
+#include "proposals/minutes/minutes_value.h"
 
 /* --- The ballots --- */
 
@@ -25,6 +25,24 @@ static void look_for_split(struct csv_table *table, const uint32_t *ranks)
     for (size_t i = 0; i <= last; i++) {
         table->columns[i].spans += i > first;
         table->columns[i].splits += i > first_one && i <= last_one;
+    }
+}
+
+/* Counts for each column whether the ballot would have a gap without it. */
+static void look_for_need(struct csv_table *table, const struct election_marks *marks,
+                          const uint32_t *ranks)
+{
+    uint16_t counts[ELECTION_RANKS_MAX + 1];
+    uint32_t last = marks->items[marks->count - 1].rank;
+    memset(counts, 0, (last + 1) * sizeof counts[0]);
+    for (uint32_t i = 0; i < marks->count; i++) {
+        counts[marks->items[i].rank]++;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        if (ranks[i] > 0 && ranks[i] < last) {
+            table->columns[i].shared += counts[ranks[i]] > 1;
+            table->columns[i].alone += counts[ranks[i]] == 1;
+        }
     }
 }
 
@@ -57,6 +75,7 @@ void csv_doubts_look(struct csv_table *table, const struct election_marks *marks
     table->repeating += repeats;
     if (table->chosen->role == CSV_CANDIDATE) {
         look_for_split(table, ranks);
+        look_for_need(table, marks, ranks);
         for (size_t i = 0; i < table->count && ties == 1; i++) {
             table->columns[i].ties += ranks[i] == tied_rank;
         }
@@ -69,15 +88,20 @@ static bool is_usual(uint64_t have, uint64_t of)
     return have > 1 && 10 * have >= 9 * of;
 }
 
+/* Returns whether a column may be another question. `with_ranks` columns have a number above 1. */
 static bool doubt_candidate(struct csv_table *table, const struct csv_column *column,
                             size_t with_ranks)
 {
-    bool is_aside = (column->hints & (CSV_HINT_QUESTION | CSV_HINT_DETAIL)) != 0;
-    /* Without this column, no ballot would have equal ranks. */
-    bool is_odd = column->ties == table->tied && table->tied > (is_aside ? 0 : 1) &&
-                  (is_aside || 2 * table->tied >= column->filled);
-    bool is_alone = column->highest > 1 && with_ranks == 1 && table->tied_first > 0;
-    return is_odd || is_alone;
+    if (column->highest > 1 && with_ranks == 1 && table->tied_first > 0) {
+        return true;
+    }
+    if (csv_column_is_aside(column)) {
+        return column->shared > column->alone || (table->tied > 0 && column->ties == table->tied) ||
+               (column->alone == 0 && (column->hints & CSV_HINT_QUESTION) != 0);
+    }
+    /* The other columns are rankings without gaps, and this one is often in their way. */
+    return is_usual(column->shared, column->shared + column->alone) &&
+           2 * column->shared >= column->filled;
 }
 
 /* Columns outside a grid may belong to different questions. */
@@ -105,7 +129,7 @@ static void doubt_candidates(struct csv_table *table)
                                "the numbers in column \"%s\" do not fit the ranks in the other "
                                "columns: leave it out with --without \"%s\", or name the columns "
                                "of the candidates with --candidates",
-                               odd->name, odd->name);
+                               odd->shown, odd->handle);
     } else if (split != NULL || is_usual(table->tied_first, table->marked)) {
         (void)csv_table_refuse(
             table,
@@ -113,7 +137,7 @@ static void doubt_candidates(struct csv_table *table)
             "columns may be several contests%s%s%s: name the columns of one "
             "contest with --candidates",
             table->tied_first, table->marked, split == NULL ? "" : ", of which one begins at \"",
-            split == NULL ? "" : split->name, split == NULL ? "" : "\"");
+            split == NULL ? "" : split->shown, split == NULL ? "" : "\"");
     }
 }
 
@@ -128,8 +152,13 @@ static void doubt_ballots(struct csv_table *table)
         values += column->role == CSV_RANK ? bag_count(&column->values) : 0;
         has_withdrawn = has_withdrawn || (column->is_without && column->lowest == 1);
     }
-    if (has_ranks && !has_withdrawn && table->without_first > 1 &&
-        2 * table->without_first > table->marked) {
+    if (table->note_line > 0) {
+        problems_add(&table->election->problems, table->note_line,
+                     "this row may be a note, or a ballot for a candidate whom nobody else names: "
+                     "remove it if it is a note, or name the columns with --%s",
+                     csv_option_of(contest->role));
+    } else if (has_ranks && !has_withdrawn && table->without_first > 1 &&
+               2 * table->without_first > table->marked) {
         (void)csv_table_refuse(table,
                                "%" PRIu64 " of %" PRIu64
                                " ballots have no 1, so the numbers may be "
@@ -145,74 +174,59 @@ static void doubt_ballots(struct csv_table *table)
                                "the columns from \"%s\" on may be ranks or different questions: "
                                "name the ranks in their order with --ranks, or the candidates with "
                                "--candidates",
-                               contest->first->name);
+                               contest->first->shown);
     }
 }
 
 /* --- The other columns --- */
 
-static bool is_candidate(struct csv_table *table, struct slice name)
-{
-    return election_candidate(table->election, name, false) != ELECTION_CANDIDATES_MAX;
-}
-
-/* Returns whether a cell is a candidate, or a list of candidates. */
-static bool has_candidates(struct csv_table *table, struct slice cell)
-{
-    bool has_one = false;
-    if (is_candidate(table, cell)) {
-        return true;
-    }
-    while (cell.size > 0) {
-        struct slice item = csv_split(&cell, ";,|>=\n");
-        if (is_candidate(table, item)) {
-            has_one = true;
-        } else if (csv_cell_read(item).kind != CSV_EMPTY) {
-            return false;
-        }
-    }
-    return has_one;
-}
-
-/* Returns whether a text of the column names candidates, or all of its numbers do. */
+/* Returns whether a text of the column names candidates, or all of its numbers do. Candidates vote
+ * too, so the name of each may be once in a column that describes the voter. */
 static bool names_candidates(struct csv_table *table, const struct csv_column *column)
 {
+    bool is_detail = (column->hints & CSV_HINT_DETAIL) != 0;
     size_t count = 0;
     for (size_t i = 0; i < bag_count(&column->values); i++) {
         struct slice value = csv_column_value(column, i);
-        if (has_candidates(table, value)) {
-            if (csv_table_cell(table, value, false).kind == CSV_TEXT) {
-                return true;
-            }
-            count++;
+        if (!csv_table_has_candidates(table, value)) {
+            continue;
         }
-    }
-    return count == bag_count(&column->values) && !column->is_serial;
-}
-
-static bool has_cross(const struct csv_column *column)
-{
-    for (size_t i = 0; i < bag_count(&column->values); i++) {
-        struct slice value = csv_column_value(column, i);
-        if (value.size == 1 && slice_lower_case(value.data[0]) == 'x') {
+        if (csv_table_cell(table, value, false).kind == CSV_TEXT &&
+            (!is_detail || bag_at(&column->values, i)->weight > 1)) {
             return true;
         }
+        count++;
     }
-    return false;
+    return count == bag_count(&column->values) && !column->is_serial && !is_detail;
+}
+
+/* Returns whether most cells of the column are numbers that could be ranks. */
+static bool has_low_numbers(struct csv_table *table, const struct csv_column *column)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < bag_count(&column->values); i++) {
+        struct csv_cell cell = csv_table_cell(table, csv_column_value(column, i), false);
+        bool is_low = cell.kind == CSV_NUMBER && cell.number <= table->chosen->count + 1;
+        count += is_low ? bag_at(&column->values, i)->weight : 0;
+    }
+    return 2 * count > column->filled;
 }
 
 /* Returns whether a column could be one more candidate beside columns of candidates. */
-static bool could_be_candidate(const struct csv_table *table, const struct csv_column *column)
+static bool could_be_candidate(struct csv_table *table, const struct csv_column *column)
 {
     const struct csv_contest *contest = table->chosen;
-    bool is_aside = (column->hints & (CSV_HINT_QUESTION | CSV_HINT_DETAIL | CSV_HINT_COMMENT)) != 0;
+    bool is_aside = csv_column_is_aside(column);
     if (contest->role != CSV_CANDIDATE || column->is_serial) {
         return false;
+    }
+    if (is_aside && contest->has_ranks && !contest->is_sure) {
+        return contest->first->cells[CSV_NUMBER] > 0 && has_low_numbers(table, column);
     }
     if (contest->has_ranks || contest->is_sure) {
         return !is_aside &&
                ((column->cells[CSV_NUMBER] > 0 && column->lowest <= contest->count + 1) ||
-                (!contest->is_sure && has_cross(column)));
+                (!contest->is_sure && csv_column_has(column, "x")));
     }
     /* Beside approvals, a few different words may be answers that we do not know. */
     return column->highest == 1 || (!is_aside && column->cells[CSV_TEXT] > 0 &&
@@ -230,8 +244,10 @@ static bool could_be_count(const struct csv_table *table, const struct csv_colum
     if (2 * numbers <= bag_count(&column->values)) {
         return false;
     }
-    bool is_other = table->is_form || column->is_serial || column->highest == 0 ||
-                    (column->hints & (CSV_HINT_QUESTION | CSV_HINT_DETAIL)) != 0;
+    bool is_other =
+        table->is_form || column->is_serial || column->highest == 0 ||
+        csv_column_is_aside(column) ||
+        (table->options->named != CSV_LEFT_OUT && !csv_column_has_texts(table->chosen->first));
     return (column->hints & CSV_HINT_WEIGHT) != 0 || !is_other;
 }
 
@@ -239,10 +255,10 @@ static void doubt_column(struct csv_table *table, const struct csv_column *colum
 {
     char sample[CSV_SAMPLE_BYTES];
     bool is_comment = (column->hints & CSV_HINT_COMMENT) != 0;
-    bool could_vote = ((column->hints & CSV_HINT_DETAIL) == 0 && names_candidates(table, column)) ||
-                      (column->rank_name.is_sure && !is_comment) ||
-                      2 * column->cells[CSV_ORDINAL] > column->filled ||
-                      could_be_candidate(table, column);
+    bool could_vote =
+        names_candidates(table, column) || (column->rank_name.is_sure && !is_comment) ||
+        (2 * column->cells[CSV_ORDINAL] > column->filled && !csv_column_is_aside(column)) ||
+        could_be_candidate(table, column);
     csv_column_sample(column, sample);
     if (could_be_count(table, column)) {
         (void)csv_table_refuse(
@@ -250,27 +266,37 @@ static void doubt_column(struct csv_table *table, const struct csv_column *colum
             "column \"%s\", with cells such as \"%s\", could hold votes or their "
             "weights: give --count \"%s\" if it is the number of equal ballots, "
             "or leave it out with --without \"%s\"",
-            column->name, sample, column->name, column->name);
+            column->shown, sample, column->handle, column->handle);
+    } else if (table->options->named != CSV_LEFT_OUT) {
+        return;
+    } else if (table->chosen->role == CSV_CANDIDATE && !table->is_form &&
+               minutes_key_is(column->name,
+                              "candidate|candidates|nominee|nominees|option|options")) {
+        (void)csv_table_refuse(
+            table,
+            "column \"%s\" suggests that the rows are candidates: save the table with a row for "
+            "each ballot, or leave the column out with --without \"%s\"",
+            column->shown, column->handle);
     } else if (could_vote) {
         (void)csv_table_refuse(
             table,
             "column \"%s\", with cells such as \"%s\", could hold votes: leave "
             "it out with --without \"%s\", or name all columns of the ballots "
             "with --%s",
-            column->name, sample, column->name,
+            column->shown, sample, column->handle,
             csv_option_of(table->chosen->role == CSV_MARK ? CSV_CANDIDATE : table->chosen->role));
     }
 }
 
 /* Returns why a column was left out without a look at its cells, or NULL. */
-static const char *certain_reason(const struct csv_table *table, const struct csv_column *column)
+static const char *certain_reason(const struct csv_column *column)
 {
-    return column->is_without                      ? "by --without"
-           : column->filled == 0                   ? "empty"
-           : (column->hints & CSV_HINT_OWN) != 0   ? "describes the ballot"
-           : table->options->named != CSV_LEFT_OUT ? "not named"
-           : column->contest != NULL               ? "another contest"
-                                                   : NULL;
+    return column->is_without                    ? "by --without"
+           : column->filled == 0                 ? "empty"
+           : (column->hints & CSV_HINT_OWN) != 0 ? "describes the ballot"
+
+           : column->contest != NULL ? "another contest"
+                                     : NULL;
 }
 
 static void list_column(struct csv_table *table, size_t i, const char *why)
@@ -298,6 +324,9 @@ void csv_doubts_tell(struct csv_table *table)
 {
     ASSERT(table != NULL && table->chosen != NULL);
     const struct csv_contest *contest = table->chosen;
+    if (!csv_readings_check_header(table)) {
+        return;
+    }
     if (table->options->named == CSV_LEFT_OUT) {
         doubt_ballots(table);
     }
@@ -309,13 +338,16 @@ void csv_doubts_tell(struct csv_table *table)
     }
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
-        const char *why = certain_reason(table, column);
+        const char *why = certain_reason(column);
         if (column->role != CSV_LEFT_OUT || (!column->is_named && column->filled == 0)) {
             continue;
         }
         if (why == NULL && !election_is_hopeless(table->election)) {
             doubt_column(table, column);
         }
-        list_column(table, i, why != NULL ? why : "no votes in this contest");
+        list_column(table, i,
+                    why != NULL                             ? why
+                    : table->options->named != CSV_LEFT_OUT ? "not named"
+                                                            : "no votes in this contest");
     }
 }

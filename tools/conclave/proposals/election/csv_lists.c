@@ -33,7 +33,7 @@ static void set_next(json_t *item, const char *key)
 static void add_cell(struct items *items, struct slice cell, uint64_t ballots,
                      const char *separator)
 {
-    const char separators[] = {separator[0], '=', '\0'}; /* "Ann=Bob" are equal */
+    const char separators[] = {separator[0], '=', '|', '\0'}; /* "Ann=Bob" are equal */
     json_t *previous = NULL;
     size_t count = 0;
     items->is_closed = items->is_closed && cell.data[cell.size - 1] == (uint8_t)separator[0];

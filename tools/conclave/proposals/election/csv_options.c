@@ -89,7 +89,7 @@ int csv_options_check(const struct csv_options *options, struct cli *cli)
         if (args_given(&cli->args, names[i])) {
             return cli_usage(cli,
                              "--%s has no effect, because the file is not a table (CSV): "
-                             "leave the option out",
+                             "leave the option out, or give --format csv",
                              names[i]);
         }
     }

@@ -68,9 +68,53 @@ struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool 
     return known->cell;
 }
 
+static bool is_candidate(struct csv_table *table, struct slice name)
+{
+    return election_candidate(table->election, name, false) != ELECTION_CANDIDATES_MAX;
+}
+
+bool csv_table_has_candidates(struct csv_table *table, struct slice cell)
+{
+    bool has_one = false;
+    if (is_candidate(table, cell)) {
+        return true;
+    }
+    while (cell.size > 0) {
+        struct slice item = csv_split(&cell, ";,|>=\n");
+        if (is_candidate(table, item)) {
+            has_one = true;
+        } else if (csv_cell_read(item).kind != CSV_EMPTY) {
+            return false;
+        }
+    }
+    return has_one;
+}
+
+size_t csv_column_number(const struct csv_table *table, const struct csv_column *column)
+{
+    return (size_t)(column - table->columns) + 1;
+}
+
+bool csv_column_is_aside(const struct csv_column *column)
+{
+    return (column->hints & (CSV_HINT_QUESTION | CSV_HINT_COMMENT | CSV_HINT_DETAIL)) != 0;
+}
+
 struct slice csv_column_value(const struct csv_column *column, size_t i)
 {
     return bag_key(&column->values, bag_at(&column->values, i));
+}
+
+bool csv_column_has(const struct csv_column *column, const char *key)
+{
+    for (size_t i = 0; i < bag_count(&column->values); i++) {
+        char other[CSV_NAME_BYTES];
+        csv_key(other, csv_column_value(column, i));
+        if (strcmp(key, other) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void csv_column_sample(const struct csv_column *column, char sample[CSV_SAMPLE_BYTES])
@@ -262,6 +306,14 @@ static bool add_column(struct csv_table *table, struct slice name)
     column->lowest = UINT32_MAX;
     column->is_serial = true;
     split_name(column);
+    if (column->label.size < strlen(column->name)) { /* "Proposals [Voter ID]" */
+        column->hints &= ~(unsigned)CSV_HINT_OWN;
+    }
+    election_copy_text(column->shown, sizeof column->shown, slice_of_text(column->name));
+    bool is_easy = strcmp(column->shown, column->name) == 0 &&
+                   strpbrk(column->name, "\"$`\\!") == NULL;
+    election_copy_text(column->handle, sizeof column->handle,
+                       slice_of_text(is_easy ? column->name : number));
     table->is_form = table->is_form || (column->hints & CSV_HINT_TIMESTAMP) != 0;
     return true;
 }
@@ -299,9 +351,9 @@ static bool is_header_again(const struct csv_table *table, const struct csv_row 
         if (strncmp(name, table->columns[i].name, size + (size + 5 < sizeof name)) != 0) {
             return false;
         }
-        /* A row of numbers or names may well be equal to a first row that is not a header. */
-        has_name = has_name || (table->columns[i].hints & CSV_HINT_OWN) != 0 ||
-                   csv_cell_read(slice_of_text(name)).kind == CSV_ORDINAL;
+        /* Below the header "1,2,3", such a row is a ballot. */
+        enum csv_cell_kind kind = csv_cell_read(slice_of_text(name)).kind;
+        has_name = has_name || kind == CSV_TEXT || (kind == CSV_ORDINAL && size > sizeof "10th");
     }
     return has_name;
 }
@@ -390,7 +442,10 @@ bool csv_table_survey(struct csv_table *table)
         return csv_table_refuse(table, "more than %u columns: remove those of other contests",
                                 CSV_COLUMNS_MAX);
     }
-    return true;
+    return table->rows > 0 ||
+           csv_table_refuse(
+               table,
+               "there are no ballots below this header. If it is a ballot, give --header none");
 }
 
 void csv_table_close(struct csv_table *table)

@@ -8,6 +8,7 @@
  * csv_table.c     finds the separator and the header, and surveys the cells of each column
  * csv_contests.c  groups the columns into the contests that they can be (csv_lists.c)
  * csv_columns.c   chooses a contest, or takes the columns that the user has named
+ * csv_readings.c  refuses a contest with two readings
  * read_csv.c      reads the ballots
  * csv_doubts.c    looks for signs of a misreading in the ballots and in the other columns
  */
@@ -16,13 +17,17 @@
 
 #include "proposals/election/csv_options.h"
 
-#define CSV_VALUES_MAX 256u /* different cells that are kept of a column */
-#define CSV_KNOWN_MAX  512u
+#define CSV_VALUES_MAX   256u /* different cells that are kept of a column */
+#define CSV_KNOWN_MAX    512u
+#define CSV_SHOWN_BYTES  128u
+#define CSV_SAMPLE_BYTES 48u
 
 struct csv_column {
     /* From the header. A grid has a column "QUESTION [LABEL]" for each of its rows. */
     char *name; /* "column 3" if the header has none */
     bool is_named;
+    char shown[CSV_SHOWN_BYTES];  /* the start of the name, for messages */
+    char handle[CSV_SHOWN_BYTES]; /* for options in messages: a short name, or "column 3" */
     struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
     unsigned hints;               /* enum csv_hint */
     struct csv_rank_name rank_name;
@@ -41,6 +46,7 @@ struct csv_column {
 
     /* For csv_doubts.c: numbers of ballots. */
     uint64_t ties;          /* whose only equal rank this column shares */
+    uint64_t shared, alone; /* on which it has a rank before the last: with another column; alone */
     uint64_t spans, splits; /* with ranks before and from this column; with a 1 in both parts */
 };
 
@@ -60,6 +66,7 @@ struct csv_contest {
     bool is_sure;
     bool has_ranks; /* CANDIDATE: a number is above 1, so the cells are not approvals */
     struct csv_list list;
+    uint64_t ranks[ELECTION_RANKS_MAX / 64 + 1]; /* RANK: a bit for the rank of each column */
 };
 
 struct csv_table {
@@ -78,7 +85,8 @@ struct csv_table {
     /* Numbers of ballots: with a mark, with two marks at one rank, with two at the first rank, with
      * none at the first rank, with a candidate twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
-    /* A cache of csv_table_cell, because most cells are one of a few names. */
+    uint32_t note_line; /* of a last row that may be a note instead of a ballot; 0: none */
+                        /* A cache of csv_table_cell, because most cells are one of a few names. */
     struct csv_known {
         uint8_t text[63], size;
         struct csv_cell cell;
@@ -106,15 +114,26 @@ struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool 
 /* Returns what a row below the header is, such as "a row of sums", or NULL if it is a ballot. */
 const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row);
 
+/* Returns the number of a column, from 1. */
+size_t csv_column_number(const struct csv_table *table, const struct csv_column *column);
+
+/* Returns whether a cell is a candidate, or a list of candidates. */
+bool csv_table_has_candidates(struct csv_table *table, struct slice cell);
+
 /* Returns the i-th different cell of a column. */
 struct slice csv_column_value(const struct csv_column *column, size_t i);
 
+/* Returns whether a cell of the column has this key (csv_key). */
+bool csv_column_has(const struct csv_column *column, const char *key);
+
 /* Copies the start of the first cell that is not empty. */
-#define CSV_SAMPLE_BYTES 48u
 void csv_column_sample(const struct csv_column *column, char sample[CSV_SAMPLE_BYTES]);
 
 /* Returns whether most cells that are not empty are names or other texts. */
 bool csv_column_has_texts(const struct csv_column *column);
+
+/* Returns whether the name of a column suggests another question, or a detail of the voter. */
+bool csv_column_is_aside(const struct csv_column *column);
 
 /* Fills `contests`, and sets the contest of each column that is in one. */
 void csv_contests_find(struct csv_table *table);
@@ -123,12 +142,24 @@ void csv_contests_find(struct csv_table *table);
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name);
 void csv_contest_join(struct csv_contest *contest, struct csv_column *column);
 
+/* Returns the hints in the name of a contest. */
+unsigned csv_contest_hints(const struct csv_contest *contest);
+
+/* Returns whether the cells are certainly in the order of the voter's preference. */
+bool csv_contest_is_ranking(const struct csv_contest *contest);
+
 /* Finds the separator of the names in the cells of a column. Returns whether they are lists of
  * names that recur. With `is_named` they need not recur. */
 bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool is_named);
 
 /* Sets `chosen` and the role of each column, and adds the candidates that the header names. */
 bool csv_columns_choose(struct csv_table *table) MUST_USE;
+
+/* Refuses a contest that has a second reading by its header or by the survey. */
+bool csv_readings_check(struct csv_table *table) MUST_USE;
+
+/* Refuses a header that may be a ballot, unless the user has given --header. */
+bool csv_readings_check_header(struct csv_table *table) MUST_USE;
 
 /* Collects the signs of a misreading in a row, whose ballot is `marks`. `ranks` has the rank in
  * each CANDIDATE column, or 0. */

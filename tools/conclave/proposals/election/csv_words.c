@@ -258,19 +258,21 @@ static uint32_t rank_in_words(const char *text)
 
 static enum csv_cell_kind kind_of_word(const char *text)
 {
-    if (minutes_key_is(text, "undervote|skipped|skippedranking|blank|null|noopinion|nopreference|"
-                             "n/a|#n/a|n.a.|notapplicable|unranked|notranked|donotrank|noanswer|"
-                             "nochoice|novote|noselection|(blank)|\xe2\x80\x93|\xe2\x80\x94") ||
+    if (minutes_key_is(text,
+                       "undervote|skipped|skippedranking|blank|null|noopinion|nopreference|"
+                       "n/a|#n/a|n.a.|notapplicable|unranked|notranked|donotrank|noanswer|"
+                       "norank|nochoice|novote|noselection|(blank)|\xe2\x80\x93|\xe2\x80\x94") ||
         text[strspn(text, "-")] == '\0') {
         return CSV_EMPTY;
     }
     enum minutes_choice vote = minutes_vote_word(text);
     if (vote == MINUTES_YES ||
-        minutes_key_is(text, "x|y|checked|selected|\xe2\x9c\x93|\xe2\x9c\x94")) {
+        minutes_key_is(text, "x|y|iapprove|checked|selected|\xe2\x9c\x93|\xe2\x9c\x94")) {
         return CSV_YES;
     }
     if (vote == MINUTES_NO ||
-        minutes_key_is(text, "n|unchecked|notselected|donotapprove|notapproved")) {
+        minutes_key_is(text, "n|unchecked|notselected|donotapprove|idonotapprove|notapproved|"
+                             "\xe2\x9c\x97|\xe2\x9c\x98")) {
         return CSV_NO;
     }
     return vote == MINUTES_ABSTAIN            ? CSV_EMPTY

@@ -67,30 +67,38 @@ static bool take_name(struct reader *reader, struct slice name, uint32_t rank)
     return mark(reader, name, rank, candidate);
 }
 
-/* Returns whether each part of a cell such as "Ann, Bob" is a whole cell elsewhere. Otherwise the
- * cell is one name, such as "Smith, Ann" or a ticket "Smith/Jones". */
-static bool is_several(const struct reader *reader, struct slice cell)
+/* Returns how many parts of a cell are whole cells elsewhere, and sets `parts` to their number. */
+static size_t count_known(const struct reader *reader, struct slice cell, const char *separators,
+                          size_t *parts)
 {
     size_t size = cell.size;
-    while (cell.size > 0) {
+    size_t known = 0;
+    for (*parts = 0; cell.size > 0; ++*parts) {
         char key[CSV_NAME_BYTES];
-        struct slice part = csv_split(&cell, ",/");
-        if (part.size == size) {
-            return false;
-        }
-        csv_key(key, part);
-        if (json_object_get(reader->names, key) == NULL) {
-            return false;
+        struct slice part = csv_split(&cell, separators);
+        if (part.size < size) {
+            csv_key(key, part);
+            known += json_object_get(reader->names, key) != NULL;
         }
     }
-    return true;
+    return known;
 }
 
-/* Marks the candidates of one rank. RCTab writes several on separate lines, ES&S as "Ann|Bob", and
- * Google Forms as "Ann;Bob" or "Ann, Bob". */
-static bool take_names(struct reader *reader, struct slice cell, uint32_t rank)
+/* Returns what separates the candidates in the cell of a rank. RCTab writes them on separate lines,
+ * ES&S as "Ann|Bob", and Google Forms as "Ann;Bob" or "Ann, Bob". But "Smith, Ann" and the ticket
+ * "Smith/Jones" are one name, so the parts must be names elsewhere. */
+static const char *separators_of(const struct reader *reader, struct slice cell)
 {
-    const char *separators = is_several(reader, cell) ? ",/" : "\n|;=";
+    size_t parts;
+    if (count_known(reader, cell, ",/", &parts) == parts) {
+        return ",/";
+    }
+    return count_known(reader, cell, ";=", &parts) > 0 ? "\n|;=" : "\n|";
+}
+
+static bool take_names(struct reader *reader, struct slice cell, const char *separators,
+                       uint32_t rank)
+{
     while (cell.size > 0) {
         if (!take_name(reader, csv_split(&cell, separators), rank)) {
             return false;
@@ -104,7 +112,7 @@ static bool take_list(struct reader *reader, struct slice cell)
     const struct csv_table *table = &reader->table;
     for (uint32_t rank = 1; cell.size > 0;
          rank += table->election->method == TALLY_APPROVAL ? 0 : 1) {
-        if (!take_names(reader, csv_split(&cell, table->chosen->list.separator), rank)) {
+        if (!take_names(reader, csv_split(&cell, table->chosen->list.separator), "|=", rank)) {
             return false;
         }
     }
@@ -190,7 +198,7 @@ static bool take_cell(struct reader *reader, size_t i, uint64_t *weight)
     reader->ranks[i] = 0;
     switch (column->role) {
     case CSV_RANK:
-        return take_names(reader, text, column->rank);
+        return take_names(reader, text, separators_of(reader, text), column->rank);
     case CSV_CANDIDATE:
         return take_rank(reader, i, text);
     case CSV_LIST:
@@ -232,6 +240,16 @@ static bool is_note(const struct csv_table *table, const struct csv_row *row)
     return sample[0] >= '0' && sample[0] <= '9' && (text.data[0] < '0' || text.data[0] > '9');
 }
 
+/* Returns whether a text has a colon, or more words than most names. */
+static bool is_sentence(struct slice text)
+{
+    size_t spaces = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        spaces += text.data[i] == ' ';
+    }
+    return spaces > 2 || memchr(text.data, ':', text.size) != NULL;
+}
+
 static void leave_out_row(struct reader *reader, const char *what)
 {
     char text[CSV_SAMPLE_BYTES];
@@ -247,6 +265,7 @@ static bool take_row(const struct csv_row *row, void *context)
     struct reader *reader = context;
     struct csv_table *table = &reader->table;
     struct election *election = table->election;
+    uint32_t candidates = election->candidate_count;
     uint64_t weight = 1;
     bool good = true;
     reader->row = row;
@@ -276,6 +295,9 @@ static bool take_row(const struct csv_row *row, void *context)
             "this row may be the sum of the ballots or as many blank ones: write \"Total\" "
             "into its first cell, or \"blank\" as its first choice");
     } else if (good) {
+        bool is_new = election->candidate_count > candidates && table->marked > 1 &&
+                      reader->marks.count == 1 && row->filled == 1 && is_sentence(row->source);
+        table->note_line = !is_new ? 0 : table->note_line > 0 ? table->note_line : row->line;
         csv_doubts_look(table, &reader->marks, reader->ranks);
         election_add_ballots(election, &reader->marks, weight, row->source);
     }
@@ -313,7 +335,7 @@ static void read_ballots(struct reader *reader)
     uint32_t line;
     election->format = format_of(table);
     election_copy_text(name, sizeof name, table->chosen->name);
-    if (election->contest != NULL && name[0] != '\0') {
+    if (name[0] != '\0' && (election->contest != NULL || table->chosen->role != CSV_RANK)) {
         csv_table_remark(table, "the contest is \"%s\"", name);
     }
     collect_names(reader);
