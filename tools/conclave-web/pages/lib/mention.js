@@ -1,5 +1,6 @@
 // Suggests members after a typed "@". docs/DISCUSSION.md defines mentions.
-import { get, pathOf } from './api.js';
+import { get } from './api.js';
+import { membersSpelled } from './member_id.js';
 
 const SMALL_TEAM = 200;
 const FOUND_MOST = 6;
@@ -25,6 +26,6 @@ export async function findMembers(start) {
     return known.filter(fits).filter(({ status }) => status !== 'revoked' && status !== 'historic').slice(0, FOUND_MOST);
   }
   if (start === '') return [];
-  const [exact, following] = await Promise.all([get(pathOf('members', start)).catch(() => null), get('members', { after: start, limit: FOUND_MOST })]);
-  return [...(exact ? [exact] : []), ...following.items.filter((/** @type {any} */ { id }) => id.startsWith(start))].slice(0, FOUND_MOST);
+  const [exact, following] = await Promise.all([membersSpelled(start), get('members', { after: start, limit: FOUND_MOST })]);
+  return [...exact, ...following.items.filter((/** @type {any} */ { id }) => id.startsWith(start))].slice(0, FOUND_MOST);
 }

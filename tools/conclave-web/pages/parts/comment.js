@@ -1,5 +1,6 @@
 // A comment, with buttons for everything that its reader may do. docs/DISCUSSION.md has the rules.
 import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.js';
 import { get, pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { submitOnce } from '../lib/submit_once.js';
@@ -12,6 +13,7 @@ import { Writing } from './writing.js';
 /** @typedef {import('../lib/thread.js').Comment} Comment */
 /** The reader of the page. `id` is '' if the browser has no key. @typedef {{id: string, chair: boolean}} Reader */
 
+const WARNS_FOR_MS = 86_400_000; // each warning is a request, so old comments have none
 const COMMENT_MOST = 16_384;
 const REASON_MOST = 4096;
 
@@ -60,6 +62,14 @@ function Hidden({ comment: { comment, hidden } }) {
     ${text ? html`<${Markdown} text=${text} level=${5} />` : html`<${Action} run=${show}>Show the text</${Action}>`}`;
 }
 
+/** Shows the author of a new or edited comment which of its mentions reach nobody. @param {{comment: Comment}} props */
+function Unreached({ comment }) {
+  const { comment: number, body, time, edited } = comment;
+  const isNew = Date.now() - Math.max(Number(time), Number(edited)) < WARNS_FOR_MS;
+  const { value } = useLoaded(isNew && body?.includes('@') ? `warnings of ${number} ${edited}` : null, () => get(pathOf('comments', number), { warnings: true }));
+  return (value?.warnings ?? []).map((/** @type {string} */ warning) => html`<p class="note warn" role="status">${warning}.</p>`);
+}
+
 /** @param {{comment: Comment, reader: Reader, open: (form: string) => void}} props */
 function Actions({ comment, reader, open }) {
   const { comment: number, author, kind, hidden } = comment;
@@ -91,6 +101,7 @@ export function CommentItem({ comment, reader, fresh = false, to, sent }) {
     ${voter && html`<p class="quiet small">On the reasons of <${Member} id=${voter} /></p>`}
     ${form === 'edit' ? html`<${Ask} label="Your text" button="Save" text=${body} most=${COMMENT_MOST} send=${edit} close=${close} />`
       : hidden ? html`<${Hidden} comment=${comment} />` : html`<${Markdown} text=${body ?? ''} level=${5} />`}
+    ${author === reader.id && !hidden && html`<${Unreached} comment=${comment} />`}
     ${comment.edited !== '0' && !hidden && html`<${Earlier} comment=${comment} />`}
     ${form === '' && html`<${Actions} comment=${comment} reader=${reader} open=${setForm} />`}
     ${form === 'hide' && html`<${Ask} label="Why do you hide it? Everybody can read this." button="Hide" most=${REASON_MOST} send=${hide} close=${close} />`}

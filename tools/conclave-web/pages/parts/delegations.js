@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.js';
 import { get, pathOf, Problem } from '../lib/api.js';
 import { html } from '../lib/html.js';
+import { needMember } from '../lib/member_id.js';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.js';
 import { Act } from './act.js';
 import { Choice, IdInput, Input } from './input.js';
@@ -55,22 +56,17 @@ function commandOf({ to, scope, category, poll, until }) {
 }
 
 /**
- * Returns an error message if the delegate cannot vote for the member, or ''.
- * @param {{to: string | null, poll?: string}} delegation
+ * Returns the id of the delegate as the cluster spells it, or throws an Error if the delegate cannot vote for the member.
+ * @param {{to: string, poll?: string}} delegation
  * @param {string} member who delegates
  */
-async function faultOf({ to, poll }, member) {
-  if (to === null) return '';
-  if (to === member) return 'Enter somebody else: your own vote always counts.';
-  try {
-    const { status } = await get(pathOf('members', to));
-    if (status !== 'active') return `“${to}” is not an active member, and cannot vote.`;
-    const roll = poll && await get(`${pathOf('polls', poll)}/roll`, { member: to });
-    return roll && !roll.items[0]?.elector ? `“${to}” has no vote in this poll.` : '';
-  } catch (problem) {
-    if (problem instanceof Problem && problem.status === 404) return `There is no member with the id “${to}”. The page Members shows all ids.`;
-    throw problem;
-  }
+async function delegateOf({ to, poll }, member) {
+  const { id, status } = await needMember(to);
+  if (id === member) throw new Error('Enter somebody else: your own vote always counts.');
+  if (status !== 'active') throw new Error(`“${id}” is not an active member, and cannot vote.`);
+  const roll = poll && await get(`${pathOf('polls', poll)}/roll`, { member: id });
+  if (roll && !roll.items[0]?.elector) throw new Error(`“${id}” has no vote in this poll.`);
+  return id;
 }
 
 /** @type {Draft} */
@@ -86,10 +82,13 @@ function NewDelegation({ member }) {
   const who = draft.to.trim();
   const command = async () => {
     const made = commandOf(draft);
-    const fault = await faultOf(made.body, member);
-    setWrong(fault);
-    if (fault) throw new Error('Correct the id of the member first.');
-    return made;
+    if (made.body.to === null) return made;
+    const to = await delegateOf({ ...made.body, to: made.body.to }, member).catch((error) => {
+      if (error instanceof Problem) throw error;
+      setWrong(error.message);
+      throw new Error('Correct the id of the member first.');
+    });
+    return { ...made, body: { ...made.body, to } };
   };
   return html`<details><summary>Let somebody vote for you</summary><div class="stack">
     <${Choice} label="In which polls" value=${draft.scope} change=${put('scope')} options=${[['all', 'All polls'], ['category', 'Polls of a category'], ['poll', 'One poll']]} />

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.js';
 import { pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
+import { needMember } from '../lib/member_id.js';
 import { submitOnce } from '../lib/submit_once.js';
 import { dateTime, Time } from '../lib/time.js';
 import { Member } from './comment.js';
@@ -87,8 +88,9 @@ function Add({ on, reader, manages, close }) {
   const [task, setTask] = useState({ title: '', owner: reader.id, due: '' });
   const set = (/** @type {string} */ name) => (/** @type {any} */ event) => setTask({ ...task, [name]: event.target.value });
   const past = task.due !== '' && new Date(task.due).getTime() <= Date.now();
-  const send = () => submitOnce('task.add', {
-    on, title: task.title.trim(), owner: task.owner.trim(), due: task.due ? new Date(task.due).getTime() : undefined,
+  const ownerId = async () => (task.owner.trim() === reader.id ? reader.id : (await needMember(task.owner.trim())).id);
+  const send = async () => submitOnce('task.add', {
+    on, title: task.title.trim(), owner: await ownerId(), due: task.due ? new Date(task.due).getTime() : undefined,
   });
   return html`<${Form} button="Add the task" close=${close} send=${send} ready=${task.title.trim() !== '' && task.owner.trim() !== '' && !past}>
     <${Field} label="What is to be done?">${(/** @type {any} */ attributes) => html`<input ...${attributes} value=${task.title} onInput=${set('title')} maxlength="250" />`}</${Field}>

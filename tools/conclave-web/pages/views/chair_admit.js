@@ -1,10 +1,11 @@
 // Admits a member. A new member sends a chair the link to this page.
 import { useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.js';
-import { pathOf, Problem } from '../lib/api.js';
+import { useLoaded } from '../lib/answer.js';
+import { pathOf } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { fromBase64, keyText } from '../lib/keys.js';
-import { aboutMember, labelsOf, wrongId } from '../lib/people.js';
+import { findMember } from '../lib/member_id.js';
+import { labelsOf, wrongId } from '../lib/people.js';
 import { fromHex } from '../lib/sign.js';
 import { Act } from '../parts/act.js';
 import { ChairsOnly } from '../parts/chairs_only.js';
@@ -34,13 +35,15 @@ function Form({ id, name: proposed, publicKey }) {
 
 /** @param {{id: string, name: string, publicKey: Uint8Array}} props */
 function Admit(props) {
-  const { value, problem } = useAnswer(pathOf('members', props.id), {}, aboutMember(props.id));
-  if (value && keyText(fromHex(value.key)) === keyText(props.publicKey)) {
+  const { value: found, problem } = useLoaded(`member to admit ${props.id}`, async () => ({ member: await findMember(props.id) }),
+    (event) => event.type.startsWith('member.') && event.member.toLowerCase() === props.id.toLowerCase());
+  const value = found?.member;
+  if (value?.id === props.id && keyText(fromHex(value.key)) === keyText(props.publicKey)) {
     return html`<p class="note good" role="status">${value.name || props.id} is admitted. The page of ${value.name || props.id} has noticed it.</p>
       <p class="row"><a class="button" href=${`/${pathOf('members', props.id)}`}>Roles and classes</a><a href="/chair">For chairs</a></p>`;
   }
-  if (value) return html`<p class="note bad" role="alert">There is already another member ${props.id}. Ask for a link with another id.</p>`;
-  if (problem instanceof Problem && problem.status === 404) return html`<${Form} ...${props} />`;
+  if (value) return html`<p class="note bad" role="alert">There is already another member ${value.id}. Ask for a link with another id.</p>`;
+  if (found) return html`<${Form} ...${props} />`;
   return problem ? html`<${Failure} problem=${problem} />` : html`<p class="quiet" role="status">Loading …</p>`;
 }
 

@@ -44,7 +44,7 @@ function Asked({ number, question, change, remove, policies, proposals }) {
     ${!question.proposal && html`<${Input} label="Text" help=${policy?.method === 'yesno' ? 'So that yes and no are clear answers.' : undefined} value=${question.title} change=${(/** @type {string} */ title) => change({ title })} maxlength="200" />`}
     <${Choice} label="Rule" value=${question.policy} change=${choosePolicy} options=${policies.map((each) => [each.id, each.policy.title || each.id])} />
     ${policy && html`<p class="help">${policyText(policy).join(' ')}</p>`}
-    ${policy && policy.method !== 'yesno' && !question.proposal && html`<${OptionsForm} entered=${question} change=${change} policy=${policy} />`}
+    ${policy && policy.method !== 'yesno' && !question.proposal && html`<${OptionsForm} proposals=${proposals} entered=${question} change=${change} policy=${policy} />`}
     ${remove && html`<div><button type="button" onClick=${remove} aria-label=${`Remove question ${number}`}>Remove</button></div>`}</fieldset>`;
 }
 

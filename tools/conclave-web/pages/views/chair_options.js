@@ -44,12 +44,21 @@ export function optionFields({ options: text, winners, none, isFixed }, policy, 
   return { options, winners: Number(winners), ...(hasNone(policy) && none.trim() && { none: none.trim() }), ...(isFixed && { order: 'fixed' }) };
 }
 
-/** @param {{entered: Options, change: (more: Partial<Options>) => void, policy: any}} props */
-export function OptionsForm({ entered, change, policy }) {
+/** Returns a title that two options have, apart from capitals and spaces, or undefined. @param {string} text @param {any[]} proposals */
+function sharedTitle(text, proposals) {
+  const titles = optionsOf(text, proposals).map(({ title, proposal }) => title ?? proposals.find(({ id }) => id === proposal).title);
+  const folded = titles.map((title) => title.normalize('NFKC').toUpperCase().replace(/[\s\p{Default_Ignorable_Code_Point}]/gu, ''));
+  return titles.find((_, i) => folded.lastIndexOf(folded[i]) !== i);
+}
+
+/** @param {{entered: Options, change: (more: Partial<Options>) => void, policy: any, proposals: any[]}} props */
+export function OptionsForm({ entered, change, policy, proposals }) {
+  const shared = sharedTitle(entered.options, proposals);
   const put = (/** @type {keyof Options} */ name) => (/** @type {string} */ value) => change({ [name]: value });
   const isOptional = !needsOptions(policy);
   return html`<${Input} as="textarea" label=${isOptional ? 'Options (optional)' : 'Options'} value=${entered.options} change=${put('options')}
       help=${`One a line. The id of a proposal puts this proposal to the vote.${isOptional ? ' Without options, the question itself gets a score.' : ''}`} />
+    ${shared && html`<p class="note warn" role="status">Two options have the title “${shared}”, so voters may confuse them.</p>`}
     ${(!isOptional || entered.options.trim()) && html`
       ${!policy.veto && !policy.experts && html`<${Input} type="number" label="How many of them win" min="1" max="32" value=${entered.winners} change=${put('winners')} />`}
       ${hasNone(policy) && policy.method !== 'score' && html`<${Input} label="Name for none of them (optional)" help="Such as: Keep things as they are" value=${entered.none} change=${put('none')} maxlength="200" />`}

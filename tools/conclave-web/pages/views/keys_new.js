@@ -1,21 +1,21 @@
 // Makes a new key: for a new member, who must save the key file first, or for another device of a member.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { get, pathOf, Problem } from '../lib/api.js';
+import { Problem } from '../lib/api.js';
 import { deviceName, writeRequest } from '../lib/device.js';
 import { html } from '../lib/html.js';
 import { keyFile, newSeed, waitWithSeed } from '../lib/key_seed.js';
 import { keyText } from '../lib/keys.js';
+import { findMember } from '../lib/member_id.js';
 import { admitLink, idFrom, wrongId } from '../lib/people.js';
 import { SaveFile } from '../parts/copy.js';
 import { IdInput, Input } from '../parts/input.js';
 import { Failure } from '../parts/parts.js';
 
 /** Returns the member, null if there is none, or undefined if the reader may not know, because reads are for members only. @param {string} id */
-async function findMember(id) {
+async function lookUp(id) {
   try {
-    return await get(pathOf('members', id));
+    return await findMember(id);
   } catch (error) {
-    if (error instanceof Problem && error.status === 404) return null;
     if (error instanceof Problem && error.status === 403) return undefined;
     throw error;
   }
@@ -51,7 +51,8 @@ export function Join() {
     setWrong(wrongId(member));
     if (wrongId(member)) return;
     try {
-      if (await findMember(member)) setWrong(`There is already a member ${member}. Choose another id, or sign in with your key file.`);
+      const found = await lookUp(member);
+      if (found) setWrong(`There is already a member ${found.id}. Choose another id, or sign in with your key file.`);
       else setMade({ member, name: name.trim() || member, seed: newSeed() });
     } catch (error) {
       setProblem(/** @type {Error} */ (error));
@@ -77,8 +78,9 @@ export function NewDevice() {
     setWrong(wrongId(member));
     if (wrongId(member)) return;
     try {
-      if (await findMember(member) === null) setWrong(`There is no member ${member}. Your id stands at the top right of the other device.`);
-      else await waitWithSeed({ way: 'device', member, name, seed: newSeed() }, (identity) => writeRequest(identity, name));
+      const found = await lookUp(member);
+      if (found === null) setWrong(`There is no member ${member}. Your id stands at the top right of the other device.`);
+      else await waitWithSeed({ way: 'device', member: found?.id ?? member, name, seed: newSeed() }, (identity) => writeRequest(identity, name));
     } catch (error) {
       setProblem(/** @type {Error} */ (error));
     }

@@ -1,13 +1,15 @@
 // A member: their votes with reasons, proposals, tasks and keys.
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.js';
 import { get, pathOf, Problem } from '../lib/api.js';
 import { answerWords } from '../lib/entries.js';
 import { html } from '../lib/html.js';
 import { keyText } from '../lib/keys.js';
+import { membersSpelled } from '../lib/member_id.js';
 import { readList, readPages } from '../lib/pages.js';
 import { aboutMember, labelWords, STATUSES } from '../lib/people.js';
 import { useReader } from '../lib/reader.js';
+import { navigate } from '../lib/router.js';
 import { fromHex } from '../lib/sign.js';
 import { STAGES } from '../lib/steps.js';
 import { Time } from '../lib/time.js';
@@ -108,6 +110,10 @@ const Facts = ({ member }) => html`<p class="row tight"><${Badge} tone=${STATUSE
 export function Member({ id }) {
   const answer = useAnswer(pathOf('members', id), {}, aboutMember(id));
   const { chair } = useReader();
+  const isUnknown = answer.problem instanceof Problem && answer.problem.status === 404;
+  const others = useLoaded(isUnknown ? `spellings of ${id}` : null, async () => ({ items: await membersSpelled(id) })).value?.items ?? [];
+  const meant = others.length === 1 && others[0].id !== id ? others[0].id : null;
+  useEffect(() => { if (meant) navigate(`/${pathOf('members', meant)}`, { replace: true }); }, [meant]);
   return html`<h1 tabindex="-1">${answer.value?.name || id}</h1>
     <${Loaded} from=${answer}>${(/** @type {any} */ member) => html`<${Facts} member=${member} />
       <div class="columns"><${Votes} member=${id} /><div class="stack wide"><${Proposals} member=${id} /><${Tasks} member=${id} /><${Delegations} member=${member} /><${Keys} member=${member} />
