@@ -72,7 +72,7 @@ static void add_polls(struct alerts *alerts, const struct facts *facts, const js
         sentence_add(&sentence, "The poll ");
         sentence_add_title(&sentence, convert_text(item, "title"));
         sentence_add(&sentence, " has no quorum yet and closes on ");
-        sentence_add_time(&sentence, closes_ms);
+        sentence_add_time(&sentence, facts->period->zone, closes_ms);
         sentence_add(&sentence, ".");
         add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS ? CRITICAL : WARNING, &sentence,
             closes_ms);
@@ -102,7 +102,7 @@ static void add_proposals(struct alerts *alerts, const struct facts *facts, cons
         sentence_add_title(&sentence, convert_text(item, "title"));
         if (is_late) {
             sentence_add(&sentence, " has been late since ");
-            sentence_add_day(&sentence, due_ms);
+            sentence_add_day(&sentence, facts->period->zone, due_ms);
             sentence_add(&sentence, stuck ? ", and waits for a chair." : ".");
         } else {
             sentence_add(&sentence, " waits for a chair: %s.",
@@ -117,7 +117,7 @@ static void add_proposals(struct alerts *alerts, const struct facts *facts, cons
 }
 
 /* Adds one alert for all overdue tasks. */
-static void add_tasks(struct alerts *alerts, const json_t *tasks)
+static void add_tasks(struct alerts *alerts, const struct facts *facts, const json_t *tasks)
 {
     const json_t *oldest = json_array_get(json_object_get(tasks, "items"), 0);
     uint64_t count = convert_u64(tasks, "overdue");
@@ -129,7 +129,7 @@ static void add_tasks(struct alerts *alerts, const json_t *tasks)
                        "task is overdue: ", "tasks are overdue, the oldest of them ");
     sentence_add_title(&sentence, convert_text(oldest, "title"));
     sentence_add(&sentence, " by %s, due on ", convert_text(oldest, "owner"));
-    sentence_add_day(&sentence, convert_u64(oldest, "due"));
+    sentence_add_day(&sentence, facts->period->zone, convert_u64(oldest, "due"));
     sentence_add(&sentence, ".");
     add(alerts, WARNING, &sentence, convert_u64(oldest, "due"));
 }
@@ -161,7 +161,7 @@ json_t *alerts_make(const struct facts *facts, const json_t *report)
         add_polls(&alerts, facts, json_object_get(open, "polls"));
         add_proposals(&alerts, facts, json_object_get(open, "proposals"), true);
         add_proposals(&alerts, facts, json_object_get(open, "proposals"), false);
-        add_tasks(&alerts, json_object_get(report, "tasks"));
+        add_tasks(&alerts, facts, json_object_get(report, "tasks"));
         add_turnout(&alerts, facts);
     }
     good = good && !alerts.no_memory && order_in_place(&alerts.lists[CRITICAL], "time", "text") &&

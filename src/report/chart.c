@@ -143,9 +143,9 @@ static void put_dates(struct layout *layout, unsigned left, unsigned y)
     const json_t *period = json_object_get(layout->report, "period");
     uint64_t until_ms = convert_u64(period, "until");
     char day[PHRASE_BYTES];
-    phrase_day(convert_u64(period, "since"), day);
+    phrase_day(layout->zone, convert_u64(period, "since"), day);
     put_text(layout, left, y, "dim", day);
-    phrase_day(until_ms == 0 ? 0 : until_ms - 1, day);
+    phrase_day(layout->zone, until_ms == 0 ? 0 : until_ms - 1, day);
     put_text(layout, WIDTH, y, "dim end", day);
 }
 

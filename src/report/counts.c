@@ -3,6 +3,7 @@
 
 #include "json/convert.h"
 #include "report/facts.h"
+#include "report/timezone.h"
 
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)
@@ -23,14 +24,44 @@ static size_t count_parts(uint64_t length_ms)
     return count == 0 ? 1 : (size_t)count;
 }
 
-bool counts_open(struct counts *counts, uint64_t since_ms, uint64_t until_ms)
+static void divide_equally(struct counts *counts)
+{
+    uint64_t length_ms = counts->until_ms - counts->since_ms;
+    counts->part_count = count_parts(length_ms);
+    for (size_t i = 0; i < counts->part_count; i++) {
+        unsigned __int128 scaled = (unsigned __int128)length_ms * i + counts->part_count - 1;
+        counts->parts[i].since_ms = counts->since_ms + (uint64_t)(scaled / counts->part_count);
+    }
+}
+
+/* Divides the period at midnights, into parts of 1, 7, or at least 30 days of the zone. The first
+ * and the last part may be shorter. */
+static void divide_by_days(struct counts *counts, const char *zone)
+{
+    uint64_t first = timezone_day(zone, counts->since_ms);
+    uint64_t days = timezone_day(zone, counts->until_ms - 1) - first + 1;
+    uint64_t least = (days + PARTS_MAX - 1) / PARTS_MAX;
+    uint64_t step = least == 1 ? 1 : least <= 7 ? 7 : least <= 30 ? 30 : least;
+    counts->part_count = (size_t)((days + step - 1) / step);
+    ASSERT(counts->part_count <= PARTS_MAX);
+    counts->parts[0].since_ms = counts->since_ms;
+    for (size_t i = 1; i < counts->part_count; i++) {
+        counts->parts[i].since_ms = timezone_day_start(zone, first + i * step);
+    }
+}
+
+bool counts_open(struct counts *counts, const char *zone, uint64_t since_ms, uint64_t until_ms)
 {
     ASSERT(since_ms <= until_ms);
     *counts = (struct counts){.since_ms = since_ms,
                               .until_ms = until_ms,
-                              .part_count = count_parts(until_ms - since_ms),
                               .open_ballots = json_object(),
                               .finished = json_object()};
+    if (zone != NULL && until_ms - since_ms > PARTS_MAX * HOUR_MS) {
+        divide_by_days(counts, zone);
+    } else {
+        divide_equally(counts);
+    }
     buffer_init(&counts->durations, SIZE_MAX);
     return people_open(&counts->people) && counts->open_ballots != NULL && counts->finished != NULL;
 }
@@ -57,8 +88,11 @@ bool counts_has(const struct counts *counts, uint64_t time_ms)
 static struct counts_part *part_at(struct counts *counts, uint64_t time_ms)
 {
     ASSERT(counts_has(counts, time_ms));
-    unsigned __int128 scaled = (unsigned __int128)(time_ms - counts->since_ms) * counts->part_count;
-    return &counts->parts[(size_t)(scaled / (counts->until_ms - counts->since_ms))];
+    size_t place = counts->part_count - 1;
+    while (counts->parts[place].since_ms > time_ms) {
+        place--;
+    }
+    return &counts->parts[place];
 }
 
 /* --- Events --- */

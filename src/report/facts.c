@@ -231,8 +231,9 @@ bool facts_open(struct facts *facts, const struct report_source *source,
                             .polls = json_object(),
                             .proposals = json_object(),
                             .tasks = json_array()};
-    bool good = counts_open(&facts->periods[PERIOD_NOW], period->since_ms, period->until_ms);
-    good = counts_open(&facts->periods[PERIOD_BEFORE], before_ms, period->since_ms) && good;
+    bool good =
+        counts_open(&facts->periods[PERIOD_NOW], period->zone, period->since_ms, period->until_ms);
+    good = counts_open(&facts->periods[PERIOD_BEFORE], NULL, before_ms, period->since_ms) && good;
     good = good && facts->decisions != NULL && facts->decided != NULL && facts->polls != NULL &&
            facts->proposals != NULL && facts->tasks != NULL && load_cluster(facts) &&
            load_lists(facts) && load_polls_of_proposals(facts) && count_events(facts);

@@ -34,11 +34,12 @@ struct counts {
     uint64_t tasks_added;
     struct buffer durations; /* array of uint64_t: ms from submission to decision */
     struct counts_part {
+        uint64_t since_ms;
         uint64_t ballots;
         uint64_t comments;
         uint64_t proposals;
         uint64_t decisions;
-    } parts[PARTS_MAX]; /* the period in equal parts */
+    } parts[PARTS_MAX]; /* the period in parts: see `zone` in struct report_period */
     size_t part_count;
 };
 
@@ -85,7 +86,8 @@ bool counts_has_end_of(const struct counts *counts, const json_t *poll);
 
 /* --- counts.c --- */
 
-bool counts_open(struct counts *counts, uint64_t since_ms, uint64_t until_ms) MUST_USE;
+bool counts_open(struct counts *counts, const char *zone, uint64_t since_ms, uint64_t until_ms)
+    MUST_USE;
 void counts_close(struct counts *counts);
 bool counts_has(const struct counts *counts, uint64_t time_ms);
 

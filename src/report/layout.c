@@ -58,7 +58,7 @@ static void write_decision(struct layout *layout, const json_t *decision)
         layout_line_add(&sums, "%s", convert_item_text(arithmetic, i));
     }
     add_stages(&stages, decision);
-    phrase_day(convert_u64(decision, "closed"), closed);
+    phrase_day(layout->zone, convert_u64(decision, "closed"), closed);
     layout_line_add(&facts, "closed %s", closed);
     if (convert_text(decision, "proposal")[0] != '\0') {
         layout_line_add(&facts, "proposal %s", convert_text(decision, "proposal"));
@@ -134,7 +134,7 @@ static void write_superseded_item(struct layout *layout, const json_t *decision)
 {
     struct layout_line facts = {.text = ""};
     char day[PHRASE_BYTES];
-    phrase_day(convert_u64(decision, "time"), day);
+    phrase_day(layout->zone, convert_u64(decision, "time"), day);
     layout_line_add(&facts, "superseded by %s on %s", convert_text(decision, "by"), day);
     const struct layout_item item = {.title = convert_text(decision, "title"),
                                      .id = convert_text(decision, "id"),
@@ -178,7 +178,7 @@ static void write_poll(struct layout *layout, const json_t *poll)
     struct layout_line facts = {.text = ""};
     char time[PHRASE_BYTES];
     uint64_t missing = convert_u64(poll, "quorum_missing");
-    phrase_time(convert_u64(poll, "closes"), time);
+    phrase_time(layout->zone, convert_u64(poll, "closes"), time);
     layout_line_add(&facts, "closes %s", time);
     add_voters(&facts, poll);
     add_expected(&facts, json_object_get(poll, "expected"));
@@ -208,11 +208,11 @@ static void write_proposal(struct layout *layout, const json_t *proposal)
     uint64_t due_ms = convert_u64(proposal, "due");
     layout_line_add(&facts, "by %s", convert_text(proposal, "author"));
     if (since_ms != 0) {
-        phrase_day(since_ms, day);
+        phrase_day(layout->zone, since_ms, day);
         layout_line_add(&facts, "since %s", day);
     }
     if (due_ms != 0) {
-        phrase_day(due_ms, day);
+        phrase_day(layout->zone, due_ms, day);
         layout_line_add(&facts, "due %s", day);
     }
     const struct layout_item item = {.title = convert_text(proposal, "title"),
@@ -297,7 +297,7 @@ static void write_task(struct layout *layout, const json_t *task)
     bool overdue = due_ms != 0 && due_ms < now_ms;
     layout_line_add(&facts, "%s", convert_text(task, "owner"));
     if (due_ms != 0) {
-        phrase_day(due_ms, day);
+        phrase_day(layout->zone, due_ms, day);
         layout_line_add(&facts, "due %s", day);
     }
     if (convert_text(task, "on")[0] != '\0') {
@@ -350,11 +350,11 @@ static void write_alert(struct layout *layout, const json_t *alert)
     uint64_t time_ms = convert_u64(alert, "time");
     char time[PHRASE_BYTES] = "";
     uint64_t now_ms = convert_u64(json_object_get(layout->report, "log"), "time");
-    phrase_long_day(time_ms, time);
+    phrase_long_day(layout->zone, time_ms, time);
     if (time_ms == 0 || time_ms == now_ms || strstr(convert_text(alert, "text"), time) != NULL) {
         time[0] = '\0'; /* no time if the alert is about the present, or if its text has the day */
     } else {
-        phrase_time(time_ms, time);
+        phrase_time(layout->zone, time_ms, time);
     }
     const struct layout_item item = {.title = convert_text(alert, "text"),
                                      .id = "",
@@ -389,7 +389,7 @@ static void write_head(struct layout *layout)
     phrase_range(period, text);
     layout_line_add(&range, "%s", text);
     if (now_ms != 0 && now_ms + 1 < convert_u64(period, "until")) {
-        phrase_time(now_ms, text);
+        phrase_time(layout->zone, now_ms, text);
         layout_line_add(&range, "so far: the log ends on %s", text);
     }
     phrase_period(period, text);
@@ -400,19 +400,24 @@ static void write_foot(struct layout *layout)
 {
     const json_t *log = json_object_get(layout->report, "log");
     struct layout_line foot = {.text = ""};
+    bool is_utc = layout->zone == NULL || strcmp(layout->zone, "UTC") == 0;
     char index[PHRASE_BYTES];
     char time[PHRASE_BYTES];
     phrase_number(convert_u64(log, "index"), index);
-    phrase_time(convert_u64(log, "time"), time);
-    layout_line_add(&foot, "Made from the log of cluster %s up to entry %s, %s. Times are in UTC.",
-                    convert_text(layout->report, "cluster"), index, time);
+    phrase_time(layout->zone, convert_u64(log, "time"), time);
+    layout_line_add(&foot, "Made from the log of cluster %s up to entry %s, %s. Times are in %s%s.",
+                    convert_text(layout->report, "cluster"), index, time,
+                    is_utc ? "" : "the time zone ", is_utc ? "UTC" : layout->zone);
     layout->form->foot(layout, foot.text);
 }
 
 void layout_write(const struct layout_form *form, const json_t *report, struct buffer *out)
 {
     ASSERT(form != NULL && report != NULL && out != NULL);
-    struct layout layout = {.form = form, .report = report, .out = out};
+    struct layout layout = {.form = form,
+                            .report = report,
+                            .zone = phrase_zone(json_object_get(report, "period")),
+                            .out = out};
     write_head(&layout);
     form->summary(&layout, json_object_get(report, "summary"));
     write_decided(&layout);

@@ -72,6 +72,7 @@ struct layout_form {
 struct layout {
     const struct layout_form *form;
     const json_t *report;
+    const char *zone; /* the report's time zone (timezone.h) */
     struct buffer *out;
     const struct layout_column *columns; /* the columns of the current table */
     size_t column_count;

@@ -6,6 +6,7 @@
 #include "json/convert.h"
 #include "report/layout.h"
 #include "report/phrase.h"
+#include "report/timezone.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -32,10 +33,10 @@ static void write_part(struct layout *layout, const json_t *part)
     const char *cells[COUNT(names) + 1];
     uint64_t since_ms = convert_u64(part, "since");
     uint64_t total = 0;
-    if (since_ms % 86400000u == 0) {
-        phrase_day(since_ms, texts[0]);
+    if (timezone_starts_day(layout->zone, since_ms)) {
+        phrase_day(layout->zone, since_ms, texts[0]);
     } else {
-        phrase_time(since_ms, texts[0]);
+        phrase_time(layout->zone, since_ms, texts[0]);
     }
     cells[0] = texts[0];
     for (size_t i = 0; i < COUNT(names); i++) {

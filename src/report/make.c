@@ -113,17 +113,14 @@ static json_t *make_activity(const struct counts *counts)
     bool good = activity != NULL;
     for (size_t i = 0; good && i < counts->part_count; i++) {
         const struct counts_part *part = &counts->parts[i];
-        /* The first moment that part_at in counts.c assigns to this part. */
-        unsigned __int128 scaled = (unsigned __int128)(counts->until_ms - counts->since_ms) * i;
-        uint64_t since_ms = counts->since_ms +
-                            (uint64_t)((scaled + counts->part_count - 1) / counts->part_count);
         json_t *ballots = counts->has_all_events ? json_integer((json_int_t)part->ballots)
                                                  : json_null();
-        good = json_array_append_new(
-                   activity, json_pack("{s:I, s:o, s:I, s:I, s:I}", "since", (json_int_t)since_ms,
-                                       "ballots", ballots, "comments", (json_int_t)part->comments,
-                                       "proposals", (json_int_t)part->proposals, "decisions",
-                                       (json_int_t)part->decisions)) == 0;
+        good = json_array_append_new(activity,
+                                     json_pack("{s:I, s:o, s:I, s:I, s:I}", "since",
+                                               (json_int_t)part->since_ms, "ballots", ballots,
+                                               "comments", (json_int_t)part->comments, "proposals",
+                                               (json_int_t)part->proposals, "decisions",
+                                               (json_int_t)part->decisions)) == 0;
     }
     if (!good) {
         json_decref(activity);
@@ -191,17 +188,19 @@ static json_t *make_report(struct facts *facts, json_t *rationales, json_t *insi
     const struct report_period *period = facts->period;
     const struct counts *now = &facts->periods[PERIOD_NOW];
     const struct counts *before = &facts->periods[PERIOD_BEFORE];
-    json_t *report = json_pack(
-        "{s:{s:s, s:I, s:I}, s:{s:I, s:I}, s:{s:I, s:I}, s:s, s:[], s:o, s:o, s:o, s:o, s:o, s:o, "
-        "s:o, s:o, s:o, s:[], s:n}",
-        "period", "name", period->name, "since", (json_int_t)period->since_ms, "until",
-        (json_int_t)period->until_ms, "before", "since", (json_int_t)before->since_ms, "until",
-        (json_int_t)before->until_ms, "log", "index", (json_int_t)facts->index, "time",
-        (json_int_t)facts->now_ms, "cluster", convert_text(facts->cluster, "cluster"), "summary",
-        "decided", lists_decided(facts), "superseded", lists_superseded(facts), "open",
-        make_open(facts), "tasks", lists_tasks(facts), "measures", make_measures(facts), "activity",
-        make_activity(now), "people", make_people(facts), "rationales", rationales, "insight",
-        insight, "alerts", "operations");
+    json_t *report =
+        json_pack("{s:{s:s, s:I, s:I, s:s*}, s:{s:I, s:I}, s:{s:I, s:I}, s:s, s:[], s:o, s:o, s:o, "
+                  "s:o, s:o, s:o, "
+                  "s:o, s:o, s:o, s:[], s:n}",
+                  "period", "name", period->name, "since", (json_int_t)period->since_ms, "until",
+                  (json_int_t)period->until_ms, "zone", period->zone, "before", "since",
+                  (json_int_t)before->since_ms, "until", (json_int_t)before->until_ms, "log",
+                  "index", (json_int_t)facts->index, "time", (json_int_t)facts->now_ms, "cluster",
+                  convert_text(facts->cluster, "cluster"), "summary", "decided",
+                  lists_decided(facts), "superseded", lists_superseded(facts), "open",
+                  make_open(facts), "tasks", lists_tasks(facts), "measures", make_measures(facts),
+                  "activity", make_activity(now), "people", make_people(facts), "rationales",
+                  rationales, "insight", insight, "alerts", "operations");
     if (report == NULL || !add_texts(report, facts)) {
         json_decref(report);
         return NULL;
@@ -209,13 +208,41 @@ static json_t *make_report(struct facts *facts, json_t *rationales, json_t *insi
     return report;
 }
 
+static bool take_admission(void *context, json_t *member)
+{
+    uint64_t *first_ms = context;
+    uint64_t time_ms = convert_u64(member, "time");
+    *first_ms = time_ms < *first_ms ? time_ms : *first_ms;
+    return true;
+}
+
+/* Lets a period without a real beginning start with the log. The log begins with the admission of
+ * the first chair, also in a cluster that was restored from a backup later. */
+static bool find_beginning(const struct report_source *source, struct report_period *period)
+{
+    uint64_t first_ms = UINT64_MAX;
+    if (period->since_ms >= REPORT_EARLIEST_MS) {
+        return true;
+    }
+    if (!source_list(source, "member.list", json_object(), "id", take_admission, &first_ms)) {
+        return false;
+    }
+    if (first_ms >= REPORT_EARLIEST_MS && first_ms < period->until_ms) {
+        period->since_ms = first_ms;
+    }
+    return true;
+}
+
 json_t *report_make(const struct report_source *source, const struct report_period *period)
 {
     ASSERT(source != NULL && period != NULL && period->name != NULL);
     struct facts facts;
+    struct report_period real = *period;
     json_t *report = NULL;
-    if (facts_open(&facts, source, period) &&
-        ballots_count(&facts, &facts.periods[PERIOD_BEFORE])) {
+    if (!find_beginning(source, &real)) {
+        return NULL;
+    }
+    if (facts_open(&facts, source, &real) && ballots_count(&facts, &facts.periods[PERIOD_BEFORE])) {
         json_t *insight = NULL;
         json_t *rationales = ballots_measure(&facts, &facts.periods[PERIOD_NOW], &insight);
         if (rationales != NULL) {

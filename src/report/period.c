@@ -1,6 +1,8 @@
 /* See period.h. */
 #include "report/period.h"
+#include "report/timezone.h"
 
+#include <limits.h>
 #include <string.h>
 #include <time.h>
 
@@ -9,7 +11,7 @@
 static const struct {
     const char *name;
     unsigned days;
-} lengths[] = {{"day", 1}, {"week", 7}, {"month", 30}, {"quarter", 91}};
+} lengths[] = {{"day", 1}, {"week", 7}, {"month", 30}, {"quarter", 91}, {"all", UINT_MAX}};
 
 /* Reads `digits` digits, and moves `text` past them. */
 static bool take_number(const char **text, unsigned digits, int *number)
@@ -90,7 +92,8 @@ static bool parse_month(const char *text, int year, struct report_period *period
     return period->since_ms < end_ms;
 }
 
-bool period_parse(const char *text, uint64_t end_ms, struct report_period *period, bool *is_length)
+bool period_parse(const char *text, const char *zone, uint64_t end_ms, struct report_period *period,
+                  bool *is_length)
 {
     ASSERT(text != NULL && period != NULL && is_length != NULL);
     int year;
@@ -102,15 +105,21 @@ bool period_parse(const char *text, uint64_t end_ms, struct report_period *perio
             *period =
                 (struct report_period){.name = lengths[i].name,
                                        .since_ms = end_ms > length_ms ? end_ms - length_ms : 0,
-                                       .until_ms = end_ms};
+                                       .until_ms = end_ms,
+                                       .zone = zone};
             return true;
         }
     }
     if (!take_number(&text, 4, &year) || year <= 1970 || *text++ != '-') {
         return false;
     }
-    if (*text == 'W') {
-        return parse_week(text + 1, year, period);
+    bool valid = *text == 'W'   ? parse_week(text + 1, year, period)
+                 : *text == 'Q' ? parse_quarter(text + 1, year, period)
+                                : parse_month(text, year, period);
+    if (valid) { /* the same days in the zone instead of UTC */
+        period->since_ms = timezone_day_start(zone, period->since_ms / DAY_MS);
+        period->until_ms = timezone_day_start(zone, period->until_ms / DAY_MS);
+        period->zone = zone;
     }
-    return *text == 'Q' ? parse_quarter(text + 1, year, period) : parse_month(text, year, period);
+    return valid;
 }

@@ -8,8 +8,11 @@
 
 #include "base/duration.h"
 #include "json/convert.h"
+#include "report/report.h"
+#include "report/timezone.h"
 
-#define DAY_MS 86400000ull
+#define DAY_MS         86400000ull
+#define BEFORE_THE_LOG "Before the log began"
 
 void phrase_number(uint64_t number, char text[PHRASE_BYTES])
 {
@@ -53,66 +56,64 @@ void phrase_share(uint64_t have, uint64_t of, char text[PHRASE_BYTES])
 
 /* --- Times --- */
 
-/* Converts a time to UTC. This cannot fail, because the year of a 64-bit number of milliseconds
- * fits into an int. */
-static struct tm utc(uint64_t time_ms)
-{
-    time_t seconds = (time_t)(time_ms / 1000u);
-    struct tm parts = {0};
-    ASSERT(gmtime_r(&seconds, &parts) != NULL);
-    return parts;
-}
-
-/* Formats a time in UTC. The text is English, because the program never sets LC_TIME. This is a
- * macro, so that the compiler can check the format. */
-#define FORMAT(time_ms, format, text)                                 \
+/* Formats a time. The text is English, because the program never sets LC_TIME. This is a macro, so
+ * that the compiler can check the format. */
+#define FORMAT(zone, time_ms, format, text)                           \
     do {                                                              \
-        const struct tm parts = utc(time_ms);                         \
+        const struct tm parts = timezone_clock(zone, time_ms);        \
         ASSERT(strftime((text), PHRASE_BYTES, (format), &parts) > 0); \
     } while (0)
 
-void phrase_day(uint64_t time_ms, char text[PHRASE_BYTES])
+const char *phrase_zone(const json_t *period)
 {
-    FORMAT(time_ms, "%-d %b %Y", text);
+    return json_string_value(json_object_get(period, "zone"));
 }
 
-void phrase_time(uint64_t time_ms, char text[PHRASE_BYTES])
+void phrase_day(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES])
 {
-    FORMAT(time_ms, "%-d %b %Y, %H:%M UTC", text);
+    FORMAT(zone, time_ms, "%-d %b %Y", text);
 }
 
-void phrase_long_day(uint64_t time_ms, char text[PHRASE_BYTES])
+void phrase_time(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES])
 {
-    FORMAT(time_ms, "%-d %B %Y", text);
+    FORMAT(zone, time_ms, "%-d %b %Y, %H:%M %Z", text);
 }
 
-void phrase_long_time(uint64_t time_ms, char text[PHRASE_BYTES])
+void phrase_long_day(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES])
 {
-    FORMAT(time_ms, "%-d %B %Y at %H:%M UTC", text);
+    FORMAT(zone, time_ms, "%-d %B %Y", text);
 }
 
-static bool is_whole_days(uint64_t since_ms, uint64_t until_ms)
+void phrase_long_time(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES])
 {
-    return since_ms % DAY_MS == 0 && until_ms % DAY_MS == 0 && until_ms > since_ms;
+    FORMAT(zone, time_ms, "%-d %B %Y at %H:%M %Z", text);
+}
+
+static bool is_whole_days(const char *zone, uint64_t since_ms, uint64_t until_ms)
+{
+    return until_ms > since_ms && timezone_starts_day(zone, since_ms) &&
+           timezone_starts_day(zone, until_ms);
 }
 
 /* Writes the name of a calendar period: a day, an ISO 8601 week, a month or a quarter. Returns
  * false for any other period. */
-static bool name_calendar_period(uint64_t since_ms, uint64_t until_ms, char text[PHRASE_BYTES])
+static bool name_calendar_period(const char *zone, uint64_t since_ms, uint64_t until_ms,
+                                 char text[PHRASE_BYTES])
 {
-    const struct tm from = utc(since_ms);
-    const struct tm to = utc(until_ms);
-    if (!is_whole_days(since_ms, until_ms)) {
+    const struct tm from = timezone_clock(zone, since_ms);
+    const struct tm to = timezone_clock(zone, until_ms);
+    if (!is_whole_days(zone, since_ms, until_ms)) {
         return false;
     }
+    uint64_t days = timezone_day(zone, until_ms) - timezone_day(zone, since_ms);
     int months = (to.tm_year - from.tm_year) * 12 + to.tm_mon - from.tm_mon;
     bool whole_months = from.tm_mday == 1 && to.tm_mday == 1;
-    if (until_ms - since_ms == DAY_MS) {
-        FORMAT(since_ms, "%A, %-d %B %Y", text);
-    } else if (until_ms - since_ms == 7u * DAY_MS && from.tm_wday == 1) {
-        FORMAT(since_ms, "Week %-V of %G", text);
+    if (days == 1) {
+        FORMAT(zone, since_ms, "%A, %-d %B %Y", text);
+    } else if (days == 7 && from.tm_wday == 1) {
+        FORMAT(zone, since_ms, "Week %-V of %G", text);
     } else if (whole_months && months == 1) {
-        FORMAT(since_ms, "%B %Y", text);
+        FORMAT(zone, since_ms, "%B %Y", text);
     } else if (whole_months && months == 3 && from.tm_mon % 3 == 0) {
         static const char *const names[] = {"First", "Second", "Third", "Fourth"};
         (void)snprintf(text, PHRASE_BYTES, "%s quarter of %d", names[from.tm_mon / 3],
@@ -129,11 +130,18 @@ void phrase_period(const json_t *period, char text[PHRASE_BYTES])
     uint64_t until_ms = convert_u64(period, "until");
     uint64_t days = (until_ms - since_ms) / DAY_MS;
     char end[PHRASE_BYTES];
-    if (name_calendar_period(since_ms, until_ms, text)) {
+    const char *zone = phrase_zone(period);
+    if (until_ms <= REPORT_EARLIEST_MS) {
+        (void)snprintf(text, PHRASE_BYTES, BEFORE_THE_LOG);
         return;
     }
-    phrase_day(until_ms == 0 ? 0 : until_ms - 1, end);
-    if (convert_text(period, "name")[0] == '\0' || days == 0) {
+    if (name_calendar_period(zone, since_ms, until_ms, text)) {
+        return;
+    }
+    phrase_day(zone, until_ms - 1, end);
+    if (strcmp(convert_text(period, "name"), "all") == 0) {
+        (void)snprintf(text, PHRASE_BYTES, "Everything up to %.64s", end);
+    } else if (convert_text(period, "name")[0] == '\0' || days == 0) {
         phrase_range(period, text);
     } else if (days == 1) {
         (void)snprintf(text, PHRASE_BYTES, "The 24 hours to %.64s", end);
@@ -148,12 +156,21 @@ void phrase_range(const json_t *period, char text[PHRASE_BYTES])
     uint64_t until_ms = convert_u64(period, "until");
     char first[PHRASE_BYTES];
     char last[PHRASE_BYTES];
-    if (is_whole_days(since_ms, until_ms)) {
-        phrase_day(since_ms, first);
-        phrase_day(until_ms - 1, last);
+    const char *zone = phrase_zone(period);
+    if (until_ms <= REPORT_EARLIEST_MS) {
+        (void)snprintf(text, PHRASE_BYTES, BEFORE_THE_LOG);
+        return;
+    }
+    if (is_whole_days(zone, since_ms, until_ms)) {
+        phrase_day(zone, since_ms, first);
+        phrase_day(zone, until_ms - 1, last);
     } else {
-        phrase_time(since_ms, first);
-        phrase_time(until_ms, last);
+        phrase_time(zone, since_ms, first);
+        phrase_time(zone, until_ms, last);
+    }
+    if (since_ms < REPORT_EARLIEST_MS) {
+        (void)snprintf(text, PHRASE_BYTES, "Up to %.64s", last);
+        return;
     }
     (void)snprintf(text, PHRASE_BYTES, strcmp(first, last) == 0 ? "%.64s" : "%.64s to %.64s", first,
                    last);

@@ -1,4 +1,6 @@
-/* Formats the numbers, times and names in a report for people. Times are in UTC. */
+/* Formats the numbers, times and names in a report for people. A `zone` is a time zone of
+ * timezone.h.
+ */
 #ifndef REPORT_PHRASE_H
 #define REPORT_PHRASE_H
 
@@ -24,13 +26,16 @@ void phrase_units(uint64_t units, char text[PHRASE_BYTES]);
 /* Writes the share have/of in percent, rounded down: "84 %". Writes "-" if `of` is 0. */
 void phrase_share(uint64_t have, uint64_t of, char text[PHRASE_BYTES]);
 
-/* Write "24 Dec 2026" and "24 Dec 2026, 17:00 UTC". */
-void phrase_day(uint64_t time_ms, char text[PHRASE_BYTES]);
-void phrase_time(uint64_t time_ms, char text[PHRASE_BYTES]);
+/* Returns the time zone of a report's `period`, or NULL for UTC. */
+const char *phrase_zone(const json_t *period);
 
-/* Write "24 December 2026" and "24 December 2026 at 17:00 UTC", for sentences. */
-void phrase_long_day(uint64_t time_ms, char text[PHRASE_BYTES]);
-void phrase_long_time(uint64_t time_ms, char text[PHRASE_BYTES]);
+/* Write "24 Dec 2026" and "24 Dec 2026, 17:00 CET". */
+void phrase_day(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES]);
+void phrase_time(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES]);
+
+/* Write "24 December 2026" and "24 December 2026 at 17:00 CET", for sentences. */
+void phrase_long_day(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES]);
+void phrase_long_time(const char *zone, uint64_t time_ms, char text[PHRASE_BYTES]);
 
 /* Writes the title of a period: "Week 52 of 2026" for a calendar period, else "The 7 days to 22 Dec
  * 2026". */

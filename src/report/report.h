@@ -2,8 +2,8 @@
  *
  * A report is one JSON object, which report_make makes from answers to queries. The other functions
  * write it as text, Markdown or HTML, so all formats have the same contents. The same log and the
- * same period give the same report, byte for byte, because nothing in it depends on the clock or on
- * the machine.
+ * same period in the same time zone give the same report, byte for byte, because nothing in it
+ * depends on the clock.
  *
  * docs/REPORTS.md describes the object. Texts of users in it are not escaped.
  */
@@ -14,10 +14,16 @@
 
 #include "base/buffer.h"
 
+/* 2 January 1971 in UTC, when 1970 has ended in all time zones. */
+#define REPORT_EARLIEST_MS UINT64_C(31622400000)
+
 struct report_period {
-    const char *name; /* "day", "week", "month", "quarter" or "" */
-    uint64_t since_ms;
+    const char *name;  /* "day", "week", "month", "quarter", "all" or "" */
+    uint64_t since_ms; /* a time before REPORT_EARLIEST_MS means the beginning of the log */
     uint64_t until_ms; /* the first moment after the period */
+    /* The reader's time zone (timezone.h), by whose days the report is labelled and divided. NULL:
+     * UTC, with the activity in equal parts. */
+    const char *zone;
 };
 
 /* Sends queries to the cluster. `ask` takes the reference to `params`, which may be NULL. It

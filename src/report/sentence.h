@@ -1,4 +1,4 @@
-/* Builds the sentences of a report. Times are in UTC, so that they are the same everywhere. */
+/* Builds the sentences of a report. */
 #ifndef REPORT_SENTENCE_H
 #define REPORT_SENTENCE_H
 
@@ -30,8 +30,8 @@ void sentence_add_count(struct sentence *sentence, uint64_t count, const char *o
 /* Appends the title in quotes. Cuts it between characters if it is long. */
 void sentence_add_title(struct sentence *sentence, const char *title);
 
-/* Appends "24 December 2026", or "24 December 2026 at 17:00 UTC". */
-void sentence_add_day(struct sentence *sentence, uint64_t time_ms);
-void sentence_add_time(struct sentence *sentence, uint64_t time_ms);
+/* Appends "24 December 2026", or "24 December 2026 at 17:00 CET", in a time zone of timezone.h. */
+void sentence_add_day(struct sentence *sentence, const char *zone, uint64_t time_ms);
+void sentence_add_time(struct sentence *sentence, const char *zone, uint64_t time_ms);
 
 #endif

@@ -50,7 +50,7 @@ static void write_late(const struct facts *facts, const json_t *report, struct s
     bool is_past = facts->period->until_ms <= facts->now_ms;
     if (is_past) { /* give the date, because lateness is measured now, after the period */
         sentence_add(sentence, "As of ");
-        sentence_add_day(sentence, facts->now_ms);
+        sentence_add_day(sentence, facts->period->zone, facts->now_ms);
         sentence_add(sentence, ", ");
     }
     if (left == 0) {
@@ -158,7 +158,7 @@ static void write_next(const struct facts *facts, const json_t *report, struct s
     sentence_add(sentence, "Next, the %s ", next.what);
     sentence_add_title(sentence, next.title);
     sentence_add(sentence, " %s on ", next.verb);
-    sentence_add_time(sentence, next.time_ms);
+    sentence_add_time(sentence, facts->period->zone, next.time_ms);
     sentence_add(sentence, ".");
 }
 

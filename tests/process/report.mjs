@@ -1,4 +1,4 @@
-// Tests `conclave report` on a running cluster. The report must be the same on every node, byte for byte, in any time zone, language and terminal.
+// Tests `conclave report` on a running cluster. The report must be the same on every node, byte for byte, in any language and terminal.
 // It must also be printed if the Prometheus server does not answer. The facts of `conclave insight` must be the same, too, and the commands that
 // they name must show their data. tests/unit/test_report*.c and test_insight*.c test the contents.
 import assert from 'node:assert/strict';
@@ -27,12 +27,32 @@ test('all nodes give the same report', { timeout: 600_000 }, async (t) => {
   for (const form of ['text', 'markdown', 'html', 'json']) {
     // Try again if the reports differ: each one names the last log entry, and a new entry may be written between them.
     const [first] = await until(`the same ${form} of all nodes`, async () => {
-      const reports = await Promise.all(environments.map((environment, i) => report(i + 1, environment, '--format', form)));
+      const reports = await Promise.all(environments.map((environment, i) => report(i + 1, environment, '--format', form, ...(form === 'json' ? [] : ['--zone', 'Europe/Berlin']))));
       assert.deepEqual(reports.map((one) => one.status), [0, 0, 0], reports[0].error);
       return new Set(reports.map((one) => one.out)).size === 1 ? reports : null;
     });
     assert.match(first.out, /One vote ended: \\?\\?(&quot;|")Thé/);
   }
+
+  // One of these zones has another day than UTC at any time.
+  const { decided: [{ closed }] } = await cluster.json(['report']);
+  for (const TZ of ['Pacific/Kiritimati', 'Pacific/Niue']) {
+    const [year, month, day] = ['year', 'month', 'day'].map((part) => new Date(closed).toLocaleDateString('en', { timeZone: TZ, [part]: part === 'year' ? 'numeric' : '2-digit' }));
+    const label = `${Number(day)} ${new Date(closed).toLocaleDateString('en', { timeZone: TZ, month: 'short' })} ${year}`;
+    for (const form of ['text', 'markdown', 'html']) {
+      const { out } = await report(1, { TZ }, '--format', form, '--period', `${year}-${month}-${day}`);
+      assert.match(out, /One vote ended/);
+      assert.ok(out.includes(label) && out.includes(TZ), out);
+      for (const period of [['--period', 'all'], ['--since', '9999w'], ['--since', '1970-01-02'], ['--until', '9999w']]) {
+        const whole = await report(1, { TZ }, '--format', form, ...period);
+        assert.equal(whole.status, 0, whole.error);
+        assert.doesNotMatch(whole.out, /\b19(69|70)\b/);
+        assert.equal(whole.out.includes('One vote ended'), period[0] !== '--until');
+      }
+    }
+  }
+  const forPrograms = await cluster.json(['report', '--period', '2026-03-29'], { environment: { TZ: 'Europe/Berlin' } });
+  assert.deepEqual(forPrograms.period, { name: 'day', since: Date.parse('2026-03-29'), until: Date.parse('2026-03-30') });
 
   const without = await report(1, {}, '--prometheus', `http://127.0.0.1:${cluster.portBase + 290}`);
   assert.equal(without.status, 5);

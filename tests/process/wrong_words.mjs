@@ -58,7 +58,7 @@ const cases = [
   [['log', '--from', '0'], 2, /--from 0: not a whole number from 1 up/],
   [['log', '--since', 'someday'], 2, /--since someday: not a day such as yesterday/],
   [['log', '--since', 'today', '--until', 'yesterday'], 2, /--since today is later than --until yesterday/],
-  [['report', '--period', 'fortnight'], 2, /--period fortnight: not day, week, month or quarter, nor a day such as/],
+  [['report', '--period', 'fortnight'], 2, /--period fortnight: not day, week, month, quarter or all, nor a day such as/],
   [['report', '--period', '2999-Q1'], 2, /the period has not begun: it begins at 2999-01-01/],
   [['report', '--since', 'today', '--until', 'yesterday'], 2, /--since today is later than --until yesterday/],
   [['report', '--prometheus', 'ftp://example.org'], 2, /--prometheus: not an http or https URL/],

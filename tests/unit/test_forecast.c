@@ -72,7 +72,7 @@ static void expect_text(const json_t *forecast, const char *expected)
 {
     struct buffer buffer;
     buffer_init(&buffer, 4096);
-    forecast_write_text(forecast, &buffer);
+    forecast_write_text(forecast, NULL, &buffer);
     assert_int_equal(buffer.status, CONCLAVE_OK);
     assert_int_equal(buffer.size, strlen(expected));
     assert_memory_equal(buffer.data, expected, buffer.size);

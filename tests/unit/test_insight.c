@@ -302,7 +302,7 @@ static void expect_text(json_t *answers, const char *poll, const char *expected)
     struct buffer buffer;
     json_t *insight = make(answers, poll);
     buffer_init(&buffer, 65536);
-    insight_write_text(insight, &buffer);
+    insight_write_text(insight, NULL, &buffer);
     buffer_append(&buffer, "", 1);
     assert_int_equal(buffer.status, CONCLAVE_OK);
     assert_string_equal((const char *)buffer.data, expected);

@@ -34,7 +34,7 @@ static void calendar_periods(void **state)
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct report_period period;
         bool is_length;
-        assert_true(period_parse(cases[i].text, 1, &period, &is_length));
+        assert_true(period_parse(cases[i].text, NULL, 1, &period, &is_length));
         assert_false(is_length);
         assert_string_equal(period.name, cases[i].name);
         assert_int_equal(period.since_ms, cases[i].since_s * 1000u);
@@ -53,13 +53,13 @@ static void lengths_end_with_the_log(void **state)
     struct report_period period;
     bool is_length;
     for (size_t i = 0; i < COUNT(cases); i++) {
-        assert_true(period_parse(cases[i].text, end_ms, &period, &is_length));
+        assert_true(period_parse(cases[i].text, NULL, end_ms, &period, &is_length));
         assert_true(is_length);
         assert_string_equal(period.name, cases[i].text);
         assert_int_equal(period.until_ms, end_ms);
         assert_int_equal(end_ms - period.since_ms, cases[i].days * 86400000u);
     }
-    assert_true(period_parse("week", 5, &period, &is_length));
+    assert_true(period_parse("week", NULL, 5, &period, &is_length));
     assert_int_equal(period.since_ms, 0);
 }
 
@@ -75,7 +75,7 @@ static void other_texts_are_no_periods(void **state)
     for (size_t i = 0; i < COUNT(texts); i++) {
         struct report_period period;
         bool is_length;
-        assert_false(period_parse(texts[i], 1798761600000u, &period, &is_length));
+        assert_false(period_parse(texts[i], NULL, 1798761600000u, &period, &is_length));
     }
 }
 

@@ -73,9 +73,9 @@ async function delegate({ ada, site, get }) {
   await choose(ada, 'In which polls', 'poll');
   await sees(ada, 'Our mascot');
   await choose(ada, 'Poll', 'our-mascot');
-  await fillIn(ada, 'Who votes for you', 'Bob');
+  await fillIn(ada, 'Who votes for you', 'bobby');
   await press(ada, 'Save the delegation');
-  await sees(ada, 'There is no member with the id “Bob”.');
+  await sees(ada, 'There is no member with the id “bobby”.');
   await fillIn(ada, 'Who votes for you', 'bob');
   await confirm(ada, 'Save the delegation', 'The vote of bob counts for you too');
   await sees(ada, 'bob votes for you in the poll our-mascot');

@@ -77,7 +77,7 @@ _conclave() {
     meeting/agenda) options+=" --since --set" ;;
     meeting/cancel) options+=" --reason" ;;
     meeting/list) options+=" --all --since --limit --recent --after" ;;
-    report) options+=" --period --since --until --format --out --prometheus" ;;
+    report) options+=" --period --since --until --zone --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
     calendar) options+=" --mine --all --out --remind" ;;

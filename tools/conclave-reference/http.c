@@ -25,7 +25,7 @@ void http_print(FILE *file, const char *table)
         (void)fprintf(file, " | `%s` |\n", route.query->rule.name);
     }
     (void)fprintf(
-        file, "| `reports` | `period`, `format` | [a report](REPORTS.md) |\n"
+        file, "| `reports` | `period`, `format`, `zone` | [a report](REPORTS.md) |\n"
               "| `insights` | `poll` | [how the votes of a poll came about](INSIGHT.md) |\n"
               "| `calendar` | `member`, `format` | meetings and deadlines as iCalendar or JSON "
               "|\n"

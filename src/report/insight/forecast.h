@@ -23,6 +23,6 @@ json_t *forecast_make(const struct past *past, const struct report_source *sourc
 bool forecast_add(json_t *polls, const struct report_source *source) MUST_USE;
 
 /* Appends the forecast as text for a terminal. Appends nothing if it is JSON null. */
-void forecast_write_text(const json_t *forecast, struct buffer *buffer);
+void forecast_write_text(const json_t *forecast, const char *zone, struct buffer *buffer);
 
 #endif

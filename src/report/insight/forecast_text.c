@@ -44,7 +44,7 @@ static void write_turnout(const json_t *forecast, struct buffer *buffer)
 
 /* Appends the time at which the quorum will probably be reached. A time that is JSON null means
  * that the quorum is missed. */
-static void add_times(struct sentence *line, const json_t *expected)
+static void add_times(struct sentence *line, const char *zone, const json_t *expected)
 {
     uint64_t from_ms = convert_u64(expected, "from");
     uint64_t to_ms = convert_u64(expected, "to");
@@ -53,40 +53,40 @@ static void add_times(struct sentence *line, const json_t *expected)
         sentence_add(line, "missed");
     } else if (convert_is_null(expected, "likely")) {
         sentence_add(line, "missed, or reached after ");
-        sentence_add_time(line, from_ms);
+        sentence_add_time(line, zone, from_ms);
     } else if (convert_is_null(expected, "to")) {
         sentence_add(line, "by ");
-        sentence_add_time(line, convert_u64(expected, "likely"));
+        sentence_add_time(line, zone, convert_u64(expected, "likely"));
         sentence_add(line, ", but it may be missed");
     } else if (from_ms / MINUTE_MS == to_ms / MINUTE_MS) {
         sentence_add(line, "by ");
-        sentence_add_time(line, to_ms);
+        sentence_add_time(line, zone, to_ms);
     } else {
         sentence_add(line, "between ");
-        sentence_add_time(line, from_ms);
+        sentence_add_time(line, zone, from_ms);
         sentence_add(line, " and ");
-        sentence_add_time(line, to_ms);
+        sentence_add_time(line, zone, to_ms);
     }
 }
 
-static void write_quorum(const json_t *forecast, struct buffer *buffer)
+static void write_quorum(const json_t *forecast, const char *zone, struct buffer *buffer)
 {
     struct sentence line = {"Quorum, which needs "};
     const json_t *quorum = json_object_get(forecast, "quorum");
     const json_t *expected = json_object_get(quorum, "expected");
     if (json_is_object(expected)) {
         sentence_add_count(&line, convert_u64(quorum, "missing"), "more vote: ", "more votes: ");
-        add_times(&line, expected);
+        add_times(&line, zone, expected);
         add_check(&line, quorum);
         buffer_append(buffer, line.text, strlen(line.text));
     }
 }
 
-void forecast_write_text(const json_t *forecast, struct buffer *buffer)
+void forecast_write_text(const json_t *forecast, const char *zone, struct buffer *buffer)
 {
     ASSERT(forecast != NULL && buffer != NULL);
     if (json_is_object(forecast)) {
         write_turnout(forecast, buffer);
-        write_quorum(forecast, buffer);
+        write_quorum(forecast, zone, buffer);
     }
 }

@@ -27,7 +27,7 @@ json_t *insight_make_since(const struct report_source *source, const char *poll,
 bool insight_add_votes(json_t *insight, const struct votes *votes, size_t members) MUST_USE;
 
 /* Appends the facts as text for a terminal. */
-void insight_write_text(const json_t *insight, struct buffer *buffer);
+void insight_write_text(const json_t *insight, const char *zone, struct buffer *buffer);
 
 /* Returns the data behind the comparisons: the answers of up to INSIGHT_MEMBERS_MAX members to the
  * questions of the compared polls, and how often each answer was given. Returns NULL if a query

@@ -113,7 +113,7 @@ static void write_independence(const json_t *insight, struct buffer *buffer)
     json_decref(text);
 }
 
-void insight_write_text(const json_t *insight, struct buffer *buffer)
+void insight_write_text(const json_t *insight, const char *zone, struct buffer *buffer)
 {
     ASSERT(insight != NULL && buffer != NULL);
     write_head(insight, buffer);
@@ -126,5 +126,5 @@ void insight_write_text(const json_t *insight, struct buffer *buffer)
         write_unknown(insight, buffer);
         write_independence(insight, buffer);
     }
-    forecast_write_text(json_object_get(insight, "forecast"), buffer);
+    forecast_write_text(json_object_get(insight, "forecast"), zone, buffer);
 }

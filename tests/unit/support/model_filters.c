@@ -164,7 +164,7 @@ unsigned model_check_report(struct model_fixture *fixture, uint64_t ago_ms, uint
     uint64_t now_ms = model_now(fixture);
     uint64_t until_ms = (now_ms > ago_ms ? now_ms - ago_ms : 0) + 1;
     const struct report_period period = {"", until_ms > length_ms ? until_ms - length_ms : 0,
-                                         until_ms};
+                                         until_ms, NULL};
     struct asking usual = {.fixture = fixture};
     struct asking whole = {.fixture = fixture, .ignores_filters = true};
     json_t *report = make_report(&usual, &period);

@@ -9,6 +9,7 @@
 #include "auth/process.h"
 #include "base/file_owner.h"
 #include "base/logger.h"
+#include "report/timezone.h"
 #include "server/api/openapi.h"
 #include "server/config.h"
 #include "server/forks.h"
@@ -197,7 +198,8 @@ int main(int argc, char **argv)
     static struct settings_error error;
     /* SIGHUP must not end the program before its handler is installed. */
     if (signal(SIGPIPE, SIG_IGN) == SIG_ERR || signal(SIGHUP, SIG_IGN) == SIG_ERR ||
-        auth_init() != CONCLAVE_OK || auth_process_protect() != CONCLAVE_OK) {
+        auth_init() != CONCLAVE_OK || auth_process_protect() != CONCLAVE_OK ||
+        !timezone_prepare()) {
         (void)fputs("conclave-web: the process could not be set up\n", stderr);
         return EXIT_FAILED;
     }

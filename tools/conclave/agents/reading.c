@@ -43,8 +43,10 @@ static void add_proposal_arguments(json_t *properties, json_t *required)
 static void add_report_arguments(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(properties, "period", "string",
-                 "day, week (default), month, quarter, or such as 2026-12-24, 2026-W52 or 2026-Q4");
+    add_argument(
+        properties, "period", "string",
+        "day, week (default), month, quarter, all, or such as 2026-12-24, 2026-W52 or 2026-Q4");
+    add_argument(properties, "zone", "string", "Of its days, such as Europe/Berlin (default UTC)");
 }
 
 static void add_request_arguments(json_t *properties, json_t *required)

@@ -7,6 +7,7 @@
 #include "json/convert.h"
 #include "report/asking.h"
 #include "report/period.h"
+#include "report/timezone.h"
 
 #define ITEMS_MAX 20u /* in each list */
 
@@ -144,6 +145,11 @@ void reading_report_get(struct agent *agent, const struct agent_tool *tool,
     const char *name = convert_text(call->arguments, "period");
     struct report_period period;
     bool is_length;
+    const char *zone = json_string_value(json_object_get(call->arguments, "zone"));
+    if (zone != NULL && !timezone_known(zone)) {
+        agent_fail(result, "`zone` must be a time zone such as Europe/Berlin, or +05:30");
+        return;
+    }
     json_t *cluster = agent_ask(agent, "cluster.get", NULL, result);
     if (cluster == NULL) {
         return;
@@ -151,9 +157,10 @@ void reading_report_get(struct agent *agent, const struct agent_tool *tool,
     uint64_t last_ms = convert_u64(cluster, "time");
     uint64_t index = convert_u64(cluster, "index");
     json_decref(cluster);
-    if (!period_parse(name[0] == '\0' ? "week" : name, last_ms + 1, &period, &is_length)) {
-        agent_fail(result, "`period` must be day, week, month, quarter, or such as 2026-12-24, "
-                           "2026-W52, 2026-12 or 2026-Q4");
+    if (!period_parse(name[0] == '\0' ? "week" : name, zone, last_ms + 1, &period, &is_length)) {
+        agent_fail(result,
+                   "`period` must be day, week, month, quarter, all, or such as 2026-12-24, "
+                   "2026-W52, 2026-12 or 2026-Q4");
         return;
     }
     if (period.since_ms > last_ms) {

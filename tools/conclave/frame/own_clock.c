@@ -24,6 +24,15 @@ uint64_t own_clock_cluster_ms(struct cli *cli)
     return time.now_ms;
 }
 
+void own_clock_zone(char zone[TIMEZONE_BYTES])
+{
+    if (until_unknown_zone() == NULL) {
+        timezone_own(zone);
+    } else {
+        (void)snprintf(zone, TIMEZONE_BYTES, "UTC");
+    }
+}
+
 void own_clock_warn_utc(struct cli *cli, uint64_t time_ms)
 {
     ASSERT(cli != NULL);

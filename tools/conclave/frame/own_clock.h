@@ -5,12 +5,16 @@
 #include "base/duration.h"
 #include "frame/cli.h"
 #include "frame/until.h"
+#include "report/timezone.h"
 
 #define OWN_CLOCK_TEXT_BYTES (DURATION_CLOCK_BYTES + 64u)
 
 /* Returns the cluster's time in ms. Asks a node unless the time is already known. Returns this
  * machine's time if no node reports the cluster's. cli->client must be open. */
 uint64_t own_clock_cluster_ms(struct cli *cli);
+
+/* Writes the user's time zone for reports, or "UTC" if this machine does not know it. */
+void own_clock_zone(char zone[TIMEZONE_BYTES]);
 
 /* Warns that a time without an offset was read as UTC, if the user's clocks show another time then.
  * The warning says how to write the same digits as a local time. */

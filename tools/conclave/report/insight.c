@@ -11,6 +11,7 @@
 #include "frame/session.h"
 #include "json/convert.h"
 #include "report/asking.h"
+#include "report/timezone.h"
 
 #define INSIGHT_BYTES (4u * 1024u * 1024u)
 #define ANSWERS_SHOWN 8u /* of one question; --json has all */
@@ -39,7 +40,9 @@ static int print_insight(struct cli *cli, const json_t *insight)
 {
     struct buffer text;
     buffer_init(&text, INSIGHT_BYTES);
-    insight_write_text(insight, &text);
+    char zone[TIMEZONE_BYTES];
+    own_clock_zone(zone);
+    insight_write_text(insight, zone, &text);
     buffer_append(&text, "", 1);
     int status =
         text.status == CONCLAVE_OK ? 0 : cli_error(cli, text.status, NULL, "cannot write the text");

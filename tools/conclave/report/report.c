@@ -1,11 +1,11 @@
 /* `conclave report` shows what was decided in a period, what is open or late, and who took part. */
 #include "report/report.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "frame/commands.h"
-#include "frame/format.h"
 #include "frame/out_file.h"
 #include "frame/own_clock.h"
 #include "frame/past.h"
@@ -74,15 +74,40 @@ static int choose_form(struct cli *cli, const struct form **form)
 
 /* --- The period --- */
 
+/* Chooses the time zone of the report. JSON is for programs, so it gets none without --zone:
+ * `*zone` is then NULL. Returns 0 or the exit status. */
+static int choose_zone(struct cli *cli, const struct form *form, char own[TIMEZONE_BYTES],
+                       const char **zone)
+{
+    *zone = args_text(&cli->args, "zone");
+    if (*zone == NULL && form->write != NULL) {
+        if (!args_given(&cli->args, "since") && !args_given(&cli->args, "until")) {
+            own_clock_warn_zone(cli, &(struct until){.kind = UNTIL_LOCAL_TIME});
+        }
+        own_clock_zone(own);
+        *zone = own;
+        return 0;
+    }
+    /* Setting TZ makes the zone apply to --since and --until too. */
+    if (*zone != NULL && (!isalpha((unsigned char)**zone) || !timezone_known(*zone) ||
+                          setenv("TZ", *zone, 1) != 0)) {
+        return cli_usage(
+            cli, "--zone %s: not a time zone that this machine knows, such as Europe/Berlin or UTC",
+            *zone);
+    }
+    return 0;
+}
+
 /* Reads --period. A length such as `week` ends at `end_ms`, but a calendar period has its own end
  * and excludes --until. Returns 0 or the exit status. */
-static int take_period(struct cli *cli, uint64_t end_ms, struct report_period *period)
+static int take_period(struct cli *cli, const char *zone, uint64_t end_ms,
+                       struct report_period *period)
 {
     const char *text = args_text(&cli->args, "period");
     bool is_length;
-    if (!period_parse(text == NULL ? "week" : text, end_ms, period, &is_length)) {
+    if (!period_parse(text == NULL ? "week" : text, zone, end_ms, period, &is_length)) {
         return cli_usage(cli,
-                         "--period %s: not day, week, month or quarter, nor a day such as "
+                         "--period %s: not day, week, month, quarter or all, nor a day such as "
                          "2026-12-24, a week such as 2026-W52, a month such as 2026-12 or a "
                          "quarter such as 2026-Q4",
                          text);
@@ -95,7 +120,7 @@ static int take_period(struct cli *cli, uint64_t end_ms, struct report_period *p
 
 /* Reads the period. A length such as a week ends with the log, so that the same log gives the same
  * report. Returns 0 or the exit status. */
-static int choose_period(struct cli *cli, struct report_period *period)
+static int choose_period(struct cli *cli, const char *zone, struct report_period *period)
 {
     int status;
     const char *since = args_text(&cli->args, "since");
@@ -116,15 +141,15 @@ static int choose_period(struct cli *cli, struct report_period *period)
         return status;
     }
     if (since == NULL) {
-        status = take_period(cli, last_ms + 1, period);
+        status = take_period(cli, zone, last_ms + 1, period);
     } else if (args_given(&cli->args, "period")) {
         return cli_usage(cli, "--period and --since exclude each other");
     } else {
-        *period = (struct report_period){"", since_ms, last_ms + 1};
+        *period = (struct report_period){"", since_ms, last_ms + 1, zone};
     }
     if (status == 0 && period->since_ms > now_ms) {
-        char begins[FORMAT_TIME_BYTES];
-        format_time(period->since_ms, begins);
+        char begins[UNTIL_BOTH_BYTES];
+        until_both_text(period->since_ms, begins);
         return cli_usage(cli, "the period has not begun: it begins at %s", begins);
     }
     if (status == 0 && period->since_ms >= period->until_ms) {
@@ -236,6 +261,8 @@ static int run_report(struct cli *cli)
 {
     const struct form *form;
     struct report_period period;
+    char own[TIMEZONE_BYTES];
+    const char *zone = NULL;
     const char *url = args_text(&cli->args, "prometheus");
     struct prometheus server;
     if (url != NULL && !prometheus_open(&server, url)) {
@@ -243,7 +270,10 @@ static int run_report(struct cli *cli)
     }
     int status = choose_form(cli, &form);
     if (status == 0) {
-        status = choose_period(cli, &period);
+        status = choose_zone(cli, form, own, &zone);
+    }
+    if (status == 0) {
+        status = choose_period(cli, zone, &period);
     }
     if (status != 0) {
         return status;
@@ -260,13 +290,18 @@ static int run_report(struct cli *cli)
 static const struct args_option report_options[] = {
     {.name = "period",
      .argument = "PERIOD",
-     .help = "day, week, month or quarter: the last 24 hours, 7, 30 or 91 days of the log; or a "
-             "calendar period in UTC, such as 2026-12-24, 2026-W52, 2026-12 or 2026-Q4 (default "
-             "week)"},
+     .help =
+         "day, week, month or quarter: the last 24 hours, 7, 30 or 91 days of the log; all; or a "
+         "calendar period, such as 2026-12-24, 2026-W52, 2026-12 or 2026-Q4 (default "
+         "week)"},
     {.name = "since",
      .argument = "TIME",
      .help = "Begin at this time, such as monday, 2026-12-01 or 3d"},
     {.name = "until", .argument = "TIME", .help = "End at this time (default: the end of the log)"},
+    {.name = "zone",
+     .argument = "ZONE",
+     .help = "The time zone of days and times, such as Europe/Berlin (default: yours, but UTC for "
+             "JSON)"},
     {.name = "format",
      .argument = "FORM",
      .help = "text, markdown, html or json (default: by the name of --out, else text)"},
@@ -278,11 +313,12 @@ static const struct args_option report_options[] = {
 
 static const struct command report_commands[] = {
     {.summary = "Show what was decided in a period, what is open or late, and who took part",
-     .usage = "[--period PERIOD | --since TIME] [--until TIME] [--format FORM] [--out FILE] "
+     .usage = "[--period PERIOD | --since TIME] [--until TIME] [--zone ZONE] [--format FORM] "
+              "[--out FILE] "
               "[--prometheus URL]",
      .details = "The report begins with a summary, and compares the period with the one before. "
                 "The HTML is one file with charts, which can be sent by mail and printed. The same "
-                "log and the same period give the same report.",
+                "log and the same period in the same time zone give the same report.",
      .examples = "conclave report\n"
                  "conclave report --period 2026-Q4 --out q4.html\n"
                  "conclave report --period month --format markdown\n",

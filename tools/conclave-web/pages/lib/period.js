@@ -1,12 +1,13 @@
-// The periods of reports: days, weeks (ISO 8601), months and quarters, in UTC like those of the cluster.
+// The periods of reports: days, weeks (ISO 8601), months and quarters of the reader's calendar. The arithmetic is in UTC, which has no
+// summer time.
 
 const DAY_MS = 86_400_000;
 /** @typedef {'week' | 'month' | 'quarter'} Kind */
 
 const two = (/** @type {number} */ number) => String(number).padStart(2, '0');
 
-/** Returns the name of the period that contains a time: "2026-W52", "2026-12" or "2026-Q4". @param {Kind} kind @param {number} ms */
-export function periodAt(kind, ms) {
+/** Returns the name of the period that contains a day of UTC. @param {Kind} kind @param {number} ms */
+function periodOf(kind, ms) {
   const date = new Date(ms);
   if (kind === 'month') return `${date.getUTCFullYear()}-${two(date.getUTCMonth() + 1)}`;
   if (kind === 'quarter') return `${date.getUTCFullYear()}-Q${Math.floor(date.getUTCMonth() / 3) + 1}`;
@@ -14,6 +15,9 @@ export function periodAt(kind, ms) {
   const year = thursday.getUTCFullYear();
   return `${year}-W${two(Math.floor((thursday.getTime() - Date.UTC(year, 0, 1)) / (7 * DAY_MS)) + 1)}`;
 }
+
+/** Returns the name of the period that contains a time for the reader: "2026-W52", "2026-12" or "2026-Q4". @param {Kind} kind @param {number} ms */
+export const periodAt = (kind, ms) => periodOf(kind, ms - new Date(ms).getTimezoneOffset() * 60_000);
 
 /** Returns the kind and the first moment of a calendar period, or null for other names. @param {string} name */
 function parse(name) {
@@ -35,14 +39,15 @@ export function periodBeside(name, steps) {
   const period = parse(name);
   if (!period) return null;
   const { kind, begins } = period;
-  if (kind === 'week') return periodAt(kind, begins + 7 * steps * DAY_MS);
+  if (kind === 'week') return periodOf(kind, begins + 7 * steps * DAY_MS);
   const date = new Date(begins);
-  return periodAt(kind, Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + (kind === 'month' ? steps : 3 * steps), 1));
+  return periodOf(kind, Date.UTC(date.getUTCFullYear(), date.getUTCMonth() + (kind === 'month' ? steps : 3 * steps), 1));
 }
 
 /** Returns the title of a period: "Week 52 of 2026", "December 2026", "Fourth quarter of 2026". @param {string} name */
 export function titleOf(name) {
   const period = parse(name);
+  if (name === 'all') return 'Everything';
   if (!period) return { day: 'The last 24 hours', week: 'The last 7 days', month: 'The last 30 days', quarter: 'The last 91 days' }[name] ?? name;
   const { kind, begins, year, number } = period;
   if (kind === 'week') return `Week ${number} of ${year}`;

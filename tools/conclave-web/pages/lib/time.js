@@ -64,6 +64,12 @@ export const toLocalInput = (ms) => new Date(ms - new Date(ms).getTimezoneOffset
 /** The reader's time zone, such as "Europe/Berlin". */
 export const timeZone = () => absolute.resolvedOptions().timeZone;
 
+/** Returns the reader's present offset from UTC, such as "+05:30". */
+export function zoneOffset() {
+  const minutes = new Date().getTimezoneOffset();
+  return `${minutes > 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`;
+}
+
 /** Shows a time relative to now, and the exact time as its tooltip. The text is updated while the page is open.
  * @param {{at: string | number}} props milliseconds since 1970 */
 export function Time({ at }) {

@@ -15,10 +15,10 @@ const LENGTHS = /** @type {[number, string][]} */ ([[HOUR_MS, 'up to an hour'], 
 const AGREEMENT_POLLS = 30;
 const AGREEMENT_MEMBERS = 15;
 
-/** @param {number} ms @param {number} widthMs of a part of the period */
-const nameOf = (ms, widthMs) => (widthMs < DAY_MS ? clockTime(ms) : dayAndMonth(ms));
-/** @param {any[]} activity */
-const widthOf = (activity) => (activity.length > 1 ? activity[1].since - activity[0].since : DAY_MS);
+/** @param {number} ms @param {number} widthMs of a part of the period: about an hour, or most of a day or more */
+const nameOf = (ms, widthMs) => (widthMs < 2 * HOUR_MS ? clockTime(ms) : dayAndMonth(ms));
+/** Returns the mean width, because the first part may be the rest of a day, and summer time makes a day shorter. @param {any[]} activity */
+const widthOf = (activity) => (activity.length > 1 ? (activity[activity.length - 1].since - activity[0].since) / (activity.length - 1) : DAY_MS);
 
 /** Shows the turnout of votes over time. Each column has the votes that ended in its part of the period.
  * @param {{votes: any[], activity: any[], until: number}} props */

@@ -1,12 +1,12 @@
 // The report of a period: decisions, participation, and a comparison with the previous period.
 import { useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.js';
-import { pathOf } from '../lib/api.js';
+import { useLoaded } from '../lib/answer.js';
+import { get, pathOf, Problem } from '../lib/api.js';
 import { html } from '../lib/html.js';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.js';
 import { navigate } from '../lib/router.js';
 import { saveAnswer, saveTable } from '../lib/save.js';
-import { dateOf, dateTime, lengthOf, Time } from '../lib/time.js';
+import { dateOf, dateTime, lengthOf, Time, timeZone, zoneOffset } from '../lib/time.js';
 import { Action, Empty, Field, Figures, Heading, Loaded, Section, Table } from '../parts/parts.js';
 import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './report_charts.js';
 import { Decided } from './report_decided.js';
@@ -52,7 +52,7 @@ const iso = (/** @type {number} */ ms) => new Date(ms).toISOString();
 /** @param {{report: any, period: string}} props */
 function Downloads({ report, period }) {
   const name = `report-${period}`;
-  const file = (/** @type {string} */ format, /** @type {string} */ end) => () => saveAnswer(`reports?period=${encodeURIComponent(period)}&format=${format}`, `${name}.${end}`);
+  const file = (/** @type {string} */ format, /** @type {string} */ end) => () => saveAnswer(`reports?period=${encodeURIComponent(period)}&format=${format}&zone=${encodeURIComponent(report.period.zone)}`, `${name}.${end}`);
   const decisions = () => saveTable(`${name}-decisions.csv`, ['decision', 'title', 'proposal', 'outcome', 'opened', 'closed', 'voted', 'of', 'arithmetic'],
     report.decided.map((/** @type {any} */ d) => [d.id, d.title, d.proposal, d.outcome, iso(d.opened), iso(d.closed), d.voted, d.of, d.arithmetic.join('; ')]));
   const people = () => saveTable(`${name}-people.csv`, ['member', 'name', 'ballots', 'of', 'reasons', 'comments', 'reviews', 'proposals', 'tasks'],
@@ -107,14 +107,20 @@ function Report({ report, period }) {
       <${DurationChart} votes=${votes} /><${ActivityChart} activity=${activity} /><${AgreementChart} votes=${votes} people=${people} /></div></${Section}>
     <div class="columns"><${People} people=${people} /><${Open} open=${open} late=${tasks.items} /></div>
     <${Downloads} report=${report} period=${period} />
-    <p class="quiet small">Made from the cluster's log up to ${dateTime(report.log.time)}, entry ${report.log.index}. Whole days are in UTC.</p>`;
+    <p class="quiet small">Made from the cluster's log up to ${dateTime(report.log.time)}, entry ${report.log.index}. Days are those of the time zone ${report.period.zone}.</p>`;
 }
+
+/** Loads the report in the reader's time zone. If the gateway does not know the zone's name, uses its present offset. @param {string} period */
+const load = (period) => get('reports', { period, zone: timeZone() }).catch((error) => {
+  if (error instanceof Problem && error.code === 'bad_request') return get('reports', { period, zone: zoneOffset() });
+  throw error;
+});
 
 /** @param {{search: URLSearchParams}} props */
 export function Reports({ search }) {
   const period = search.get('period') || 'week';
-  const report = useAnswer('reports', { period });
-  const since = report.value && `${dateOf(report.value.period.since)} to ${dateOf(report.value.period.until - 1)}`;
+  const report = useLoaded(`report ${period}`, () => load(period));
+  const since = report.value && [...new Set([dateOf(report.value.period.since), dateOf(report.value.period.until - 1)])].join(' to ');
   const title = /^\d{4}-\d\d-\d\d/.test(period) && since ? since : titleOf(period);
   return html`<${Heading} title=${`Report: ${title}`}>${since && since !== title ? since : ''}</${Heading}>
     <${Periods} key=${period} period=${period} now=${Date.now()} />

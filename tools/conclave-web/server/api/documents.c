@@ -9,6 +9,7 @@
 #include "report/insight/insight.h"
 #include "report/period.h"
 #include "report/report.h"
+#include "report/timezone.h"
 #include "server/api/health.h"
 
 struct asking {
@@ -29,34 +30,36 @@ static void fail(struct api_job *job, const char *problem)
     (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", problem);
 }
 
-/* --- reports?period=week&format=html --- */
+/* --- reports?period=week&format=html&zone=Europe/Berlin --- */
 
 /* Parses a period such as "week", "2026-W52" or "2026-12-01..2026-12-15". The last day is
  * included. */
-static bool parse_period(const char *name, uint64_t end_ms, struct report_period *period)
+static bool parse_period(const char *name, const char *zone, uint64_t end_ms,
+                         struct report_period *period)
 {
     char first[32];
     struct report_period last;
     bool is_length;
     const char *dots = strstr(name, "..");
     if (dots == NULL) {
-        return period_parse(name, end_ms, period, &is_length);
+        return period_parse(name, zone, end_ms, period, &is_length);
     }
     (void)snprintf(first, sizeof first, "%.*s", (int)(dots - name), name);
-    if (!period_parse(first, end_ms, period, &is_length) || is_length ||
-        !period_parse(dots + 2, end_ms, &last, &is_length) || is_length ||
+    if (!period_parse(first, zone, end_ms, period, &is_length) || is_length ||
+        !period_parse(dots + 2, zone, end_ms, &last, &is_length) || is_length ||
         last.until_ms <= period->since_ms) {
         return false;
     }
-    *period = (struct report_period){"", period->since_ms, last.until_ms};
+    *period = (struct report_period){"", period->since_ms, last.until_ms, zone};
     return true;
 }
 
-/* Makes a report. `params` has the period and the format, each ended by a NUL. */
+/* Makes a report. `params` has the period, the format and the time zone, each ended by a NUL. */
 static void make_report(struct api_job *job, struct conclave_client *client)
 {
     const char *name = (const char *)job->params.data;
     const char *format = name + strlen(name) + 1;
+    const char *zone = format + strlen(format) + 1;
     struct asking asking = {job, client};
     const struct report_source source = {.context = &asking, .ask = ask};
     struct report_period period;
@@ -65,14 +68,19 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         fail(job, "the format is json, html or markdown");
         return;
     }
+    if (zone[0] != '\0' && !timezone_known(zone)) {
+        fail(job, "the zone is not a time zone that this gateway knows, such as Europe/Berlin, nor "
+                  "an offset such as -03:30");
+        return;
+    }
     json_t *cluster = job_ask(job, client, "cluster.get", NULL);
     if (cluster == NULL) {
         return;
     }
     uint64_t end_ms = convert_u64(cluster, "time") + 1;
     json_decref(cluster);
-    if (!parse_period(name, end_ms, &period)) {
-        fail(job, "the period is not day, week, month or quarter, nor a day such as "
+    if (!parse_period(name, zone[0] == '\0' ? NULL : zone, end_ms, &period)) {
+        fail(job, "the period is not day, week, month, quarter or all, nor a day such as "
                   "2026-12-24, a week such as 2026-W52, a month, a quarter, or two of these "
                   "in order, such as 2026-12-01..2026-12-15");
         return;
@@ -143,7 +151,12 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
 /* --- Dispatch --- */
 
 static const struct document documents[] = {
-    {"reports", {"period", "format"}, {"week", "json"}, UPSTREAM_REPORTS, false, make_report},
+    {"reports",
+     {"period", "format", "zone"},
+     {"week", "json", ""},
+     UPSTREAM_REPORTS,
+     false,
+     make_report},
     {"insights", {"poll"}, {""}, UPSTREAM_REPORTS, false, make_insight},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},
     {"health", {NULL}, {NULL}, UPSTREAM_WAITS, true, health_make},

@@ -157,12 +157,14 @@ static void add_others(json_t *paths)
     add(paths, "get", "reports", "Report on a period",
         "What was decided, who voted, and what is late. Integers are numbers here. docs/REPORTS.md "
         "describes the fields.",
-        json_pack(
-            "[o, o]",
-            text_parameter("period",
-                           "day, week, month, quarter, one such as 2026-W52, or a range such as "
-                           "2026-12-01..2026-12-15"),
-            text_parameter("format", "json, html or markdown")),
+        json_pack("[o, o, o]",
+                  text_parameter(
+                      "period",
+                      "day, week, month, quarter, all, one such as 2026-W52, or a range such as "
+                      "2026-12-01..2026-12-15"),
+                  text_parameter("format", "json, html or markdown"),
+                  text_parameter("zone", "The time zone of days and times, such as Europe/Berlin "
+                                         "or -03:30; by default UTC")),
         or_as(or_as(responses("The report", "application/json", notation_schema("{}")), "text/html",
                     json_incref(text)),
               "text/markdown", json_incref(text)));

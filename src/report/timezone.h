@@ -1,0 +1,44 @@
+/* The time zone of a report's reader, by the rules of the C library.
+ *
+ * A zone is a text: a name such as "Europe/Berlin", an offset such as "+05:30", or the result of
+ * timezone_own. NULL means UTC. A "day" is a day of the zone's calendar, counted from 1 January
+ * 1970.
+ *
+ * The C library has only one zone for a process, the variable TZ. So these functions set TZ under a
+ * lock, and restore it. A program with threads must call timezone_prepare before it starts them,
+ * and must not use localtime or mktime itself. */
+#ifndef REPORT_TIMEZONE_H
+#define REPORT_TIMEZONE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <time.h>
+
+#include "base/assert.h"
+
+#define TIMEZONE_BYTES  128u
+#define TIMEZONE_DAY_MS UINT64_C(86400000)
+
+/* Adds TZ to the environment. Later changes then only replace its value, and never move the
+ * environment while another thread reads it. Returns false if there is no memory. */
+bool timezone_prepare(void) MUST_USE;
+
+/* Returns whether a text from outside is an offset, or a name that this machine knows. */
+bool timezone_known(const char *zone);
+
+/* Writes the zone of this process: TZ, or else that of the machine. */
+void timezone_own(char zone[TIMEZONE_BYTES]);
+
+/* Returns what the zone's clocks show at a time. */
+struct tm timezone_clock(const char *zone, uint64_t time_ms);
+
+/* Returns the day of a time. Returns 0 for a time on an earlier day. */
+uint64_t timezone_day(const char *zone, uint64_t time_ms);
+
+/* Returns the first moment of a day, which is not 00:00 if summer time begins at midnight. */
+uint64_t timezone_day_start(const char *zone, uint64_t day);
+
+/* Returns whether a time is the first moment of its day. */
+bool timezone_starts_day(const char *zone, uint64_t time_ms);
+
+#endif
