@@ -124,9 +124,10 @@ static void expect_all(const struct example *examples, size_t count)
 
 /* --- BLT --- */
 
-#define NAMES   "0\n\"Ann\"\n\"Bob\"\n\"Cem\"\n\"Chair\"\n"
-#define IDS     "3 1\n(a) 1 2 3 0\n(b) 1 3 0\n" NAMES
-#define WRAPPED "3 1\n2 1 0\n4 2\n3 1 0\n" NAMES
+#define NAMES       "0\n\"Ann\"\n\"Bob\"\n\"Cem\"\n\"Chair\"\n"
+#define IDS         "3 1\n(a) 1 2 3 0\n(b) 1 3 0\n" NAMES
+#define ZERO_INSIDE "3 1\n1 1 0\n1 2 0\n2 3 0 2 0\n" NAMES
+#define WRAPPED     "3 1\n2 1 0\n4 2\n3 1 0\n" NAMES
 
 static void ids_of_ballots_have_one_reading(void **state)
 {
@@ -155,6 +156,8 @@ static void ballots_of_blt_end_clearly(void **state)
         {WRAPPED, "2 Ann; 4 Bob>Cem>Ann", .form = "blt-droop"},
         {"3 1 2 1 0 4 2 3 0 0 \"Ann\" \"Bob\" \"Cem\" \"Chair\"", .expected = "2 Ann; 4 Bob>Cem"},
         {"3 1\n2 1 0\n0 2 0\n9 3 0\n" NAMES, .expected = "line 3: a ballot in place of the name"},
+        {ZERO_INSIDE, .expected = "line 4: goes on after a 0"},
+        {ZERO_INSIDE, "1 Ann; 1 Bob; 2 Cem; 2", .form = "blt-droop"},
         {"3 1\n[nick a b c]\n2 c a=2 0\n" NAMES, .expected = "2 Cem>Ann=Bob"},
         {"3 1,\n2 3 0,\n0,\nAnn,\nBob,\nCem,\nChair,\n", .expected = "2 Cem"},
         {"3 1\n2 3 0 /* 9 1 0\n**/ 1 2 0 // 1\n" NAMES, .expected = "2 Cem; 1 Bob"},
@@ -237,6 +240,8 @@ static void preflib_is_read(void **state)
     "\n\t\t Tally Sheet for the votes cast. \n The format is:\n \"V: vote \t\tMD5SUM\"\n" \
     "     Option 1---->: Ann\n   /  Option 2--->: Bob\n   |/  Option 3-->: None\n   ||/\n"
 
+#define MAJORITY "Option 1->: A [3:1]\nOption 2->: B\nOption 3->: None\n"
+
 static void tally_sheets_are_read(void **state)
 {
     (void)state;
@@ -248,6 +253,11 @@ static void tally_sheets_are_read(void **state)
          "Option 6->: f\nOption 7->: g\nOption 8->: h\nOption 9->: i\nOption A->: j\n"
          "V: A9-------1 x\n",
          .expected = "1 j>b>a"},
+        {MAJORITY "V: 123\nV: 123\nV: 321\n", "line 0: 2 against 1 for the last option",
+         .method = TALLY_RANKED},
+        {MAJORITY "V: 123\nV: 123\nV: 1--\nV: --1\n", "2 A [3:1]>B>None; 1 A [3:1]; 1 None",
+         .method = TALLY_RANKED},
+        {MAJORITY "V: 312\n", "1 B>None>A [3:1]", .method = TALLY_RANKED},
         {SHEET "V: 21 x\n", .expected = "line 9: each of the 3 options"},
         {SHEET "V: 2x1 x\n", .expected = "line 9: option 2"},
         {SHEET "V: 213 x\n123 y\n", .expected = "line 10: begins with V:"},

@@ -37,8 +37,10 @@ struct blt {
 struct survey {
     uint32_t with_zero, without_zero; /* lines of ballots */
     uint32_t with_id;
-    bool all_begin_with_one; /* after the id */
-    uint32_t not_ranks;      /* a line whose first number after the id is no first preference */
+    uint32_t shared;                     /* a line with several ballots */
+    uint32_t beginning_lines, following; /* numbers of ballots: first on their line, and later */
+    bool all_begin_with_one;             /* after the id */
+    uint32_t not_ranks; /* a line whose first number after the id is no first preference */
 };
 
 static const struct slice nothing = {0};
@@ -239,7 +241,8 @@ static struct survey survey_ballots(const struct blt *blt, bool line_ends)
 {
     struct survey survey = {.all_begin_with_one = true};
     struct blt_place place = blt->place;
-    for (;;) {
+    for (bool is_first = true;; is_first = false) {
+        bool follows = !is_first && skip(&place, false);
         bool has_id = skip_id(&place);
         struct slice first = next_word(&place, !has_id || !line_ends);
         uint32_t count;
@@ -252,6 +255,10 @@ static struct survey survey_ballots(const struct blt *blt, bool line_ends)
         while (word.size > 0 && !slice_is_text(word, "0")) {
             word = next_word(&place, !line_ends);
             is_rank = is_rank && !(has_id && first.data[0] != '-' && has_rank(word, first));
+        }
+        *(follows ? &survey.following : &survey.beginning_lines) += 1;
+        if (follows) {
+            note_line(&survey.shared, &place);
         }
         note_line(word.size > 0 ? &survey.with_zero : &survey.without_zero, &place);
         if (has_id) {
@@ -276,6 +283,13 @@ static bool choose_reading(struct blt *blt)
     if (survey.with_id > 0) {
         election->format = blt->ids_weighted ? "BLT, with an id and a weight before each ballot"
                                              : "BLT, with an id and no weight before each ballot";
+    }
+    if (!droop && survey.shared > 0 && (openstv || 2 * survey.following < survey.beginning_lines)) {
+        problems_add(&election->problems, survey.shared,
+                     "this line goes on after a 0, and most lines have one ballot: write - for an "
+                     "empty rank, or --format " ELECTION_FORM_DROOP
+                     " if another ballot begins there");
+        return false;
     }
     if (openstv || droop) {
         return true;

@@ -16,6 +16,11 @@
 
 #define OPTIONS_MAX 35u /* 1 to 9, and A to Z */
 
+/* How many voters prefer one option to another. Options without a rank are the last. */
+struct pairs {
+    uint32_t prefer[OPTIONS_MAX][OPTIONS_MAX];
+};
+
 static const struct slice nothing = {0};
 
 /* Returns the number that a character stands for, or 0. */
@@ -105,7 +110,18 @@ static bool read_options(struct scan *scan)
     return good;
 }
 
-static bool read_vote(const struct scan *scan, struct election_marks *marks)
+static void count_pairs(struct pairs *pairs, struct slice ranks)
+{
+    for (size_t i = 0; i < ranks.size; i++) {
+        uint32_t rank = number_of(ranks.data[i]);
+        for (size_t j = 0; rank > 0 && j < ranks.size; j++) {
+            uint32_t other = number_of(ranks.data[j]);
+            pairs->prefer[i][j] += other == 0 || rank < other ? 1 : 0;
+        }
+    }
+}
+
+static bool read_vote(const struct scan *scan, struct election_marks *marks, struct pairs *pairs)
 {
     uint32_t count = scan->election->candidate_count;
     struct slice rest = scan->line;
@@ -127,7 +143,52 @@ static bool read_vote(const struct scan *scan, struct election_marks *marks)
             return false;
         }
     }
+    count_pairs(pairs, ranks);
     return scan_ballots(scan, marks, 1);
+}
+
+/* Returns N if the name of an option says that it needs a majority of N:1, or else 0. */
+static uint32_t majority_of(const char *name)
+{
+    const char *ratio = strstr(name, ":1");
+    return ratio != NULL && ratio > name && ratio[-1] >= '2' && ratio[-1] <= '9' &&
+                   (ratio[2] < '0' || ratio[2] > '9')
+               ? (uint32_t)(ratio[-1] - '0')
+               : 0;
+}
+
+/* Debian drops an option that lacks its majority against the default option, which is the last one
+ * (constitution, appendix A). The count here has no such rule, so this function refuses the file,
+ * unless another option beats all others and thus wins in any case. */
+static void check_majorities(struct election *election, const struct pairs *pairs)
+{
+    uint32_t last = election->candidate_count - 1;
+    bool is_out[OPTIONS_MAX];
+    bool fails[OPTIONS_MAX];
+    for (uint32_t i = 0; i <= last; i++) {
+        uint64_t majority = majority_of(election->candidates[i].name);
+        is_out[i] = election_is_without(election, election->candidates[i].name);
+        fails[i] = !is_out[i] && i < last && majority > 0 &&
+                   pairs->prefer[i][last] < majority * pairs->prefer[last][i];
+    }
+    for (uint32_t i = 0; i <= last; i++) {
+        bool wins = !is_out[i] && !fails[i];
+        for (uint32_t j = 0; wins && j <= last; j++) {
+            wins = j == i || is_out[j] || pairs->prefer[i][j] > pairs->prefer[j][i];
+        }
+        if (wins) {
+            return;
+        }
+    }
+    for (uint32_t i = 0; i < last; i++) {
+        if (fails[i]) {
+            problems_add(&election->problems, 0,
+                         "option %u lacks the majority that its name requires, with %u against %u "
+                         "for the last option, so Debian drops it: write --without \"%s\"",
+                         i + 1, pairs->prefer[i][last], pairs->prefer[last][i],
+                         election->candidates[i].name);
+        }
+    }
 }
 
 void election_read_debian(struct election *election, struct slice text)
@@ -135,12 +196,16 @@ void election_read_debian(struct election *election, struct slice text)
     ASSERT(election != NULL);
     struct scan scan = scan_open(election, text);
     struct election_marks marks;
+    struct pairs pairs = {0};
     election->format = "tally sheet of Debian";
     election_remark(election, "Debian counts with --method ranked --unranked last, and also has a "
                               "quorum and majorities of 3:1, which are not applied here");
     bool more = read_options(&scan) && scan.line.size > 0;
     while (more) {
-        (void)read_vote(&scan, &marks);
+        (void)read_vote(&scan, &marks, &pairs);
         more = !election_is_hopeless(election) && scan_line(&scan);
+    }
+    if (election->method == TALLY_RANKED && problems_count(&election->problems) == 0) {
+        check_majorities(election, &pairs);
     }
 }
