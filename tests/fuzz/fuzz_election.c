@@ -154,6 +154,14 @@ void fuzz_seeds(void)
                             "Id,Mayor 1,Mayor 2,Count\n1,Ann,Bob,2\n2,overvote,,1\n");
     fuzz_seed_text("grid", "\4"
                            "id;Ann;Bob\n1;1;2\n2;2;No opinion\n3;x;\n");
+    fuzz_seed_text("form", "\1"
+                           "Title\n\nTimestamp,Chair [Ann],Chair [Bob],Paid?\n9:00,First "
+                           "choice,2nd,Yes\n9:01,N/A,1,No\nTotal,3,3,\n");
+    fuzz_seed_text("list", "\1"
+                           "ID,Start time,Put them in order\n1,9:00,Ann;Bob;\n2,9:01,Bob;Ann;\n");
+    fuzz_seed_text("worded",
+                   "\1"
+                   "Your 2nd choice,Why?,First choice\nAnn|Bob,so,Cem\nCem,,\"Ann, Cem\"\n,,Ann\n");
     fuzz_seed_text("marks", "\5"
                             "Choice_1_1:M:1:V:Ann:P,Choice_2_1:M:1:V:Bob:P\n1,0\n0,1\n");
     fuzz_seed_text(

@@ -206,11 +206,13 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     assert.match(shown.out, /\n {4}rule +single transferable vote [^:]*\n {4}voted +20 ballots\n/);
     const imported = await cluster.json(['import', 'election', file]);
     assert.equal(imported.recorded, true);
+    assert.deepEqual(imported.understood, JSON.parse(checked.out).understood);
     assert.deepEqual(imported.questions[0].result, result);
     assert.deepEqual(imported.questions[0].scored, ['6', '20']);
     const again = await cluster.json(['import', 'election', file]);
     assert.equal(again.recorded, false);
     assert.equal(again.index, imported.index);
+    assert.match((await cluster.conclave(['import', 'election', file])).out, /^20 ballots[^]*4 ballots: 1\. Orange\n[^]*nothing to do/);
     const ballot = await cluster.json(['ballot', 'show', 'election-party', 'election-party.3']);
     assert.equal(ballot.weight, '8');
     assert.equal(ballot.imported.file, 'party.blt');

@@ -97,11 +97,13 @@ static bool doubt_candidate(struct csv_table *table, const struct csv_column *co
     }
     if (csv_column_is_aside(column)) {
         return column->shared > column->alone || (table->tied > 0 && column->ties == table->tied) ||
-               (column->alone == 0 && (column->hints & CSV_HINT_QUESTION) != 0);
+               (column->alone == 0 && (column->hints & (CSV_HINT_QUESTION | CSV_HINT_WEIGHT)) != 0);
     }
     /* The other columns are rankings without gaps, and this one is often in their way. */
-    return is_usual(column->shared, column->shared + column->alone) &&
-           2 * column->shared >= column->filled;
+    return (is_usual(column->shared, column->shared + column->alone) &&
+            2 * column->shared >= column->filled) ||
+           (column->alone == 0 && column->shared > 0 && column->ties == table->tied &&
+            2 * table->tied >= table->marked);
 }
 
 /* Columns outside a grid may belong to different questions. */
@@ -125,11 +127,12 @@ static void doubt_candidates(struct csv_table *table)
         }
     }
     if (odd != NULL) {
-        (void)csv_table_refuse(table,
-                               "the numbers in column \"%s\" do not fit the ranks in the other "
-                               "columns: leave it out with --without \"%s\", or name the columns "
-                               "of the candidates with --candidates",
-                               odd->shown, odd->handle);
+        (void)csv_table_refuse(
+            table,
+            "the numbers in column \"%s\" do not fit the ranks in the other columns: leave it out "
+            "with --without \"%s\", give --count \"%s\" if it is the number of equal ballots, or "
+            "name the columns of the candidates with --candidates",
+            odd->shown, odd->handle, odd->handle);
     } else if (split != NULL || is_usual(table->tied_first, table->marked)) {
         (void)csv_table_refuse(
             table,
@@ -147,9 +150,13 @@ static void doubt_ballots(struct csv_table *table)
     bool has_ranks = contest->role == CSV_CANDIDATE && contest->has_ranks;
     uint64_t values = 0;
     bool has_withdrawn = false;
+    bool is_complete = true; /* every ballot has a number for every candidate */
+    bool is_graded = 2 * table->tied > table->marked;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         values += column->role == CSV_RANK ? bag_count(&column->values) : 0;
+        is_complete = is_complete && (column->role != CSV_CANDIDATE ||
+                                      column->filled - column->cells[CSV_NO] >= table->marked);
         has_withdrawn = has_withdrawn || (column->is_without && column->lowest == 1);
     }
     if (table->note_line > 0) {
@@ -157,8 +164,14 @@ static void doubt_ballots(struct csv_table *table)
                      "this row may be a note, or a ballot for a candidate whom nobody else names: "
                      "remove it if it is a note, or name the columns with --%s",
                      csv_option_of(contest->role));
+    } else if (has_ranks && table->election->method == TALLY_APPROVAL &&
+               (is_graded || is_complete)) {
+        (void)csv_table_refuse(table,
+                               "the table has ranks or grades, and no approvals: choose another "
+                               "--method, or say what each number means, as in --map 2=no. If "
+                               "every number approves, name the columns with --candidates");
     } else if (has_ranks && !has_withdrawn && table->without_first > 1 &&
-               2 * table->without_first > table->marked) {
+               (is_graded ? 5 : 2) * table->without_first > table->marked) {
         (void)csv_table_refuse(table,
                                "%" PRIu64 " of %" PRIu64
                                " ballots have no 1, so the numbers may be "
@@ -248,7 +261,9 @@ static bool could_be_count(const struct csv_table *table, const struct csv_colum
         table->is_form || column->is_serial || column->highest == 0 ||
         csv_column_is_aside(column) ||
         (table->options->named != CSV_LEFT_OUT && !csv_column_has_texts(table->chosen->first));
-    return (column->hints & CSV_HINT_WEIGHT) != 0 || !is_other;
+    return ((column->hints & CSV_HINT_WEIGHT) != 0 &&
+            !(column->is_serial && column->lowest <= 1 && column->filled > 3)) ||
+           !is_other;
 }
 
 static void doubt_column(struct csv_table *table, const struct csv_column *column)

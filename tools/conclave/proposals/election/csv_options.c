@@ -96,8 +96,8 @@ int csv_options_check(const struct csv_options *options, struct cli *cli)
     for (size_t i = 0; i < options->answer_count; i++) {
         if (!options->answers[i].is_found) {
             return cli_usage(cli,
-                             "--map %s has no effect, because no ballot has this answer: "
-                             "check its spelling, or leave the option out",
+                             "--map %s has no effect, because no ballot has this answer where it "
+                             "could mean that: check its spelling, or leave the option out",
                              args_nth(&cli->args, "map", i));
         }
     }

@@ -118,7 +118,12 @@ static bool check_cells(struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
     const struct csv_column *first = contest->first;
-    bool is_numbered = (first->hints & CSV_HINT_OPTION) == 0;
+    char label[CSV_NAME_BYTES];
+    election_copy_text(label, sizeof label, first->label);
+    /* A header of bare numbers may be a ballot, which csv_readings_check_header says. */
+    bool is_numbered = (csv_hints(label) & CSV_HINT_OPTION) == 0 &&
+                       (table->options->header_line != 0 ||
+                        csv_cell_read(slice_of_text(first->name)).kind != CSV_NUMBER);
     bool has_ordinals = false;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];

@@ -97,7 +97,8 @@ size_t csv_column_number(const struct csv_table *table, const struct csv_column 
 
 bool csv_column_is_aside(const struct csv_column *column)
 {
-    return (column->hints & (CSV_HINT_QUESTION | CSV_HINT_COMMENT | CSV_HINT_DETAIL)) != 0;
+    return (column->hints &
+            (CSV_HINT_QUESTION | CSV_HINT_COMMENT | CSV_HINT_DETAIL | CSV_HINT_WEIGHT)) != 0;
 }
 
 struct slice csv_column_value(const struct csv_column *column, size_t i)

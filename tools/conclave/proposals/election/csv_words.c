@@ -354,8 +354,9 @@ unsigned csv_hints(const char *name)
                           "seats|trustee|trustees"},
         {CSV_HINT_ORDER, "rank|ranking|ranked|order|sort|preferences"},
         {CSV_HINT_SCORE, "rate|rating|ratings|score|scores|stars|points"},
-        {CSV_HINT_OPTION, "candidate|cand|nominee|option|proposal|project|item|alternative|team|"
-                          "entry|design|logo|motion|plan|list|party"}};
+        {CSV_HINT_OPTION,
+         "candidate|cand|name|person|nominee|option|proposal|project|item|alternative|team|"
+         "entry|design|logo|motion|plan|list|party"}};
     struct words words;
     unsigned hints = 0;
     read_words(&words, slice_of_text(name));
@@ -369,6 +370,7 @@ unsigned csv_hints(const char *name)
                                   "multiplier")
                  ? CSV_HINT_COUNT | CSV_HINT_WEIGHT
                  : 0;
+    hints |= minutes_key_is(name, "n|#|freq|qty|quantity|total|times|anzahl") ? CSV_HINT_WEIGHT : 0;
     hints |= minutes_key_has(name, "1=worst|1=least|1=lowest|1isworst|1istheworst|1isleast|"
                                    "1istheleast|1beingtheleast|1beingthelowest|1beingtheworst")
                  ? CSV_HINT_SCORE

@@ -49,8 +49,11 @@ static bool is_called(const struct csv_table *table, struct slice text)
 static bool take_name(struct reader *reader, struct slice name, uint32_t rank)
 {
     struct csv_table *table = &reader->table;
-    struct csv_cell cell = csv_table_cell(table, name, true);
+    struct csv_cell cell = csv_table_cell(table, name, false);
     char number[16];
+    if (cell.kind == CSV_EMPTY || cell.kind == CSV_OVERVOTE) {
+        cell = csv_table_cell(table, name, true); /* no other meaning of --map has an effect here */
+    }
     if (cell.kind == CSV_EMPTY && !is_called(table, name)) {
         return true;
     }

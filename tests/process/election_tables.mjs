@@ -1,0 +1,175 @@
+// Tests `conclave import election --check` on tables as clubs save them. Needs no cluster.
+// Every table has these nine ballots: 4 Oriel, Pell, Quince; 3 Pell, Quince, Oriel; 2 Quince, Pell, Oriel.
+// By hand: Quince is out first, and Pell wins 5 to 4. As approvals of the first two: Oriel 4, Pell 9, Quince 5.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import test from 'node:test';
+import { binaryDirectory, run } from './support/cluster.mjs';
+
+const names = ['Oriel', 'Pell', 'Quince'];
+const different = [[4, 'Oriel', 'Pell', 'Quince'], [3, 'Pell', 'Quince', 'Oriel'], [2, 'Quince', 'Pell', 'Oriel']];
+const ballots = different.flatMap(([count, ...order]) => Array(count).fill(order));
+
+const lines = (...rows) => `${rows.flat().join('\n')}\n`;
+const table = (header, cells, separator = ',') => lines(header, ballots.map((order, i) => cells(order, i).flat().join(separator)));
+const ranks = (order, words = [1, 2, 3]) => names.map((name) => words[order.indexOf(name)]);
+const time = (i) => `2027/02/03 9:1${i}:00`;
+const grid = (question, labels = names) => labels.map((label) => `${question} [${label}]`).join(',');
+const google = (words, question = 'Chair') => table(`Timestamp,${grid(question)}`, (order, i) => [time(i), ranks(order, words)]);
+const microsoft = (header, cells) => table(`ID,Start time,Completion time,Email,Name,Last modified time,${header}`,
+  (order, i) => [i + 1, time(i), time(i), 'anonymous', '', '', cells(order, i)]);
+const counted = (header, cells = (order) => order) => lines(header, different.map(([count, ...order]) => [count, ...cells(order)].join(',')));
+
+const CHOICES = 'Choice 1,Choice 2,Choice 3';
+const NAMES = names.join(',');
+const WORDS = ['First choice', 'Second choice', 'Third choice'];
+const APPROVAL = ['--method', 'approval'];
+const plain = table(CHOICES, (order) => order);
+const dues = table(`Timestamp,${grid('Chair')},Have you paid your dues?`, (order, i) => [time(i), ranks(order), 'Yes']);
+const blt = '3 1\n4 1 2 3 0\n3 2 3 1 0\n2 3 2 1 0\n0\nOriel\nPell\nQuince\nChair\n';
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-tables-'));
+process.on('exit', () => fs.rmSync(directory, { recursive: true }));
+
+function check(text, options = []) {
+  const file = path.join(directory, 'ballots.csv');
+  fs.writeFileSync(file, text);
+  return run(path.join(binaryDirectory, 'conclave'), ['import', 'election', file, '--check', ...options]);
+}
+
+async function count(text, options = []) {
+  const { status, out, error } = await check(text, [...options, '--json']);
+  assert.equal(status, 0, error);
+  return JSON.parse(out);
+}
+
+async function expectPell(text, options = []) {
+  const { ballots: voters, questions: [{ result }] } = await count(text, options);
+  assert.equal(voters, '9');
+  assert.deepEqual(result.winners, ['Pell']);
+  if (options.includes('approval')) assert.deepEqual(result.approvals, { Oriel: '4', Pell: '9', Quince: '5' });
+  else assert.deepEqual(result.first, { Oriel: '4', Pell: '3', Quince: '2' });
+}
+
+async function expectRefusal(text, options, says) {
+  const { status, out, error } = await check(text, options);
+  assert.equal(status, 2, out);
+  assert.equal(out, '');
+  assert.match(error, says);
+}
+
+// [what, table, options]
+const read = [
+  ['ranks in different words', table('Who is your 1st choice?,Second preference (optional),Rank 3', (order) => order)],
+  ['ranks in reverse, with a question between them', table('3rd choice,Why is this your 1st choice?,2nd choice,1st choice', ([a, b, c]) => [c, 'a fine person', b, a])],
+  ['blank ranks in words', table(CHOICES, ([a, b], i) => [a, b, ['No preference', 'N/A', 'Abstain'][i % 3]])],
+  ['titles, a second header and sums', `Election of 2027\n\n${table(`Voter;${CHOICES.replaceAll(',', ';')}`, (order, i) => [`v${i}`, order], ';')}Voter;Choice 1;Choice 2;Choice 3\nTotal;9;9;9\n`],
+  ['candidates who vote', table(`Who are you (name),${CHOICES}`, (order, i) => [names[i] ?? `Kim ${i}`, order])],
+  ['a grid of Google Forms with another question', dues],
+  ['a grid with ranks in words', google(WORDS)],
+  ['a grid below a long question', google(WORDS, 'Please rank them with care. '.repeat(12).trim())],
+  ['a grid with unranked candidates', google(['1st', '2nd', 'No preference'])],
+  ['a grid with a row for each rank', table(`Timestamp,${grid('Board 2027', WORDS)}`, (order, i) => [time(i), order])],
+  ['a grid beside checkboxes of another question', table(`Timestamp,${grid('Chair')},Which days suit?`, (order, i) => [time(i), ranks(order), i % 2 ? 'Mon;Fri' : 'Fri'])],
+  ['a ranking of Microsoft Forms', microsoft('Chair', (order) => `${order.join(';')};`)],
+  ['a grid of Microsoft Forms with other questions', microsoft(`${NAMES},How was this year?,Newsletter`, (order, i) => [...ranks(order, WORDS), 1 + (i % 5), 'Yes'])],
+  ['a file of one column', table('Ranking', (order) => order, ';')],
+  ['checkboxes of Google Forms', table('Timestamp,Whom do you support?', (order, i) => [time(i), `"${order.slice(0, 2).sort().join(', ')}"`]), APPROVAL],
+  ['approvals in other words', google(['Approve', 'Approve', 'Oppose']), APPROVAL],
+  ['approvals with abstentions and sums', `${table(`Voter,${NAMES}`, (order, i) => [`v${i}`, ranks(order, ['For', 'For', 'Abstain'])])}Total,4,9,5\n`, APPROVAL],
+];
+for (const [what, text, options] of read) test(`reads ${what}`, () => expectPell(text, options));
+
+// [what, table, the refusal, the options that settle it, options of both runs]
+const settled = [
+  ['two offices', table(`${grid('President')},${grid('Vice President', ['Ada', 'Bo'])}`, (order) => [ranks(order), 1, 2]), /several contests.*--contest.*"Vice President"/, ['--contest', 'president']],
+  ['an office with one choice', table(`Timestamp,${grid('Chair')},Treasurer`, (order, i) => [time(i), ranks(order), 'Ada']), /several contests/, ['--contest', 'Chair']],
+  ['two offices without their names', microsoft(`${NAMES},Ada,Bo`, (order, i) => [...ranks(order), 1 + (i % 2), 2 - (i % 2)]), /--candidates/, ['--candidates', '7-9']],
+  ['a rank that is not named so', table('First choice,Backup', (order) => order.slice(0, 2)), /"Backup", with cells such as "Pell", could hold votes.*--ranks/, ['--ranks', 'first choice,Backup']],
+  ['a header in German', table('Zweite Wahl,Erste Wahl', ([a, b]) => [b, a]), /no ballots were recognised.*--ranks/, ['--ranks', '2-1']],
+  ['names without a header', counted([]), /--header none/, ['--header', 'none', '--count', '1', '--ranks', '2-4']],
+  ['rankings without a header', table([], (order) => order, '>'), /--header none/, ['--header', 'none', '--ranking', '1']],
+  ['weights under another name', counted(`Shares,${CHOICES}`), /--count "Shares"/, ['--count', 'Shares']],
+  ['weights beside candidates', counted(`n,${NAMES}`, ranks), /--count "n"/, ['--count', 'n']],
+  ['numbers of voters that look like weights', table(`Number,${CHOICES}`, (order, i) => [i + 1, order]), /--without "Number"/, ['--without', 'Number']],
+  ['a question with numbers beside candidates', table(`${NAMES},Guests`, (order, i) => [ranks(order), 1 + (i % 2)]), /--without "Guests"/, ['--without', 'column 4']],
+  ['a question beside approvals', table(`${NAMES},Have you paid?`, (order) => [ranks(order, ['Yes', 'Yes', 'No']), 'Yes']), /--without "Have you paid\?"/, ['--without', 'Have you paid?'], APPROVAL],
+  ['unknown answers', google(['Ja', 'Ja', 'Nein']), /"Ja" is no rank.*--map[^]*"Nein"/, ['--map', 'ja=yes', '--map', 'Nein=no'], APPROVAL],
+  ['a candidate with mostly unknown answers', table(NAMES, (order) => ranks(order, ['Yes', 'Yes', 'Maybe'])), /--map "Maybe=MEANING"/, ['--map', 'Maybe=blank'], APPROVAL],
+  ['crosses beside check marks', google(['✓', '✓', 'x']), /--map x=no/, ['--map', 'x=no'], APPROVAL],
+  ['ranks that are counted as approvals', google(), /ranks or grades.*--map/, ['--map', '2=yes', '--map', '3=no'], APPROVAL],
+  ['approvals that are counted as ranks', google(['Yes', 'Yes', 'No']), /--method approval/, APPROVAL],
+  ['points', google([3, 2, 1], 'Points'), /may be scores.*--map/, ['--map', '3=1', '--map', '1=3']],
+  ['checkboxes or rankings', microsoft('Chair', (order) => `${order.slice(0, 2).join(';')};`), /checkboxes or rankings.*--ranking 7/, ['--ranking', '7']],
+];
+for (const [what, text, says, options, both = []] of settled) {
+  test(`asks about ${what}`, async () => {
+    await expectRefusal(text, both, says);
+    await expectPell(text, [...both, ...options]);
+  });
+}
+
+// [what, table, options, the refusal]
+const refused = [
+  ['a note below the ballots', `${plain}\nCounted by Ida on 3 February\n`, [], /:12: this row may be a note/],
+  ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],
+  ['a first ballot as the header of named columns', table([], (order) => order), ['--ranks', '1-3'], /--header 1 or --header none/],
+  ['ranks without a header', table([], (order) => ranks(order)), [], /--header none/],
+  ['named columns beside weights', counted(`Shares,${CHOICES}`), ['--ranks', '2-4'], /--count "Shares"/],
+  ['an election in which all abstain', 'Choice 1,Choice 2\nOriel|Pell,Quince\n', [], /would abstain.*--overvotes/],
+  ['--contest for BLT', blt, ['--contest', 'Chair'], /--contest Chair has no effect/],
+  ['--contest that no column has', plain, ['--contest', 'Mayor'], /no contest has --contest/],
+  ['--ranks for BLT', blt, ['--ranks', '1'], /--ranks has no effect/],
+  ['a column that is not there', plain, ['--ranks', '1-4'], /no such column.*3 "Choice 3"/],
+  ['a column that is named twice', plain, ['--ranks', '1,1'], /twice/],
+  ['an answer that is not there', plain, ['--map', 'Ja=yes'], /--map Ja=yes has no effect/],
+  ['an answer without a meaning', plain, ['--map', 'Ja'], /ANSWER=yes/],
+  ['--gaps with approval', plain, [...APPROVAL, '--gaps', '1'], /--gaps has no effect/],
+];
+for (const [what, text, options, says] of refused) test(`refuses ${what}`, () => expectRefusal(text, options, says));
+
+test('numbers below "Choice 1" are candidates', async () => {
+  const { questions: [question] } = await count(table(CHOICES, (order) => order.map((name) => names.indexOf(name) + 1)));
+  assert.deepEqual(question.options.map((option) => option.title), ['1', '2', '3']);
+  assert.deepEqual(Object.values(question.result.first), ['4', '3', '2']);
+});
+
+test('several names in a cell are an overvote, but a name may have a comma', async () => {
+  const text = lines('Choice 1,Choice 2', 'Oriel|Pell,"Rook, Ann"', '"Oriel, Pell",Pell', 'Oriel;Pell,Pell', 'Oriel,Pell');
+  const { overvotes, understood } = await count(text, ['--overvotes', 'skip']);
+  assert.equal(overvotes, '3');
+  assert.deepEqual(understood.candidates, ['Oriel', 'Pell', 'Rook, Ann']);
+  assert.deepEqual(understood.examples[0].ranks, [['Oriel', 'Pell'], ['Rook, Ann']]);
+});
+
+test('a grid has 256 candidates', async () => {
+  const many = Array.from({ length: 256 }, (_, i) => i + 1);
+  const { understood } = await count(lines(`Timestamp,${grid('Chair', many.map((i) => `Name ${i}`))}`, `${time(0)},${many}`));
+  assert.equal(understood.candidates.length, 256);
+});
+
+test('the report precedes the result', async () => {
+  const { out } = await check(dues, ['--overvotes', 'skip']);
+  assert.equal(out.slice(0, out.indexOf('\n\n') + 1), lines(
+    '9 ballots, 3 different, 3 candidates',
+    'format        CSV with a column for each candidate, with ranks (1 is the best)',
+    'candidates    Oriel; Pell; Quince',
+    'for example   4 ballots: 1. Oriel, 2. Pell, 3. Quince',
+    '              3 ballots: 1. Pell, 2. Quince, 3. Oriel',
+    '              2 ballots: 1. Quince, 2. Pell, 3. Oriel',
+    'left out      column 1 "Timestamp" (describes the ballot), such as "2027/02/03 9:10:00"',
+    '              column 5 "Have you paid your dues?" (no votes in this contest), such as "Yes"',
+    'remarks       the contest is "Chair"',
+    '              no ballot needed --overvotes skip'));
+  const { unused, understood } = await count(dues);
+  assert.equal(unused, 'Timestamp, Have you paid your dues?');
+  assert.deepEqual(understood.left_out.map(({ column, sample }) => [column, sample]), [['1', time(0)], ['5', 'Yes']]);
+});
+
+test('the report escapes what would control a terminal', async () => {
+  const { out } = await check(table(`Note\u009b2J,${CHOICES}`, (order) => ['\u202eabc', order]));
+  assert.match(out, /Pell won/);
+  assert.doesNotMatch(out, /[\u009b\u202e]/);
+});
