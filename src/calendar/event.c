@@ -5,10 +5,12 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "json/convert.h"
 
 #define DEADLINE_MS (15u * UINT64_C(60000)) /* how long the event of a deadline lasts */
+#define DAY_MS      UINT64_C(86400000)
 #define TEXT_BYTES  65536u
 
 void event_init(struct event *event)
@@ -88,6 +90,32 @@ static enum event_repeat repeat_of(const json_t *meeting)
                                             : EVENT_ONCE;
 }
 
+/* Returns the regular local time of the occurrence of a day such as "2027-01-14". */
+static uint64_t local_on(const struct event *event, const char *day)
+{
+    struct tm date = {0};
+    uint64_t day_ms = strptime(day, "%Y-%m-%d", &date) == NULL ? 0
+                                                               : (uint64_t)timegm(&date) * 1000u;
+    return day_ms + event->local_ms % DAY_MS;
+}
+
+static void take_repetition(const json_t *meeting, struct event *event)
+{
+    const json_t *exceptions = json_object_get(meeting, "exceptions");
+    event->repeat = repeat_of(meeting);
+    event->has_zone = event->repeat != EVENT_ONCE && zone_of_meeting(meeting, &event->zone) &&
+                      !zone_is_utc(&event->zone);
+    event->local_ms = convert_u64(meeting, event->has_zone ? "local" : "at");
+    for (size_t i = 0; i < json_array_size(exceptions) && i < LIMIT_MEETING_EXCEPTIONS; i++) {
+        const json_t *exception = json_array_get(exceptions, i);
+        bool is_moved = strcmp(convert_text(exception, "status"), "moved") == 0;
+        event->exceptions[event->exception_count++] =
+            (struct event_exception){.regular_ms = local_on(event, convert_text(exception, "day")),
+                                     .moved_ms = is_moved ? convert_u64(exception, "at") : 0,
+                                     .reason = convert_text(exception, "reason")};
+    }
+}
+
 bool event_of_meeting(const struct event_view *view, const json_t *meeting, struct event *event)
 {
     const char *id = convert_text(meeting, "id");
@@ -96,7 +124,7 @@ bool event_of_meeting(const struct event_view *view, const json_t *meeting, stru
     uint64_t changed_ms = convert_u64(meeting, "changed");
     begin(event, view, "meeting", id, convert_u64(meeting, "at"));
     event->lasts_ms = convert_u64(meeting, "for_ms");
-    event->repeat = repeat_of(meeting);
+    take_repetition(meeting, event);
     event->place = convert_text(meeting, "place");
     event->sequence = convert_u64(meeting, "sequence");
     event->changed_ms = changed_ms;

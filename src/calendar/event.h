@@ -16,6 +16,7 @@
 #include <jansson.h>
 
 #include "base/buffer.h"
+#include "calendar/zone.h"
 
 #define EVENT_UID_BYTES (2u * LIMIT_ID_BYTES + 64u)
 
@@ -28,6 +29,13 @@ enum event_repeat {
     EVENT_MONTHLY
 };
 
+/* An occurrence that is cancelled or moved. */
+struct event_exception {
+    uint64_t regular_ms; /* as a local time if the event has a zone */
+    uint64_t moved_ms;   /* 0: it is cancelled */
+    const char *reason;  /* points into the cluster's answer */
+};
+
 /* A calendar event. Its texts may contain control characters of users, which ical_add removes. */
 struct event {
     char uid[EVENT_UID_BYTES]; /* stays the same when the event changes */
@@ -37,6 +45,11 @@ struct event {
     uint64_t begins_ms;
     uint64_t lasts_ms; /* duration of the event, at least a second */
     enum event_repeat repeat;
+    bool has_zone; /* it repeats by `zone`, from `local_ms` on; otherwise by UTC */
+    struct zone zone;
+    uint64_t local_ms;
+    size_t exception_count;
+    struct event_exception exceptions[LIMIT_MEETING_EXCEPTIONS];
     uint64_t sequence; /* number of changes (SEQUENCE in RFC 5545) */
     uint64_t changed_ms;
     bool busy; /* blocks this time in the calendar, as a meeting does */

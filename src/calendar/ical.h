@@ -3,6 +3,10 @@
  * The calendar has no METHOD, because it is not an invitation. Therefore DTSTAMP is the time of the
  * last change, like LAST-MODIFIED, and the output depends only on the events.
  *
+ * A meeting that repeats in a time zone has local times with a TZID, and the calendar has that zone
+ * as a VTIMEZONE. A cancelled occurrence is an EXDATE, and a moved one is another VEVENT with a
+ * RECURRENCE-ID. All other times are in UTC.
+ *
  * In texts of users, control characters become spaces. Only descriptions keep their line feeds.
  * libical escapes and folds the texts.
  */
@@ -16,6 +20,7 @@
 struct ical {
     void *calendar;            /* icalcomponent of libical, without the events */
     struct buffer event_lines; /* the events as text, which takes a tenth of their components */
+    struct buffer zones;       /* each struct zone that the events use */
     struct buffer text;
     uint64_t remind_ms;
     size_t events;

@@ -1,0 +1,44 @@
+/* The time zone of a meeting, as answers of the cluster have it: a name, and offsets from UTC. */
+#ifndef CALENDAR_ZONE_H
+#define CALENDAR_ZONE_H
+
+#include <conclave/limits.h>
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/assert.h"
+
+#define ZONE_YEAR_S INT64_C(31556952) /* on average */
+/* Two zones that agree for this long count as one. Chairs' programs send more years. */
+#define ZONE_AGREE_YEARS 30
+
+struct zone_change {
+    int64_t at_s;
+    int32_t offset_s; /* east of UTC, from then on */
+};
+
+struct zone {
+    char name[LIMIT_ZONE_NAME_BYTES + 1];
+    int64_t from_s;   /* the offsets are known from this time on */
+    int32_t offset_s; /* before the first change */
+    size_t count;
+    struct zone_change changes[2u * LIMIT_ZONE_CHANGES]; /* has room for zone_merge */
+};
+
+/* Reads the zone of an answer to meeting.get. Returns false if the meeting has none. */
+bool zone_of_meeting(const json_t *meeting, struct zone *zone) MUST_USE;
+
+int32_t zone_offset_at(const struct zone *zone, int64_t time_s);
+
+/* Returns whether the zone has the offset 0 and no changes. */
+bool zone_is_utc(const struct zone *zone);
+
+/* Returns whether two zones have the same offsets at all times from `from_s` to `until_s`. */
+bool zone_agree(const struct zone *a, const struct zone *b, int64_t from_s, int64_t until_s);
+
+/* Extends `zone` to the earlier times of `other`, so that it serves for both. Returns false, and
+ * changes nothing, if they differ in the first ZONE_AGREE_YEARS that both know. */
+bool zone_merge(struct zone *zone, const struct zone *other) MUST_USE;
+
+#endif
