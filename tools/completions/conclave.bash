@@ -71,9 +71,12 @@ _conclave() {
     comment/threads) options+=" --after --limit" ;;
     comment/list) options+=" --open --since --last --hidden --limit --after" ;;
     comment/show) options+=" --hidden" ;;
-    meeting) words="call update agenda cancel list show" ;;
-    meeting/call) options+=" --at --for --repeat --place --agenda" ;;
-    meeting/update) options+=" --title --at --for --repeat --place --agenda --add" ;;
+    meeting) words="call update occurrences skip move restore agenda cancel list show" ;;
+    meeting/call) options+=" --at --for --repeat --zone --place --agenda" ;;
+    meeting/update) options+=" --title --at --for --repeat --zone --place --agenda --add" ;;
+    meeting/occurrences) options+=" --limit --after" ;;
+    meeting/skip) options+=" --reason" ;;
+    meeting/move) options+=" --at --zone --reason" ;;
     meeting/agenda) options+=" --since --set" ;;
     meeting/cancel) options+=" --reason" ;;
     meeting/list) options+=" --all --since --limit --recent --after" ;;

@@ -1,11 +1,12 @@
 /* conclave meeting: calls, changes and shows meetings. `meeting cancel` is a plain command
  * (frame/plain.h). */
-#include <inttypes.h>
 #include <string.h>
-#include <strings.h>
+#include <time.h>
 
 #include "codec/utf8.h"
 #include "discussion/meeting_agenda.h"
+#include "discussion/meeting_clock.h"
+#include "discussion/meeting_occurrence.h"
 #include "discussion/meeting_topics.h"
 #include "discussion/thread.h"
 #include "frame/commands.h"
@@ -14,6 +15,7 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
+#include "frame/warnings.h"
 #include "json/convert.h"
 #include "proposals/track_text.h"
 
@@ -21,37 +23,58 @@
 
 /* --- Calling and changing --- */
 
-/* Writes the time in --at to `body` and to `at_ms`. Returns 0 or the exit status. */
-static int take_beginning(struct cli *cli, struct body *body, uint64_t *at_ms)
+#define MONTHLY_LAST_DAY 28
+
+static int day_of_month(int64_t time_s)
 {
-    const char *text = args_text(&cli->args, "at");
-    struct until until;
-    if (text == NULL) {
-        return 0;
+    time_t seconds = (time_t)time_s;
+    struct tm parts;
+    return gmtime_r(&seconds, &parts) == NULL ? 0 : parts.tm_mday;
+}
+
+/* Returns whether the command sends the zone of `clock`. `was` is the meeting before, or NULL. */
+static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock, const json_t *was,
+                       const char *repeat)
+{
+    const char *name = convert_text(json_object_get(was, "zone"), "name");
+    int64_t at_s = (int64_t)(clock->at_ms / 1000u);
+    if (args_given(&cli->args, "zone")) {
+        return true;
     }
-    int status = session_connect(cli);
+    if (!clock->has_zones || !args_given(&cli->args, "at")) {
+        return false;
+    }
+    /* Scripts call monthly meetings by times in UTC whose local day not all months have. */
+    bool needs_utc = strcmp(repeat, "monthly") == 0 && !clock->is_local &&
+                     day_of_month(at_s) <= MONTHLY_LAST_DAY &&
+                     day_of_month(at_s + zone_offset_at(&clock->zone, at_s)) > MONTHLY_LAST_DAY;
+    return name[0] == '\0' ? !needs_utc : strcmp(name, clock->zone.name) == 0;
+}
+
+/* Writes the fields for --at and --zone, and sets `at_ms`. Returns 0 or the exit status. */
+static int take_times(struct cli *cli, const json_t *was, struct body *body, uint64_t *at_ms)
+{
+    struct meeting_clock clock;
+    const char *repeat = args_given(&cli->args, "repeat") ? args_text(&cli->args, "repeat")
+                                                          : convert_text(was, "repeat");
+    int status = meeting_clock_read(cli, convert_u64(was, "at"), &clock);
     if (status != 0) {
         return status;
     }
-    uint64_t now_ms = own_clock_cluster_ms(cli);
-    bool after_in = strncasecmp(text, "in ", 3) == 0;
-    if (!until_parse(after_in ? text + 3 : text, now_ms, &until) ||
-        (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
-        return cli_usage(cli,
-                         "--at %s: not a time such as 'monday 16:00', '31.12.2026 16:00', "
-                         "2026-12-31T16:00 (UTC), or "
-                         "'in 2 hours'",
-                         text);
+    *at_ms = clock.at_ms;
+    if (args_given(&cli->args, "at")) {
+        body_u64(body, "at", clock.at_ms);
     }
-    if (until.whole_day) {
-        return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text, text);
+    if (sends_zone(cli, &clock, was, repeat)) {
+        meeting_clock_write_zone(&clock, body);
+    } else if ((strcmp(repeat, "weekly") == 0 || strcmp(repeat, "monthly") == 0) &&
+               convert_is_null(was, "zone") && !zone_is_utc(&clock.zone)) {
+        warnings_now(
+            cli, "the meeting repeats by the day and time in UTC, not in your time zone %s: %s",
+            clock.zone.name,
+            clock.has_zones ? "--zone gives it a time zone"
+                            : "time zones need state machine version 5 (conclave cluster upgrade)");
     }
-    status = own_clock_check_zone(cli, &until);
-    if (status != 0) {
-        return status;
-    }
-    *at_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
-    body_u64(body, "at", *at_ms);
     return 0;
 }
 
@@ -93,6 +116,15 @@ static json_t *get_meeting(struct cli *cli, const char *id, int *status)
     return session_query(cli, "meeting.get", &params, status);
 }
 
+/* Returns the meeting of the command line, or NULL. Prints no error. */
+static json_t *try_meeting(struct cli *cli, enum conclave_code *code)
+{
+    struct body params;
+    body_init(&params);
+    body_text(&params, "id", args_word(&cli->args, 0));
+    return session_try(cli, "meeting.get", &params, code);
+}
+
 /* Makes the agenda: the topics in --agenda, or those that the meeting has, and the topics in --add.
  * Sets `agenda` to NULL if neither option was given. */
 static int take_agenda(struct cli *cli, json_t **agenda)
@@ -123,9 +155,25 @@ static void write_begins(uint64_t next_ms, char text[BEGINS_BYTES])
     (void)snprintf(text, BEGINS_BYTES, "%s%s%s", time, local[0] == '\0' ? "" : ", here ", local);
 }
 
-/* Prints the topics of the new agenda, and then the result of the command. */
+/* Reads the meeting after a change of its times. Warns of exceptions that it has lost, and writes
+ * its local time to `text`. The command has succeeded, so a failure here is not an error. */
+static void look_again(struct cli *cli, const json_t *was, char text[MEETING_CLOCK_TEXT_BYTES])
+{
+    enum conclave_code code;
+    json_t *meeting = try_meeting(cli, &code);
+    if (meeting != NULL) {
+        meeting_exceptions_warn_lost(cli, was, meeting, own_clock_cluster_ms(cli));
+    }
+    if (!convert_is_null(meeting, "repeat") || args_given(&cli->args, "zone")) {
+        meeting_clock_text(meeting, text);
+    }
+    json_decref(meeting);
+}
+
+/* Prints the topics of the new agenda, and then the result of the command. `local` is a text of
+ * meeting_clock_text. */
 static int finish(struct cli *cli, json_t *reply, const char *done, uint64_t at_ms,
-                  const json_t *agenda)
+                  const char *local, const json_t *agenda)
 {
     char begins[BEGINS_BYTES] = "";
     size_t i;
@@ -143,6 +191,11 @@ static int finish(struct cli *cli, json_t *reply, const char *done, uint64_t at_
                          is_id ? "  (a text, because nothing has this id)" : "");
         }
     }
+    if (local[0] != '\0' && !cli->output.json && !cli->output.quiet) {
+        output_print(&cli->output, OUTPUT_PLAIN, "takes place ");
+        output_safe(&cli->output, OUTPUT_PLAIN, local);
+        output_print(&cli->output, OUTPUT_PLAIN, "\n");
+    }
     if (at_ms > 0) {
         write_begins(at_ms, begins);
     }
@@ -150,13 +203,22 @@ static int finish(struct cli *cli, json_t *reply, const char *done, uint64_t at_
                         at_ms > 0 ? ", which begins " : "", begins);
 }
 
-/* Writes the options that call and update share, and submits the command. */
-static int submit(struct cli *cli, const char *kind, const char *done, struct body *body)
+static bool changes_times(const struct cli *cli)
 {
+    return args_given(&cli->args, "at") || args_given(&cli->args, "zone") ||
+           args_given(&cli->args, "repeat");
+}
+
+/* Writes the options that call and update share, and submits the command. `was` is the meeting
+ * before a change of its times, or NULL. */
+static int submit(struct cli *cli, const char *kind, const char *done, const json_t *was,
+                  struct body *body)
+{
+    char local[MEETING_CLOCK_TEXT_BYTES] = "";
     uint64_t at_ms = 0;
     json_t *agenda = NULL;
     json_t *reply;
-    int status = take_beginning(cli, body, &at_ms);
+    int status = changes_times(cli) ? take_times(cli, was, body, &at_ms) : 0;
     if (status == 0) {
         status = take_duration(cli, body);
     }
@@ -167,12 +229,15 @@ static int submit(struct cli *cli, const char *kind, const char *done, struct bo
     body_text(body, "place", args_text(&cli->args, "place"));
     body_json(body, "agenda", agenda);
     if (status == 0 && body->count < 2) {
-        status = cli_usage(cli, "nothing to change: give --title, --at, --for, --repeat, --place, "
-                                "--agenda or --add");
+        status = cli_usage(cli, "nothing to change: give --title, --at, --for, --repeat, --zone, "
+                                "--place, --agenda or --add");
     }
     if (status == 0) {
         status = session_submit(cli, kind, body, &reply);
-        status = status == 0 ? finish(cli, reply, done, at_ms, agenda) : status;
+        if (status == 0 && changes_times(cli)) {
+            look_again(cli, was, local);
+        }
+        status = status == 0 ? finish(cli, reply, done, at_ms, local, agenda) : status;
     } else {
         body_close(body);
     }
@@ -192,16 +257,27 @@ static int run_call(struct cli *cli)
     if (!args_given(&cli->args, "for")) {
         body_u64(&body, "for_ms", 3600000u);
     }
-    return submit(cli, "meeting.call", "called", &body);
+    return submit(cli, "meeting.call", "called", NULL, &body);
 }
 
 static int run_update(struct cli *cli)
 {
     struct body body;
-    body_init(&body);
-    body_text(&body, "id", args_word(&cli->args, 0));
-    body_text(&body, "title", args_text(&cli->args, "title"));
-    return submit(cli, "meeting.update", "changed", &body);
+    enum conclave_code code = CONCLAVE_OK;
+    int status = changes_times(cli) ? session_connect(cli) : 0;
+    json_t *was = status == 0 && changes_times(cli) ? try_meeting(cli, &code) : NULL;
+    /* An unknown meeting is left to the refusal of the command, which says more. */
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+        was = get_meeting(cli, args_word(&cli->args, 0), &status);
+    }
+    if (status == 0) {
+        body_init(&body);
+        body_text(&body, "id", args_word(&cli->args, 0));
+        body_text(&body, "title", args_text(&cli->args, "title"));
+        status = submit(cli, "meeting.update", "changed", was, &body);
+    }
+    json_decref(was);
+    return status;
 }
 
 /* --- Showing --- */
@@ -265,7 +341,7 @@ static void print_meeting(struct cli *cli, const json_t *meeting, uint64_t now_m
     const struct output *output = &cli->output;
     char time[FORMAT_TIME_BYTES];
     char lasts[FORMAT_DURATION_BYTES];
-    char text[BEGINS_BYTES + LIMIT_ID_BYTES];
+    char text[BEGINS_BYTES + MEETING_CLOCK_TEXT_BYTES];
     output_field(output, "meeting", convert_text(meeting, "id"));
     output_field(output, "title", convert_text(meeting, "title"));
     output_field(output, "state", state_of(meeting, now_ms));
@@ -275,6 +351,8 @@ static void print_meeting(struct cli *cli, const json_t *meeting, uint64_t now_m
     track_duration_text(convert_u64(meeting, "for_ms"), lasts);
     output_field(output, "lasts", lasts);
     output_field(output, "repeats", convert_text(meeting, "repeat"));
+    meeting_clock_text(meeting, text);
+    output_field(output, "local", text);
     output_field(output, "place", convert_text(meeting, "place"));
     format_time(convert_u64(meeting, "time"), time);
     (void)snprintf(text, sizeof text, "%s by %s", time, convert_text(meeting, "author"));
@@ -288,6 +366,7 @@ static void print_head(struct cli *cli, const json_t *meeting, bool has_notes)
     const char *id = convert_text(meeting, "id");
     const json_t *topics = json_object_get(meeting, "topics");
     print_meeting(cli, meeting, own_clock_cluster_ms(cli));
+    meeting_exceptions_print(cli, meeting, own_clock_cluster_ms(cli));
     output_print(output, OUTPUT_BOLD, "\nAgenda\n");
     meeting_topics_print(output, topics);
     if (json_array_size(topics) == 0) {
@@ -334,6 +413,9 @@ static int run_show(struct cli *cli)
     if (meeting == NULL) {
         return status;
     }
+    if (!cli->output.json) {
+        meeting_clock_warn_outdated(cli, meeting, own_clock_cluster_ms(cli));
+    }
     json_t *topics = meeting_topics(cli, json_object_get(meeting, "agenda"), &status);
     if (topics != NULL) {
         (void)json_object_set_new(meeting, "topics", topics);
@@ -345,11 +427,18 @@ static int run_show(struct cli *cli)
 
 /* --- The commands --- */
 
-#define AT_OPTION                                                                                \
-    {                                                                                            \
-        .name = "at", .argument = "TIME",                                                        \
-        .help = "When it begins: 'monday 16:00' in your time zone, 2026-12-31T16:00 in UTC, or " \
-                "'in 2 hours'"                                                                   \
+#define AT_OPTION                                                     \
+    {                                                                 \
+        .name = "at", .argument = "TIME",                             \
+        .help = "When it begins: " UNTIL_EXAMPLES ", or 'in 2 hours'" \
+    }
+#define ZONE_OPTION(help_)                                  \
+    {                                                       \
+        .name = "zone", .argument = "ZONE", .help = (help_) \
+    }
+#define REASON_OPTION                                                              \
+    {                                                                              \
+        .name = "reason", .argument = "TEXT", .help = "Why; everybody can read it" \
     }
 #define REPEAT_OPTION                                                            \
     {                                                                            \
@@ -364,6 +453,7 @@ static const struct args_option call_options[] = {
     AT_OPTION,
     {.name = "for", .argument = "DURATION", .help = "How long it lasts (default: 1h)"},
     REPEAT_OPTION,
+    ZONE_OPTION("The time zone of the meeting and of --at, such as Europe/Berlin (default: yours)"),
     PLACE_OPTION,
     {.name = "agenda", .argument = "TOPIC", .help = "A topic; again for more", .repeatable = true},
     ARGS_END};
@@ -373,6 +463,8 @@ static const struct args_option update_options[] = {
     AT_OPTION,
     {.name = "for", .argument = "DURATION", .help = "How long it lasts"},
     REPEAT_OPTION,
+    ZONE_OPTION(
+        "Another time zone for the meeting and for --at, or the same one to renew its rules"),
     PLACE_OPTION,
     {.name = "agenda",
      .argument = "TOPIC",
@@ -397,6 +489,20 @@ static const struct args_option agenda_options[] = {
     {.name = "set", .help = "Write the topics as the meeting's agenda (chairs)"},
     ARGS_END};
 
+static const struct args_option occurrences_options[] = {
+    {.name = "limit", .argument = "N", .help = "Show N occurrences (default: 10)"},
+    {.name = "after", .argument = "DAY", .help = "Start after this day, such as 2027-01-14"},
+    ARGS_END};
+
+static const struct args_option skip_options[] = {REASON_OPTION, ARGS_END};
+
+static const struct args_option move_options[] = {
+    AT_OPTION, ZONE_OPTION("The time zone of --at (default: yours)"), REASON_OPTION, ARGS_END};
+
+#define DAY_DETAILS                                                                             \
+    "DAY is the regular day of the occurrence in the meeting's time zone, such as 2027-01-14, " \
+    "14.1.2027 or thursday. `conclave meeting occurrences` lists these days."
+
 #define TOPIC_DETAILS                                                                         \
     "TOPIC is the id of a proposal, a poll or a meeting, POLL/QUESTION for a decision, or a " \
     "text. "
@@ -404,9 +510,9 @@ static const struct args_option agenda_options[] = {
 static const struct command meeting_commands[] = {
     {.verb = "call",
      .summary = "Call a meeting (chairs)",
-     .usage = "ID TITLE --at TIME [--for DURATION] [--repeat WORD] [--place TEXT] [--agenda "
-              "TOPIC]...",
-     .details = TOPIC_DETAILS "A meeting that repeats keeps its time in UTC, also when clocks "
+     .usage = "ID TITLE --at TIME [--for DURATION] [--repeat WORD] [--zone ZONE] [--place TEXT] "
+              "[--agenda TOPIC]...",
+     .details = TOPIC_DETAILS "A meeting that repeats keeps its local time, also when clocks "
                               "change to summer time.",
      .examples = "conclave meeting call weekly 'Weekly meeting' --at 'monday 16:00' --repeat "
                  "weekly --agenda P-001 --agenda Holidays\n",
@@ -416,15 +522,50 @@ static const struct command meeting_commands[] = {
      .run = run_call},
     {.verb = "update",
      .summary = "Change a meeting (chairs)",
-     .usage = "ID [--title TEXT] [--at TIME] [--for DURATION] [--repeat WORD] [--place TEXT] "
-              "[--agenda TOPIC]... [--add TOPIC]...",
-     .details = TOPIC_DETAILS "--at moves all repetitions.",
+     .usage = "ID [--title TEXT] [--at TIME] [--for DURATION] [--repeat WORD] [--zone ZONE] "
+              "[--place TEXT] [--agenda TOPIC]... [--add TOPIC]...",
+     .details = TOPIC_DETAILS "--at moves all repetitions, and `conclave meeting move` only "
+                              "one. A meeting without a time zone gets yours with --at.",
      .examples = "conclave meeting update weekly --at 'tuesday 15:00'\n"
                  "conclave meeting update weekly --add 'Summer party'\n",
      .options = update_options,
      .words_min = 1,
      .words_max = 1,
      .run = run_update},
+    {.verb = "occurrences",
+     .summary = "List the coming occurrences of a meeting that repeats",
+     .usage = "ID [--limit N] [--after DAY]",
+     .examples = "conclave meeting occurrences weekly\n",
+     .options = occurrences_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = meeting_occurrences_run},
+    {.verb = "skip",
+     .summary = "Cancel one occurrence of a meeting (chairs)",
+     .usage = "ID DAY [--reason TEXT]",
+     .details = DAY_DETAILS,
+     .examples = "conclave meeting skip weekly 2027-03-29 --reason Easter\n",
+     .options = skip_options,
+     .words_min = 2,
+     .words_max = 2,
+     .run = meeting_skip_run},
+    {.verb = "move",
+     .summary = "Move one occurrence of a meeting (chairs)",
+     .usage = "ID DAY --at TIME [--zone ZONE] [--reason TEXT]",
+     .details = DAY_DETAILS,
+     .examples = "conclave meeting move weekly monday --at 'tuesday 15:00'\n",
+     .options = move_options,
+     .words_min = 2,
+     .words_max = 2,
+     .run = meeting_move_run},
+    {.verb = "restore",
+     .summary = "Give a cancelled or moved occurrence its regular time again (chairs)",
+     .usage = "ID DAY",
+     .details = DAY_DETAILS,
+     .examples = "conclave meeting restore weekly 2027-03-29\n",
+     .words_min = 2,
+     .words_max = 2,
+     .run = meeting_restore_run},
     {.verb = "agenda",
      .summary = "Propose an agenda: what is open, late or decided",
      .usage = "[ID] [--since TIME] [--set]",

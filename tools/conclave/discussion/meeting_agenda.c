@@ -80,6 +80,10 @@ uint64_t meeting_previous(const json_t *meeting, uint64_t next_ms)
     uint64_t first_ms = convert_u64(meeting, "at");
     time_t seconds = (time_t)(next_ms / 1000u);
     struct tm date;
+    if (json_object_get(meeting, "previous") != NULL) {
+        return convert_u64(meeting, "previous");
+    }
+    /* Releases that do not answer `previous` have neither time zones nor exceptions. */
     if (next_ms <= first_ms) {
         return 0;
     }

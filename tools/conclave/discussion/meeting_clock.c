@@ -1,0 +1,336 @@
+/* See meeting_clock.h. */
+#include "discussion/meeting_clock.h"
+
+#include <ctype.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/state_version.h"
+#include "codec/writer.h"
+#include "frame/own_clock.h"
+#include "frame/session.h"
+#include "frame/warnings.h"
+#include "json/convert.h"
+
+#define DAY_S        INT64_C(86400)
+#define YEARS        64 /* with summer time, they have LIMIT_ZONE_CHANGES changes */
+#define YEARS_BEFORE 10 /* of these, at most so many are before the next occurrence */
+#define LETTERS      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+#define IANA_BYTES   LETTERS "0123456789/_+-"
+#define NO_NAME      "Local"
+
+/* --- The zone of this process --- */
+
+struct saved_tz {
+    bool is_set;
+    char value[PATH_MAX];
+};
+
+/* Makes `tz` the zone of this process, until leave_zone. NULL keeps the zone. */
+static void enter_zone(const char *tz, struct saved_tz *saved)
+{
+    const char *before = getenv("TZ");
+    saved->is_set = before != NULL;
+    (void)snprintf(saved->value, sizeof saved->value, "%s", before == NULL ? "" : before);
+    int failed = tz == NULL ? 0 : setenv("TZ", tz, 1);
+    ASSERT(!failed);
+    tzset();
+}
+
+static void leave_zone(const struct saved_tz *saved)
+{
+    int failed = saved->is_set ? setenv("TZ", saved->value, 1) : unsetenv("TZ");
+    ASSERT(!failed);
+    tzset();
+}
+
+static int32_t offset_at(int64_t time_s)
+{
+    time_t seconds = (time_t)time_s;
+    struct tm parts;
+    return localtime_r(&seconds, &parts) == NULL ? 0 : (int32_t)parts.tm_gmtoff;
+}
+
+/* Finds the offsets of this process's zone. */
+static void find_offsets(int64_t from_s, int64_t years, struct zone *zone)
+{
+    int32_t offset_s = offset_at(from_s);
+    *zone = (struct zone){.from_s = from_s, .offset_s = offset_s};
+    for (int64_t day_s = from_s;
+         day_s < from_s + years * ZONE_YEAR_S && zone->count < LIMIT_ZONE_CHANGES; day_s += DAY_S) {
+        int64_t before_s = day_s;
+        int64_t after_s = day_s + DAY_S;
+        if (offset_at(after_s) == offset_s) {
+            continue;
+        }
+        while (after_s - before_s > 1) {
+            int64_t middle_s = before_s + (after_s - before_s) / 2;
+            *(offset_at(middle_s) == offset_s ? &before_s : &after_s) = middle_s;
+        }
+        offset_s = offset_at(after_s);
+        zone->changes[zone->count++] = (struct zone_change){after_s, offset_s};
+    }
+}
+
+/* Returns whether this machine has these offsets for the zone `name`. */
+static bool machine_agrees(const char *name, const struct zone *zone, int64_t from_s, int64_t years)
+{
+    struct saved_tz saved;
+    struct zone own;
+    enter_zone(name, &saved);
+    find_offsets(from_s, years, &own);
+    leave_zone(&saved);
+    return zone_agree(zone, &own, from_s, from_s + years * ZONE_YEAR_S);
+}
+
+/* --- Names --- */
+
+static bool consists_of(const char *name, const char *bytes)
+{
+    size_t size = strlen(name);
+    return size > 0 && size <= LIMIT_ZONE_NAME_BYTES && name[0] != '/' &&
+           strspn(name, bytes) == size;
+}
+
+/* Returns whether the machine's database has the zone. Its files begin with "TZif" (RFC 8536). */
+static bool is_installed(const char *name)
+{
+    const char *folder = getenv("TZDIR");
+    char path[PATH_MAX];
+    char magic[4];
+    (void)snprintf(path, sizeof path, "%s/%s",
+                   folder == NULL || *folder == '\0' ? "/usr/share/zoneinfo" : folder, name);
+    FILE *file = consists_of(name, IANA_BYTES) ? fopen(path, "rbe") : NULL;
+    if (file == NULL) {
+        return false;
+    }
+    bool is_zone = fread(magic, sizeof magic, 1, file) == 1 && memcmp(magic, "TZif", 4) == 0;
+    (void)fclose(file);
+    return is_zone;
+}
+
+/* Returns whether the name begins as a POSIX rule does: "JST-9", "<+03>-3". */
+static bool is_rule(const char *name)
+{
+    size_t size = name[0] == '<' ? strcspn(name, ">") + 1u : strspn(name, LETTERS);
+    if (size < 3 || size >= strlen(name) || !consists_of(name, IANA_BYTES ".,:<>")) {
+        return false;
+    }
+    return isdigit((unsigned char)name[size + (name[size] == '+' || name[size] == '-')]);
+}
+
+static int check_option(struct cli *cli, const char *name)
+{
+    /* POSIX reads "UTC+1" as an hour west of Greenwich, which nobody who types it means. */
+    bool misleads = strncasecmp(name, "UTC", 3) == 0 || strncasecmp(name, "GMT", 3) == 0;
+    return strcmp(name, "UTC") == 0 || is_installed(name) || (is_rule(name) && !misleads)
+               ? 0
+               : cli_usage(cli,
+                           "--zone %s: this machine does not know this time zone: give a name from "
+                           "/usr/share/zoneinfo (package tzdata), such as Europe/Berlin, or UTC",
+                           name);
+}
+
+/* Names the zone of this process after TZ or the link /etc/localtime. In a container the link may
+ * lead to a file that was replaced. Calendar programs trust names more than offsets, so a name is
+ * only used if it means these offsets. */
+static void find_name(struct zone *zone)
+{
+    char target[PATH_MAX] = "";
+    const char *tz = getenv("TZ");
+    const char *name = tz == NULL ? "/etc/localtime" : tz + (*tz == ':');
+    if (name[0] == '/' && readlink(name, target, sizeof target - 1) > 0) {
+        name = target;
+    }
+    const char *folder = strstr(name, "zoneinfo/");
+    name = folder == NULL ? name : folder + strlen("zoneinfo/");
+    name += strncmp(name, "posix/", 6) == 0 ? 6 : 0;
+    bool is_usable = strcmp(name, "UTC") == 0 || is_installed(name) || is_rule(name);
+    (void)snprintf(zone->name, sizeof zone->name, "%.*s", (int)LIMIT_ZONE_NAME_BYTES, name);
+    if (!is_usable || !machine_agrees(zone->name, zone, zone->from_s, YEARS_BEFORE + 1)) {
+        (void)snprintf(zone->name, sizeof zone->name, NO_NAME);
+    }
+}
+
+/* --- The typed time --- */
+
+/* Parses a time with the present offset as if it never changed. So a local time keeps its digits,
+ * also one that clocks skip, and `until->ms` becomes that local time. */
+static bool parse_digits(const char *text, uint64_t now_ms, struct until *until)
+{
+    struct saved_tz saved;
+    char fixed[48];
+    int32_t offset_s = offset_at((int64_t)(now_ms / 1000u));
+    int size_s = abs(offset_s);
+    (void)snprintf(fixed, sizeof fixed, "FIX%c%d:%d:%d", offset_s < 0 ? '+' : '-', size_s / 3600,
+                   size_s / 60 % 60, size_s % 60);
+    enter_zone(fixed, &saved);
+    bool valid = until_parse(text, now_ms, until);
+    leave_zone(&saved);
+    if (valid && until->kind == UNTIL_LOCAL_TIME) {
+        until->ms += (uint64_t)((int64_t)offset_s * 1000);
+    }
+    return valid;
+}
+
+/* Sets the beginning from a local time, by RFC 5545 (3.3.5): if clocks show it twice or never, it
+ * is read with the offset before their change. */
+static void take_local(struct cli *cli, const char *text, uint64_t local_ms,
+                       struct meeting_clock *clock)
+{
+    char read[UNTIL_TEXT_BYTES];
+    int64_t local_s = (int64_t)(local_ms / 1000u);
+    int32_t before_s = offset_at(local_s - DAY_S);
+    int32_t after_s = offset_at(local_s + DAY_S);
+    bool is_before = offset_at(local_s - before_s) == before_s;
+    bool is_after = offset_at(local_s - after_s) == after_s;
+    int64_t at_s = local_s - (is_after && !is_before ? after_s : before_s);
+    clock->at_ms = at_s < 1 ? 1 : (uint64_t)at_s * 1000u;
+    clock->local_ms = is_before || is_after ? 0 : local_ms;
+    if (before_s != after_s && is_before == is_after) {
+        until_local_text(clock->at_ms, read);
+        warnings_now(cli, "--at %s: clocks %s on that day, so it is read as %s", text,
+                     is_before ? "show this time twice" : "skip this time", read);
+    }
+}
+
+static int take_beginning(struct cli *cli, const char *text, uint64_t now_ms,
+                          struct meeting_clock *clock)
+{
+    struct until until;
+    bool after_in = strncasecmp(text, "in ", 3) == 0;
+    if (!(clock->has_zones ? parse_digits : until_parse)(after_in ? text + 3 : text, now_ms,
+                                                         &until) ||
+        (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
+        return cli_usage(cli, "--at %s: not a time such as " UNTIL_EXAMPLES ", or 'in 2 hours'",
+                         text);
+    }
+    if (until.whole_day) {
+        bool has_dashes = strchr(text, '-') != NULL; /* with a time of day it would be in UTC */
+        return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text,
+                         has_dashes ? "31.12.2026" : text);
+    }
+    int status = own_clock_check_zone(cli, &until);
+    clock->is_local = until.kind == UNTIL_LOCAL_TIME;
+    clock->at_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
+    if (status == 0 && clock->is_local && clock->has_zones) {
+        take_local(cli, text, until.ms, clock);
+    }
+    return status;
+}
+
+/* --- Reading and writing --- */
+
+static int ask_version(struct cli *cli, struct meeting_clock *clock)
+{
+    int status;
+    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
+    uint64_t version = convert_u64(cluster, "rules");
+    json_decref(cluster);
+    clock->has_zones = version >= STATE_VERSION_5;
+    return status == 0 && !clock->has_zones && args_given(&cli->args, "zone")
+               ? cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
+                           "--zone needs state machine version %u", STATE_VERSION_5)
+               : status;
+}
+
+/* Reads the time and the zone while that zone is the one of this process. */
+static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock)
+{
+    const char *text = args_text(&cli->args, "at");
+    uint64_t now_ms = own_clock_cluster_ms(cli);
+    int64_t now_s = (int64_t)(now_ms / 1000u);
+    int status = 0;
+    find_offsets(now_s, 1, &clock->zone);
+    if (!zone_is_utc(&clock->zone) || args_given(&cli->args, "zone")) {
+        status = ask_version(cli, clock);
+    }
+    if (status == 0 && text != NULL) {
+        status = take_beginning(cli, text, now_ms, clock);
+        first_ms = clock->at_ms;
+    }
+    if (status == 0 && (clock->has_zones || !zone_is_utc(&clock->zone))) {
+        int64_t first_s = first_ms == 0 ? now_s : (int64_t)(first_ms / 1000u);
+        int64_t from_s = first_s < now_s ? first_s : now_s;
+        int64_t earliest_s = (first_s < now_s ? now_s : first_s) - YEARS_BEFORE * ZONE_YEAR_S;
+        find_offsets((from_s > earliest_s ? from_s : earliest_s) - 8 * DAY_S, YEARS, &clock->zone);
+        find_name(&clock->zone);
+    }
+    return status;
+}
+
+int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock)
+{
+    const char *name = args_text(&cli->args, "zone");
+    struct saved_tz saved;
+    *clock = (struct meeting_clock){0};
+    int status = name == NULL ? 0 : check_option(cli, name);
+    if (status == 0) {
+        status = session_connect(cli);
+    }
+    if (status == 0) {
+        enter_zone(name, &saved);
+        status = read_in_zone(cli, first_ms, clock);
+        leave_zone(&saved);
+    }
+    return status;
+}
+
+void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body)
+{
+    const struct zone *zone = &clock->zone;
+    struct buffer *pairs = &body->pairs;
+    body_key(body, "zone");
+    codec_write_map(pairs, 3);
+    codec_write_text(pairs, "name");
+    codec_write_text(pairs, zone->name);
+    codec_write_text(pairs, "offset");
+    codec_write_i64(pairs, zone->offset_s);
+    codec_write_text(pairs, "changes");
+    codec_write_array(pairs, (uint32_t)zone->count);
+    for (size_t i = 0; i < zone->count; i++) {
+        codec_write_array(pairs, 2);
+        codec_write_u64(pairs, (uint64_t)zone->changes[i].at_s * 1000u);
+        codec_write_i64(pairs, zone->changes[i].offset_s);
+    }
+    if (clock->local_ms != 0) {
+        body_u64(body, "local", clock->local_ms);
+    }
+}
+
+void meeting_clock_warn_outdated(struct cli *cli, const json_t *meeting, uint64_t now_ms)
+{
+    struct zone zone;
+    int64_t now_s = (int64_t)(now_ms / 1000u);
+    if (!convert_is_null(meeting, "next") && zone_of_meeting(meeting, &zone) &&
+        is_installed(zone.name) &&
+        !machine_agrees(zone.name, &zone, zone.from_s > now_s ? zone.from_s : now_s, 1)) {
+        warnings_now(cli,
+                     "this machine has other rules for %s than the meeting. If they are newer, a "
+                     "chair renews them: conclave meeting update %s --zone %s",
+                     zone.name, convert_text(meeting, "id"), zone.name);
+    }
+}
+
+void meeting_clock_text(const json_t *meeting, char text[MEETING_CLOCK_TEXT_BYTES])
+{
+    const char *name = convert_text(json_object_get(meeting, "zone"), "name");
+    const char *repeat = convert_text(meeting, "repeat");
+    time_t seconds = (time_t)(convert_u64(meeting, "local") / 1000u);
+    struct tm local;
+    text[0] = '\0';
+    if (name[0] == '\0' || gmtime_r(&seconds, &local) == NULL) {
+        return;
+    }
+    size_t size =
+        strcmp(repeat, "weekly") == 0
+            ? strftime(text, MEETING_CLOCK_TEXT_BYTES, "on %As at %H:%M", &local)
+        : strcmp(repeat, "monthly") == 0
+            ? strftime(text, MEETING_CLOCK_TEXT_BYTES, "on day %-d of each month at %H:%M", &local)
+            : strftime(text, MEETING_CLOCK_TEXT_BYTES, "on %F at %H:%M", &local);
+    (void)snprintf(text + size, MEETING_CLOCK_TEXT_BYTES - size, " in %s", name);
+}

@@ -1,0 +1,35 @@
+/* Reads the time that a chair has typed for a meeting, and the time zone that goes with it.
+ *
+ * The zone is that in --zone, or else the user's. Its offsets come from the C library, which is
+ * asked day by day. So TZ may have a name or a POSIX rule, and no file has to be parsed. */
+#ifndef CONCLAVE_MEETING_CLOCK_H
+#define CONCLAVE_MEETING_CLOCK_H
+
+#include "calendar/zone.h"
+#include "frame/body.h"
+#include "frame/cli.h"
+
+struct meeting_clock {
+    uint64_t at_ms;    /* the time in --at; 0: none */
+    uint64_t local_ms; /* what was typed, if clocks skip that time; else 0 */
+    bool is_local;     /* it was typed as a local time */
+    bool has_zones;    /* the state machine takes zones; only asked if that matters */
+    struct zone zone;
+};
+
+/* Reads --at and --zone. The offsets begin early enough for a meeting that first took place at
+ * `first_ms` (0: none), unless --at moves it. Returns 0 or the exit status. */
+int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock) MUST_USE;
+
+/* Writes the field `zone`, and `local` if it is needed. */
+void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body);
+
+/* Warns if this machine has other offsets for the meeting's zone in the year from `now_ms` on. */
+void meeting_clock_warn_outdated(struct cli *cli, const json_t *meeting, uint64_t now_ms);
+
+/* Writes when an answer to meeting.get takes place in its zone: "on Mondays at 17:00 in
+ * Europe/Berlin". Writes "" if it has no zone. */
+#define MEETING_CLOCK_TEXT_BYTES (LIMIT_ZONE_NAME_BYTES + 64u)
+void meeting_clock_text(const json_t *meeting, char text[MEETING_CLOCK_TEXT_BYTES]);
+
+#endif
