@@ -3,28 +3,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { choose, confirm, fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
 import { fill } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
 const TOKEN_MS = 600_000; // how long the tokens of the pages are valid
-
-// Sets the value of a list or of a time, which a keyboard types differently in each country.
-async function choose(page, label, value) {
-  const found = await fieldOf(page, label);
-  await found.evaluate((field, text) => {
-    field.value = text;
-    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
-  }, value);
-}
-
-// Presses the button, reads the effect, and presses it again: the first time it only asks.
-async function confirm(page, label, effect) {
-  await press(page, label);
-  await sees(page, effect);
-  await press(page, label);
-}
 
 async function openPoll({ ada, site, get }) {
   await ada.goto(`${site}/chair/open-poll`);

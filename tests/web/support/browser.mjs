@@ -82,6 +82,22 @@ export async function fillIn(page, label, text) {
   await page.keyboard.type(text);
 }
 
+// Sets the value of a list or of a time, which a keyboard types differently in each country.
+export async function choose(page, label, value) {
+  const found = await fieldOf(page, label);
+  await found.evaluate((field, text) => {
+    field.value = text;
+    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
+  }, value);
+}
+
+// Presses the button, reads the effect, and presses it again: the first time it only asks.
+export async function confirm(page, label, effect) {
+  await press(page, label);
+  await sees(page, effect);
+  await press(page, label);
+}
+
 // Signs in with a key file, as a person does on the page /keys.
 export async function signIn(page, site, keyFile) {
   await page.goto(`${site}/keys`);

@@ -48,6 +48,7 @@ const SENTENCES = {
   'task.changed': (event) => html`The task “${event.title}” of ${member(event.owner)} is ${event.status}`,
   'meeting.called': (event) => html`${member(event.author)} called the meeting ${link('meetings', event.title, event.meeting)}`,
   'meeting.changed': (event) => html`The meeting ${link('meetings', event.title, event.meeting)} was changed`,
+  'meeting.occurrence': (event) => html`One occurrence of the meeting ${link('meetings', event.title, event.meeting)} was ${event.status === 'regular' ? 'restored' : event.status}`,
   'meeting.cancelled': (event) => html`The meeting ${link('meetings', event.title, event.meeting)} was cancelled`,
   'member.changed': (event) => html`${member(event.member)} was admitted or changed (${event.status})`,
   'delegation.changed': (event) => html`${member(event.member)} ${event.to ? html`lets ${member(event.to)} vote for them` : 'no longer lets anybody vote for them'} (${event.scope})`,

@@ -10,7 +10,7 @@ import { sign, submitSigned } from './sign.js';
 /** A second command of these kinds with the same contents has no further effect. They are signed for each attempt, because the state may
  * have changed since the last one. */
 const REPEATABLE = new Set(['comment.edit', 'comment.hide', 'comment.reopen', 'comment.resolve', 'comment.unhide', 'delegation.set', 'meeting.update',
-  'member.update', 'task.update']);
+  'meeting.set-occurrence', 'member.update', 'task.update']);
 
 /** Signs and submits: submitOnce('comment.add', {on: 'poll/lunch', body: 'Why?'}).
  * @param {string} kind @param {Record<string, any>} body fields that are undefined are left out

@@ -12,6 +12,7 @@ function readable(name, value) {
   if (value instanceof Uint8Array) return html`<span class="id">${name === 'key' ? keyText(value) : `${value.length} bytes`}</span>`;
   if (Array.isArray(value)) {
     if (value.length === 0) return 'none';
+    if (name === 'changes') return html`<details><summary>${value.length} changes of the clocks</summary>${value.map(([at, offset]) => html`<div>${dateTime(at)}: ${offset}</div>`)}</details>`;
     return value.some((each) => typeof each === 'object') ? value.map((each) => html`<${Signed} body=${each} />`) : value.join(', ');
   }
   if (typeof value === 'object') return html`<${Signed} body=${value} />`;

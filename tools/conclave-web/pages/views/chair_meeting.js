@@ -6,29 +6,46 @@ import { html } from '../lib/html.js';
 import { idFrom } from '../lib/people.js';
 import { navigate } from '../lib/router.js';
 import { timeZone, toLocalInput } from '../lib/time.js';
+import { zoneOf } from '../lib/zone.js';
 import { Act } from '../parts/act.js';
 import { ChairsOnly } from '../parts/chairs_only.js';
 import { Choice, Input } from '../parts/input.js';
 import { Loaded, Section } from '../parts/parts.js';
+import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.js';
 
 const MINUTE_MS = 60_000;
+/** The first state machine version with time zones and single occurrences. */
+const ZONES_FROM = 5;
 /** @type {[string, string][]} */
 const REPETITIONS = [['never', 'never'], ['weekly', 'every week'], ['monthly', 'every month']];
 
+const hasZones = (/** @type {any} */ cluster) => Number(cluster?.rules) >= ZONES_FROM;
+const useCluster = () => useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
+
 /** What the form has: texts, as they are typed. @typedef {{title: string, at: string, minutes: string, repeat: string, place: string, agenda: string}} Draft */
 
-/** @param {any} meeting @returns {Draft} */
-const draftOf = ({ title, at, next, for_ms: length, repeat, place, agenda }) => ({ title, at: toLocalInput(Number(next ?? at)),
+/** The form changes all occurrences, so it shows the regular time of one that is moved. @param {any} meeting @returns {Draft} */
+const draftOf = ({ title, at, next, for_ms: length, repeat, place, agenda, exceptions = [] }) => ({ title,
+  at: toLocalInput(Number(exceptions.find((/** @type {any} */ each) => each.status === 'moved' && each.at === next)?.regular ?? next ?? at)),
   minutes: String(Number(length) / MINUTE_MS), repeat: repeat ?? 'never', place: place ?? '', agenda: agenda.join('\n') });
 
-/** Returns the fields of the command, or throws an Error that says what is missing. @param {Draft} draft */
-function fieldsOf({ title, at, minutes, repeat, place, agenda }) {
+/** Returns the fields of the command, or throws an Error that says what is missing. @param {Draft} draft @param {boolean} [sendsAt] */
+function fieldsOf({ title, at, minutes, repeat, place, agenda }, sendsAt = true) {
   const begins = Date.parse(at);
   if (!title.trim()) throw new Error('Enter a title first.');
-  if (!(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
+  if (sendsAt && !(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
   if (!(Number(minutes) > 0)) throw new Error('Enter the length in minutes.');
   const topics = agenda.split('\n').map((topic) => topic.trim()).filter(Boolean);
   return { title: title.trim(), at: begins, for_ms: Math.round(Number(minutes) * MINUTE_MS), repeat, place: place.trim(), agenda: topics };
+}
+
+/** Returns the fields that give a meeting the browser's time zone, or renew it. A meeting in another zone keeps that one.
+ * @param {string} at the value of the input @param {any} [present] the meeting's zone */
+async function zoneFields(at, present) {
+  const name = timeZone();
+  if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster'))) return {};
+  const isSkipped = toLocalInput(Date.parse(at)) !== at; // clocks go forward at this time
+  return { zone: zoneOf(name, Date.parse(at)), local: isSkipped ? Date.parse(`${at}Z`) : undefined };
 }
 
 /** Returns an id made of the title and the day. There may be another such meeting, perhaps a cancelled one. @param {string} title @param {number} at */
@@ -44,13 +61,15 @@ async function freeId(title, at) {
   }
 }
 
-/** @param {{draft: Draft, change: (more: Partial<Draft>) => void}} props */
-function Fields({ draft, change }) {
+/** @param {{draft: Draft, change: (more: Partial<Draft>) => void, zone?: string}} props `zone` is that by which it will repeat */
+function Fields({ draft, change, zone = timeZone() }) {
+  const cluster = useCluster();
+  const repeats = hasZones(cluster) ? `It keeps its day and time in ${zone}.` : 'It keeps its day and time in UTC, until this cluster is upgraded and a chair gives it a time zone.';
   const field = (/** @type {keyof Draft} */ name) => ({ value: draft[name], change: (/** @type {string} */ value) => change({ [name]: value }) });
   return html`<${Input} label="Title" maxlength="200" ...${field('title')} />
     <${Input} type="datetime-local" label="Begins" help=${`Your time: ${timeZone()}`} ...${field('at')} />
     <${Input} type="number" min="1" max="10080" label="Length in minutes" ...${field('minutes')} />
-    <${Choice} label="Repeat" options=${REPETITIONS} ...${field('repeat')} />
+    <${Choice} label="Repeat" help=${cluster && draft.repeat !== 'never' && repeats} options=${REPETITIONS} ...${field('repeat')} />
     <${Input} label="Place" help="An address or a link. Can stay empty." maxlength="200" ...${field('place')} />
     <${Input} as="textarea" label="Agenda" help="One topic a line, such as “Holidays” or “proposal/H-003”" ...${field('agenda')} />`;
 }
@@ -66,7 +85,7 @@ function Call() {
   const draft = { title: '', at: '', minutes: '60', repeat: 'never', place: '', agenda: '', ...edits };
   const command = async () => {
     const fields = fieldsOf(draft);
-    return { kind: 'meeting.call', body: { id: await freeId(fields.title, fields.at), ...fields, place: fields.place || undefined } };
+    return { kind: 'meeting.call', body: { id: await freeId(fields.title, fields.at), ...fields, place: fields.place || undefined, ...await zoneFields(draft.at) } };
   };
   return html`<div class="narrow"><${Section} title="The meeting"><${Fields} draft=${draft} change=${change} />
     <${Act} key=${JSON.stringify(draft)} label="Call the meeting" main command=${command} onDone=${(/** @type {any} */ _, /** @type {any} */ body) => navigate(`/${pathOf('meetings', body.id)}`)}>
@@ -83,17 +102,21 @@ function Change({ meeting }) {
   const [reason, setReason] = useState('');
   const { id, repeat, sequence } = meeting;
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
-  const command = () => {
+  const isSeries = hasZones(useCluster()) && repeat;
+  const command = async () => {
     if (sequence !== before.sequence) throw new Error('Another chair has changed this meeting in the meantime. Load the page again to see how it is now.');
     const names = /** @type {(keyof Draft)[]} */ (Object.keys(draft)).filter((name) => draft[name] !== draftOf(before)[name]);
     if (names.length === 0) throw new Error('You have not changed anything yet.');
-    const fields = /** @type {Record<string, any>} */ (fieldsOf(draft));
+    const fields = /** @type {Record<string, any>} */ (fieldsOf(draft, names.includes('at')));
     const changed = names.map((name) => (name === 'minutes' ? 'for_ms' : name)).map((name) => [name, fields[name]]);
-    return { kind: 'meeting.update', body: { id, ...Object.fromEntries(changed) } };
+    return { kind: 'meeting.update', body: { id, ...Object.fromEntries(changed), ...names.includes('at') && await zoneFields(draft.at, meeting.zone) } };
   };
-  return html`<div class="narrow stack wide"><${Section} title="Change it"><${Fields} draft=${draft} change=${change} />
+  return html`<div class="narrow stack wide"><${Section} title="Change it">
+      <${Fields} draft=${draft} change=${change} zone=${meeting.zone?.name ?? (draft.at === draftOf(before).at ? 'UTC' : timeZone())} />
       <${Act} key=${JSON.stringify(draft)} label="Change the meeting" main command=${command} onDone=${toMeeting}>
-        <p><strong>Calendars that subscribe to this one change too.</strong>${repeat && ' All later repetitions follow.'}</p></${Act}></${Section}>
+        <p><strong>Calendars that subscribe to this one change too.</strong>${repeat && ' All later repetitions follow.'}
+          ${meeting.exceptions?.length > 0 && ' Occurrences stay cancelled or moved only if the meeting is still on their days.'}</p></${Act}></${Section}>
+    ${isSeries && html`<${ChangeOccurrence} meeting=${meeting} onDone=${toMeeting} /><${ChangeZone} meeting=${meeting} onDone=${toMeeting} />`}
     <${Section} title="Cancel it"><${Input} label="Reason" help="Everybody can read it. Can stay empty." maxlength="200" value=${reason} change=${setReason} />
       <${Act} key=${reason} label="Cancel the meeting" danger command=${() => ({ kind: 'meeting.cancel', body: { id, reason: reason.trim() || undefined } })} onDone=${toMeeting}>
         <p><strong>${repeat ? 'The meeting and all its repetitions are cancelled.' : 'The meeting is cancelled.'}</strong> This cannot be undone, but you can call a new one.</p></${Act}></${Section}></div>`;
