@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
+#include "base/bounded_file.h"
 #include "base/buffer.h"
 #include "base/memory.h"
 #include "json/entry_line.h"
@@ -152,35 +153,49 @@ static enum conclave_code take_usual_entry(const struct reading *reading)
     return reading->on_entry(reading->context, &entry, reading->error);
 }
 
+static enum conclave_code read_line(struct reading *reading, struct slice text)
+{
+    char limit[BOUNDS_PROBLEM_BYTES];
+    json_error_t problem;
+    if (entry_line_recognise(&reading->usual, text)) {
+        return take_usual_entry(reading);
+    }
+    if (!backup_line_check(text, limit)) {
+        return bad_line(reading, limit);
+    }
+    /* Allow NUL, because texts in commands may contain it. */
+    json_t *line = json_loadb((const char *)text.data, text.size,
+                              JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &problem);
+    enum conclave_code code = CONCLAVE_OK;
+    if (line == NULL) {
+        code = bad_line(reading, problem.text);
+    } else if (strcmp(text_of(line, "schema"), "conclave.entry.v1") == 0) {
+        code = read_entry(reading, line);
+    }
+    json_decref(line);
+    return code;
+}
+
 static enum conclave_code read_lines(struct reading *reading, const struct backup_source *source)
 {
-    FILE *file = source->file;
-    char *text = NULL;
-    size_t capacity = 0;
-    ssize_t size;
+    struct buffer text;
     enum conclave_code code = CONCLAVE_OK;
-    while (code == CONCLAVE_OK && (size = getline(&text, &capacity, file)) >= 0) {
-        json_error_t problem;
+    enum conclave_code end = CONCLAVE_OK;
+    buffer_init(&text, BACKUP_LINE_BYTES_MAX);
+    while (code == CONCLAVE_OK && end == CONCLAVE_OK) {
         reading->line++;
-        if (entry_line_recognise(&reading->usual, slice_of(text, (size_t)size))) {
-            code = take_usual_entry(reading);
-            continue;
-        }
-        /* Allow NUL, because texts in commands may contain it. */
-        json_t *line =
-            json_loadb(text, (size_t)size, JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL, &problem);
-        if (line == NULL) {
-            code = bad_line(reading, problem.text);
-        } else if (strcmp(text_of(line, "schema"), "conclave.entry.v1") == 0) {
-            code = read_entry(reading, line);
-        }
-        json_decref(line);
+        end = bounded_file_read_line(source->file, &text);
+        code = end == CONCLAVE_OK ? read_line(reading, buffer_slice(&text)) : CONCLAVE_OK;
     }
-    free(text);
-    if (code == CONCLAVE_OK && ferror(file)) {
-        codec_error_set(reading->error, "it cannot be read: %s", backup_source_failure(source));
-        code = CONCLAVE_IO;
+    if (end == CONCLAVE_TOO_LARGE) {
+        code = bad_line(reading, BACKUP_LINE_TOO_LONG);
+    } else if (end == CONCLAVE_IO || end == CONCLAVE_NO_MEMORY) {
+        codec_error_set(reading->error, "it cannot be read: %s",
+                        end == CONCLAVE_IO ? backup_source_failure(source)
+                                           : conclave_code_text(end));
+        code = end;
     }
+    buffer_close(&text);
     return code;
 }
 

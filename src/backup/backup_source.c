@@ -88,7 +88,7 @@ static bool read_line(struct joining *joining)
     } else if (!got) {
         fail(joining, "it is damaged: its last lines are missing");
     } else if (joining->size + 1 >= BACKUP_LINE_BYTES_MAX) {
-        fail(joining, "it is damaged: it has a longer line than any backup");
+        fail(joining, "it is damaged: it has a longer line than any backup: the limit is 32 MiB");
     }
     return joining->stage != STAGE_FAILED;
 }
@@ -302,6 +302,20 @@ static enum conclave_code open_joined(struct backup_source *source, const char *
 }
 
 /* --- Public functions --- */
+
+bool backup_line_check(struct slice line, char problem[BOUNDS_PROBLEM_BYTES])
+{
+    static const struct bounds_limits limits = {.value_bytes = BACKUP_LINE_VALUE_BYTES,
+                                                .items = SIZE_MAX,
+                                                .values = BACKUP_LINE_VALUES_MAX};
+    struct bounds bounds;
+    bounds_init(&bounds, &limits);
+    if (bounds_take_json(&bounds, line)) {
+        return true;
+    }
+    (void)bounds_problem(&bounds, problem);
+    return false;
+}
 
 enum conclave_code backup_source_open(struct backup_source *source, const char *path)
 {

@@ -7,8 +7,18 @@
 #define BACKUP_BACKUP_SOURCE_H
 
 #include "backup/backup_parts.h"
+#include "json/bounds.h"
 
-#define BACKUP_LINE_BYTES_MAX (32u * 1024u * 1024u) /* also of exports */
+/* The limits of a line, also of an export. They follow from LIMIT_FRAME_BYTES: a line shows one
+ * message, in which a value has at least one byte, and a byte becomes at most six characters. */
+#define BACKUP_LINE_BYTES_MAX   (32u * 1024u * 1024u)
+#define BACKUP_LINE_VALUE_BYTES (8u * 1024u * 1024u)
+#define BACKUP_LINE_VALUES_MAX  2000000u
+
+#define BACKUP_LINE_TOO_LONG "this line is longer than any line of an export: the limit is 32 MiB"
+
+/* Returns false with `problem` set if a line of JSON is past a limit of depth or of values. */
+bool backup_line_check(struct slice line, char problem[BOUNDS_PROBLEM_BYTES]) MUST_USE;
 
 struct backup_source {
     FILE *file;                 /* cannot seek, and may have no descriptor; close it with fclose */

@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <sodium.h>
 
+#include "base/temporary_file.h"
+
 #define PIECE_BYTES 16384u
 #define KIB         ((size_t)1024)
 
@@ -30,7 +32,7 @@ static void keep(struct bounded_file *input, const uint8_t *piece, size_t size)
     size_t before = input->size;
     input->size += size;
     if (before <= BOUNDED_FILE_MEMORY_BYTES && input->size > BOUNDED_FILE_MEMORY_BYTES) {
-        input->rest = input->is_regular ? input->file : tmpfile();
+        input->rest = input->is_regular ? input->file : temporary_file_open();
         input->rest_offset = input->is_regular ? ftello(input->file) - (off_t)size : 0;
     }
     if (input->rest == NULL) {

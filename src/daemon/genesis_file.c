@@ -1,16 +1,15 @@
 /* Reads the genesis of a cluster from its file or from the log. */
 #include "daemon/genesis_file.h"
 
-#include <errno.h>
 #include <sodium.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "auth/auth.h"
 #include "auth/genesis.h"
+#include "base/bounded_file.h"
 #include "base/file_owner.h"
 #include "codec/envelope.h"
 #include "codec/utf8.h"
@@ -220,21 +219,17 @@ enum conclave_code genesis_file_read(const char *path, struct genesis_file *gene
                                      struct genesis_file_error *error)
 {
     ASSERT(path != NULL && genesis != NULL && error != NULL);
-    struct stat info;
     char why[FILE_OWNER_TEXT_BYTES];
     memset(genesis, 0, sizeof *genesis);
     buffer_init(&genesis->command, LIMIT_COMMAND_BYTES * 2u + 1);
-    FILE *file = fopen(path, "re");
-    if (file == NULL || fstat(fileno(file), &info) != 0 || S_ISDIR(info.st_mode)) {
-        enum conclave_code code = file == NULL ? file_owner_code(errno) : CONCLAVE_CONFIG;
-        (void)snprintf(error->text, sizeof error->text, "%s: cannot be read: %s", path,
-                       file == NULL ? file_owner_why(path, errno, why) : "it is not a file");
-        if (file != NULL) {
-            (void)fclose(file);
-        }
+    enum conclave_code code;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
+    if (file == NULL) {
+        (void)snprintf(error->text, sizeof error->text, "%s: cannot be read: %.*s", path,
+                       (int)strlen(why), why);
         return code;
     }
-    enum conclave_code code = read_lines(file, path, genesis, error);
+    code = read_lines(file, path, genesis, error);
     (void)fclose(file);
     if (code != CONCLAVE_OK) {
         buffer_close(&genesis->command);

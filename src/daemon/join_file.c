@@ -66,7 +66,8 @@ static enum conclave_code read_ticket(const char *path, struct join_ticket *tick
     unsigned line;
     enum conclave_code code = read_bytes(path, text, &size, error);
     if (code == CONCLAVE_OK && size > JOIN_TICKET_BYTES) {
-        settings_error_set(error, "%s: too long for a ticket", path);
+        settings_error_set(error, "%s: too long for a ticket: the limit is %u bytes", path,
+                           JOIN_TICKET_BYTES);
         code = CONCLAVE_CONFIG;
     }
     if (code == CONCLAVE_OK &&

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/bounded_file.h"
 #include "base/whole_file.h"
 
 /* Hidden, because scripts pass all files of the directory to `conclave verify`. */
@@ -74,15 +75,11 @@ static void read_file(struct known *known, const struct known_cluster *cluster, 
         return;
     }
     struct buffer text;
-    uint8_t piece[4096];
-    size_t got = sizeof piece;
     buffer_init(&text, RECEIPT_BYTES_MAX);
-    while (text.status == CONCLAVE_OK && got == sizeof piece) {
-        got = fread(piece, 1, sizeof piece, file);
-        buffer_append(&text, piece, got);
+    if (bounded_file_read(file, RECEIPT_BYTES_MAX, &text) == CONCLAVE_OK) {
+        known_take(known, cluster, buffer_slice(&text));
     }
     (void)fclose(file);
-    known_take(known, cluster, buffer_slice(&text));
     buffer_close(&text);
 }
 

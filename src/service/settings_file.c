@@ -2,12 +2,11 @@
  * messages and refuses lines that inih would split. */
 #include "service/settings_file.h"
 
-#include <errno.h>
 #include <ini.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
+#include "base/bounded_file.h"
 #include "base/file_owner.h"
 #include "service/suggest.h"
 
@@ -166,16 +165,11 @@ enum conclave_code settings_read_file(const char *path, struct settings *setting
                                       struct settings_error *error)
 {
     ASSERT(path != NULL && settings != NULL && error != NULL);
-    struct stat info;
     char why[FILE_OWNER_TEXT_BYTES];
-    FILE *file = fopen(path, "re");
-    if (file == NULL || fstat(fileno(file), &info) != 0 || S_ISDIR(info.st_mode)) {
-        enum conclave_code code = file == NULL ? file_owner_code(errno) : CONCLAVE_CONFIG;
-        settings_error_set(error, "%s: cannot be read: %s", path,
-                           file == NULL ? file_owner_why(path, errno, why) : "it is not a file");
-        if (file != NULL) {
-            (void)fclose(file);
-        }
+    enum conclave_code code;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
+    if (file == NULL) {
+        settings_error_set(error, "%s: cannot be read: %s", path, why);
         return code;
     }
     struct reading reading = {
@@ -184,10 +178,6 @@ enum conclave_code settings_read_file(const char *path, struct settings *setting
     if (reading.code == CONCLAVE_OK && line != 0) {
         reading.line = line > 0 ? (unsigned)line : reading.line;
         reading.code = refuse(&reading, "this is neither [section] nor key = value", "");
-    }
-    if (reading.code == CONCLAVE_OK && ferror(file)) {
-        reading.code = file_owner_code(errno);
-        settings_error_set(error, "%s: cannot be read: %s", path, strerror(errno));
     }
     (void)fclose(file);
     return reading.code;

@@ -2,7 +2,6 @@
 #include "tls/certificate.h"
 
 #include <arpa/inet.h>
-#include <errno.h>
 #include <inttypes.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -13,6 +12,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/bounded_file.h"
 #include "base/file_owner.h"
 #include "tls/internal.h"
 
@@ -233,10 +233,10 @@ enum conclave_code certificate_load(const char *path, STACK_OF(X509) * *certific
 {
     ASSERT(path != NULL && certificates != NULL && error != NULL);
     char why[FILE_OWNER_TEXT_BYTES];
-    FILE *file = fopen(path, "rbe");
+    enum conclave_code code;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
     if (file == NULL) {
-        enum conclave_code code = file_owner_code(errno);
-        tls_error_set(error, "%s cannot be read: %s", path, file_owner_why(path, errno, why));
+        tls_error_set(error, "%s cannot be read: %s", path, why);
         return code;
     }
     STACK_OF(X509) *found = sk_X509_new_null();
@@ -285,13 +285,10 @@ enum conclave_code certificate_load_key(const char *path, EVP_PKEY **key, struct
     struct stat info;
     bool asked = false;
     char why[FILE_OWNER_TEXT_BYTES];
-    FILE *file = fopen(path, "rbe");
-    if (file == NULL || fstat(fileno(file), &info) != 0) {
-        enum conclave_code code = file_owner_code(errno);
-        tls_error_set(error, "%s cannot be read: %s", path, file_owner_why(path, errno, why));
-        if (file != NULL) {
-            (void)fclose(file);
-        }
+    enum conclave_code code;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, &info, &code, why);
+    if (file == NULL) {
+        tls_error_set(error, "%s cannot be read: %s", path, why);
         return code;
     }
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0) {

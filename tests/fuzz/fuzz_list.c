@@ -102,6 +102,7 @@ void fuzz_seeds(void)
     fuzz_seed_text("csv", "\4id,key,name,classes,weight\nbob," KEY ",\"B, b\",\"a;b\",2\n\n,,,,\n");
     fuzz_seed_text("semicolon", "\5Members\n\nid;chair;status\r\nbob;yes;active\r\nann;no;\r\n");
     fuzz_seed_text("yaml", "\1members:\n  - id: bob\n    classes: [a, b]\n  - {id: ann, key: ~}\n");
+    fuzz_seed_text("aliases", "\1[&a {id: !!str bob, weight: 0x2}, {<<: [*a], id: ann}]");
     fuzz_seed_text("named", "\1bob:\n  roles: expert:law, Chair\n  weight: '3'\n");
     fuzz_seed_text("json", "\2[{\"id\":\"bob\",\"roles\":[\"chair\"],\"weight\":3,\"x\":null}]");
     fuzz_seed_text("markdown", "\4---\nid: P-1\ntitle: \"A: b\"\n---\n# A\n\n**Category**: c\n");

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backup/backup_source.h"
+#include "base/bounded_file.h"
 #include "frame/repeats.h"
 #include "json/convert.h"
 
@@ -220,11 +222,13 @@ static void take_line(struct counting *counting, json_t *line)
 /* Returns 0, or the errno of reading. */
 static int read_lines(struct counting *counting, FILE *file)
 {
-    char *text = NULL;
-    size_t capacity = 0;
-    ssize_t got;
-    while (!counting->ended && (got = getline(&text, &capacity, file)) >= 0) {
-        size_t size = (size_t)got;
+    struct buffer bytes;
+    char problem[BOUNDS_PROBLEM_BYTES];
+    buffer_init(&bytes, BACKUP_LINE_BYTES_MAX);
+    while (!counting->ended && bounded_file_read_line(file, &bytes) == CONCLAVE_OK &&
+           backup_line_check(buffer_slice(&bytes), problem)) {
+        char *text = (char *)bytes.data;
+        size_t size = bytes.size;
         json_t *line = take_commands(counting, text, &size)
                            ? json_loadb(text, size, JSON_ALLOW_NUL, NULL)
                            : NULL;
@@ -234,8 +238,8 @@ static int read_lines(struct counting *counting, FILE *file)
         take_line(counting, line);
         json_decref(line);
     }
-    int error = ferror(file) ? errno : 0;
-    free(text);
+    int error = ferror(file) ? errno : bytes.status == CONCLAVE_NO_MEMORY ? ENOMEM : 0;
+    buffer_close(&bytes);
     return error;
 }
 

@@ -6,6 +6,7 @@
 #include "backup/backup_source.h"
 #include "base/memory.h"
 #include "base/plural.h"
+#include "base/temporary_file.h"
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
 #include "frame/format.h"
@@ -143,8 +144,8 @@ static int count(struct inspect *inspect)
     int error = backup_count(source->file, &inspect->counts);
     if (error != 0 && !ferror(source->file)) {
         status = cli_error(cli, CONCLAVE_IO, "name another directory in TMPDIR",
-                           "cannot count with a temporary file in %s: %s", repeats_directory(),
-                           strerror(error));
+                           "cannot count with a temporary file in %s: %s",
+                           temporary_file_directory(), strerror(error));
     } else if (error != 0 && inspect->intact) {
         errno = error;
         status = cli_error(cli, CONCLAVE_IO, "", "%s cannot be read: %s", inspect->path,

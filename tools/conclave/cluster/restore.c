@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
+#include "base/bounded_file.h"
 #include "base/decimal.h"
 #include "base/memory.h"
 #include "base/plural.h"
@@ -90,16 +91,18 @@ static void mark_end(struct genesis_former *former, const struct audit_summary *
 static int read_head(struct cli *cli, struct restoring *restoring)
 {
     FILE *file = fopen(restoring->backup, "rbe");
-    char *text = NULL;
-    size_t capacity = 0;
-    ssize_t size = file == NULL ? -1 : getline(&text, &capacity, file);
-    json_t *head = size < 0 ? NULL : json_loadb(text, (size_t)size, 0, NULL);
+    struct buffer text;
+    char problem[BOUNDS_PROBLEM_BYTES];
+    buffer_init(&text, BACKUP_LINE_BYTES_MAX);
+    bool has_head = file != NULL && bounded_file_read_line(file, &text) == CONCLAVE_OK &&
+                    backup_line_check(buffer_slice(&text), problem);
+    json_t *head = has_head ? json_loadb((const char *)text.data, text.size, 0, NULL) : NULL;
     const char *given = args_text(&cli->args, "name");
     snprintf(restoring->name, sizeof restoring->name, "%s",
              given != NULL ? given : convert_text(head, "name"));
     take_recovery(&restoring->former, head);
     json_decref(head);
-    free(text);
+    buffer_close(&text);
     if (file != NULL) {
         (void)fclose(file);
     }

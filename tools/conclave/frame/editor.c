@@ -105,9 +105,10 @@ bool editor_edit(struct buffer *text, char problem[EDITOR_PROBLEM_BYTES])
     enum conclave_code code = kept_file_read(path, &edited);
     struct saved_text_problem encoding;
     if (code != CONCLAVE_OK) {
+        char why[KEPT_FILE_WHY_BYTES];
         snprintf(problem, EDITOR_PROBLEM_BYTES,
                  "the text in %s cannot be read (the file is kept): %s", path,
-                 conclave_code_text(code));
+                 kept_file_why(code, &edited, why));
     } else if (status != 0) {
         bool changed = !slice_equal(buffer_slice(text), buffer_slice(&edited));
         snprintf(problem, EDITOR_PROBLEM_BYTES, "the editor `%.100s` failed (%s %d)%s%s",

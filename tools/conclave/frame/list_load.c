@@ -2,7 +2,7 @@
  *
  * A valid list may have 256 MiB, so the size of a file does not show a huge field or a flood of
  * tiny entries. The check reads the file piece by piece, counts, and stops at the first limit that
- * is passed. It sees an outline of the text, with one ASCII byte for each byte or unit of UTF-16.
+ * is passed. It sees an outline of the text, in which each unit of UTF-16 is one byte.
  * Mistakes of syntax and encoding are left to list_read, which explains them. */
 #include "frame/list.h"
 #include "frame/saved_text.h"
@@ -20,7 +20,7 @@ struct outline {
     struct bounded_file *input;
     const char *utf16; /* as from saved_text_utf16_form */
     bool begun;
-    uint8_t piece[PIECE_BYTES];
+    uint8_t piece[PIECE_BYTES + 1];
     size_t at, size; /* the unread part of `piece` */
     enum list_format format;
     struct bounds bounds;
@@ -49,11 +49,7 @@ static bool fill(struct outline *outline)
             piece[i] = piece[2 * i + 1 - low] == 0 ? piece[2 * i + low] : 'x';
         }
     }
-    for (size_t i = 0; i < size; i++) {
-        uint8_t byte = piece[i];
-        bool is_kept = (byte >= ' ' && byte < 0x7f) || byte == '\n' || byte == '\r' || byte == '\t';
-        piece[i] = is_kept ? byte : 'x';
-    }
+    piece[size] = '\0'; /* for strcspn */
     outline->at = mark;
     outline->size = size;
     return mark < size;
@@ -64,6 +60,7 @@ static struct slice unread(const struct outline *outline)
     return slice_of(outline->piece + outline->at, outline->size - outline->at);
 }
 
+/* Gives libyaml only ASCII, because it would stop at a byte that is not valid UTF-8. */
 static size_t read_yaml(void *context, uint8_t *piece, size_t size)
 {
     struct outline *outline = context;
@@ -71,39 +68,45 @@ static size_t read_yaml(void *context, uint8_t *piece, size_t size)
         return 0;
     }
     size = unread(outline).size < size ? unread(outline).size : size;
-    memcpy(piece, unread(outline).data, size);
+    for (size_t i = 0; i < size; i++) {
+        uint8_t byte = outline->piece[outline->at + i];
+        bool is_kept = (byte >= ' ' && byte < 0x7f) || byte == '\n' || byte == '\r' || byte == '\t';
+        piece[i] = is_kept ? byte : 'x';
+    }
     outline->at += size;
     return size;
 }
 
+struct table {
+    size_t rows, row_bytes;
+    uint32_t line;
+    uint8_t last; /* the byte before */
+    bool quoted, filled;
+};
+
 /* Counts the rows of a table and their bytes. A line end within quotes does not end a row. Rows
  * with nothing but separators do not count, because spreadsheets may write a million of them. */
-static void count_csv(struct outline *outline)
+static void count_csv(struct table *table, struct slice piece, struct bounds *bounds)
 {
-    struct bounds *bounds = &outline->bounds;
-    size_t bytes = 0;
-    size_t rows = 0;
-    uint32_t line = 1;
-    uint8_t before = 0;
-    bool quoted = false;
-    bool filled = false;
-    for (; bounds->fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
-        for (size_t i = outline->at; i < outline->size && bounds->fault == BOUNDS_KEPT; i++) {
-            uint8_t byte = outline->piece[i];
-            bool ends_line = byte == '\n' || byte == '\r';
-            line += byte == '\r' || (byte == '\n' && before != '\r');
-            before = byte;
-            quoted = quoted != (byte == '"');
-            if (ends_line && !quoted) {
-                bytes = 0;
-                filled = false;
-                bounds->line = line;
-            } else if (++bytes > LIST_VALUE_BYTES) {
-                bounds->fault = BOUNDS_TOO_LONG;
-            } else if (!filled && byte > '"' && byte != ',' && byte != ';' && byte != '|') {
-                filled = true;
-                bounds->fault = ++rows > LIST_ENTRIES_MAX + TITLE_ROWS_MAX ? BOUNDS_TOO_MANY_ITEMS
-                                                                           : BOUNDS_KEPT;
+    for (size_t i = 0, size; i < piece.size && bounds->fault == BOUNDS_KEPT; i += size) {
+        uint8_t byte = piece.data[i];
+        bool ends_line = byte == '\n' || byte == '\r';
+        size = table->filled ? strcspn((const char *)piece.data + i, "\"\r\n") : 1;
+        size += size == 0;
+        table->line += byte == '\r' || (byte == '\n' && table->last != '\r');
+        table->last = byte;
+        table->quoted = table->quoted != (byte == '"');
+        table->row_bytes += size;
+        if (ends_line && !table->quoted) {
+            table->row_bytes = 0;
+            table->filled = false;
+            bounds->line = table->line;
+        } else if (table->row_bytes > LIST_VALUE_BYTES) {
+            bounds->fault = BOUNDS_TOO_LONG;
+        } else if (!table->filled && byte > '"' && byte != ',' && byte != ';' && byte != '|') {
+            table->filled = true;
+            if (++table->rows > LIST_ENTRIES_MAX + TITLE_ROWS_MAX) {
+                bounds->fault = BOUNDS_TOO_MANY_ITEMS;
             }
         }
     }
@@ -118,7 +121,10 @@ static bool check(struct bounded_file *input, void *context)
     }
     outline->format = list_format_of(outline->path, unread(outline));
     if (outline->format == LIST_CSV) {
-        count_csv(outline);
+        struct table table = {.line = 1};
+        for (; outline->bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
+            count_csv(&table, unread(outline), &outline->bounds);
+        }
     } else if (outline->format == LIST_YAML) {
         tree_count_yaml(&outline->bounds, read_yaml, outline);
     } else {

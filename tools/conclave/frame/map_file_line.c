@@ -5,6 +5,7 @@
  * description (schema/parts.h), gives each value points for the details that it matches, and takes
  * the best. Among equals it takes the first, which the cluster also checks first. */
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "frame/map_file.h"
@@ -25,6 +26,7 @@ struct search {
     const struct map_file *file;
     const json_t *details;
     const char *reason, *field; /* `field` is "veto.class", or "" */
+    size_t step;                /* from 1: the number of the step that has the field; 0: none */
     const char *sentence;       /* "": its words say nothing about the file */
     unsigned points, line;      /* of the best value so far */
 };
@@ -36,6 +38,7 @@ struct place {
     const struct schema_field *field; /* NULL: unknown */
     const char *owner;                /* the kind of command or the part that has the field */
     struct slice outer_key;           /* of the list or map that it is in */
+    size_t number;                    /* its position there, from 1 */
     unsigned scope;                   /* POINTS_SCOPE or 0 */
 };
 
@@ -149,7 +152,9 @@ static unsigned points_of(const struct search *search, const struct place *place
         points = POINTS_FIELD + (is_misfit(search, place) ? POINTS_MISFIT : 0);
     }
     points += points > 0 && has_word(search->sentence, place->outer_key) ? POINTS_LEAST : 0;
-    bool is_option = slice_is_text(place->outer_key, "options") && is_detail(search, key);
+    bool is_option = slice_is_text(place->outer_key, "options") &&
+                     (is_detail(search, key) ||
+                      is_detail(search, slice_of_text(convert_text(place->value, "id"))));
     return points +
            (is_option || is_detail(search, tree_text(tree, place->node)) ? POINTS_VALUE : 0);
 }
@@ -169,7 +174,8 @@ static bool is_scope(const struct search *search, const struct place *place)
 {
     const char *step = convert_text(search->details, "step");
     const char *question = convert_text(search->details, "question");
-    return (step[0] != '\0' && strcmp(step, convert_text(place->value, "name")) == 0) ||
+    return (place->number == search->step && slice_is_text(place->outer_key, "steps")) ||
+           (step[0] != '\0' && strcmp(step, convert_text(place->value, "name")) == 0) ||
            (question[0] != '\0' && slice_is_text(place->outer_key, "questions") &&
             strcmp(question, convert_text(place->value, "id")) == 0);
 }
@@ -187,7 +193,7 @@ static void offer_whole(struct search *search, const struct place *place,
               place->scope + (field->needed == SCHEMA_REQUIRED ? POINTS_FIELD : POINTS_WORD),
               place->node->line);
     }
-    offer(search, place->scope, place->node->line);
+    offer(search, is_scope(search, place) ? POINTS_SCOPE : 0, place->node->line);
     if (place->value != NULL && place->value == search->file->at) {
         offer(search, POINTS_POINTED, place->node->line);
     }
@@ -212,6 +218,7 @@ static void walk(struct search *search, struct place place, const struct schema_
             .field = has_items ? part->fields : find_field(fields, key),
             .owner = part == NULL ? place.owner : part->name,
             .outer_key = tree_key(tree, place.node),
+            .number = index + 1,
             .scope = place.scope};
         unsigned points = points_of(search, &child);
         offer(search, points == 0 ? 0 : points + place.scope, child.node->key_line);
@@ -220,6 +227,17 @@ static void walk(struct search *search, struct place place, const struct schema_
             offer(search, POINTS_POINTED + POINTS_LEAST, child.node->key_line);
         }
         walk(search, child, NULL);
+    }
+}
+
+/* Splits a field such as "step 2: within". */
+static void take_step_number(struct search *search)
+{
+    static const char prefix[] = "step ";
+    if (strncmp(search->field, prefix, sizeof prefix - 1) == 0) {
+        char *end;
+        search->step = strtoul(search->field + sizeof prefix - 1, &end, 10);
+        search->field = end + strspn(end, ": ");
     }
 }
 
@@ -235,6 +253,7 @@ unsigned map_file_line(const struct map_file *file, enum conclave_code code, con
                             .reason = convert_text(reply, "reason"),
                             .field = convert_text(details, "field"),
                             .sentence = is_about_form ? message : ""};
+    take_step_number(&search);
     struct place root = {.node = tree_node(&file->tree, 0),
                          .value = file->value,
                          .owner = convert_text(reply, "kind")};

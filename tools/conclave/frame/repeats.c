@@ -4,8 +4,6 @@
 #include "frame/repeats.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +11,7 @@
 
 #include "base/buffer.h"
 #include "base/memory.h"
+#include "base/temporary_file.h"
 
 struct record {
     uint64_t hash[2];
@@ -89,31 +88,6 @@ static void drop_repeats(struct repeats *repeats)
 
 /* --- The file. Functions return 0 or an errno. --- */
 
-const char *repeats_directory(void)
-{
-    const char *directory = getenv("TMPDIR");
-    return directory == NULL || directory[0] == '\0' ? "/var/tmp" : directory; /* /tmp may be RAM */
-}
-
-static int open_file(struct repeats *repeats)
-{
-    char path[PATH_MAX];
-    if (snprintf(path, sizeof path, "%s/conclave-XXXXXX", repeats_directory()) >= PATH_MAX) {
-        return ENAMETOOLONG;
-    }
-    int fd = mkostemp(path, O_CLOEXEC);
-    if (fd < 0) {
-        return errno;
-    }
-    repeats->file = unlink(path) == 0 ? fdopen(fd, "w+b") : NULL;
-    if (repeats->file == NULL) {
-        int error = errno;
-        (void)close(fd);
-        return error;
-    }
-    return 0;
-}
-
 static int write_run(struct repeats *repeats)
 {
     drop_repeats(repeats);
@@ -125,7 +99,8 @@ static int write_run(struct repeats *repeats)
     if (repeats->runs.status != CONCLAVE_OK) {
         return ENOMEM;
     }
-    int error = repeats->file == NULL ? open_file(repeats) : 0;
+    repeats->file = repeats->file == NULL ? temporary_file_open() : repeats->file;
+    int error = repeats->file == NULL ? errno : 0;
     if (error == 0 &&
         (fwrite(repeats->records, sizeof(struct record), count, repeats->file) != count ||
          fflush(repeats->file) != 0)) {

@@ -28,7 +28,4 @@ void repeats_add(struct repeats *repeats, struct slice text, uint64_t value);
 /* Reports the remaining repeats. Returns 0, or the errno of the first failure. */
 int repeats_finish(struct repeats *repeats) MUST_USE;
 
-/* Returns the directory of the temporary file. */
-const char *repeats_directory(void);
-
 #endif

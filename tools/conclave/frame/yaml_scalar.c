@@ -108,6 +108,22 @@ static const char *demanded_type(const yaml_event_t *event)
     return strcmp(tag, "!") == 0 ? "str" : "";
 }
 
+/* Returns whether the text follows its anchor without a space. libyaml reads `&a:b c` as the text
+ * ":b c", where YAML 1.2 has the anchor "a:b" and the text "c". */
+static bool touches_anchor(const yaml_event_t *event)
+{
+    const char *anchor = (const char *)event->data.scalar.anchor;
+    if (anchor == NULL || event->data.scalar.length == 0 ||
+        event->start_mark.line != event->end_mark.line) {
+        return false;
+    }
+    size_t columns = 1 + strlen(anchor);
+    for (size_t i = 0; i < event->data.scalar.length; i++) {
+        columns += (event->data.scalar.value[i] & 0xc0) != 0x80; /* the first byte of a character */
+    }
+    return event->end_mark.column - event->start_mark.column == columns;
+}
+
 bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
                          struct problems *problems)
 {
@@ -117,6 +133,10 @@ bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
     if (strlen(text) != event->data.scalar.length) {
         problems_add(problems, line,
                      "a text has the character \\0, which is not allowed: remove it");
+        return false;
+    }
+    if (touches_anchor(event)) {
+        problems_add(problems, line, "use only letters, digits, - and _ in the name of an anchor");
         return false;
     }
     const char *name = demanded_type(event);

@@ -13,7 +13,7 @@ struct yaml_scalar {
     bool merges;       /* as a key, it is the merge key */
 };
 
-/* Returns false after a problem: the text does not fit its tag, or has a NUL character. */
+/* Returns false after a problem: for example a text that does not fit its tag. */
 bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
                          struct problems *problems) MUST_USE;
 

@@ -2,12 +2,12 @@
  * messages. It also reads the names of sections itself, because inih truncates long ones. */
 #include "notify/config.h"
 
-#include <errno.h>
 #include <ini.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/bounded_file.h"
 #include "base/file_owner.h"
 #include "base/memory.h"
 #include "codec/envelope.h"
@@ -176,23 +176,43 @@ static bool check_all(struct config *config, const char *path, char problem[CONF
     return true;
 }
 
+/* Returns whether the file has more sections than a cluster has members, and rewinds it. This is
+ * checked first, because each section takes kilobytes. */
+static bool has_too_many_sections(FILE *file)
+{
+    size_t count = 0;
+    bool at_start = true;
+    for (int byte; count <= LIMIT_MEMBERS && (byte = getc_unlocked(file)) != EOF;) {
+        count += at_start && byte == '[';
+        at_start = byte == '\n' || (at_start && (byte == ' ' || byte == '\t'));
+    }
+    rewind(file);
+    return count > LIMIT_MEMBERS;
+}
+
 bool config_read(const char *path, struct config *config, char problem[CONFIG_PROBLEM_BYTES])
 {
     ASSERT(path != NULL && config != NULL && problem != NULL);
     *config = (struct config){.count = 0};
     char why[FILE_OWNER_TEXT_BYTES];
-    struct reading reading = {
-        .file = fopen(path, "re"), .path = path, .config = config, .problem = problem};
+    enum conclave_code code;
+    struct reading reading = {.file = bounded_file_open(path, CONFIG_FILE_BYTES, NULL, &code, why),
+                              .path = path,
+                              .config = config,
+                              .problem = problem};
     recipient_init(&reading.everybody);
     if (reading.file == NULL) {
-        (void)snprintf(problem, CONFIG_PROBLEM_BYTES, "%.300s cannot be read: %.500s", path,
-                       file_owner_why(path, errno, why));
+        (void)snprintf(problem, CONFIG_PROBLEM_BYTES, "%.300s cannot be read: %.500s", path, why);
+        return false;
+    }
+    if (has_too_many_sections(reading.file)) {
+        (void)snprintf(problem, CONFIG_PROBLEM_BYTES,
+                       "%.300s has more members than the limit of %u", path, LIMIT_MEMBERS);
+        (void)fclose(reading.file);
         return false;
     }
     int line = ini_parse_stream(read_line, &reading, on_key, &reading);
-    if (ferror(reading.file)) {
-        refuse(&reading, strerror(errno), "cannot be read");
-    } else if (line != 0) {
+    if (line != 0) {
         reading.line = line > 0 ? (unsigned)line : reading.line;
         refuse(&reading, "this is neither [MEMBER] nor key = value", "");
     }

@@ -10,6 +10,7 @@
 
 #include "notify/recipient.h"
 
+#define CONFIG_FILE_BYTES    (32u * 1024u * 1024u)
 #define CONFIG_PROBLEM_BYTES (RECIPIENT_PROBLEM_BYTES + 512u)
 
 struct config {

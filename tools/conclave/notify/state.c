@@ -11,14 +11,18 @@
 
 #include "base/file_owner.h"
 #include "frame/kept_file.h"
+#include "json/bounds.h"
 #include "json/convert.h"
 #include "notify/message.h"
 
-#define FILE_BYTES_MAX (16u * 1024u * 1024u)
-#define PATH_BYTES     (CLI_PATH_BYTES + LIMIT_ID_BYTES + 32u)
+#define FILE_BYTES_MAX  (16u * 1024u * 1024u)
+#define FILE_VALUES_MAX 1000000u
+#define PATH_BYTES      (CLI_PATH_BYTES + LIMIT_ID_BYTES + 32u)
 
 _Static_assert(MESSAGE_ID_BYTES <= LIMIT_ID_BYTES + 1,
                "ids of messages fit where ids of members do");
+
+#define DAMAGE_HINT "delete the file; some notifications may then be sent again"
 
 #define MEMBERS     "member"
 #define UNDELIVERED "undelivered"
@@ -89,15 +93,22 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
     buffer_init(&text, FILE_BYTES_MAX);
     enum conclave_code code = kept_file_read(path, &text);
     *object = NULL;
-    if (code == CONCLAVE_OK) {
+    struct bounds bounds;
+    bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, FILE_VALUES_MAX});
+    if (code == CONCLAVE_OK && !bounds_take_json(&bounds, buffer_slice(&text))) {
+        char problem[BOUNDS_PROBLEM_BYTES];
+        status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged: %s", path,
+                           bounds_problem(&bounds, problem));
+    } else if (code == CONCLAVE_OK) {
         *object = json_loadb((const char *)text.data, text.size, 0, NULL);
         if (!json_is_object(*object)) {
             json_decref(*object);
             *object = NULL;
-            status = cli_error(cli, CONCLAVE_CONFIG,
-                               "delete the file; some notifications may then be sent again",
-                               "%s is damaged", path);
+            status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged", path);
         }
+    } else if (code == CONCLAVE_TOO_LARGE) {
+        char why[KEPT_FILE_WHY_BYTES];
+        status = cli_error(cli, code, "", "%s: %s", path, kept_file_why(code, &text, why));
     } else if (code != CONCLAVE_NOT_FOUND) {
         status = report(cli, code, path);
     }

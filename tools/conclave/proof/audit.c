@@ -391,7 +391,13 @@ static bool audit_one(const char *name, void *context)
         buffer_close(&text);
         return false;
     }
-    code = open_receipt(auditing, &proven, buffer_slice(&text), &error);
+    if (code == CONCLAVE_TOO_LARGE) {
+        char limit[KEPT_FILE_WHY_BYTES];
+        codec_error_set(&error, "%s", kept_file_why(code, &text, limit));
+        code = CONCLAVE_NOT_PROVEN;
+    } else {
+        code = open_receipt(auditing, &proven, buffer_slice(&text), &error);
+    }
     if (code == CONCLAVE_OK) {
         bool good = check(auditing, &proven, why);
         ASSERT(good == (why[0] == '\0'));

@@ -179,6 +179,10 @@ static int read_line(struct verify *verify, const char *text, size_t size)
         verify->expected = EXPECT_ENTRY;
         return verify_usual_entry(verify, slice_of(text, size));
     }
+    char problem[BOUNDS_PROBLEM_BYTES];
+    if (!backup_line_check(slice_of(text, size), problem)) {
+        return verify_bad_line(verify, problem);
+    }
     json_t *json = parse_line(text, size, &error);
     int status = json == NULL ? verify_bad_line(verify, error.text) : verify_line(verify, json);
     json_decref(json);
@@ -201,7 +205,7 @@ static int end_lines(struct verify *verify, enum conclave_code code)
         return verify_out_of_memory(verify);
     case CONCLAVE_TOO_LARGE:
         verify->line++;
-        return verify_bad_line(verify, "this line is longer than any line of an export");
+        return verify_bad_line(verify, BACKUP_LINE_TOO_LONG);
     default:
         return verify->expected == EXPECT_NOTHING
                    ? 0
@@ -261,7 +265,9 @@ static int expect_receipt(struct verify *verify, const char *path, const uint8_t
     enum conclave_code code = kept_file_read(path, &text);
     int status = 0;
     if (code != CONCLAVE_OK) {
-        status = cli_error(cli, code, "", "%s cannot be read: %s", path, conclave_code_text(code));
+        char why[KEPT_FILE_WHY_BYTES];
+        status = cli_error(cli, code, "", "%s cannot be read: %s", path,
+                           kept_file_why(code, &text, why));
     } else if ((code = open_receipt(cli, &proven, buffer_slice(&text), cluster_id, &error)) !=
                CONCLAVE_OK) {
         status = cli_error(cli, code, "", "%s: %s", path, error.text);

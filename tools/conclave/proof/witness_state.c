@@ -55,7 +55,8 @@ static int read_file(struct cli *cli, const char *path, struct buffer *bytes)
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         return 0;
     }
-    return cli_error(cli, code, "", "%s cannot be read: %s", path, strerror(errno));
+    char why[KEPT_FILE_WHY_BYTES];
+    return cli_error(cli, code, "", "%s cannot be read: %s", path, kept_file_why(code, bytes, why));
 }
 
 static int lock(struct cli *cli, struct witness_state *state)

@@ -106,6 +106,7 @@ static bool take_front_matter(struct slice yaml, struct proposal_about *about,
     struct list list;
     buffer_init(&contents, yaml.size);
     buffer_append(&contents, yaml.data, yaml.size);
+    size_t before = problems_count(problems);
     list_read_record(&list, proposal_list_fields, PROPOSAL_FIELDS, &contents, problems);
     bool has_values = list_row_count(&list) == 1;
     if (has_values) {
@@ -118,7 +119,7 @@ static bool take_front_matter(struct slice yaml, struct proposal_about *about,
     }
     list_close(&list);
     buffer_close(&contents);
-    return has_values;
+    return has_values || problems_count(problems) > before;
 }
 
 /* --- Markdown --- */

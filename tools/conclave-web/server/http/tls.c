@@ -2,8 +2,12 @@
 #include "server/http/tls.h"
 
 #include <openssl/err.h>
+#include <openssl/pem.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
+
+#include "base/bounded_file.h"
 
 static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *file,
                                  const char *what)
@@ -15,12 +19,56 @@ static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *f
     return CONCLAVE_CONFIG;
 }
 
+/* Takes the server's certificate and the chain behind it, as SSL_CTX_use_certificate_chain_file
+ * does. That function has no limit of size. */
+static bool use_chain(SSL_CTX *tls, FILE *file)
+{
+    X509 *x509 = PEM_read_X509_AUX(file, NULL, NULL, NULL);
+    bool used = x509 != NULL && SSL_CTX_use_certificate(tls, x509) == 1;
+    X509_free(x509);
+    while (used && (x509 = PEM_read_X509(file, NULL, NULL, NULL)) != NULL) {
+        used = SSL_CTX_add1_chain_cert(tls, x509) == 1;
+        X509_free(x509);
+    }
+    return used && ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
+}
+
+/* Only SSL_CTX_check_private_key detects that the key has another type than the certificate. */
+static bool use_key(SSL_CTX *tls, FILE *file)
+{
+    EVP_PKEY *key = PEM_read_PrivateKey(file, NULL, NULL, NULL);
+    bool used = key != NULL && SSL_CTX_use_PrivateKey(tls, key) == 1 &&
+                SSL_CTX_check_private_key(tls) == 1;
+    EVP_PKEY_free(key);
+    return used;
+}
+
+/* Reads a file with `use`. `what` is the problem if that fails. */
+static enum conclave_code use_file(SSL_CTX *tls, const char *path, bool (*use)(SSL_CTX *, FILE *),
+                                   const char *what, char problem[HTTP_PROBLEM_BYTES])
+{
+    char why[FILE_OWNER_TEXT_BYTES];
+    enum conclave_code code;
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
+    if (file == NULL) {
+        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "%s: %s: %.*s", path, what, (int)strlen(why),
+                       why);
+        return CONCLAVE_CONFIG;
+    }
+    code = use(tls, file) ? CONCLAVE_OK : refuse(problem, path, what);
+    ERR_clear_error();
+    (void)fclose(file);
+    return code;
+}
+
 static enum conclave_code load(SSL_CTX *tls, const char *certificate, const char *key,
                                char problem[HTTP_PROBLEM_BYTES])
 {
     ERR_clear_error();
-    if (SSL_CTX_use_certificate_chain_file(tls, certificate) != 1) {
-        return refuse(problem, certificate, "cannot be read as a certificate (PEM)");
+    enum conclave_code code =
+        use_file(tls, certificate, use_chain, "cannot be read as a certificate (PEM)", problem);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     const EVP_PKEY *public_key = X509_get0_pubkey(SSL_CTX_get0_certificate(tls));
     if (public_key != NULL && EVP_PKEY_get_id(public_key) == EVP_PKEY_ED25519) {
@@ -28,12 +76,7 @@ static enum conclave_code load(SSL_CTX *tls, const char *certificate, const char
                       "browsers do not accept certificates with an Ed25519 key: use one with an "
                       "ECDSA (P-256) or RSA key");
     }
-    /* Only SSL_CTX_check_private_key detects that the key has another type than the certificate. */
-    if (SSL_CTX_use_PrivateKey_file(tls, key, SSL_FILETYPE_PEM) != 1 ||
-        SSL_CTX_check_private_key(tls) != 1) {
-        return refuse(problem, key, "is not the key of the certificate (PEM)");
-    }
-    return CONCLAVE_OK;
+    return use_file(tls, key, use_key, "is not the key of the certificate (PEM)", problem);
 }
 
 enum conclave_code http_tls_load(const char *certificate, const char *key, SSL_CTX **context,

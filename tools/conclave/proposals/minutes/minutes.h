@@ -25,6 +25,7 @@
 #define MINUTES_PATH_BYTES 4096u
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */
 #define MINUTES_ID_BYTES   31u /* of minutes and their proposals: two make an id of the cluster */
+#define MINUTES_ITEMS      50000u /* of a list in a file */
 #define MINUTES_BALLOTS    10000u
 
 /* The jansson flags for a proposal's text in the cluster. */

@@ -132,11 +132,14 @@ static json_int_t position_of(const struct buffer *text, const struct saved_text
 
 static json_t *parse(struct minutes *minutes, const char *file, struct slice bytes)
 {
+    static const struct bounds_limits limits = {
+        .value_bytes = MINUTES_FILE_BYTES, .items = MINUTES_ITEMS, .values = SIZE_MAX};
     struct buffer text;
     struct saved_text_problem problem;
     buffer_init(&text, MINUTES_FILE_BYTES);
     buffer_append(&text, bytes.data, bytes.size);
-    json_t *root = text.status == CONCLAVE_OK ? saved_text_json(&text, &problem) : NULL;
+    json_t *root = text.status == CONCLAVE_OK ? saved_text_json_within(&text, &limits, &problem)
+                                              : NULL;
     if (root == NULL && text.status == CONCLAVE_OK) {
         minutes_add_problem(minutes, file, NULL, &problem, "%s", problem.text);
         if (problem.line > 0) {
