@@ -186,6 +186,16 @@ static void names_of_blt_are_found(void **state)
     EXPECT_ALL(examples);
 }
 
+static void no_break_spaces_are_spaces(void **state)
+{
+    (void)state;
+    static const struct example example = {
+        "2\u00a01\n3\u00a02 1 0\u00a0\n0\n#\u00a0ALTERNATIVE\u00a0NAME 1: Ann\n"
+        "# ALTERNATIVE NAME 2: Bob\n",
+        .expected = "3 Bob>Ann"};
+    (void)expect_bytes(&example, slice_of_text(example.text));
+}
+
 /* --- PrefLib --- */
 
 #define HEADER(kind, voters)                                                         \
@@ -201,8 +211,8 @@ static void names_of_blt_are_found(void **state)
 static void preflib_is_read(void **state)
 {
     (void)state;
-    static struct csv_options maybe_approves = {.answers = {{"maybe", {CSV_YES, 1}}},
-                                                .answer_count = 1};
+    static struct csv_options maybe_approves = {
+        .answers = {{.key = "maybe", .meaning = {CSV_YES, 1}}}, .answer_count = 1};
     static const struct example examples[] = {
         {HEADER("soc", "9") "9: 3,1,2\n", .expected = "9 Cem>Ann>Bob"},
         {HEADER("toi", "8") "5: 3, {2, 1}\n2: 1\n1:\n", .expected = "5 Cem>Ann=Bob; 2 Ann; 1"},
@@ -487,6 +497,7 @@ int main(void)
         cmocka_unit_test(ids_of_ballots_have_one_reading),
         cmocka_unit_test(ballots_of_blt_end_clearly),
         cmocka_unit_test(names_of_blt_are_found),
+        cmocka_unit_test(no_break_spaces_are_spaces),
         cmocka_unit_test(preflib_is_read),
         cmocka_unit_test(tally_sheets_are_read),
         cmocka_unit_test(abif_is_read),

@@ -382,7 +382,7 @@ static bool read_ballots(struct blt *blt)
             return refuse(blt, nothing, "write 0 after the last ballot, and then the names");
         }
         struct slice source = blt->place.rest;
-        uint32_t count;
+        uint32_t count = 0;
         bool good = read_count(blt, &count);
         if (good && count == 0) {
             return true;

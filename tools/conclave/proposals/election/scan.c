@@ -12,9 +12,14 @@ static struct slice after(struct slice text, size_t size)
     return size == 0 ? text : slice_of(text.data + size, text.size - size);
 }
 
-static bool is_space(uint8_t byte)
+/* Returns the size of the space at this index, or 0. Text copied from a web page may have no-break
+ * spaces. */
+static size_t space_at(struct slice text, size_t at)
 {
-    return byte == ' ' || byte == '\t';
+    if (at < text.size && (text.data[at] == ' ' || text.data[at] == '\t')) {
+        return 1;
+    }
+    return at + 1 < text.size && text.data[at] == 0xc2 && text.data[at + 1] == 0xa0 ? 2 : 0;
 }
 
 static bool is_among(uint8_t byte, const char *bytes)
@@ -83,16 +88,22 @@ bool scan_refuse(const struct scan *scan, struct slice text, const char *format,
 struct slice scan_trimmed(struct slice text)
 {
     (void)scan_peek(&text);
-    while (text.size > 0 && is_space(text.data[text.size - 1])) {
-        text.size--;
+    while (text.size > 0) {
+        if (space_at(text, text.size - 1) == 1) {
+            text.size--;
+        } else if (text.size > 1 && space_at(text, text.size - 2) == 2) {
+            text.size -= 2;
+        } else {
+            break;
+        }
     }
     return text;
 }
 
 uint8_t scan_peek(struct slice *rest)
 {
-    while (rest->size > 0 && is_space(rest->data[0])) {
-        *rest = after(*rest, 1);
+    for (size_t size; (size = space_at(*rest, 0)) > 0;) {
+        *rest = after(*rest, size);
     }
     return rest->size > 0 ? rest->data[0] : 0;
 }
@@ -101,9 +112,13 @@ bool scan_take(struct slice *rest, const char *words)
 {
     size_t size = 0;
     (void)scan_peek(rest);
-    for (; words[size] != '\0'; size++) {
-        if (size == rest->size ||
-            slice_lower_case(rest->data[size]) != slice_lower_case((uint8_t)words[size])) {
+    for (; *words != '\0'; words++) {
+        if (*words == ' ' && space_at(*rest, size) > 0) {
+            size += space_at(*rest, size);
+        } else if (size < rest->size &&
+                   slice_lower_case(rest->data[size]) == slice_lower_case((uint8_t)*words)) {
+            size++;
+        } else {
             return false;
         }
     }
@@ -115,7 +130,8 @@ struct slice scan_until(struct slice *rest, const char *stops)
 {
     size_t size = 0;
     (void)scan_peek(rest);
-    while (size < rest->size && !is_among(rest->data[size], stops)) {
+    while (size < rest->size &&
+           !is_among(space_at(*rest, size) == 2 ? ' ' : rest->data[size], stops)) {
         size++;
     }
     struct slice text = slice_of(rest->data, size);
