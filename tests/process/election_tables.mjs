@@ -114,6 +114,9 @@ for (const [what, text, says, options, both = []] of settled) {
 // [what, table, options, the refusal]
 const refused = [
   ['a note below the ballots', `${plain}\nCounted by Ida on 3 February\n`, [], /:12: this row may be a note/],
+  ['a name with a period', `${plain}Pell.,,\n`, [], /"Pell" and "Pell\." differ only/],
+  ['a name in two Unicode forms', lines(CHOICES, 'Zo\u00eb,Pell', 'Pell,Zoe\u0308'), [], /differ only/],
+  ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
   ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],
   ['a first ballot as the header of named columns', table([], (order) => order), ['--ranks', '1-3'], /--header 1 or --header none/],
   ['ranks without a header', table([], (order) => ranks(order)), [], /--header none/],

@@ -6,6 +6,7 @@
 
 #include "proposals/election/csv_table.h"
 #include "proposals/minutes/minutes_value.h"
+#include "report/words.h"
 
 /* --- The ballots --- */
 
@@ -191,6 +192,62 @@ static void doubt_ballots(struct csv_table *table)
     }
 }
 
+/* --- The names --- */
+
+/* Copies a name without the signs that people add or forget. "C++" and "C#" keep theirs. */
+static void copy_bare(char bare[CSV_NAME_BYTES], const char *name)
+{
+    for (; *name != '\0'; name++) {
+        if (strchr(".,'\"*_-", *name) == NULL) {
+            *bare++ = *name;
+        }
+    }
+    *bare = '\0';
+}
+
+/* Returns the sum of the folded letters of a name, which is equal for names that look the same. */
+static uint32_t sum_of_letters(const char *name)
+{
+    struct words words = {slice_of_text(name)};
+    struct word word;
+    uint32_t sum = 0;
+    while (words_next(&words, &word)) {
+        for (uint32_t i = 0; i < word.size; i++) {
+            sum += (uint32_t)(uint8_t)word.text[i] * (uint8_t)word.text[i];
+        }
+    }
+    return sum;
+}
+
+/* Two spellings of a name in the cells would divide the votes of one candidate. */
+static void doubt_spellings(struct csv_table *table)
+{
+    struct election *election = table->election;
+    uint32_t sums[ELECTION_CANDIDATES_MAX];
+    for (uint32_t i = 0; i < election->candidate_count && !election_is_hopeless(election); i++) {
+        const char *name = election->candidates[i].name;
+        char bare[CSV_NAME_BYTES];
+        char other[CSV_NAME_BYTES];
+        copy_bare(bare, name);
+        sums[i] = sum_of_letters(name);
+        for (uint32_t j = 0; j < i; j++) {
+            /* "1.5" is not "15". */
+            if (sums[j] != sums[i] || (name[0] >= '0' && name[0] <= '9')) {
+                continue;
+            }
+            copy_bare(other, election->candidates[j].name);
+            if (words_look_same(bare, other)) {
+                (void)csv_table_refuse(
+                    table,
+                    "\"%s\" and \"%s\" differ only in signs, case or Unicode form: spell the "
+                    "candidate in one way. If they are two, name the columns with --%s",
+                    election->candidates[j].name, name, csv_option_of(table->chosen->role));
+                break;
+            }
+        }
+    }
+}
+
 /* --- The other columns --- */
 
 /* Returns whether a text of the column names candidates, or all of its numbers do. Candidates vote
@@ -249,13 +306,14 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
 static bool could_be_count(const struct csv_table *table, const struct csv_column *column)
 {
     size_t numbers = 0;
-    for (size_t i = 0; i < bag_count(&column->values); i++) { /* also "1.5" and "1,200" */
+    for (size_t i = 0; i < bag_count(&column->values); i++) { /* also "1.5", "1,200", "40%" */
         char text[CSV_SAMPLE_BYTES];
         election_copy_text(text, sizeof text, csv_column_value(column, i));
-        numbers += text[strspn(text, "0123456789., ")] == '\0' && strlen(text) < 10;
+        numbers += text[strspn(text, "0123456789.,%/Ee+ ")] == '\0' && strlen(text) < 12 &&
+                   strpbrk(text, "0123456789") != NULL;
     }
     if (2 * numbers <= bag_count(&column->values)) {
-        return false;
+        return (column->hints & CSV_HINT_COUNT) != 0;
     }
     bool is_other =
         table->is_form || column->is_serial || column->highest == 0 ||
@@ -344,6 +402,9 @@ void csv_doubts_tell(struct csv_table *table)
     }
     if (table->options->named == CSV_LEFT_OUT) {
         doubt_ballots(table);
+        if (contest->role == CSV_RANK || contest->role == CSV_LIST) {
+            doubt_spellings(table);
+        }
     }
     if (table->options->needs_ranks && contest->role == CSV_CANDIDATE && !contest->has_ranks &&
         table->tied > 0) {
