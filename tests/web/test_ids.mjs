@@ -7,8 +7,8 @@ import { fillIn, launch, open, press, shows, signIn, waitFor } from './support/b
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
-const ON_PAGES = ['waiting', 'constructor', 'a.json', 'A:b+c_d-e..'];
-const IDS = [...ON_PAGES, 'app.js', 'new', 'me', 'overdue', 'count', 'receipt', 'tally', 'revise', 'toString', '007', '1e3', 'null', 'x'.repeat(64)];
+const ON_PAGES = ['waiting', 'constructor', 'A:b+c_d-e..json'];
+const IDS = [...ON_PAGES, 'app.js', 'a..', 'new', 'me', 'overdue', 'count', 'receipt', 'tally', 'revise', 'toString', '007', '1e3', 'null', 'x'.repeat(64)];
 
 // Makes a member, a policy, a track, a proposal, a meeting, and a poll with a question, a ballot and a decision. All have the same id.
 async function makeThings(team, id) {
@@ -73,6 +73,17 @@ async function voteOnBuiltIns(page, site, team) {
   assert.deepEqual(answers.map(({ q, a }) => [q, a]), [['constructor', { constructor: '4', valueOf: '2' }]]);
 }
 
+// Looks at pages that show many ids at once.
+async function checkOverviews(page, site) {
+  for (const [address, text] of [['polls/built-in', 'Option valueOf'], ['members/constructor', 'Proposal constructor'], ['history', 'constructor'],
+    ['reports', 'votes ended'], ['policies', 'Track constructor']]) {
+    await page.goto(`${site}/${address}`);
+    await shows(page, text);
+    await waitFor(page, 'all parts', () => !document.body.innerText.includes('Loading'));
+    assert.doesNotMatch(await page.evaluate(() => document.body.textContent), /native code|NaN|undefined|This page has failed/, address);
+  }
+}
+
 test('any id has its route and its page', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
@@ -94,6 +105,7 @@ test('any id has its route and its page', { timeout: 600_000 }, async (t) => {
     const page = await open(await launch(t), site);
     for (const id of ON_PAGES) await checkPages(page, site, id);
     await voteOnBuiltIns(page, site, team);
+    await checkOverviews(page, site);
     assert.deepEqual(page.faults, []);
   });
 });

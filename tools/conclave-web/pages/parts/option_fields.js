@@ -45,8 +45,8 @@ function Scores({ question, name, value, choose, wrong }) {
   const isWrong = (/** @type {string | undefined} */ score) => !/^\d+$/.test(score ?? '') || Number(score) < Number(min) || Number(score) > Number(max);
   return html`<p class="help">Give each option a score from ${min} (worst) to ${max} (best).</p>
     <div class="scores">${question.options.map((/** @type {{id: string, title: string}} */ { id, title }) => html`<div class="row spread" key=${id}>
-      <label for=${`${name}/${id}`}>${title}</label>
-      <input id=${`${name}/${id}`} type="number" inputmode="numeric" autocomplete="off" min=${min} max=${max} step="1" value=${own(scores, id) ?? ''}
+      <label for=${`${name}${id}`}>${title}</label>
+      <input id=${`${name}${id}`} type="number" inputmode="numeric" autocomplete="off" min=${min} max=${max} step="1" value=${own(scores, id) ?? ''}
         onInput=${(/** @type {any} */ event) => put(id, event.target.value)} aria-invalid=${Boolean(wrong) && isWrong(own(scores, id))}
         aria-describedby=${wrong ? `${name}-wrong` : undefined} /></div>`)}</div>
     <${Abstain} isOn=${value === 'abstain'} change=${(/** @type {boolean} */ isOn) => choose(isOn ? 'abstain' : '')} />`;

@@ -76,8 +76,9 @@ const Gates = ({ question, voter, entry, change }) => html`
  * change: (values: Partial<Entry>) => void, problem?: {a?: string, why?: string}}} props */
 export function QuestionFields({ question, isOnly, voter, entry, change, problem = {} }) {
   const { rule } = question;
-  const name = `answer-${question.question}`;
-  const reason = `reason-${question.question}`;
+  // Ids have no slash, so the help for question "a" cannot get the name of the field for question "a-help".
+  const name = `answer-${question.question}/`;
+  const reason = `reason-${question.question}/`;
   const required = rule.rationale.mode === 'required' || hasVeto(question, entry);
   const help = reasonHelp(question, entry);
   const choose = (/** @type {Entry['a']} */ a) => change({ a });
