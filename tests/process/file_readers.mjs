@@ -1,5 +1,6 @@
 // Tests the files that commands read: YAML 1.2, the line of each error, and the limits in docs/LIMITS.md.
 import assert from 'node:assert/strict';
+import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
@@ -148,6 +149,9 @@ members:
     await refused(admit, write('a.json', Buffer.from(`\ufeff[\n{"id": "${huge}"}]`, 'utf16le')), /a\.json:2: .* limit of 8 MiB/);
     await refused(admit, write('a.yaml', `- id: é\n  name: ${huge}`), /a\.yaml:2: .* limit of 8 MiB/);
     await refused(['verify', '--export'], write('a.jsonl', '['.repeat(100)), /a\.jsonl:1: .* limit of 64 levels/);
+    const backup = `{"schema":"conclave.backup.v1"}\n${'['.repeat(100)}\n`;
+    const checksum = { schema: 'conclave.sha256.v1', bytes: String(backup.length), sha256: crypto.createHash('sha256').update(backup).digest('hex') };
+    await refused(['backup', 'inspect'], write('b.jsonl', `${backup}${JSON.stringify(checksum)}\n`), /b\.jsonl:2: .* limit of 64 levels/);
     for (const command of [admit, putTrack, ['certs', 'show'], ['notify', '--once', '--config'], ['verify', '--export', '/dev/null']]) {
       await refused(command, '/dev/zero', /limit (of|is) \d+ MiB/);
     }

@@ -219,14 +219,27 @@ static void take_line(struct counting *counting, json_t *line)
     }
 }
 
+/* Returns false at the end of the file, after an error, and at a line that is past a limit. */
+static bool read_line(struct backup_counts *counts, FILE *file, uint64_t number,
+                      struct buffer *bytes)
+{
+    enum conclave_code code = bounded_file_read_line(file, bytes);
+    if (code == CONCLAVE_TOO_LARGE) {
+        (void)snprintf(counts->refusal, sizeof counts->refusal, BACKUP_LINE_TOO_LONG);
+    } else if (code != CONCLAVE_OK || backup_line_check(buffer_slice(bytes), counts->refusal)) {
+        return code == CONCLAVE_OK;
+    }
+    counts->refused_line = number;
+    return false;
+}
+
 /* Returns 0, or the errno of reading. */
 static int read_lines(struct counting *counting, FILE *file)
 {
     struct buffer bytes;
-    char problem[BOUNDS_PROBLEM_BYTES];
     buffer_init(&bytes, BACKUP_LINE_BYTES_MAX);
-    while (!counting->ended && bounded_file_read_line(file, &bytes) == CONCLAVE_OK &&
-           backup_line_check(buffer_slice(&bytes), problem)) {
+    for (uint64_t number = 1; !counting->ended && read_line(counting->counts, file, number, &bytes);
+         number++) {
         char *text = (char *)bytes.data;
         size_t size = bytes.size;
         json_t *line = take_commands(counting, text, &size)

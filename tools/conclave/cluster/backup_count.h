@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/assert.h"
+#include "json/bounds.h"
 
 /* Refused commands can have any kind. Further kinds are counted together. */
 #define BACKUP_KINDS_MAX 256u
@@ -27,6 +28,9 @@ struct backup_counts {
     uint64_t leaves;
     struct backup_kind kinds[BACKUP_KINDS_MAX]; /* in the order of their names */
     size_t kind_count;
+    /* The line at which counting stopped because it is past a limit, and why. 0: none. */
+    uint64_t refused_line;
+    char refusal[BOUNDS_PROBLEM_BYTES];
 };
 
 /* Counts the lines up to the end line, or up to the first damaged one. Returns 0 or an errno. The

@@ -150,6 +150,10 @@ static int count(struct inspect *inspect)
         errno = error;
         status = cli_error(cli, CONCLAVE_IO, "", "%s cannot be read: %s", inspect->path,
                            backup_source_failure(source));
+    } else if (inspect->counts.refused_line != 0 && inspect->intact) {
+        status = cli_error(cli, CONCLAVE_NOT_PROVEN, "", "%s:%llu: %s", inspect->path,
+                           (unsigned long long)inspect->counts.refused_line,
+                           inspect->counts.refusal);
     }
     (void)fclose(source->file);
     return status;
