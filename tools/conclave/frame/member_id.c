@@ -82,6 +82,12 @@ int member_id_resolve(struct cli *cli, const char **id)
     return 0;
 }
 
+int member_id_resolve_to_sign(struct cli *cli, const char **id)
+{
+    int status = session_load_key(cli);
+    return status != 0 ? status : member_id_resolve(cli, id);
+}
+
 int member_id_word(struct cli *cli, size_t i)
 {
     return i < cli->args.word_count ? member_id_resolve(cli, &cli->args.words[i]) : 0;
@@ -99,8 +105,9 @@ int member_id_option(struct cli *cli, const char *name)
 
 int member_id_check_new(struct cli *cli, const char *id)
 {
-    struct spellings found;
-    int status = find_spellings(cli, id, &found);
+    struct spellings found = {.count = 0};
+    int status = session_load_key(cli);
+    status = status == 0 ? find_spellings(cli, id, &found) : status;
     if (status != 0 || found.count == 0) {
         return status;
     }

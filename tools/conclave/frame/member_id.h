@@ -12,11 +12,16 @@
  * an unknown id unchanged. Reports an ambiguous id as UNKNOWN_MEMBER. */
 int member_id_resolve(struct cli *cli, const char **id) MUST_USE;
 
+/* Like member_id_resolve, for a command that the user is about to sign. Loads the key first, so
+ * that an error in the key file is reported even if the cluster is unreachable. */
+int member_id_resolve_to_sign(struct cli *cli, const char **id) MUST_USE;
+
 /* Resolve the i-th word, or the value of an option, in cli->args, if it was given. */
 int member_id_word(struct cli *cli, size_t i) MUST_USE;
 int member_id_option(struct cli *cli, const char *name) MUST_USE;
 
-/* Refuses the id of a new member with DUPLICATE_ID if a member has it in another letter case. */
+/* Loads the key, and refuses the id of a new member with DUPLICATE_ID if a member has it in another
+ * letter case. */
 int member_id_check_new(struct cli *cli, const char *id) MUST_USE;
 
 /* Returns whether a field of a command or query, such as `to` of "proposal.transfer", has the id of

@@ -139,9 +139,14 @@ static struct slice name_of(const struct cli *cli, char name[2 * NAME_BYTES])
 static int resolve_member(struct cli *cli, const struct schema_field *field, const char *option)
 {
     char source[2 * NAME_BYTES];
-    (void)name_of(cli, source);
-    if (!member_id_is_field(source, field->name)) {
+    bool signs = schema_find_command(name_of(cli, source)) != NULL;
+    if (!member_id_is_field(source, field->name) ||
+        (option != NULL && !args_given(&cli->args, option))) {
         return 0;
+    }
+    int status = signs ? session_load_key(cli) : 0; /* as member_id_resolve_to_sign does */
+    if (status != 0) {
+        return status;
     }
     return option == NULL ? member_id_word(cli, 0) : member_id_option(cli, option);
 }

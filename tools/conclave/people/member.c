@@ -281,7 +281,7 @@ static int run_update(struct cli *cli)
         }
     }
     if (status == 0) {
-        status = member_id_resolve(cli, &id);
+        status = member_id_resolve_to_sign(cli, &id);
     }
     if (status != 0) {
         body_close(&body);

@@ -119,18 +119,22 @@ static int run_add(struct cli *cli)
 
 static int run_update(struct cli *cli)
 {
-    static const char *const texts[] = {"status", "note", "title", "owner"};
+    static const char *const texts[] = {"status", "note", "title"};
+    const char *owner = args_text(&cli->args, "owner");
     struct body body;
     json_t *reply;
     uint64_t due_ms = 0;
     body_init(&body);
     int status = take_number(cli, &body);
-    status = status == 0 ? member_id_option(cli, "owner") : status;
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         body_text(&body, texts[i], args_text(&cli->args, texts[i]));
     }
     if (status == 0) {
         status = take_due(cli, true, &body, &due_ms);
+    }
+    if (status == 0 && owner != NULL) {
+        status = member_id_resolve_to_sign(cli, &owner);
+        body_text(&body, "owner", owner);
     }
     if (status == 0 && body.count < 2) {
         status = cli_usage(cli, "nothing to change: give --status, --note, --title, --owner or "

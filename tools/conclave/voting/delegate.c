@@ -200,7 +200,7 @@ static int set(struct cli *cli, struct body *body, const char *to, const char *s
     json_t *reply;
     int status = write_until(cli, body, end);
     if (status == 0) {
-        status = member_id_resolve(cli, &to);
+        status = member_id_resolve_to_sign(cli, &to);
     }
     if (status != 0) {
         body_close(body);
