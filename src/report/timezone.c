@@ -47,7 +47,8 @@ bool timezone_known(const char *zone)
         return false;
     }
     const char *directory = getenv("TZDIR");
-    (void)snprintf(path, sizeof path, "%s/%s", directory == NULL ? DIRECTORY : directory, zone);
+    (void)snprintf(path, sizeof path, "%s/%s",
+                   directory == NULL || directory[0] == '\0' ? DIRECTORY : directory, zone);
     FILE *file = fopen(path, "rbe");
     if (file == NULL) {
         return false;

@@ -23,9 +23,11 @@ test('the command line says how it has read a time', { timeout: 600_000 }, async
     + `For your time zone write ${day}T17:00+05:30, and for UTC ${day}T17:00Z`;
   let polls = 0;
   const setters = () => [['poll', 'open', `p${polls++}`, '--title', 'Tea', '--question', 'q,title=Tea?', '--until'], ['task', 'add', 'P-1', 'Pour', '--due'],
-    ['task', 'update', '1', '--note', `change ${polls}`, '--due'], ['delegate', 'ada', '--until']];
+    ['task', 'update', '1', '--note', `change ${polls}`, '--due'], ['delegate', 'ada', '--until'],
+    ['meeting', 'call', `m${polls}`, 'Weekly', '--at']];
   const filters = [['log', '--since'], ['log', '--until'], ['poll', 'list', '--since'], ['task', 'list', '--since'], ['proposal', 'list', '--since'],
-    ['decision', 'list', '--since'], ['comment', 'list', 'P-1', '--since'], ['report', '--since', '2d', '--until'], ['member', 'clean-up', 'ada', '--check', '--since']];
+    ['decision', 'list', '--since'], ['comment', 'list', 'P-1', '--since'], ['meeting', 'agenda', '--since'],
+    ['meeting', 'list', '--since'], ['insight', 'p0', '--since'], ['report', '--since', '2d', '--until'], ['member', 'clean-up', 'ada', '--check', '--since']];
 
   await t.test('a time without an offset is UTC, with a warning', async () => {
     for (const words of [...setters(), ...filters]) {
@@ -41,7 +43,7 @@ test('the command line says how it has read a time', { timeout: 600_000 }, async
   await t.test('a date with dots is local, and the output shows both times', async () => {
     for (const words of [...setters(), ...filters]) {
       const { out, error } = await run('Asia/Kolkata', ...words, `${dotted} 17:00`);
-      assert.ok(`${out}${error}`.includes(`${day} 11:30:00Z = ${day} 17:00:00 +0530 (IST)`), `${words.join(' ')}: ${out}${error}`);
+      assert.match(`${out}${error}`, new RegExp(`${day} 11:30:00Z( =|, here) ${day} 17:00:00 \\+0530 \\(IST\\)`));
       assert.doesNotMatch(error, /warning/);
     }
   });

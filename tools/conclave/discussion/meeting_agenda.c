@@ -122,7 +122,6 @@ static int find_meeting(struct agenda *agenda)
 static int take_times(struct agenda *agenda)
 {
     struct cli *cli = agenda->cli;
-    const char *since = args_text(&cli->args, "since");
     uint64_t next_ms = convert_u64(agenda->meeting, "next");
     if (agenda->meeting != NULL && next_ms == 0) {
         return cli_error(cli, CONCLAVE_WRONG_STAGE, "`conclave meeting list` shows those that come",
@@ -135,9 +134,7 @@ static int take_times(struct agenda *agenda)
     agenda->until_ms = agenda->meeting == NULL    ? agenda->now_ms + WEEK_MS
                        : next_ms < agenda->now_ms ? agenda->now_ms
                                                   : next_ms;
-    return since == NULL || past_parse(since, agenda->now_ms, true, &agenda->since_ms)
-               ? 0
-               : cli_usage(cli, "--since %s: not a time such as 2026-08-01, monday or 10d", since);
+    return past_take_at(cli, "since", agenda->now_ms, true, &agenda->since_ms);
 }
 
 /* --- The topics --- */
