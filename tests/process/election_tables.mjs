@@ -117,6 +117,7 @@ const refused = [
   ['a name with a period', `${plain}Pell.,,\n`, [], /"Pell" and "Pell\." differ only/],
   ['a name in two Unicode forms', lines(CHOICES, 'Zo\u00eb,Pell', 'Pell,Zoe\u0308'), [], /differ only/],
   ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
+  ['a row of a grid with another question', google(['1st', '2nd', ''], 'Who?').replace('Who? [Pell]', 'Whom? [Pell]'), [], /"Whom\? \[Pell\]".*could hold votes/],
   ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],
   ['a first ballot as the header of named columns', table([], (order) => order), ['--ranks', '1-3'], /--header 1 or --header none/],
   ['ranks without a header', table([], (order) => ranks(order)), [], /--header none/],

@@ -290,6 +290,10 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
     if (contest->role != CSV_CANDIDATE || column->is_serial) {
         return false;
     }
+    if (column->question.size > 0 && column->highest > 0 &&
+        (!contest->has_ranks || column->cells[CSV_YES] == 0)) {
+        return true; /* a row of the grid whose question was reworded */
+    }
     if (is_aside && contest->has_ranks && !contest->is_sure) {
         return contest->first->cells[CSV_NUMBER] > 0 && has_low_numbers(table, column);
     }
