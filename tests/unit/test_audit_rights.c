@@ -469,6 +469,35 @@ static void a_meeting_ends_with_its_last_occurrence(void **state)
     expect_at(2005 + 59 * day_ms, "meeting.cancel", "{'id': 'n'}", "over or cancelled");
 }
 
+#define ZONE_PLUS_9     "'zone': {'name': 'Z', 'offset': 32400}"
+#define ON(day_, rest_) "{'id': 'm', 'day': '" day_ "', 'status': " rest_ "}"
+
+/* 2674800000 is January 31, 1970, 23:00 in UTC, and February 1, 08:00 in the zone. */
+static void occurrences_follow_the_rules(void **state)
+{
+    (void)state;
+    static const char set[] = "meeting.set-occurrence";
+    static const struct step steps[] = {
+        {"chair", "meeting.call", "{'id': 'm', 'at': 2000, 'zone': {'name': 'Z', 'offset': 86400}}",
+         "zone was not valid"},
+        {"chair", "meeting.call",
+         "{'id': 'm', 'at': 2674800000, 'local': 2674800000, " ZONE_PLUS_9 "}", "did not mean"},
+        {"chair", "meeting.call",
+         "{'id': 'm', 'at': 2674800000, 'for_ms': 5, 'repeat': 'monthly', " ZONE_PLUS_9 "}", NULL},
+        {"ann", set, ON("1970-03-01", "'cancelled'"), "no chair"},
+        {"chair", set, ON("1970-02-28", "'cancelled'"), "no occurrence"},
+        {"chair", set, ON("1970-02-29", "'cancelled'"), "no occurrence"},
+        {"chair", set, ON("1970-01-01", "'cancelled'"), "no occurrence"},
+        {"chair", set, ON("1970-03-01", "'moved', 'at': 1000"), "could not be moved"},
+        {"chair", set, ON("1970-03-01", "'moved', 'at': 2000"), NULL},
+        {"chair", set, ON("1970-02-01", "'moved', 'at': 2700000000"), NULL},
+    };
+    PLAY(steps);
+    expect_at(2005, set, ON("1970-03-01", "'regular'"), "occurrence was over");
+    expect_at(2674800005, set, ON("1970-02-01", "'regular'"), "regular time");
+    expect_at(2674800005, set, ON("1970-02-01", "'cancelled'"), NULL);
+}
+
 static void tasks_follow_the_rules(void **state)
 {
     (void)state;
@@ -562,6 +591,7 @@ int main(void)
         TEST(meetings_follow_the_rules),
         TEST(only_passed_decisions_have_tasks),
         TEST(a_meeting_ends_with_its_last_occurrence),
+        TEST(occurrences_follow_the_rules),
         TEST(an_author_is_refused_for_a_reason),
         TEST(a_copy_is_refused_again),
     };

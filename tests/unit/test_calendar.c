@@ -215,6 +215,56 @@ static void meetings(void **state)
 #define JULY_1  "20260701T123015Z"
 #define JULY_20 "20260720T100000Z"
 
+#define IN_ZONE(id_, at_, local_, zone_, exceptions_)                              \
+    "{'id': '" id_ "', 'title': 'T', 'at': '" at_ "', 'local': '" local_           \
+    "', 'for_ms': '90000000', "                                                    \
+    "'repeat': 'weekly', 'status': 'called', 'sequence': '3', 'changed': '1000', " \
+    "'zone': {'name': 'Far/Away', " zone_ "}, 'exceptions': [" exceptions_ "]}"
+#define EVENT_IN_ZONE(id_, times_, more_)                                  \
+    "BEGIN:VEVENT\nUID:meeting-" id_ "@c0ffee\nDTSTAMP:19700101T000001Z\n" \
+    "LAST-MODIFIED:19700101T000001Z\nSEQUENCE:3\n" times_ "SUMMARY:T\n"    \
+    "DESCRIPTION:conclave meeting show " id_ more_                         \
+    "\nSTATUS:CONFIRMED\nTRANSP:OPAQUE\nEND:VEVENT\n"
+#define OBSERVANCE(kind_, onset_, from_, to_)                                                     \
+    "BEGIN:" kind_ "\nDTSTART:" onset_ "\nTZOFFSETFROM:" from_ "\nTZOFFSETTO:" to_ "\nEND:" kind_ \
+    "\n"
+
+/* Clocks go back on 2026-10-25 at 01:00 UTC. Meeting "a" begins on November 2, and its zone lacks
+ * that change. "b" begins on August 3, and shares the zone with "a". "c" has outdated rules. */
+static void meetings_in_time_zones(void **state)
+{
+    (void)state;
+    /* clang-format off */
+    struct answers answers = {.meetings =
+        IN_ZONE("a", "1793635200000", "1793638800000", "'offset': '3600'", "") ","
+        IN_ZONE("b", "1785776400000", "1785783600000",
+                "'offset': '7200', 'changes': [['1792890000000', '3600']]",
+                "{'day': '2026-08-10', 'status': 'cancelled', 'at': '1786381200000'}, "
+                "{'day': '2026-10-26', 'status': 'moved', 'at': '1793635200000', "
+                "'reason': 'No room; sorry'}") ","
+        IN_ZONE("c", "1785776400000", "1785783600000", "'offset': '7200'", "")};
+    static const char *const events[] = {
+        "BEGIN:VTIMEZONE\nTZID:Far/Away\n"
+        OBSERVANCE("STANDARD", "19700101T000000", "+0200", "+0200")
+        OBSERVANCE("STANDARD", "20261025T030000", "+0200", "+0100")
+        "END:VTIMEZONE\n"
+        "BEGIN:VTIMEZONE\nTZID:Far/Away (2)\n"
+        OBSERVANCE("STANDARD", "19700101T000000", "+0200", "+0200")
+        "END:VTIMEZONE\n"
+        EVENT_IN_ZONE("a", "DTSTART;TZID=Far/Away:20261102T170000\nDURATION:PT25H\n"
+                           "RRULE:FREQ=WEEKLY\n", ""),
+        EVENT_IN_ZONE("b", "DTSTART;TZID=Far/Away:20260803T190000\nDURATION:PT25H\n"
+                           "RRULE:FREQ=WEEKLY\nEXDATE;TZID=Far/Away:20260810T190000\n", "")
+        EVENT_IN_ZONE("b", "RECURRENCE-ID;TZID=Far/Away:20261026T190000\n"
+                           "DTSTART:20261102T160000Z\nDTEND:20261103T170000Z\n",
+                      "\\nMoved: No room\\; sorry"),
+        EVENT_IN_ZONE("c", "DTSTART;TZID=Far/Away (2):20260803T190000\nDURATION:PT25H\n"
+                           "RRULE:FREQ=WEEKLY\n", ""),
+        NULL};
+    /* clang-format on */
+    expect(&answers, &everything, "hive", events);
+}
+
 static void polls(void **state)
 {
     (void)state;
@@ -438,6 +488,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(meetings),
+        cmocka_unit_test(meetings_in_time_zones),
         cmocka_unit_test(polls),
         cmocka_unit_test(tasks),
         cmocka_unit_test(steps_of_proposals),

@@ -125,9 +125,9 @@ static void fill_occurrences(const struct meeting_times *times, uint64_t day, ui
 enum conclave_code query_meeting_occurrences(const struct query *query)
 {
     struct meeting_occurrences_params params;
-    struct meeting meeting;
+    struct meeting meeting = {0};
     struct page page;
-    uint64_t now_ms;
+    uint64_t now_ms = 0;
     uint64_t after = 0;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK && params.after.size > 0 && !meeting_date_parse(params.after, &after)) {

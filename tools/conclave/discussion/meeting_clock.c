@@ -203,9 +203,10 @@ static int take_beginning(struct cli *cli, const char *text, uint64_t now_ms,
 {
     struct until until;
     bool after_in = strncasecmp(text, "in ", 3) == 0;
-    if (!(clock->has_zones ? parse_digits : until_parse)(after_in ? text + 3 : text, now_ms,
-                                                         &until) ||
-        (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
+    const char *time = after_in ? text + 3 : text;
+    bool valid = clock->has_zones ? parse_digits(time, now_ms, &until)
+                                  : until_parse(time, now_ms, &until);
+    if (!valid || (after_in && until.kind != UNTIL_DURATION) || until.ms > INT64_MAX - now_ms) {
         return cli_usage(cli, "--at %s: not a time such as " UNTIL_EXAMPLES ", or 'in 2 hours'",
                          text);
     }

@@ -85,7 +85,8 @@ function Call() {
   const draft = { title: '', at: '', minutes: '60', repeat: 'never', place: '', agenda: '', ...edits };
   const command = async () => {
     const fields = fieldsOf(draft);
-    return { kind: 'meeting.call', body: { id: await freeId(fields.title, fields.at), ...fields, place: fields.place || undefined, ...await zoneFields(draft.at) } };
+    const id = await freeId(fields.title, fields.at);
+    return { kind: 'meeting.call', body: { id, ...fields, place: fields.place || undefined, ...await zoneFields(draft.at) } };
   };
   return html`<div class="narrow"><${Section} title="The meeting"><${Fields} draft=${draft} change=${change} />
     <${Act} key=${JSON.stringify(draft)} label="Call the meeting" main command=${command} onDone=${(/** @type {any} */ _, /** @type {any} */ body) => navigate(`/${pathOf('meetings', body.id)}`)}>
