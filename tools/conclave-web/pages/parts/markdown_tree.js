@@ -25,19 +25,40 @@ const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
 const LINE_BREAK = /^<br ?\/?>$/i;
 /** Lines between two lines `---` at the start of a text. They begin with a field, after any comments. */
-const FRONT_MATTER = /^---[ \t]*\r?\n((?:#.*\r?\n)*[\w-][\w -]*:(?=\s)[^]*?)\r?\n---[ \t]*(?:\r?\n|$)/;
-/** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below this limit. */
+const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
+/** Marks from which the parser may search the rest of their block. It also searches from punctuation and entities that could end an address. */
+const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
+/** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below these limits. */
 const MARKS_MOST = 1000;
+/** The limit for the searches of all blocks together. */
+const SEARCHED_MOST = 16_000_000;
 /** Pictures inside each other cost much more than other marks. */
 const PICTURES_MOST = 30;
-const TOO_DEEP = /^[ \t]*(?:>[ \t]?|\[\^[^\]\s]+]:[ \t]*|(?:[-*+]|\d{1,9}[.)])[ \t]+){16}|^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
+/** Its time also grows with the square of the number of lines, list items and quotation marks in a text. */
+const STARTS_MOST = 4000;
+/** The marks of lists, quotations and footnotes at the start of a line. */
+const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
+const DEPTH_MOST = 15;
+const FAR_INDENTED = /^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
 
 /** @param {RegExp} pattern @param {string} text */
 const countOf = (pattern, text) => text.match(pattern)?.length ?? 0;
 
+/** @param {number[]} numbers */
+const sumOf = (numbers) => numbers.reduce((sum, number) => sum + number, 0);
+
+/** Estimates how many characters the parser searches in a block. After a "[", it also searches back from each word, but faster.
+ * @param {string} block */
+const searchedIn = (block) => block.length * (countOf(COSTLY, block) + (block.includes('[') ? block.length / 50 : 0));
+
 /** Returns true if the parser would take too long for this text. @param {string} text */
-export const isTooComplex = (text) => TOO_DEEP.test(text)
-  || text.split(/\n[ \t]*\n/).some((block) => countOf(/[*_~]+|]/g, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST);
+export function isTooComplex(text) {
+  const depths = (text.match(PREFIX) ?? []).map((prefix) => countOf(/>|[^>\s]+/g, prefix));
+  const blocks = text.split(/\n[ \t]*\n/);
+  return FAR_INDENTED.test(text) || depths.some((depth) => depth > DEPTH_MOST) || countOf(/\n/g, text) + sumOf(depths) > STARTS_MOST
+    || blocks.some((block) => countOf(COSTLY, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST)
+    || sumOf(blocks.map(searchedIn)) > SEARCHED_MOST;
+}
 
 /** Returns the address if links to it are allowed, or else null. @param {string} address */
 export function safeAddress(address) {
@@ -113,7 +134,7 @@ const footnoteOf = (note, state) => h('div', { class: 'footnote', role: 'note', 
 
 /** Returns front matter as a list of its fields, with their values as the author wrote them. @param {string} yaml */
 function frontMatterOf(yaml) {
-  const fields = yaml.split(/\r?\n(?=[\w-][\w -]*:(?:\s|$))/).map((field) => /^([\w-][\w -]*):(?:[ \t]*\r?\n|[ \t]+|$)(.*)$/s.exec(field));
+  const fields = yaml.split(/\n(?=[\w-][\w -]*:(?:\s|$))/).map((field) => /^([\w-][\w -]*):(?:[ \t]*\n|[ \t]+|$)(.*)$/s.exec(field));
   if (fields.includes(null)) return h('pre', null, yaml);
   return h('dl', { class: 'front-matter' }, fields.map((field) => [h('dt', null, field?.[1]), h('dd', null, field?.[2])]));
 }
@@ -135,7 +156,7 @@ function widthsOf(rows) {
     });
   }
   const widths = letters.map((count) => count + 2); // with the gap to the next column
-  const all = widths.reduce((sum, width) => sum + width, 0);
+  const all = sumOf(widths);
   return widths.map((width) => `min(${width}ch, ${Math.floor(100 * width / all)}cqw)`);
 }
 
