@@ -50,6 +50,12 @@ static bool begins_emoji(const char *at)
     return size > 0 && at[size + 1] == ':' && !is_in_time;
 }
 
+/* Returns whether a text such as ":-" could turn the line above it into a table. */
+static bool is_table_rule(const char *text)
+{
+    return text[strspn(text, " :-")] == '\0' && strchr(text, '-') != NULL;
+}
+
 /* Returns the replacement of a character that libcmark does not escape, although GitHub interprets
  * it, or NULL. GitHub uses "|" in tables and "~" for deleted text, and turns addresses with "://"
  * or "www." into links. It finds e-mail addresses, emoji and $formulas$ after it has resolved all
@@ -63,7 +69,10 @@ static const char *github_escape(const char *start, const char *at)
     case '~':
         return "\\~";
     case ':':
-        return strncmp(at, "://", 3) == 0 ? "&#58;" : begins_emoji(at) ? "<span>:</span>" : NULL;
+        if (strncmp(at, "://", 3) == 0 || is_table_rule(start)) {
+            return "&#58;";
+        }
+        return begins_emoji(at) ? "<span>:</span>" : NULL;
     case '.':
         return at - start >= 3 && strncasecmp(at - 3, "www", 3) == 0 ? "&#46;" : NULL;
     case '@':

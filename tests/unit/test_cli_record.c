@@ -211,6 +211,17 @@ static void marks_of_github_stay_text(void **state)
     buffer_close(&markdown);
 }
 
+/* GitHub needs no "|" for a table with one column. */
+static void no_line_becomes_a_table(void **state)
+{
+    (void)state;
+    struct buffer markdown;
+    const char *text = write_record(&markdown, decision_with("a", "{}"),
+                                    model_json("{'body': 'b\\n:--\\nc :-)'}"), NULL);
+    assert_non_null(strstr(text, "\nb\n&#58;--\nc :-)\n"));
+    buffer_close(&markdown);
+}
+
 static void statuses(void **state)
 {
     (void)state;
@@ -324,6 +335,7 @@ int main(void)
         cmocka_unit_test(sections_follow_madr),
         cmocka_unit_test(texts_stay_texts),
         cmocka_unit_test(marks_of_github_stay_text),
+        cmocka_unit_test(no_line_becomes_a_table),
         cmocka_unit_test(statuses),
         cmocka_unit_test(context_of_a_proposal),
         cmocka_unit_test(context_hides_no_words),
