@@ -43,6 +43,7 @@ test('what GitHub adds to Markdown is formatted', () => {
   assert.equal(markdown('- [ ] a\n- [X] b\n- [y] c'),
     '<ul><li><div><input checked="false"></input><div>a</div></div></li><li><div><input checked="true"></input><div>b</div></div></li><li>[y] c</li></ul>');
   assert.equal(markdown('a<br>b<BR />c<br d>'), '<p>a<br></br>b<br></br>c<span>&lt;br d></span></p>');
+  assert.equal(markdown('a\n\n<br>\n<br/>\n\nb'), '<p>a</p><br></br><br></br><p>b</p>');
   assert.equal(markdown('a[^n] b[^m]\n\n[^n]: *c*\n[^unused]: d'),
     '<p>a<sup><button>n</button></sup> b[^m]</p><div><sup>n</sup><div><p><em>c</em></p></div></div><div><sup>unused</sup><div><p>d</p></div></div>');
   assert.equal(markdown('---\ntitle: A: b\ntags:\n  - c\n  - d: e\n---\n# f'), '<dl><dt>title</dt><dd>A: b</dd><dt>tags</dt><dd>  - c\n  - d: e</dd></dl><h3>f</h3>');

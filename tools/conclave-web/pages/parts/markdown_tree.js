@@ -23,7 +23,7 @@ const WORD_MOST = 14;
 /** White space and the punctuation of ASCII, from which Markdown makes its marks. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
-const LINE_BREAK = /^<br ?\/?>$/i;
+const LINE_BREAK = /<br ?\/?>/gi;
 /** Lines between two lines `---` at the start of a text. They begin with a field, after any comments. */
 const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
 /** Marks from which the parser may search the rest of their block. It also searches from punctuation and entities that could end an address. */
@@ -85,6 +85,10 @@ function linkOf(node, state) {
 /** @param {import('mdast').Code} code */
 const codeOf = ({ lang, meta, value }) => h('pre', null,
   lang && h('span', { class: 'quiet' }, meta ? `${lang} ${meta}\n` : `${lang}\n`), h('code', null, value));
+
+/** Returns HTML as text, unless it has only line breaks. @param {string} html */
+const htmlOf = (html) => (html.replace(LINE_BREAK, '').trim() === ''
+  ? html.match(LINE_BREAK)?.map((tag) => h('br', { 'data-mark': ` ${tag} ` })) : h('span', { class: 'verbatim' }, html));
 
 /** Returns the level of a heading: one below the enclosing heading, so that no level is skipped.
  * @param {number} depth @param {State} state */
@@ -173,7 +177,7 @@ function tableOf({ align, children }, state) {
 function element(node, state) {
   switch (node.type) {
     case 'text': return node.value;
-    case 'html': return LINE_BREAK.test(node.value) ? h('br', { 'data-mark': ` ${node.value} ` }) : h('span', { class: 'verbatim' }, node.value);
+    case 'html': return htmlOf(node.value);
     case 'paragraph': return h('p', null, childrenOf(node, state));
     case 'heading': return h(`h${headingLevel(node.depth, state)}`, null, childrenOf(node, state));
     case 'emphasis': return h('em', null, childrenOf(node, state));
