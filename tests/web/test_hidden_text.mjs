@@ -86,7 +86,7 @@ async function compareTexts({ cluster, team }) {
     assert.equal(visible(texts[i]), quote, what); // as a title or a reason
     assert.equal(visible(quote), quote, what);
     const nodes = flat(markdownElements(texts[i], 3));
-    assert.equal(wordsOf(nodes.map(shownAs).join('')), wordsOf(quote), what);
+    assert.equal(wordsOf(nodes.map(shownAs).join('')), wordsOf(quote.replace(/^\\ufeff/, '')), what);
     for (const node of nodes) kinds.add(node?.type);
   }
   assert.deepEqual(['a', 'blockquote', 'br', 'code', 'del', 'dl', 'em', 'h3', 'input', 'ol', 'pre', 'sup', 'td', 'ul'].filter((kind) => !kinds.has(kind)), [], 'the texts are formatted');

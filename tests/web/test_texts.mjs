@@ -47,6 +47,7 @@ test('what GitHub adds to Markdown is formatted', () => {
   assert.equal(markdown('a[^n] b[^m]\n\n[^n]: *c*\n[^unused]: d'),
     '<p>a<sup><button>n</button></sup> b[^m]</p><div><sup>n</sup><div><p><em>c</em></p></div></div><div><sup>unused</sup><div><p>d</p></div></div>');
   assert.equal(markdown('---\ntitle: A: b\ntags:\n  - c\n  - d: e\n---\n# f'), '<dl><dt>title</dt><dd>A: b</dd><dt>tags</dt><dd>  - c\n  - d: e</dd></dl><h3>f</h3>');
+  assert.equal(markdown('\ufeff---\r\na: b\r\n---\r\n\ufeffc'), '<dl><dt>a</dt><dd>b</dd></dl><p>\\ufeffc</p>');
   assert.equal(markdown('---\n# a\nb: c\n---'), '<pre># a\nb: c</pre>');
   assert.equal(markdown('---\na\n\n---'), '<hr></hr><p>a</p><hr></hr>');
 });

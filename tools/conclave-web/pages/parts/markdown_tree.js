@@ -232,7 +232,7 @@ function blocksOf(source, level) {
 
 /** Returns the elements of a text. Its headings begin at `level`. @param {string} text @param {number} level */
 export function markdownElements(text, level) {
-  const source = visible(text);
+  const source = visible(text.replace(/^\ufeff/, '')); // editors on Windows begin a file with a byte order mark
   const front = FRONT_MATTER.exec(source);
   return front ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level)] : blocksOf(source, level);
 }
