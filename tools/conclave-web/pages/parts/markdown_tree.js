@@ -49,7 +49,7 @@ const sumOf = (numbers) => numbers.reduce((sum, number) => sum + number, 0);
 
 /** Estimates how many characters the parser searches in a block. After a "[", it also searches back from each word, but faster.
  * @param {string} block */
-const searchedIn = (block) => block.length * (countOf(COSTLY, block) + (block.includes('[') ? block.length / 50 : 0));
+const searchedIn = (block) => block.length * countOf(COSTLY, block) + (block.includes('[') ? countOf(/\w+|[^\w\s]/g, block) ** 2 / 12 : 0);
 
 /** Returns true if the parser would take too long for this text. @param {string} text */
 export function isTooComplex(text) {
