@@ -74,12 +74,13 @@ static bool is_same_voter(const struct minutes_ballot *left, const struct minute
 }
 
 /* Returns whether this is the voter's only ballot, and reports a problem otherwise. `chosen`: the
- * id is from --map, so a similar id is another voter's. */
+ * id is from --map, so a similar id is another voter's, unless only its letter case differs. */
 static bool is_only_one(struct minutes *minutes, const struct minutes_ballot *ballot, bool chosen)
 {
     for (size_t i = 0; i < minutes->ballot_count; i++) {
         const struct minutes_ballot *other = &minutes->ballots[i];
-        if (strcmp(other->voter, ballot->voter) != 0 && (chosen || !is_same_voter(other, ballot))) {
+        if (strcasecmp(other->voter, ballot->voter) != 0 &&
+            (chosen || !is_same_voter(other, ballot))) {
             continue;
         }
         minutes_add_problem(
