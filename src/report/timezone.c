@@ -34,14 +34,11 @@ static bool is_utc(const char *zone)
 
 /* A name has no dots, so it cannot leave the directory. It begins with a capital, which excludes
  * the zones with leap seconds in right/. A zone's file begins with "TZif" (RFC 8536, 3.1). */
-bool timezone_known(const char *zone)
+bool timezone_installed(const char *zone)
 {
     ASSERT(zone != NULL);
     char path[PATH_MAX];
     char magic[4];
-    if (is_offset(zone) || strcmp(zone, "UTC") == 0) {
-        return true;
-    }
     if (!isupper((unsigned char)zone[0]) || zone[strspn(zone, NAME_CHARACTERS)] != '\0' ||
         strlen(zone) >= TIMEZONE_BYTES || strstr(zone, "//") != NULL) {
         return false;
@@ -56,6 +53,12 @@ bool timezone_known(const char *zone)
     bool known = fread(magic, sizeof magic, 1, file) == 1 && memcmp(magic, "TZif", 4) == 0;
     (void)fclose(file);
     return known;
+}
+
+bool timezone_known(const char *zone)
+{
+    ASSERT(zone != NULL);
+    return is_offset(zone) || strcmp(zone, "UTC") == 0 || timezone_installed(zone);
 }
 
 void timezone_own(char zone[TIMEZONE_BYTES])
@@ -82,7 +85,25 @@ bool timezone_prepare(void)
 
 /* --- Conversions --- */
 
-/* Makes `zone` the zone of the process. Returns the earlier value of TZ, which `leave` frees. */
+char *timezone_switch(const char *tz)
+{
+    const char *value = getenv("TZ");
+    char *earlier = value == NULL ? NULL : strdup(value);
+    bool is_set = (value == NULL || earlier != NULL) && (tz == NULL || setenv("TZ", tz, 1) == 0);
+    ASSERT(is_set); /* fails only without memory for a few bytes */
+    tzset();
+    return earlier;
+}
+
+void timezone_switch_back(char *earlier)
+{
+    bool is_set = (earlier == NULL ? unsetenv("TZ") : setenv("TZ", earlier, 1)) == 0;
+    ASSERT(is_set);
+    tzset();
+    free(earlier);
+}
+
+/* Takes the lock, and switches to `zone`. Returns the argument for `leave`. */
 static char *enter(const char *zone)
 {
     char rule[sizeof "<+0530>-05:30"];
@@ -92,20 +113,12 @@ static char *enter(const char *zone)
         zone = rule;
     }
     ASSERT(pthread_mutex_lock(&lock) == 0);
-    const char *value = getenv("TZ");
-    char *earlier = value == NULL ? NULL : strdup(value);
-    bool is_set = (value == NULL || earlier != NULL) && setenv("TZ", zone, 1) == 0;
-    ASSERT(is_set); /* fails only without memory for a few bytes */
-    tzset();
-    return earlier;
+    return timezone_switch(zone);
 }
 
 static void leave(char *earlier)
 {
-    bool is_set = (earlier == NULL ? unsetenv("TZ") : setenv("TZ", earlier, 1)) == 0;
-    ASSERT(is_set);
-    tzset();
-    free(earlier);
+    timezone_switch_back(earlier);
     ASSERT(pthread_mutex_unlock(&lock) == 0);
 }
 

@@ -23,6 +23,15 @@
  * environment while another thread reads it. Returns false if there is no memory. */
 bool timezone_prepare(void) MUST_USE;
 
+/* Sets TZ to `tz`, or leaves it if that is NULL. Returns the earlier value, which
+ * timezone_switch_back restores and frees. These two take no lock, so they are for programs with
+ * one thread. */
+char *timezone_switch(const char *tz) MUST_USE;
+void timezone_switch_back(char *earlier);
+
+/* Returns whether this machine's database has a zone with this name. */
+bool timezone_installed(const char *zone);
+
 /* Returns whether a text from outside is an offset, or a name that this machine knows. */
 bool timezone_known(const char *zone);
 

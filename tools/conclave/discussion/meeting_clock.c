@@ -15,6 +15,7 @@
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "json/convert.h"
+#include "report/timezone.h"
 
 #define DAY_S        INT64_C(86400)
 #define YEARS        64 /* with summer time, they have LIMIT_ZONE_CHANGES changes */
@@ -24,29 +25,6 @@
 #define NO_NAME      "Local"
 
 /* --- The zone of this process --- */
-
-struct saved_tz {
-    bool is_set;
-    char value[PATH_MAX];
-};
-
-/* Makes `tz` the zone of this process, until leave_zone. NULL keeps the zone. */
-static void enter_zone(const char *tz, struct saved_tz *saved)
-{
-    const char *before = getenv("TZ");
-    saved->is_set = before != NULL;
-    (void)snprintf(saved->value, sizeof saved->value, "%s", before == NULL ? "" : before);
-    int failed = tz == NULL ? 0 : setenv("TZ", tz, 1);
-    ASSERT(!failed);
-    tzset();
-}
-
-static void leave_zone(const struct saved_tz *saved)
-{
-    int failed = saved->is_set ? setenv("TZ", saved->value, 1) : unsetenv("TZ");
-    ASSERT(!failed);
-    tzset();
-}
 
 static int32_t offset_at(int64_t time_s)
 {
@@ -79,11 +57,10 @@ static void find_offsets(int64_t from_s, int64_t years, struct zone *zone)
 /* Returns whether this machine has these offsets for the zone `name`. */
 static bool machine_agrees(const char *name, const struct zone *zone, int64_t from_s, int64_t years)
 {
-    struct saved_tz saved;
     struct zone own;
-    enter_zone(name, &saved);
+    char *earlier = timezone_switch(name);
     find_offsets(from_s, years, &own);
-    leave_zone(&saved);
+    timezone_switch_back(earlier);
     return zone_agree(zone, &own, from_s, from_s + years * ZONE_YEAR_S);
 }
 
@@ -96,21 +73,9 @@ static bool consists_of(const char *name, const char *bytes)
            strspn(name, bytes) == size;
 }
 
-/* Returns whether the machine's database has the zone. Its files begin with "TZif" (RFC 8536). */
 static bool is_installed(const char *name)
 {
-    const char *folder = getenv("TZDIR");
-    char path[PATH_MAX];
-    char magic[4];
-    (void)snprintf(path, sizeof path, "%s/%s",
-                   folder == NULL || *folder == '\0' ? "/usr/share/zoneinfo" : folder, name);
-    FILE *file = consists_of(name, IANA_BYTES) ? fopen(path, "rbe") : NULL;
-    if (file == NULL) {
-        return false;
-    }
-    bool is_zone = fread(magic, sizeof magic, 1, file) == 1 && memcmp(magic, "TZif", 4) == 0;
-    (void)fclose(file);
-    return is_zone;
+    return strlen(name) <= LIMIT_ZONE_NAME_BYTES && timezone_installed(name);
 }
 
 /* Returns whether the name begins as a POSIX rule does: "JST-9", "<+03>-3". */
@@ -162,15 +127,14 @@ static void find_name(struct zone *zone)
  * also one that clocks skip, and `until->ms` becomes that local time. */
 static bool parse_digits(const char *text, uint64_t now_ms, struct until *until)
 {
-    struct saved_tz saved;
     char fixed[48];
     int32_t offset_s = offset_at((int64_t)(now_ms / 1000u));
     int size_s = abs(offset_s);
     (void)snprintf(fixed, sizeof fixed, "FIX%c%d:%d:%d", offset_s < 0 ? '+' : '-', size_s / 3600,
                    size_s / 60 % 60, size_s % 60);
-    enter_zone(fixed, &saved);
+    char *earlier = timezone_switch(fixed);
     bool valid = until_parse(text, now_ms, until);
-    leave_zone(&saved);
+    timezone_switch_back(earlier);
     if (valid && until->kind == UNTIL_LOCAL_TIME) {
         until->ms += (uint64_t)((int64_t)offset_s * 1000);
     }
@@ -267,16 +231,15 @@ static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock
 int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock)
 {
     const char *name = args_text(&cli->args, "zone");
-    struct saved_tz saved;
     *clock = (struct meeting_clock){0};
     int status = name == NULL ? 0 : check_option(cli, name);
     if (status == 0) {
         status = session_connect(cli);
     }
     if (status == 0) {
-        enter_zone(name, &saved);
+        char *earlier = timezone_switch(name);
         status = read_in_zone(cli, first_ms, clock);
-        leave_zone(&saved);
+        timezone_switch_back(earlier);
     }
     return status;
 }
