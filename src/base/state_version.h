@@ -33,8 +33,10 @@
  *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
  *    - no command takes effect twice around a cluster.time (governance/state/epoch.h)
- *    meetings have a time zone, and single occurrences can be cancelled or moved
- *    (governance/meeting/meeting_times.h)
+ *    names and times:
+ *    - a mention finds its member in any letter case (governance/member/member_spelling.h)
+ *    - meetings have a time zone, and single occurrences can be cancelled or moved
+ *      (governance/meeting/meeting_times.h)
  *
  * A command that is new in a version says so in its description (src/schema).
  *
