@@ -150,22 +150,50 @@ uint32_t audit_series_find(const struct audit_series *series, int64_t day)
     return place;
 }
 
-int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day)
+bool audit_series_is_pending(const struct audit_series *series,
+                             const struct audit_exception *exception, int64_t now_ms)
+{
+    return exception->moved_ms != 0 && !audit_series_ended(series, exception->moved_ms, now_ms);
+}
+
+/* Returns the first regular day that has no exception, and whose occurrence is not over. */
+static int64_t next_regular_day(const struct audit_series *series, int64_t now_ms)
 {
     /* An occurrence lasts at most a week, and an offset is less than a day. */
     bool is_endless = series->for_ms == ENDLESS_MS;
     int64_t number = is_endless ? 0 : number_near(series, now_ms / AUDIT_DAY_MS - 9);
+    int64_t day;
     do {
-        *day = day_numbered(series, number++);
+        day = day_numbered(series, number++);
     } while (
-        audit_series_find(series, *day) < series->exception_count ||
-        (!is_endless && audit_series_ended(series, audit_series_regular(series, *day), now_ms)));
+        audit_series_find(series, day) < series->exception_count ||
+        (!is_endless && audit_series_ended(series, audit_series_regular(series, day), now_ms)));
+    return day;
+}
+
+int64_t audit_series_first_open(const struct audit_series *series, int64_t now_ms)
+{
+    int64_t day = next_regular_day(series, now_ms);
+    for (uint32_t i = 0; i < series->exception_count; i++) {
+        const struct audit_exception *exception = &series->exceptions[i];
+        if (exception->day < day && audit_series_is_pending(series, exception, now_ms)) {
+            day = exception->day;
+        }
+    }
+    return day;
+}
+
+int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day)
+{
+    *day = next_regular_day(series, now_ms);
     int64_t next_ms = audit_series_regular(series, *day);
     for (uint32_t i = 0; i < series->exception_count; i++) {
         const struct audit_exception *exception = &series->exceptions[i];
-        if (exception->moved_ms != 0 && !audit_series_ended(series, exception->moved_ms, now_ms)) {
-            next_ms = exception->moved_ms < next_ms ? exception->moved_ms : next_ms;
-            *day = exception->day < *day ? exception->day : *day;
+        if (audit_series_is_pending(series, exception, now_ms) &&
+            (exception->moved_ms < next_ms ||
+             (exception->moved_ms == next_ms && exception->day < *day))) {
+            next_ms = exception->moved_ms;
+            *day = exception->day;
         }
     }
     return next_ms;

@@ -62,8 +62,13 @@ bool audit_series_ended(const struct audit_series *series, int64_t begin_ms, int
 /* Returns the place of a day's exception, or `exception_count` if there is none. */
 uint32_t audit_series_find(const struct audit_series *series, int64_t day);
 
-/* Of the occurrences that are neither cancelled nor over, returns the earliest beginning, and sets
- * `day` to the earliest regular day. The meeting must repeat. */
+/* Returns whether the exception is a moved occurrence that has not ended. */
+bool audit_series_is_pending(const struct audit_series *series,
+                             const struct audit_exception *exception, int64_t now_ms);
+
+/* Of the occurrences that are neither cancelled nor over, these return the earliest regular day,
+ * and the earliest beginning with its regular `day`. The meeting must repeat. */
+int64_t audit_series_first_open(const struct audit_series *series, int64_t now_ms);
 int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day);
 
 #endif

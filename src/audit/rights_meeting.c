@@ -3,6 +3,7 @@
 
 /* Later times count as this one, so that no calculation overflows. */
 #define TIME_MAX_MS (INT64_C(1) << 62)
+#define RULES_ZONES 5u /* first state machine version with zones and single occurrences */
 
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
 {
@@ -18,6 +19,12 @@ static int64_t time_of(uint64_t time_ms)
 static int64_t time_in(const struct audit_action *action, const char *field)
 {
     return time_of(value_u64(value_get(action->body, field), 0));
+}
+
+static bool can_begin(const struct audit_action *action, int64_t at_ms)
+{
+    int64_t now_ms = time_of(action->time_ms);
+    return at_ms > now_ms && (uint64_t)(at_ms - now_ms) <= LIMIT_MEETING_AHEAD_MS;
 }
 
 /* --- Whole meetings --- */
@@ -70,36 +77,56 @@ static bool take_zone(const msgpack_object *map, struct audit_zone *zone)
     return valid;
 }
 
-/* Sets the first occurrence of `series` after a change without `at`. */
-static void go_on(const struct audit_series *was, int64_t now_ms, struct audit_series *series)
+/* Sets the first occurrence of `series` after a change without `at`. Sets `day` to the regular day
+ * that this occurrence had. */
+static enum conclave_code go_on(const struct audit_action *action, const struct audit_series *was,
+                                struct audit_series *series, int64_t *day)
 {
+    int64_t now_ms = time_of(action->time_ms);
     bool same_zone = strcmp(series->zone.name, was->zone.name) == 0;
+    bool is_last = series->repeat == AUDIT_MEETING_ONCE;
+    *day = was->local_ms / AUDIT_DAY_MS;
     if (was->repeat != AUDIT_MEETING_ONCE && (series->repeat != was->repeat || !same_zone)) {
-        int64_t day;
-        int64_t next_ms = audit_series_next(was, now_ms, &day);
-        bool is_last = series->repeat == AUDIT_MEETING_ONCE;
-        series->at_ms = is_last ? next_ms : audit_series_regular(was, day);
+        int64_t next_ms = audit_series_next(was, now_ms, day);
+        *day = series->repeat == was->repeat ? audit_series_first_open(was, now_ms) : *day;
+        series->at_ms = is_last ? next_ms : audit_series_regular(was, *day);
         series->local_ms = is_last ? audit_zone_local(&was->zone, next_ms)
-                                   : audit_series_local(was, day);
+                                   : audit_series_local(was, *day);
     }
+    int64_t planned_ms = series->at_ms;
     if (same_zone && audit_zone_utc(&was->zone, series->local_ms) == series->at_ms) {
         series->at_ms = audit_zone_utc(&series->zone, series->local_ms);
     } else {
         series->local_ms = audit_zone_local(&series->zone, series->at_ms);
     }
+    return is_last && planned_ms > now_ms && series->at_ms != planned_ms &&
+                   !can_begin(action, series->at_ms)
+               ? audit_action_wrong(action, "it could not begin when the renewed rules said")
+               : CONCLAVE_OK;
 }
 
-/* Drops the exceptions of days that the meeting no longer has, and that of `named_day`. */
-static void drop_exceptions(struct audit_series *series, int64_t named_day)
+/* Gives `series` the exceptions of `was` that it has days for. `old_day` is its first day in the
+ * zone of `was`. */
+static enum conclave_code carry_exceptions(const struct audit_action *action,
+                                           const struct audit_series *was, int64_t old_day,
+                                           struct audit_series *series)
 {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < series->exception_count; i++) {
-        int64_t day = series->exceptions[i].day;
-        if (day != named_day && audit_series_has_day(series, day)) {
-            series->exceptions[kept++] = series->exceptions[i];
+    bool has_at = time_in(action, "at") != 0;
+    int64_t first = series->local_ms / AUDIT_DAY_MS;
+    int64_t shift = strcmp(series->zone.name, was->zone.name) == 0 ? 0 : first - old_day;
+    series->exception_count = 0;
+    for (uint32_t i = 0; i < was->exception_count && series->repeat != AUDIT_MEETING_ONCE; i++) {
+        struct audit_exception exception = was->exceptions[i];
+        exception.day += has_at && audit_series_has_day(series, exception.day) ? 0 : shift;
+        if (!audit_series_has_day(series, exception.day)) {
+            if (audit_series_is_pending(was, &exception, time_of(action->time_ms))) {
+                return audit_action_wrong(action, "it would have dropped a moved occurrence");
+            }
+        } else if (!has_at || exception.day != first) {
+            series->exceptions[series->exception_count++] = exception;
         }
     }
-    series->exception_count = kept;
+    return CONCLAVE_OK;
 }
 
 /* Changes the times of the meeting as the command says. */
@@ -119,10 +146,17 @@ static enum conclave_code take_times(const struct audit_action *action, struct a
     if (zone != NULL && !take_zone(zone, &series->zone)) {
         return audit_action_wrong(action, "its time zone was not valid");
     }
+    if (value_get(action->body, "local") != NULL && (at_ms == 0 || series->zone.name[0] == '\0')) {
+        return audit_action_wrong(action, "it had a local time without a beginning or a zone");
+    }
+    int64_t old_day = audit_zone_local(&was.zone, at_ms) / AUDIT_DAY_MS;
     if (at_ms == 0) {
-        go_on(&was, time_of(action->time_ms), series);
-    } else if (value_u64(value_get(action->body, "at"), 0) <= action->time_ms) {
-        return audit_action_wrong(action, "it would have begun in the past");
+        enum conclave_code code = go_on(action, &was, series, &old_day);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    } else if (!can_begin(action, at_ms)) {
+        return audit_action_wrong(action, "it would have begun in the past, or too far ahead");
     } else {
         series->at_ms = at_ms;
         series->local_ms = local_ms == 0 ? audit_zone_local(&series->zone, at_ms) : local_ms;
@@ -135,8 +169,7 @@ static enum conclave_code take_times(const struct audit_action *action, struct a
     if (series->repeat == AUDIT_MEETING_MONTHLY && audit_day_of_month(day) > 28) {
         return audit_action_wrong(action, "some months do not have its day");
     }
-    drop_exceptions(series, at_ms == 0 ? -1 : day);
-    return CONCLAVE_OK;
+    return carry_exceptions(action, &was, old_day, series);
 }
 
 static enum conclave_code call(const struct audit_action *action)
@@ -199,6 +232,10 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
         .day = audit_day_parse(value_bytes(value_get(action->body, "day"))),
         .moved_ms = time_in(action, "at")};
     int64_t now_ms = time_of(action->time_ms);
+    if (!value_is(status, "cancelled") && !value_is(status, "moved") &&
+        !value_is(status, "regular")) {
+        return audit_action_wrong(action, "there is no such status of an occurrence");
+    }
     if (!audit_series_has_day(series, wanted.day)) {
         return audit_action_wrong(action, "the meeting had no occurrence on that day");
     }
@@ -208,11 +245,13 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
     if (audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
         return audit_action_wrong(action, "the occurrence was over");
     }
-    if (value_is(status, "moved") ? wanted.moved_ms <= now_ms : wanted.moved_ms != 0) {
+    if (value_is(status, "moved") ? !can_begin(action, wanted.moved_ms) : wanted.moved_ms != 0) {
         return audit_action_wrong(action, "the occurrence could not be moved to that time");
     }
     if (value_is(status, "regular")) {
-        drop_exceptions(series, wanted.day);
+        if (place < series->exception_count) {
+            series->exceptions[place] = series->exceptions[--series->exception_count];
+        }
         return audit_series_ended(series, regular_ms, now_ms)
                    ? audit_action_wrong(action, "the regular time of the occurrence was over")
                    : CONCLAVE_OK;
@@ -230,6 +269,11 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
 
 enum conclave_code audit_meeting_take(const struct audit_action *action)
 {
+    if (action->rights->links->rules < RULES_ZONES &&
+        (audit_action_is(action, "meeting.set-occurrence") ||
+         value_get(action->body, "zone") != NULL)) {
+        return audit_action_wrong(action, "its state machine version had no zones or exceptions");
+    }
     if (audit_action_is(action, "meeting.call")) {
         return call(action);
     }

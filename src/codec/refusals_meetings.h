@@ -28,6 +28,10 @@
       "the occurrence of meeting \"{meeting}\" at {time} is in the past")                        \
     X(OCCURRENCES_FULL, "occurrences_full", LIMIT_REACHED, WITH_MEETING | WITH_LIMIT,            \
       "meeting \"{meeting}\" has {limit} coming occurrences that are cancelled or moved, the "   \
-      "most that are possible: restore one, or move the whole meeting")
+      "most that are possible: restore one, or move the whole meeting")                          \
+    X(OCCURRENCE_LOST, "occurrence_lost", WRONG_STAGE, WITH_MEETING | WITH_VALUE | WITH_TIME,    \
+      "this change would drop the occurrence of meeting \"{meeting}\" that was moved from "      \
+      "{value} "                                                                                 \
+      "to {time}: cancel that occurrence first, or make the change after it has ended")
 
 #endif

@@ -74,8 +74,10 @@ static uint64_t regular_at(const struct sim_meeting *meeting, uint64_t place)
 }
 
 /* Returns the earliest start time of the occurrences that are neither over nor cancelled, or 0 if
- * there is none. Sets `local_ms` to their earliest regular time. */
-static uint64_t next_of(const struct sim_meeting *meeting, uint64_t now_ms, uint64_t *local_ms)
+ * there is none. Sets `local_ms` to their earliest regular time, or with `of_next` to the regular
+ * time of the one that starts first. */
+static uint64_t next_of(const struct sim_meeting *meeting, uint64_t now_ms, bool of_next,
+                        uint64_t *local_ms)
 {
     uint64_t next_ms = 0;
     *local_ms = meeting->local_ms;
@@ -88,7 +90,8 @@ static uint64_t next_of(const struct sim_meeting *meeting, uint64_t now_ms, uint
                                 ? meeting->exceptions[place]
                                 : to_utc(&meeting->zone, local_of(meeting, i));
         if (begin_ms != CANCELLED && begin_ms + meeting->for_ms > now_ms) {
-            *local_ms = next_ms == 0 ? local_of(meeting, i) : *local_ms;
+            *local_ms = next_ms == 0 || (of_next && begin_ms < next_ms) ? local_of(meeting, i)
+                                                                        : *local_ms;
             next_ms = next_ms == 0 || begin_ms < next_ms ? begin_ms : next_ms;
         }
     }
@@ -155,7 +158,8 @@ static void write_occurrence(struct sim *sim, const char *id, struct buffer *bod
     static const char *const words[] = {"moved", "cancelled", "regular"};
     char day[16];
     uint64_t local_ms = local_of(meeting_of(sim, id), (int)draw(sim, 3));
-    bool fits = draw(sim, 8) != 0 && place_of(local_ms) < SIM_MEETING_DAYS;
+    bool fits = draw(sim, 8) != 0 &&
+                place_of(local_ms) < SIM_MEETING_DAYS - 2; /* another zone can shift it */
     struct tm date = date_of(fits ? local_ms : (FIRST_DAY + 1) * DAY_MS);
     uint64_t status = draw(sim, 3);
     ASSERT(strftime(day, sizeof day, "%F", &date) > 0);
@@ -239,23 +243,54 @@ static struct sim_zone zone_of(const msgpack_object *map)
                              .change_ms = unpack_u64(unpack_item(change, 0), 0)};
 }
 
-/* Sets the first occurrence after a change without `at`. */
-static void go_on(const struct sim_meeting *was, uint64_t now_ms, struct sim_meeting *meeting)
+/* Sets the first occurrence after a change without `at`. Returns its local time in the zone of
+ * `was`. */
+static uint64_t go_on(const struct sim_meeting *was, uint64_t now_ms, struct sim_meeting *meeting,
+                      const char **code)
 {
     bool same_zone = meeting->zone.name == was->zone.name;
     if (was->repeat != SIM_NEVER && (meeting->repeat != was->repeat || !same_zone)) {
-        meeting->at_ms = next_of(was, now_ms, &meeting->local_ms);
+        meeting->at_ms = next_of(was, now_ms, meeting->repeat != was->repeat, &meeting->local_ms);
         if (meeting->repeat == SIM_NEVER) {
             meeting->local_ms = to_local(&was->zone, meeting->at_ms);
         } else {
             meeting->at_ms = to_utc(&was->zone, meeting->local_ms);
         }
     }
+    uint64_t local_ms = meeting->local_ms;
+    bool had_begun = meeting->at_ms <= now_ms;
     if (same_zone && to_utc(&was->zone, meeting->local_ms) == meeting->at_ms) {
         meeting->at_ms = to_utc(&meeting->zone, meeting->local_ms);
     } else {
         meeting->local_ms = to_local(&meeting->zone, meeting->at_ms);
     }
+    if (meeting->repeat == SIM_NEVER && !had_begun && meeting->at_ms <= now_ms) {
+        refuse(code, "bad_value");
+    }
+    return local_ms;
+}
+
+/* Gives `meeting` the exceptions of `was`, `shift` days later. Returns false if a moved occurrence
+ * is lost. */
+static bool carry_exceptions(const struct sim_meeting *was, uint64_t now_ms, bool has_at,
+                             int64_t shift, struct sim_meeting *meeting)
+{
+    bool is_whole = true;
+    memset(meeting->exceptions, 0, sizeof meeting->exceptions);
+    for (uint64_t from = 0; from < SIM_MEETING_DAYS && meeting->repeat != SIM_NEVER; from++) {
+        uint64_t exception = was->exceptions[from];
+        if (exception == 0) {
+            continue;
+        }
+        uint64_t to = has_at && regular_at(meeting, from) != 0 ? from : from + (uint64_t)shift;
+        if (regular_at(meeting, to) == 0) {
+            is_whole = is_whole && (exception == CANCELLED || exception + was->for_ms <= now_ms);
+        } else if (!has_at || to != place_of(meeting->local_ms)) {
+            ASSERT(to < SIM_MEETING_DAYS);
+            meeting->exceptions[to] = exception;
+        }
+    }
+    return is_whole;
 }
 
 static const char *set_occurrence(struct sim *sim, const msgpack_object *body,
@@ -297,10 +332,12 @@ static void change(struct sim *sim, const msgpack_object *body, struct sim_meeti
     }
     meeting->for_ms = unpack_u64(unpack_get(body, "for_ms"), meeting->for_ms);
     meeting->zone = zone == NULL ? was.zone : zone_of(zone);
+    uint64_t old_local_ms;
     if (at == NULL) {
-        go_on(&was, sim->model->time_ms, meeting);
+        old_local_ms = go_on(&was, sim->model->time_ms, meeting, code);
     } else {
         meeting->at_ms = unpack_u64(at, 0);
+        old_local_ms = to_local(&was.zone, meeting->at_ms);
         meeting->local_ms = to_local(&meeting->zone, meeting->at_ms);
     }
     if ((at != NULL && meeting->at_ms <= sim->model->time_ms) ||
@@ -309,12 +346,10 @@ static void change(struct sim *sim, const msgpack_object *body, struct sim_meeti
          to_utc(&meeting->zone, meeting->local_ms) != meeting->at_ms)) {
         refuse(code, "bad_value");
     }
-    for (uint64_t place = 0; place < SIM_MEETING_DAYS; place++) {
-        if (meeting->exceptions[place] != 0 &&
-            (regular_at(meeting, place) == 0 ||
-             (at != NULL && place == place_of(meeting->local_ms)))) {
-            meeting->exceptions[place] = 0;
-        }
+    int64_t shift = (int64_t)(meeting->local_ms / DAY_MS) - (int64_t)(old_local_ms / DAY_MS);
+    if (!carry_exceptions(&was, sim->model->time_ms, at != NULL,
+                          meeting->zone.name == was.zone.name ? 0 : shift, meeting)) {
+        refuse(code, "wrong_stage");
     }
     const msgpack_object *agenda = unpack_get(body, "agenda");
     if (agenda != NULL && sim_subject_of(sim, unpack_item(agenda, 1)) == NULL) {
@@ -365,7 +400,7 @@ const char *sim_meeting_decide(struct sim *sim, unsigned author, const msgpack_o
         change(sim, body, &meeting, &code);
     } else if (!place->called) {
         return "not_found";
-    } else if (place->cancelled || next_of(place, sim->model->time_ms, &local_ms) == 0) {
+    } else if (place->cancelled || next_of(place, sim->model->time_ms, false, &local_ms) == 0) {
         SOMETIMES(sim, !place->cancelled, meeting_over);
         return "wrong_stage";
     } else if (unpack_is(kind, "meeting.set-occurrence")) {

@@ -489,9 +489,21 @@ static void occurrences_follow_the_rules(void **state)
         {"chair", set, ON("1970-02-29", "'cancelled'"), "no occurrence"},
         {"chair", set, ON("1970-01-01", "'cancelled'"), "no occurrence"},
         {"chair", set, ON("1970-03-01", "'moved', 'at': 1000"), "could not be moved"},
+        {"chair", set, ON("1970-03-01", "'moved', 'at': 221845392000000"), "could not be moved"},
+        {"chair", set, ON("1970-03-01", "'banana'"), "no such status"},
+        {"chair", "meeting.update", "{'id': 'm', 'local': 2707200000}", "without a beginning"},
+        {"chair", "meeting.call", "{'id': 'n', 'at': 2000, 'local': 2000}", "or a zone"},
+        {"chair", "meeting.call", "{'id': 'n', 'at': 221845392000000}", "too far ahead"},
+        {"chair", "meeting.call", "{'id': 'n', 'at': 2000, " ZONE_PLUS_9 "}", NULL},
+        {"chair", "meeting.update", "{'id': 'n', 'zone': {'name': 'Z', 'offset': 32401}}",
+         "renewed rules"},
         {"chair", set, ON("1970-03-01", "'moved', 'at': 2000"), NULL},
+        {"chair", "meeting.update", "{'id': 'm', 'at': 2761200000}", "dropped a moved"},
         {"chair", set, ON("1970-02-01", "'moved', 'at': 2700000000"), NULL},
     };
+    expect_at(NOW_MS, "meeting.call", "{'id': 'm', 'at': 2000, " ZONE_PLUS_9 "}", "had no zones");
+    expect_at(NOW_MS, set, ON("1970-03-01", "'cancelled'"), "had no zones");
+    links.rules = 5;
     PLAY(steps);
     expect_at(2005, set, ON("1970-03-01", "'regular'"), "occurrence was over");
     expect_at(2674800005, set, ON("1970-02-01", "'regular'"), "regular time");

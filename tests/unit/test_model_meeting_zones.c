@@ -218,7 +218,19 @@ static void a_country_changes_its_law(void **state)
              zone_of("There", TOKYO));
     assert_int_equal(time_of("m", "at"), at("2027-07-05 16:00"));
     assert_int_equal(time_of("m", "local"), at("2027-07-06 01:00"));
-    expect_exceptions("");
+    expect_exceptions("2027-07-13 ");
+}
+
+static void renewed_rules_cannot_end_a_single_meeting(void **state)
+{
+    (void)state;
+    call("m", "2027-01-01 02:00", "never", BERLIN); /* 03:00, in two hours */
+    model_refused(&fixture, "bad_value", "chair", "meeting.update", "{'id': 'm', 'zone': %s}",
+                  zone_of("Here", TOKYO));
+    expect_reason("meeting_past");
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'zone': %s}",
+             zone_of("Here", "EET-2"));
+    assert_int_equal(time_of("m", "next"), at("2027-01-01 01:00"));
 }
 
 static void zones_are_checked(void **state)
@@ -335,6 +347,65 @@ static void exceptions_stay_if_their_days_do(void **state)
     model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'repeat': 'never'}");
     expect_exceptions("");
     assert_int_equal(time_of("m", "at"), at("2027-01-12 16:00"));
+}
+
+static void exceptions_follow_into_another_zone(void **state)
+{
+    (void)state;
+    call("m", "2027-01-04 23:00", "weekly", "UTC0");
+    move("2027-01-04", "2027-01-06 23:00");
+    set("2027-01-11", "cancelled");
+    go_to(at("2027-01-05 12:00"));
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'zone': %s}",
+             zone_of("East", BERLIN));
+    expect_exceptions("2027-01-05 2027-01-12 ");
+    assert_int_equal(time_of("m", "next"), at("2027-01-06 23:00"));
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'zone': %s}",
+             zone_of("West", SANTIAGO));
+    expect_exceptions("2027-01-04 2027-01-11 ");
+    go_to(at("2027-01-08 00:00"));
+    assert_int_equal(time_of("m", "next"), at("2027-01-18 23:00"));
+    /* With `at`: the same moment on a Tuesday, and then another moment on that Tuesday. */
+    set("2027-01-25", "cancelled");
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'at': %lld, 'zone': %s}",
+             at("2027-01-18 23:00"), zone_of("East", BERLIN));
+    expect_exceptions("2027-01-26 ");
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'at': %lld, 'zone': %s}",
+             at("2027-01-20 01:00"), zone_of("West", SANTIAGO));
+    expect_exceptions("2027-01-26 ");
+}
+
+static void a_moved_occurrence_is_not_dropped(void **state)
+{
+    (void)state;
+    call("m", "2027-01-04 16:00", "weekly", BERLIN);
+    move("2027-01-04", "2027-01-06 16:00");
+    go_to(at("2027-01-05 12:00"));
+    model_refused(&fixture, "wrong_stage", "chair", "meeting.update", "{'id': 'm', 'at': %lld}",
+                  at("2027-01-11 17:00"));
+    expect_reason("occurrence_lost");
+    go_to(at("2027-01-06 17:00"));
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'at': %lld}",
+             at("2027-01-11 17:00"));
+    expect_exceptions("");
+}
+
+static void another_repetition_counts_from_the_next_beginning(void **state)
+{
+    (void)state;
+    static const char monthly[] = "{'id': 'm', 'repeat': 'monthly'}";
+    call("m", "2027-01-04 16:00", "weekly", BERLIN);
+    move("2027-01-04", "2027-03-02 16:00");
+    model_refused(&fixture, "wrong_stage", "chair", "meeting.update", "%s", monthly);
+    expect_reason("occurrence_lost");
+    set("2027-01-04", "cancelled");
+    model_ok(&fixture, "chair", "meeting.update", "%s", monthly);
+    assert_int_equal(time_of("m", "next"), at("2027-01-11 16:00"));
+    move("2027-02-11", "2027-01-08 16:00");
+    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'repeat': 'weekly'}");
+    assert_int_equal(time_of("m", "at"), at("2027-02-11 16:00"));
+    assert_int_equal(time_of("m", "next"), at("2027-01-08 16:00"));
+    set("2027-02-18", "cancelled"); /* the auditor has the same days */
 }
 
 static const char *day_of(long long local_ms)
@@ -484,11 +555,15 @@ int main(void)
         TEST(the_day_of_the_month_is_local),
         TEST(the_first_occurrence_is_skipped_or_repeated_by_clocks),
         TEST(a_country_changes_its_law),
+        TEST(renewed_rules_cannot_end_a_single_meeting),
         TEST(zones_are_checked),
         MODEL_TEST(version_4_knows_neither_zones_nor_exceptions, &fixture, 4),
         TEST(one_occurrence_is_cancelled_moved_and_restored),
         TEST(occurrences_are_checked),
         TEST(exceptions_stay_if_their_days_do),
+        TEST(exceptions_follow_into_another_zone),
+        TEST(a_moved_occurrence_is_not_dropped),
+        TEST(another_repetition_counts_from_the_next_beginning),
         TEST(past_exceptions_make_way),
         cmocka_unit_test(random_histories_agree_with_the_c_library),
     };

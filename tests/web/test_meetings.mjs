@@ -82,11 +82,17 @@ async function changeOneOccurrence({ cluster, meeting, beginnings, calendar }) {
   await meeting(zone, 'restore', 'club', `${YEAR}-07-01`);
   await meeting(zone, 'update', 'club', '--at', `1.7.${YEAR} 19:00`);
   assert.deepEqual(await local('club'), ['07-01 19:00', '07-09 18:00', '07-15 19:00']);
-  assert.match((await meeting(zone, 'update', 'club', '--at', `2.7.${YEAR} 19:00`)).warnings[0], /-07-08 was moved, and this exception is dropped/);
+  assert.match((await cluster.conclave(['meeting', 'update', 'club', '--at', `${YEAR}-07-02T17:00Z`])).error, /moved from \d+-07-08 .*cancel that occurrence first/);
+  await meeting(zone, 'skip', 'club', `${YEAR}-07-08`);
+  assert.match((await meeting(zone, 'update', 'club', '--at', `2.7.${YEAR} 19:00`)).warnings[0], /-07-08 was cancelled, and this exception is dropped/);
   await meeting('UTC', 'call', 'plain', 'Without a zone', '--at', `1.7.${YEAR} 22:30`, '--repeat', 'weekly');
   await meeting('UTC', 'skip', 'plain', `${YEAR}-07-08`);
   await meeting('UTC', 'move', 'plain', `${YEAR}-07-15`, '--at', `${YEAR}-07-16T10:00Z`);
   assert.deepEqual(await local('plain'), ['07-02 00:30', '07-16 12:00', '07-23 00:30']);
+  await meeting('UTC', 'call', 'late', 'Late', '--at', `1.7.${YEAR} 22:30`, '--repeat', 'weekly');
+  await meeting('UTC', 'skip', 'late', `${YEAR}-07-08`);
+  assert.deepEqual((await meeting('UTC', 'update', 'late', '--zone', zone)).warnings ?? [], []);
+  assert.deepEqual(await local('late'), ['07-02 00:30', '07-16 00:30', '07-23 00:30']);
 }
 
 async function usePages({ t, cluster, meeting, beginnings, calendar }) {

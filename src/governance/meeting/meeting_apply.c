@@ -225,12 +225,18 @@ enum conclave_code meeting_load_coming(struct model_context *context, struct sli
     return CONCLAVE_OK;
 }
 
-/* Returns the first regular day whose occurrence is neither cancelled nor over. */
-static uint64_t day_to_come(const struct meeting_times *times, uint64_t now_ms)
+/* Returns the regular day with which `times` goes on from `was`. Another repetition counts from the
+ * occurrence that begins next. Another zone counts from the first regular day whose occurrence is
+ * neither cancelled nor over, so that all later exceptions stay. */
+static uint64_t day_to_come(const struct meeting_times *was, const struct meeting_times *times,
+                            uint64_t now_ms)
 {
-    struct meeting_occurrence occurrence = meeting_coming_from(times, 0, now_ms);
-    while (occurrence.status == OCCURRENCE_CANCELLED) {
-        occurrence = meeting_coming_from(times, occurrence.day + 1u, now_ms);
+    uint64_t next_ms;
+    (void)meeting_next(was, now_ms, &next_ms);
+    struct meeting_occurrence occurrence = meeting_coming_from(was, 0, now_ms);
+    while (occurrence.status == OCCURRENCE_CANCELLED ||
+           (times->repeat != was->repeat && occurrence.at_ms != next_ms)) {
+        occurrence = meeting_coming_from(was, occurrence.day + 1u, now_ms);
     }
     return occurrence.day;
 }
@@ -252,7 +258,7 @@ static enum conclave_code continue_from(struct model_context *context,
         (void)meeting_next(was, now_ms, &at_ms);
         local_ms = meeting_zone_to_local(&was->zone, at_ms);
     } else if (was->repeat != MEETING_ONCE && (times->repeat != was->repeat || !is_same_zone)) {
-        uint64_t day = day_to_come(was, now_ms);
+        uint64_t day = day_to_come(was, times, now_ms);
         at_ms = meeting_regular(was, day);
         local_ms = meeting_regular_local(was, day);
     }
@@ -261,19 +267,55 @@ static enum conclave_code continue_from(struct model_context *context,
         meeting_zone_to_utc(&was->zone, local_ms) != at_ms) {
         return set_first(context, at_ms, SCHEMA_ABSENT, times);
     }
-    return set_first(context, meeting_zone_to_utc(&times->zone, local_ms), local_ms, times);
+    uint64_t renewed_ms = meeting_zone_to_utc(&times->zone, local_ms);
+    bool moves_single = times->repeat == MEETING_ONCE && at_ms > now_ms && renewed_ms != at_ms;
+    enum conclave_code code = moves_single ? meeting_check_beginning(context, renewed_ms)
+                                           : CONCLAVE_OK;
+    return code == CONCLAVE_OK ? set_first(context, renewed_ms, local_ms, times) : code;
 }
 
-/* Keeps the exceptions whose days are regular days of `times`. If the command names the first
- * occurrence, that one loses its exception. */
-static enum conclave_code keep_exceptions(const struct meeting_times *was, bool has_at,
-                                          struct buffer *packed, struct meeting_times *times)
+/* Returns the day that the first occurrence of `times` has in the zone of `was`. */
+static uint64_t first_day_before(const struct meeting_times *was, const struct meeting_times *times,
+                                 bool has_at, uint64_t now_ms)
 {
+    if (slice_equal(times->zone.name, was->zone.name)) {
+        return meeting_local(times) / MEETING_DAY_MS;
+    }
+    return has_at ? meeting_zone_to_local(&was->zone, times->at_ms) / MEETING_DAY_MS
+                  : day_to_come(was, times, now_ms);
+}
+
+/* Keeps the exceptions whose days are regular days of the changed meeting. In another zone their
+ * days shift as the first day does. If the command names the first occurrence, that one loses its
+ * exception. Refuses to drop any other moved occurrence that has not ended. */
+static enum conclave_code keep_exceptions(struct model_context *context,
+                                          const struct meeting_times *was, bool has_at,
+                                          struct buffer *packed, struct meeting *meeting)
+{
+    struct meeting_times *times = &meeting->times;
     struct decoder decoder = decoder_of(was->exceptions);
     struct meeting_occurrence exception;
+    char text[MEETING_DATE_BYTES];
+    uint64_t now_ms = context->head.time_ms;
+    times->exceptions = buffer_slice(packed);
+    if (was->exceptions.size == 0 || times->repeat == MEETING_ONCE) {
+        return CONCLAVE_OK;
+    }
+    uint64_t first = meeting_local(times) / MEETING_DAY_MS;
+    uint64_t before = first_day_before(was, times, has_at, now_ms);
     while (meeting_exception_read(was, &decoder, &exception)) {
-        bool is_named = has_at && exception.day == meeting_local(times) / MEETING_DAY_MS;
-        if (meeting_has_day(times, exception.day) && !is_named) {
+        uint64_t day = exception.day;
+        if (day >= before && meeting_has_day(times, first + (day - before))) {
+            exception.day = first + (day - before);
+        } else if (!has_at || !meeting_has_day(times, day)) {
+            if (exception.status == OCCURRENCE_MOVED &&
+                !meeting_has_ended(was, exception.at_ms, now_ms)) {
+                return refuse(context, REFUSAL_OCCURRENCE_LOST, .meeting = meeting->id,
+                              .value = meeting_date_text(day, text), .time = exception.at_ms);
+            }
+            continue;
+        }
+        if (!has_at || exception.day != first) {
             meeting_exception_write(packed, &exception);
         }
     }
@@ -284,8 +326,9 @@ static enum conclave_code keep_exceptions(const struct meeting_times *was, bool 
 /* Changes the times of the meeting as the command says. */
 static enum conclave_code change_times(struct model_context *context,
                                        const struct meeting_update_body *body,
-                                       struct drafting *drafting, struct meeting_times *times)
+                                       struct drafting *drafting, struct meeting *meeting)
 {
+    struct meeting_times *times = &meeting->times;
     const struct meeting_times was = *times;
     bool has_at = body->at != SCHEMA_ABSENT;
     enum conclave_code code = CONCLAVE_OK;
@@ -309,7 +352,9 @@ static enum conclave_code change_times(struct model_context *context,
     if (code == CONCLAVE_OK) {
         code = check_day(context, times);
     }
-    return code == CONCLAVE_OK ? keep_exceptions(&was, has_at, &drafting->exceptions, times) : code;
+    return code == CONCLAVE_OK
+               ? keep_exceptions(context, &was, has_at, &drafting->exceptions, meeting)
+               : code;
 }
 
 static enum conclave_code emit_changed(struct model_context *context, const struct command *command,
@@ -339,7 +384,7 @@ static enum conclave_code update(struct model_context *context, const struct com
     meeting.place = body->place.data == NULL ? was.place : body->place;
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    code = change_times(context, body, drafting, &meeting.times);
+    code = change_times(context, body, drafting, &meeting);
     if (code == CONCLAVE_OK && body->agenda != NULL) {
         code = take_agenda(context, body->agenda, &drafting->agenda);
         meeting.agenda = buffer_slice(&drafting->agenda);

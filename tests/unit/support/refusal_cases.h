@@ -401,6 +401,8 @@ static const struct {
      "{'time':1790000000000,'meeting':'weekly'}"},
     {REFUSAL_OCCURRENCES_FULL, "limit_reached", "occurrences_full",
      "{'limit':64,'meeting':'weekly'}"},
+    {REFUSAL_OCCURRENCE_LOST, "wrong_stage", "occurrence_lost",
+     "{'time':1790000000000,'value':'mauve','meeting':'weekly'}"},
     {REFUSAL_POLICY_FIELD_METHOD, "bad_value", "policy_field_method",
      "{'field':'title','value':'mauve'}"},
     {REFUSAL_POLICY_UNRANKED_MISSING, "bad_value", "policy_unranked_missing", "{}"},

@@ -13,6 +13,7 @@
 
 #define DAY_BYTES     32u
 #define SHOWN_DEFAULT 10u
+#define HALF_WEEK_MS  (84u * UINT64_C(3600000))
 
 /* --- Showing --- */
 
@@ -92,13 +93,17 @@ void meeting_exceptions_print(struct cli *cli, const json_t *meeting, uint64_t n
     json_decref(coming);
 }
 
-static bool has_exception(const json_t *meeting, const char *day)
+/* Returns whether the meeting still has an exception. In another zone its day and its regular time
+ * can differ, but by less than the week between two occurrences. */
+static bool has_exception(const json_t *meeting, const json_t *wanted)
 {
     size_t i;
     const json_t *exception;
     json_array_foreach(json_object_get(meeting, "exceptions"), i, exception)
     {
-        if (strcmp(convert_text(exception, "day"), day) == 0) {
+        uint64_t regular_ms = convert_u64(exception, "regular");
+        uint64_t wanted_ms = convert_u64(wanted, "regular");
+        if (regular_ms < wanted_ms + HALF_WEEK_MS && wanted_ms < regular_ms + HALF_WEEK_MS) {
             return true;
         }
     }
@@ -113,7 +118,7 @@ void meeting_exceptions_warn_lost(struct cli *cli, const json_t *was, const json
     json_array_foreach(json_object_get(was, "exceptions"), i, exception)
     {
         const char *day = convert_text(exception, "day");
-        if (!has_ended(was, exception, now_ms) && !has_exception(meeting, day)) {
+        if (!has_ended(was, exception, now_ms) && !has_exception(meeting, exception)) {
             warnings_now(cli,
                          "the occurrence of %s was %s, and this exception is dropped: check "
                          "`conclave meeting occurrences %s`",

@@ -116,7 +116,7 @@ function Change({ meeting }) {
       <${Fields} draft=${draft} change=${change} zone=${meeting.zone?.name ?? (draft.at === draftOf(before).at ? 'UTC' : timeZone())} />
       <${Act} key=${JSON.stringify(draft)} label="Change the meeting" main command=${command} onDone=${toMeeting}>
         <p><strong>Calendars that subscribe to this one change too.</strong>${repeat && ' All later repetitions follow.'}
-          ${meeting.exceptions?.length > 0 && ' Occurrences stay cancelled or moved only if the meeting is still on their days.'}</p></${Act}></${Section}>
+          ${meeting.exceptions?.length > 0 && ' Occurrences stay cancelled or moved only if the meeting is still on their days. Otherwise, first cancel those that are moved.'}</p></${Act}></${Section}>
     ${isSeries && html`<${ChangeOccurrence} meeting=${meeting} onDone=${toMeeting} /><${ChangeZone} meeting=${meeting} onDone=${toMeeting} />`}
     <${Section} title="Cancel it"><${Input} label="Reason" help="Everybody can read it. Can stay empty." maxlength="200" value=${reason} change=${setReason} />
       <${Act} key=${reason} label="Cancel the meeting" danger command=${() => ({ kind: 'meeting.cancel', body: { id, reason: reason.trim() || undefined } })} onDone=${toMeeting}>

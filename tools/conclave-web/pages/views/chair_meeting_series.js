@@ -60,5 +60,5 @@ export function ChangeZone({ meeting, onDone }) {
     <${Choice} label="Time zone" help="Renew the rules if the law on summer time has changed." options=${options} value=${name} change=${setName} />
     <${Act} key=${name} label=${name === present ? 'Renew the rules' : 'Change the time zone'} command=${command} onDone=${onDone}>
       ${name === present ? html`<p><strong>The meeting keeps its local time.</strong> It takes the rules for ${name} from this browser.</p>`
-    : html`<p><strong>The next occurrence keeps its time.</strong> Later ones follow the clocks in ${name}. If it is on another day there, cancelled and moved occurrences become regular again.</p>`}</${Act}></${Section}>`;
+    : html`<p><strong>The next occurrence keeps its time.</strong> Later ones follow the clocks in ${name}. Cancelled and moved occurrences stay so.</p>`}</${Act}></${Section}>`;
 }
