@@ -6,13 +6,14 @@
 
 #include "base/clock.h"
 #include "base/memory.h"
+#include "json/convert.h"
 #include "server/limits.h"
 #include "server/live/feed.h"
 #include "service/exposition.h"
 #include "service/process.h"
 
 #define PROBE_S       5
-#define READY_MS      15000u /* longest time since the last answer of a node */
+#define READY_MS      15000u /* longest time since a node has named a leader */
 #define METRICS_BYTES (256u * 1024u)
 
 struct monitoring {
@@ -23,6 +24,7 @@ struct monitoring {
     struct event *probe;
     bool probing;
     uint64_t answered_ms; /* monotonic time of the last answer of a node; 0: none yet */
+    uint64_t led_ms;      /* the same for an answer that named a leader */
     char problem[sizeof((struct conclave_failure){0}.message)]; /* of the last probe, or "" */
 };
 
@@ -32,6 +34,7 @@ struct probe {
     struct upstream_job job;
     struct monitoring *monitoring;
     enum conclave_code code;
+    bool has_leader;
     char problem[sizeof((struct conclave_failure){0}.message)];
 };
 
@@ -42,7 +45,11 @@ static void ask_node(struct upstream_job *job, struct conclave_client *client)
     probe->code = conclave_query(client, "hello", NULL, 0, &answer);
     if (probe->code != CONCLAVE_OK) {
         memcpy(probe->problem, conclave_last_failure(client)->message, sizeof probe->problem);
+        return;
     }
+    json_t *hello = convert_packed_to_json(slice_of(answer.data, answer.size));
+    probe->has_leader = convert_u64(hello, "leader") != 0;
+    json_decref(hello);
 }
 
 static void node_asked(struct upstream_job *job)
@@ -53,6 +60,7 @@ static void node_asked(struct upstream_job *job)
     memcpy(monitoring->problem, probe->problem, sizeof monitoring->problem);
     if (probe->code == CONCLAVE_OK) {
         monitoring->answered_ms = clock_monotonic_ms(&clock_system);
+        monitoring->led_ms = probe->has_leader ? monitoring->answered_ms : monitoring->led_ms;
     }
     memory_free(probe);
 }
@@ -74,10 +82,9 @@ static void start_probe(evutil_socket_t none, short what, void *context)
     }
 }
 
-static bool node_answers(const struct monitoring *monitoring)
+static bool is_recent(uint64_t time_ms)
 {
-    return monitoring->answered_ms > 0 &&
-           clock_monotonic_ms(&clock_system) - monitoring->answered_ms < READY_MS;
+    return time_ms > 0 && clock_monotonic_ms(&clock_system) - time_ms < READY_MS;
 }
 
 /* Returns whether the gateway is ready. It is also ready if the cluster stores no events, because
@@ -85,7 +92,7 @@ static bool node_answers(const struct monitoring *monitoring)
 static bool is_ready(const struct monitoring *monitoring)
 {
     enum feed_state state = feed_state(monitoring->gateway->feed);
-    return node_answers(monitoring) && (state == FEED_READY || state == FEED_NOT_STORED);
+    return is_recent(monitoring->led_ms) && (state == FEED_READY || state == FEED_NOT_STORED);
 }
 
 /* --- Metrics --- */
@@ -175,16 +182,18 @@ static void answer_ready(const struct monitoring *monitoring, struct http_reques
                          bool with_cause)
 {
     char text[sizeof monitoring->problem + 64];
-    bool answers = node_answers(monitoring);
-    const char *problem = !with_cause ? ""
-                          : answers   ? feed_problem(monitoring->gateway->feed)
-                                      : monitoring->problem;
+    bool has_leader = is_recent(monitoring->led_ms);
+    const char *problem = !with_cause  ? ""
+                          : has_leader ? feed_problem(monitoring->gateway->feed)
+                                       : monitoring->problem;
     if (is_ready(monitoring)) {
         http_answer(request, 200, "text/plain; charset=utf-8", slice_of_text("ok\n"));
         return;
     }
     (void)snprintf(text, sizeof text, "not ready: %s%s%s\n",
-                   answers ? "events cannot be read" : "no node answers",
+                   has_leader                           ? "events cannot be read"
+                   : is_recent(monitoring->answered_ms) ? "the cluster has no leader"
+                                                        : "no node answers",
                    problem[0] == '\0' ? "" : ": ", problem);
     http_answer(request, 503, "text/plain; charset=utf-8", slice_of_text(text));
 }
