@@ -104,8 +104,10 @@ test('the gateway speaks HTTP', { timeout: 600_000 }, async (t) => {
     const wire = connect();
     const ids = async (query) => json(await wire.get(`/api/v1/polls?${query}`)).items.map(({ id }) => id);
     assert.deepEqual([await ids('state=closed&newest'), await ids('&&state=open&'), await ids('newest')], [['tea'], ['cake'], await ids('newest=true')]);
-    for (const [target, name] of [['polls?state=open&colour', /"colour"/], ['polls?limit', /limit/], ['polls?=1', /no parameter ""/], ['events?after=0&x', /"after"/],
-      ['events?after', /log index/], ['calendar?format', /format/], ['calendar?format=json&x', /no such parameter/]]) {
+    assert.deepEqual(await ids('state=closed&1798300000'), ['tea'], 'a cache buster');
+    assert.equal((await wire.get('/api/v1/calendar?x&format=json')).body.toString()[0], '{');
+    for (const [target, name] of [['polls?state=open&colour=red', /"colour"/], ['polls?limit', /limit/], ['polls?=1', /no parameter ""/], ['events?after=0&x=1', /"after"/],
+      ['events?after', /log index/], ['calendar?format', /format/], ['calendar?format=json&x=1', /no such parameter/]]) {
       const answer = await wire.get(`/api/v1/${target}`);
       assert.equal(answer.status, 400, target);
       assert.match(json(answer).detail, name);
@@ -160,7 +162,7 @@ test('the gateway speaks HTTP', { timeout: 600_000 }, async (t) => {
     }
   });
 
-  await t.test('health checks on the web port need no host name, and fail without a node', async () => {
+  await t.test('health checks on the web port need no host name, and fail without a leader or a node', async () => {
     const check = async (at, target, headers, version) => {
       const wire = new Wire(t, at, { Connection: 'close', ...headers });
       wire.send('GET', target, {}, version);
@@ -168,7 +170,9 @@ test('the gateway speaks HTTP', { timeout: 600_000 }, async (t) => {
     };
     assert.deepEqual(await check(site, '/readyz', { Host: null }, '1.0'), [200, 'ok\n']);
     assert.deepEqual(await check(site, '/readyz', { Host: '10.0.0.11:8080' }), [200, 'ok\n']);
-    for (const node of ['1', '2', '3']) await cluster.local('kill', node);
+    for (const node of ['1', '2']) await cluster.local('kill', node);
+    await until('the gateway reports the lost quorum', async () => isDeepStrictEqual(await check(site, '/readyz'), [503, 'not ready: the cluster has no leader\n']), 120_000);
+    await cluster.local('kill', '3');
     const port = cluster.portBase + 253;
     let child;
     const ended = run(path.join(binaryDirectory, 'conclave-web'), ['--listen', `127.0.0.1:${port}`, '--endpoints', cluster.endpoints()], { started: (started) => { child = started; } });

@@ -175,13 +175,12 @@ const struct document *documents_find(const char *path)
 static bool is_parameter(void *context, const char *name, const char *value)
 {
     const struct document *document = context;
-    (void)value;
     for (size_t i = 0; document->parameters[i] != NULL; i++) {
         if (strcmp(document->parameters[i], name) == 0) {
             return true;
         }
     }
-    return false;
+    return http_parameter_is_ignorable(value);
 }
 
 bool documents_params(const struct document *document, const struct http_request *request,

@@ -187,7 +187,6 @@ struct given {
 static bool is_known(void *context, const char *name, const char *value)
 {
     const struct given *given = context;
-    (void)value;
     for (const struct schema_field *field = given->fields; field->name != NULL; field++) {
         if (strcmp(field->name, name) == 0) {
             return true;
@@ -195,7 +194,7 @@ static bool is_known(void *context, const char *name, const char *value)
     }
     (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES,
                    "there is no parameter \"%.64s\" here; docs/HTTP.md lists them", name);
-    return false;
+    return http_parameter_is_ignorable(value);
 }
 
 static bool count_given(void *context, const char *name, const char *value)

@@ -134,6 +134,13 @@ const char *http_parameter(const struct http_request *request, const char *name)
 bool http_parameters(const struct http_request *request, void *context,
                      bool (*each)(void *context, const char *name, const char *value));
 
+/* Returns whether a parameter may be unknown: one without a value, such as the cache buster of
+ * "?1798300000". */
+static inline bool http_parameter_is_ignorable(const char *value)
+{
+    return value[0] == '\0';
+}
+
 /* Returns whether the client has left. An answer then has no effect, but the request must still be
  * answered. */
 bool http_client_left(const struct http_request *request);

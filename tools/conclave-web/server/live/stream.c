@@ -383,8 +383,8 @@ static void advance(void *context)
 static bool is_parameter(void *context, const char *name, const char *value)
 {
     (void)context;
-    (void)value;
-    return strcmp(name, "after") == 0 || strcmp(name, "types") == 0;
+    return strcmp(name, "after") == 0 || strcmp(name, "types") == 0 ||
+           http_parameter_is_ignorable(value);
 }
 
 /* Reads the parameters. Answers the request and returns false if they are wrong. */
