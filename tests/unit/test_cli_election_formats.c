@@ -334,7 +334,9 @@ static void records_are_read_whole(void **state)
         {"{\"CVR\": [], " ELECTIONS ",\n\"CVR\": []}", .expected = "line 2: twice"},
         {"{\"CVR\": [], " ELECTIONS "}\n{\"CVR\": []}", .expected = "line 2: more text follows"},
         {"<?xml version='1.0'?>\n<!DOCTYPE r [<!ENTITY a 'b'>]><r>&a;</r>",
-         .expected = "line 2: no DOCTYPE"},
+         .expected = "line 2: entities are not allowed"},
+        {"<!DOCTYPE r SYSTEM 'r.dtd'>\n<r>&a;</r>", .expected = "line 2: entities are not allowed"},
+        {"<!DOCTYPE r [\n<!ATTLIST r a CDATA 'b'>]><r/>", .expected = "line 2: default values"},
     };
     EXPECT_ALL(examples);
 }

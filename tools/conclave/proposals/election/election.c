@@ -54,6 +54,20 @@ void election_copy_text(char *to, size_t size, struct slice text)
     to[used] = '\0';
 }
 
+/* Returns the FNV-1a hash of a name in lower case, without its white space. */
+static uint64_t hash_of(struct slice name)
+{
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+    for (size_t at = 0; at < name.size;) {
+        size_t space = space_size(slice_of(name.data + at, name.size - at));
+        if (space == 0) {
+            hash = (hash ^ slice_lower_case(name.data[at])) * UINT64_C(0x100000001b3);
+        }
+        at += space == 0 ? 1 : space;
+    }
+    return hash;
+}
+
 bool election_is_without(struct election *election, const char *name)
 {
     for (uint32_t i = 0; i < election->without_count; i++) {
@@ -72,6 +86,7 @@ uint32_t election_add_candidate(struct election *election, struct slice name)
     }
     struct election_candidate *candidate = &election->candidates[election->candidate_count];
     candidate->withdrawn = false;
+    candidate->hash = hash_of(name);
     election_copy_text(candidate->name, sizeof candidate->name, name);
     return election->candidate_count++;
 }
@@ -85,10 +100,20 @@ uint32_t election_candidate(struct election *election, struct slice name, bool a
     char wanted[LIMIT_TITLE_BYTES + 1];
     election_copy_text(wanted, sizeof wanted, name);
     for (uint32_t i = 0; i < election->candidate_count; i++) {
-        if (strcasecmp(election->candidates[i].name, wanted) == 0) {
-            bag_add(&election->spellings, name, &(struct bag_item){.weight = i});
-            return i;
+        if (strcasecmp(election->candidates[i].name, wanted) != 0) {
+            continue;
         }
+        if (strlen(wanted) > ELECTION_UNCUT_BYTES &&
+            election->candidates[i].hash != hash_of(name)) {
+            char start[41];
+            election_copy_text(start, sizeof start, name);
+            problems_add(&election->problems, 0,
+                         "two names that begin with \"%s\" differ only after %u bytes, where names "
+                         "are cut: shorten them",
+                         start, LIMIT_TITLE_BYTES);
+        }
+        bag_add(&election->spellings, name, &(struct bag_item){.weight = i});
+        return i;
     }
     return adds ? election_add_candidate(election, name) : ELECTION_CANDIDATES_MAX;
 }

@@ -31,11 +31,13 @@
 #define ELECTION_OVERVOTE       0xffffu     /* in place of candidates that the file does not name */
 #define ELECTION_WEIGHT_MAX     1000000000u /* ballots in one line */
 #define ELECTION_PROBLEMS_MAX   20u
+#define ELECTION_UNCUT_BYTES    (LIMIT_TITLE_BYTES - 6u) /* a name of this size was not cut */
 #define ELECTION_UNUSED_BYTES   256u
 #define ELECTION_WITHOUT_MAX    ELECTION_CANDIDATES_MAX
 
 struct election_candidate {
     char name[LIMIT_TITLE_BYTES + 1]; /* "" until the reader knows it */
+    uint64_t hash;                    /* of the whole name, which `name` may be the start of */
     bool withdrawn;
 };
 
@@ -77,7 +79,8 @@ void election_init(struct election *election);
 void election_close(struct election *election);
 
 /* Returns the candidate with this name, ignoring case and surrounding white space. With `adds`,
- * adds a missing one. Returns ELECTION_CANDIDATES_MAX if there is none, or no space for it. */
+ * adds a missing one. Returns ELECTION_CANDIDATES_MAX if there is none, or no space for it. Adds a
+ * problem if two names differ only in the part that is cut off. */
 uint32_t election_candidate(struct election *election, struct slice name, bool adds);
 
 /* Adds a candidate, whose name may follow later. Returns ELECTION_CANDIDATES_MAX if there is no

@@ -18,6 +18,9 @@ enum xml_state {
     XML_IN_QUOTES,
     XML_IN_APOSTROPHES,
     XML_DECLARATION, /* after <! */
+    XML_DOCTYPE,     /* also a declaration inside it */
+    XML_DOCTYPE_IN_QUOTES,
+    XML_DOCTYPE_IN_APOSTROPHES,
     XML_COMMENT,
     XML_CDATA,
     XML_INSTRUCTION
@@ -164,6 +167,14 @@ static enum xml_state in_start_tag(struct file_limits *limits, uint8_t byte)
     return byte != '>' ? XML_START_TAG : ends_with(limits, "/>") ? end_element(limits) : XML_TEXT;
 }
 
+static enum xml_state in_doctype(uint8_t byte)
+{
+    if (byte == '"' || byte == '\'') {
+        return byte == '"' ? XML_DOCTYPE_IN_QUOTES : XML_DOCTYPE_IN_APOSTROPHES;
+    }
+    return byte == '>' || byte == '[' ? XML_TEXT : XML_DOCTYPE;
+}
+
 static enum xml_state after_bracket(struct file_limits *limits, uint8_t byte)
 {
     if (byte == '/' || byte == '!' || byte == '?') {
@@ -191,7 +202,13 @@ static enum xml_state xml_after(struct file_limits *limits, enum xml_state state
     case XML_IN_APOSTROPHES:
         return byte == '\'' ? XML_START_TAG : state;
     case XML_DECLARATION:
-        return byte == '[' ? XML_CDATA : XML_COMMENT;
+        return byte == '[' ? XML_CDATA : byte == '-' ? XML_COMMENT : XML_DOCTYPE;
+    case XML_DOCTYPE:
+        return in_doctype(byte);
+    case XML_DOCTYPE_IN_QUOTES:
+        return byte == '"' ? XML_DOCTYPE : state;
+    case XML_DOCTYPE_IN_APOSTROPHES:
+        return byte == '\'' ? XML_DOCTYPE : state;
     case XML_COMMENT:
         return ends_with(limits, "-->") ? XML_TEXT : state;
     case XML_CDATA:
@@ -207,8 +224,14 @@ static bool take_xml(struct file_limits *limits, struct slice piece)
     for (size_t i = 0; i < piece.size; i++) {
         uint8_t byte = piece.data[i];
         (void)count(limits, byte);
-        if (limits->state == XML_DECLARATION && byte != '-' && byte != '[') {
-            problems_add(limits->problems, limits->line, FILE_LIMITS_NO_DOCTYPE);
+        if (limits->state == XML_DOCTYPE && ends_with(limits, "<!EN")) {
+            problems_add(limits->problems, limits->line, FILE_LIMITS_NO_ENTITIES);
+            return false;
+        }
+        if (limits->state == XML_DOCTYPE && limits->part_bytes > FILE_LIMITS_DOCTYPE_BYTES) {
+            problems_add(limits->problems, limits->line,
+                         "the DOCTYPE is past the limit of %u KiB: remove it",
+                         FILE_LIMITS_DOCTYPE_BYTES / 1024);
             return false;
         }
         limits->state = xml_after(limits, (enum xml_state)limits->state, byte);

@@ -10,18 +10,19 @@
 #include "frame/problems.h"
 #include "json/bounds.h"
 
-#define FILE_LIMITS_MIB          ((size_t)1024 * 1024)
-#define FILE_LIMITS_BYTES        (2048 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_PIPE_BYTES   (64 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
-#define FILE_LIMITS_LINE_BYTES   FILE_LIMITS_MIB
-#define FILE_LIMITS_RECORD_BYTES (16 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_VALUES       200000u /* of a record; in XML, elements and attributes */
-#define FILE_LIMITS_XML_DEPTH    32u     /* JSON has BOUNDS_DEPTH */
+#define FILE_LIMITS_MIB           ((size_t)1024 * 1024)
+#define FILE_LIMITS_BYTES         (2048 * FILE_LIMITS_MIB)
+#define FILE_LIMITS_PIPE_BYTES    (64 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
+#define FILE_LIMITS_LINE_BYTES    FILE_LIMITS_MIB
+#define FILE_LIMITS_RECORD_BYTES  (16 * FILE_LIMITS_MIB)
+#define FILE_LIMITS_VALUES        200000u /* of a record; in XML, elements and attributes */
+#define FILE_LIMITS_DOCTYPE_BYTES 65536u  /* with all that precedes it */
+#define FILE_LIMITS_XML_DEPTH     32u     /* JSON has BOUNDS_DEPTH */
 
 /* Problems that the readers of records also report. Entities could expand a small file to any size,
  * or stand for other files. */
-#define FILE_LIMITS_TOO_DEEP   "elements are nested deeper than the limit of 32 levels"
-#define FILE_LIMITS_NO_DOCTYPE "cast vote records have no DOCTYPE and no entities: remove them"
+#define FILE_LIMITS_TOO_DEEP    "elements are nested deeper than the limit of 32 levels"
+#define FILE_LIMITS_NO_ENTITIES "entities are not allowed: write the text that they stand for"
 #define FILE_LIMITS_ELECTIONS \
     "the elections together are past the limit of 16 MiB and 200000 values"
 

@@ -126,6 +126,10 @@ static bool read_token(struct slice *rest, char token[LIMIT_TITLE_BYTES + 1])
 static bool add_token(struct abif *abif, const char *token, const char *name, uint32_t *candidate)
 {
     struct election *election = abif->scan.election;
+    if (strlen(token) > ELECTION_UNCUT_BYTES || strlen(name) > ELECTION_UNCUT_BYTES) {
+        return scan_refuse(&abif->scan, slice_of_text(name), "a name can have at most %u bytes",
+                           ELECTION_UNCUT_BYTES);
+    }
     *candidate = election_candidate(election, slice_of_text(name), true);
     if (*candidate == ELECTION_CANDIDATES_MAX) {
         return scan_refuse(&abif->scan, slice_of_text(name),

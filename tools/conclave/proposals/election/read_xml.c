@@ -39,14 +39,40 @@ static void stop(struct report *report, const char *what)
     (void)XML_StopParser(report->parser, XML_FALSE);
 }
 
-static void begin_doctype(void *context, const char *name, const char *system, const char *public,
-                          int has_subset)
+static void declare_entity(void *context, const char *name, int is_parameter, const char *value,
+                           int size, const char *base, const char *system, const char *public,
+                           const char *notation)
 {
     (void)name;
+    (void)is_parameter;
+    (void)value;
+    (void)size;
+    (void)base;
     (void)system;
     (void)public;
-    (void)has_subset;
-    stop(context, FILE_LIMITS_NO_DOCTYPE);
+    (void)notation;
+    stop(context, FILE_LIMITS_NO_ENTITIES);
+}
+
+/* Refuses an entity of an external DTD, which is never loaded. */
+static void skip_entity(void *context, const char *name, int is_parameter)
+{
+    (void)name;
+    (void)is_parameter;
+    stop(context, FILE_LIMITS_NO_ENTITIES);
+}
+
+/* Refuses a default value, which expands like an entity: once for every element. */
+static void declare_attribute(void *context, const char *element, const char *name,
+                              const char *type, const char *value, int is_required)
+{
+    (void)element;
+    (void)name;
+    (void)type;
+    (void)is_required;
+    if (value != NULL) {
+        stop(context, "default values of attributes are not allowed: write them in the elements");
+    }
 }
 
 static void begin_element(void *context, const char *name, const char **attributes)
@@ -169,7 +195,9 @@ static bool read_parts(struct report *report, const char *wanted)
         return false;
     }
     XML_SetUserData(report->parser, report);
-    XML_SetStartDoctypeDeclHandler(report->parser, begin_doctype);
+    XML_SetEntityDeclHandler(report->parser, declare_entity);
+    XML_SetSkippedEntityHandler(report->parser, skip_entity);
+    XML_SetAttlistDeclHandler(report->parser, declare_attribute);
     XML_SetElementHandler(report->parser, begin_element, end_element);
     XML_SetCharacterDataHandler(report->parser, take_words);
     enum XML_Status status = XML_STATUS_OK;
