@@ -75,6 +75,15 @@ const read = [
   ['a grid beside checkboxes of another question', table(`Timestamp,${grid('Chair')},Which days suit?`, (order, i) => [time(i), ranks(order), i % 2 ? 'Mon;Fri' : 'Fri'])],
   ['a ranking of Microsoft Forms', microsoft('Chair', (order) => `${order.join(';')};`)],
   ['a grid of Microsoft Forms with other questions', microsoft(`${NAMES},How was this year?,Newsletter`, (order, i) => [...ranks(order, WORDS), 1 + (i % 5), 'Yes'])],
+  ['a grid whose rows explain their ranks', table(`Timestamp,${grid('Chair', ['1 (most preferred)', '2', '3 (least preferred)'])}`, (order, i) => [time(i), order])],
+  ['a grid with explained ranks', google(['1 - Top choice', '2', '3 - Last choice'])],
+  ['a grid with ranks in French', google(['1er choix', '2e choix', '3ème choix'])],
+  ['a grid that asks for the best three', google(WORDS, 'Rank your 3 best').replaceAll('First choice', '1').replaceAll('Second choice', '2').replaceAll('Third choice', '3')],
+  ['a grid that explains its direction', google(undefined, 'Rank 1 to 3 (most preferred first)')],
+  ['a quiz of Google Forms', table(`Timestamp,${WORDS.map((word) => `${word},${word} [Score],${word} [Feedback]`)}`, (order, i) => [time(i), order.map((name) => `${name},-- / 0,`)])],
+  ['a declined rank', table(CHOICES, ([a, b], i) => [a, b, i % 2 ? 'No third choice' : 'No further preference'])],
+  ['a ranking with arrows', table('Voter,Ranking', (order, i) => [i, order.join(' -> ')])],
+  ['a numbered ranking', table('Voter,Ranking', (order, i) => [i, order.map((name, at) => `${at + 1}. ${name}`).join('; ')])],
   ['a file of one column', table('Ranking', (order) => order, ';')],
   ['checkboxes of Google Forms', table('Timestamp,Whom do you support?', (order, i) => [time(i), `"${order.slice(0, 2).sort().join(', ')}"`]), APPROVAL],
   ['approvals in other words', google(['Approve', 'Approve', 'Oppose']), APPROVAL],
@@ -102,6 +111,13 @@ const settled = [
   ['ranks that are counted as approvals', google(), /ranks or grades.*--map/, ['--map', '2=yes', '--map', '3=no'], APPROVAL],
   ['approvals that are counted as ranks', google(['Yes', 'Yes', 'No']), /--method approval/, APPROVAL],
   ['points', google([3, 2, 1], 'Points'), /may be scores.*--map/, ['--map', '3=1', '--map', '1=3']],
+  ['a best number of 3', google([3, 2, 1], 'Rank them (3 = best)'), /may be scores.*--map 3=1/, ['--map', '3=1', '--map', '1=3']],
+  ['a worst number of 1', google([3, 2, 1], 'From 1 (least liked) to 3'), /may be scores/, ['--map', '3=1', '--map', '1=3']],
+  ['rows of a grid that are scores', table(grid('Chair', ['1', '2', '3 (best)']), (order) => [...order].reverse()), /may be a score.*--ranks/, ['--ranks', '3-1']],
+  ['a last rank in a grid', table(`Timestamp,${grid('Chair', ['First', 'Second', 'Last'])}`, (order, i) => [time(i), order]), /"Chair \[Last\]".*could hold votes/, ['--ranks', '2-4']],
+  ['votes against candidates', google(['No', 'No', 'Yes'], 'Whom do you oppose?'), /votes against.*--map/, ['--map', 'No=yes', '--map', 'Yes=no'], APPROVAL],
+  ['a second response', table(`Email Address,${CHOICES}`, (order, i) => [`${i === 8 ? 'V0' : `v${i}`}@example.org`, order]), /:10: "V0@example.org" has voted in line 2.*--without "Email Address"/, ['--without', 'Email Address']],
+  ['a spoiled ballot', table(`${CHOICES},Notes`, (order, i) => [order, i === 3 ? 'Spoiled' : '']), /:5: .*marked as "Spoiled".*--without "Notes"/, ['--without', 'Notes']],
   ['checkboxes or rankings', microsoft('Chair', (order) => `${order.slice(0, 2).join(';')};`), /checkboxes or rankings.*--ranking 7/, ['--ranking', '7']],
 ];
 for (const [what, text, says, options, both = []] of settled) {
@@ -116,6 +132,16 @@ const refused = [
   ['a note below the ballots', `${plain}\nCounted by Ida on 3 February\n`, [], /:12: this row may be a note/],
   ['a name with a period', `${plain}Pell.,,\n`, [], /"Pell" and "Pell\." differ only/],
   ['a name in two Unicode forms', lines(CHOICES, 'Zo\u00eb,Pell', 'Pell,Zoe\u0308'), [], /differ only/],
+  ['a surname beside the full name', `${plain}Bo Pell,Oriel,\n`, [], /"Pell" and "Bo Pell" may be one candidate/],
+  ['a name without a letter', `${plain}Quine,Oriel,\n`, [], /"Quine" and "Quince" may be one candidate/],
+  ['ditto marks', `${plain}"""","""",\n`, [], /has " in place of a name/],
+  ['names that differ after 256 bytes', plain.replaceAll(/Oriel|Pell/g, `${'x'.repeat(256)}$&`), [], /differ only after 256 bytes/],
+  ['too many names, before the broken end of the file', lines('Choice 1', Array.from({ length: 2000 }, (_, i) => `n${i}`), '"'), [], /more than 1000 different names/],
+  ['two vice presidents as two ranks', table('Timestamp,1st Vice President,2nd Vice President', (order, i) => [time(i), order.slice(0, 2)]), [], /several contests/],
+  ['a column for each voter', ',Ida,Tom,Kim\nOriel,1,2,2\nPell,2,1,1\n', [], /seem to be voters/],
+  ['a column for each ballot', 'Ballot 1,Ballot 2\nOriel,Pell\nPell,Oriel\n', [], /seem to be voters/],
+  ['scores of which only one has a rank', google([3, 2, 1]), ['--map', '3=1'], /"1" is no rank.*--map "1=MEANING"/],
+  ['a ranking with an unknown separator', table('Voter,Ranking', (order, i) => [i, order.join(' / ')]), ['--ranking', '2'], /no cell .* has several candidates/],
   ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
   ['a row of a grid with another question', google(['1st', '2nd', ''], 'Who?').replace('Who? [Pell]', 'Whom? [Pell]'), [], /"Whom\? \[Pell\]".*could hold votes/],
   ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],
@@ -146,6 +172,32 @@ test('several names in a cell are an overvote, but a name may have a comma', asy
   assert.equal(overvotes, '3');
   assert.deepEqual(understood.candidates, ['Oriel', 'Pell', 'Rook, Ann']);
   assert.deepEqual(understood.examples[0].ranks, [['Oriel', 'Pell'], ['Rook, Ann']]);
+});
+
+test('similar names on one ballot are two candidates', async () => {
+  const { understood } = await count(lines('Choice 1,Choice 2', 'Anna,Ann', 'Ann Lee,Ann'));
+  assert.deepEqual(understood.candidates, ['Anna', 'Ann', 'Ann Lee']);
+});
+
+test('options take the whole name of a column of a grid', async () => {
+  const { questions: [without] } = await count(dues, ['--without', 'Chair [Oriel]']);
+  assert.deepEqual(without.result.first, { Pell: '7', Quince: '2' });
+  const { questions: [none] } = await count(dues, ['--method', 'ranked', '--unranked', 'last', '--none', 'Chair [Oriel]']);
+  assert.deepEqual(none.options.filter(({ id }) => id !== 'none').map(({ title }) => title), ['Pell', 'Quince']);
+});
+
+for (const header of [['Ann Ward', 'Pell', 'Jo Page'], ['Oriel', 'Town hall', 'Quince'], names.map((name) => `Do you approve of ${name}?`)]) {
+  test(`counts the approvals of ${header}`, async () => {
+    const { questions: [{ result }] } = await count(table(`${header}`, (order) => ranks(order, ['Yes', 'Yes', 'No'])), APPROVAL);
+    assert.deepEqual(Object.values(result.approvals), ['4', '9', '5']);
+  });
+}
+
+test('the report points to what the table cannot tell', async () => {
+  const remarks = async (text) => (await count(text, APPROVAL)).understood.remarks.join('\n');
+  assert.match(await remarks('Oriel,Dinner\nYes,No\nNo,Yes\n'), /if one is another question.*--without/);
+  assert.match(await remarks(',Ida,Tom,Kim\nOriel,x,,x\nPell,x,x,\n'), /if the columns are the voters/);
+  assert.match(await remarks('Name,Oriel,Pell\nIda,x,\nida,,x\n'), /"ida" is the voter in lines 2 and 3/);
 });
 
 test('a grid has 256 candidates', async () => {

@@ -341,6 +341,23 @@ static void records_are_read_whole(void **state)
     EXPECT_ALL(examples);
 }
 
+static void a_plain_doctype_is_read(void **state)
+{
+    (void)state;
+    static const struct example examples[] = {
+        {"<!DOCTYPE r SYSTEM 'a>\"b.dtd' [<!-- it's no <!ENTITY --><!ELEMENT r ANY>"
+         "<!ATTLIST r a CDATA #IMPLIED>]>\n"
+         "<r><CVR><CurrentSnapshotId>s</CurrentSnapshotId><CVRSnapshot ObjectId='s'><CVRContest>"
+         "<ContestId>m</ContestId><CVRContestSelection><ContestSelectionId>a</ContestSelectionId>"
+         "<SelectionPosition><HasIndication>yes</HasIndication><NumberVotes>1</NumberVotes>"
+         "<Rank>1</Rank></SelectionPosition></CVRContestSelection></CVRContest></CVRSnapshot></CVR>"
+         "<Election><Candidate ObjectId='c'><Name>Ann</Name></Candidate><Contest ObjectId='m'>"
+         "<Name>M</Name><ContestSelection ObjectId='a'><CandidateIds>c</CandidateIds>"
+         "</ContestSelection></Contest></Election></r>",
+         .expected = "1 Ann"}};
+    EXPECT_ALL(examples);
+}
+
 static void seats_are_read_from_xml(void **state)
 {
     (void)state;
@@ -504,6 +521,7 @@ int main(void)
         cmocka_unit_test(tally_sheets_are_read),
         cmocka_unit_test(abif_is_read),
         cmocka_unit_test(records_are_read_whole),
+        cmocka_unit_test(a_plain_doctype_is_read),
         cmocka_unit_test(seats_are_read_from_xml),
         cmocka_unit_test(tables_are_not_mistaken),
         cmocka_unit_test(the_option_names_each_format),

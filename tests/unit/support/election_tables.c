@@ -110,7 +110,10 @@ static void add_question(const struct question *question)
 {
     struct column *column = add_column(question->header);
     for (uint32_t row = 0; row < table.row_count; row++) {
-        if (question->greatest > 0) {
+        if (question->greatest > 1000) { /* identifies the voter, so each row has another one */
+            uint32_t number = random_in(1, question->greatest);
+            append(column->cells[row], "%u", number - number % ROWS_MAX + row + 1);
+        } else if (question->greatest > 0) {
             append(column->cells[row], "%u", random_in(1, question->greatest));
         } else {
             append(column->cells[row], "%s", SAMPLE_PICK(question->answers));

@@ -132,8 +132,12 @@ static bool take_named(struct csv_table *table)
     if (contest->count > (options->named == CSV_LIST ? 1 : ELECTION_RANKS_MAX)) {
         return csv_table_refuse(table, "--%s names too many columns", option);
     }
-    if (options->named == CSV_LIST) {
-        (void)csv_list_find(&contest->list, contest->first, true);
+    if (options->named == CSV_LIST && !csv_list_find(&contest->list, contest->first, true)) {
+        return csv_table_refuse(
+            table,
+            "no cell of column \"%s\" has several candidates: put > or ; between "
+            "them. If each cell is one candidate, give --ranks %zu",
+            contest->first->shown, csv_column_number(table, contest->first));
     }
     /* The labels of different questions may be equal. */
     bool is_grid = true;

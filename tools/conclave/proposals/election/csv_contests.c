@@ -11,6 +11,7 @@
 #include <stdio.h>
 
 #include "proposals/election/csv_table.h"
+#include "proposals/minutes/minutes_value.h"
 
 #define JOINED_MAX 64u /* differently worded ranks, because all pairs of them are compared */
 #define MARK_PARTS 6u  /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
@@ -148,6 +149,8 @@ static void read_rank_name(struct csv_column *column)
         column->rank_name = whole;
         column->question = slice_of(NULL, 0);
         column->label = slice_of_text(column->name);
+    } else if (csv_cell_read(column->label).kind == CSV_ORDINAL) {
+        column->rank_name.stem[0] = '\0'; /* "3 (least preferred)" names no contest */
     }
 }
 
@@ -365,6 +368,18 @@ static void find_grids(struct csv_table *table)
 
 /* --- One column --- */
 
+/* Returns whether the column has the same question as a column of ranks: "Chair [Last]". */
+static bool is_row_of_grid(const struct csv_table *table, const struct csv_column *column)
+{
+    for (size_t i = 0; i < table->contest_count && column->question.size > 0; i++) {
+        const struct csv_contest *contest = &table->contests[i];
+        if (contest->count > 0 && slice_equal(contest->name, column->question)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_lists(struct csv_table *table)
 {
     for (size_t i = 0; i < table->count; i++) {
@@ -377,7 +392,7 @@ static void find_lists(struct csv_table *table)
         if (csv_list_find(&list, column, false)) {
             csv_contest_join(csv_contest_add(table, CSV_LIST, slice_of_text(column->name)), column);
             column->contest->list = list;
-        } else if (table->is_form && !column->rank_name.is_sure &&
+        } else if (table->is_form && !column->rank_name.is_sure && !is_row_of_grid(table, column) &&
                    (column->hints & CSV_HINT_OFFICE) != 0 &&
                    bag_count(&column->values) < column->filled) { /* a question with one choice */
             column->rank = 1;
@@ -414,6 +429,20 @@ static bool is_like_ranks(const struct csv_column *column, const struct sums *ra
             column->highest <= count);
 }
 
+/* Returns whether a column with yes and no is a candidate although a word of its name suggests a
+ * detail of the voter: it is named like "Ann Ward", or is between two candidates. */
+static bool is_like_approvals(const struct csv_table *table, const struct csv_column *column,
+                              const struct csv_contest *approvals)
+{
+    size_t number = csv_column_number(table, column);
+    bool is_between = number > 1 && number < table->count && (column - 1)->contest == approvals &&
+                      (column + 1)->contest == approvals && strchr(column->name, ' ') != NULL;
+    return approvals->count > 0 && column->highest <= 1 && column->cells[CSV_TEXT] == 0 &&
+           column->cells[CSV_NUMBER] == 0 && column->filled > 0 &&
+           (column->hints & CSV_HINT_QUESTION) == 0 &&
+           (is_between || (column->hints & CSV_HINT_PERSON) != 0);
+}
+
 /* Collects the columns with ranks into one contest, and those with yes and no into another. */
 static void find_candidates(struct csv_table *table)
 {
@@ -443,6 +472,8 @@ static void find_candidates(struct csv_table *table)
             csv_contest_join(rest, column);
         } else if (is_like_ranks(column, &sums, count, is_only)) {
             csv_contest_join(ranks, column);
+        } else if (rest == approvals && is_like_approvals(table, column, approvals)) {
+            csv_contest_join(approvals, column);
         }
     }
     struct csv_contest *both[] = {ranks, approvals};
@@ -455,6 +486,38 @@ static void find_candidates(struct csv_table *table)
     }
 }
 
+/* Returns the words with which a question for an approval begins, or nothing: "Do you approve" of
+ * "Do you approve of Ann?", or "Should we" of "Should we buy a boat?". */
+static struct slice opening_of(const struct csv_column *column)
+{
+    struct slice rest = slice_of_text(column->name);
+    (void)csv_split(&rest, " ");
+    if (slice_is_text(csv_split(&rest, " "), "you")) {
+        char verb[CSV_SAMPLE_BYTES];
+        election_copy_text(verb, sizeof verb, csv_split(&rest, " "));
+        rest.size = minutes_key_is(verb, "approve|support|vote|accept|endorse") ? rest.size : 0;
+    }
+    return slice_of(column->name, rest.size == 0 ? 0 : strlen(column->name) - rest.size);
+}
+
+/* If the table has no other contest, takes questions with yes and no that all begin alike. */
+static void find_questions(struct csv_table *table)
+{
+    struct csv_contest *contest = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
+    bool is_alike = table->election->method == TALLY_APPROVAL && !has_other_contest(table, contest);
+    for (size_t i = 0; i < table->count && is_alike; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (is_free(column) && column->cells[CSV_YES] + column->cells[CSV_NO] > 0 &&
+            opening_of(column).size > 0) {
+            csv_contest_join(contest, column);
+            is_alike = slice_equal(opening_of(column), opening_of(contest->first));
+        }
+    }
+    if (!is_alike || contest->count < 2) {
+        give_up(table, contest, NULL);
+    }
+}
+
 void csv_contests_find(struct csv_table *table)
 {
     ASSERT(table != NULL && table->contest_count == 0);
@@ -463,6 +526,7 @@ void csv_contests_find(struct csv_table *table)
     find_grids(table);
     find_lists(table);
     find_candidates(table);
+    find_questions(table);
     for (size_t i = 0; i < table->contest_count; i++) {
         struct csv_contest *contest = &table->contests[i];
         if (contest->count > 0 && contest->role != CSV_MARK &&

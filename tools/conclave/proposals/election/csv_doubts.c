@@ -6,7 +6,6 @@
 
 #include "proposals/election/csv_table.h"
 #include "proposals/minutes/minutes_value.h"
-#include "report/words.h"
 
 /* --- The ballots --- */
 
@@ -113,21 +112,24 @@ static void doubt_candidates(struct csv_table *table)
     const struct csv_column *odd = NULL;
     const struct csv_column *split = NULL;
     size_t with_ranks = 0;
+    size_t odd_count = 0;
     for (size_t i = 0; i < table->count; i++) {
         with_ranks += table->columns[i].role == CSV_CANDIDATE && table->columns[i].highest > 1;
     }
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
-        if (column->role == CSV_CANDIDATE && doubt_candidate(table, column, with_ranks) &&
-            (odd == NULL || column->hints != 0)) {
-            odd = column;
+        if (column->role == CSV_CANDIDATE && doubt_candidate(table, column, with_ranks)) {
+            odd = odd == NULL || column->hints != 0 || (odd->hints == 0 && column->ties > odd->ties)
+                      ? column
+                      : odd;
+            odd_count++;
         }
         if (column->role == CSV_CANDIDATE && split == NULL &&
             is_usual(column->splits, column->spans)) {
             split = column;
         }
     }
-    if (odd != NULL) {
+    if (odd != NULL && (split == NULL || odd_count == 1 || odd->hints != 0)) {
         (void)csv_table_refuse(
             table,
             "the numbers in column \"%s\" do not fit the ranks in the other columns: leave it out "
@@ -192,59 +194,21 @@ static void doubt_ballots(struct csv_table *table)
     }
 }
 
-/* --- The names --- */
-
-/* Copies a name without the signs that people add or forget. "C++" and "C#" keep theirs. */
-static void copy_bare(char bare[CSV_NAME_BYTES], const char *name)
+/* Points the reader of the report to the misreadings that leave no sign in the table. */
+static void remark_guesses(struct csv_table *table)
 {
-    for (; *name != '\0'; name++) {
-        if (strchr(".,'\"*_-", *name) == NULL) {
-            *bare++ = *name;
-        }
+    const struct csv_contest *contest = table->chosen;
+    if (contest->role != CSV_CANDIDATE || contest->is_sure) {
+        return;
     }
-    *bare = '\0';
-}
-
-/* Returns the sum of the folded letters of a name, which is equal for names that look the same. */
-static uint32_t sum_of_letters(const char *name)
-{
-    struct words words = {slice_of_text(name)};
-    struct word word;
-    uint32_t sum = 0;
-    while (words_next(&words, &word)) {
-        for (uint32_t i = 0; i < word.size; i++) {
-            sum += (uint32_t)(uint8_t)word.text[i] * (uint8_t)word.text[i];
-        }
+    if (!contest->has_ranks) {
+        csv_table_remark(table, "each column with approvals was read as a candidate: if one is "
+                                "another question, leave it out with --without");
     }
-    return sum;
-}
-
-/* Two spellings of a name in the cells would divide the votes of one candidate. */
-static void doubt_spellings(struct csv_table *table)
-{
-    struct election *election = table->election;
-    uint32_t sums[ELECTION_CANDIDATES_MAX];
-    for (uint32_t i = 0; i < election->candidate_count && !election_is_hopeless(election); i++) {
-        const char *name = election->candidates[i].name;
-        char bare[CSV_NAME_BYTES];
-        char other[CSV_NAME_BYTES];
-        copy_bare(bare, name);
-        sums[i] = sum_of_letters(name);
-        for (uint32_t j = 0; j < i; j++) {
-            /* "1.5" is not "15". */
-            if (sums[j] != sums[i] || (name[0] >= '0' && name[0] <= '9')) {
-                continue;
-            }
-            copy_bare(other, election->candidates[j].name);
-            if (words_look_same(bare, other)) {
-                (void)csv_table_refuse(
-                    table,
-                    "\"%s\" and \"%s\" differ only in signs, case or Unicode form: spell the "
-                    "candidate in one way. If they are two, name the columns with --%s",
-                    election->candidates[j].name, name, csv_option_of(table->chosen->role));
-                break;
-            }
-        }
+    if (contest->count > table->rows) {
+        csv_table_remark(table,
+                         "there are more candidates than rows: if the columns are the voters, "
+                         "save the table with a row for each ballot");
     }
 }
 
@@ -371,9 +335,8 @@ static const char *certain_reason(const struct csv_column *column)
     return column->is_without                    ? "by --without"
            : column->filled == 0                 ? "empty"
            : (column->hints & CSV_HINT_OWN) != 0 ? "describes the ballot"
-
-           : column->contest != NULL ? "another contest"
-                                     : NULL;
+           : column->contest != NULL             ? "another contest"
+                                                 : NULL;
 }
 
 static void list_column(struct csv_table *table, size_t i, const char *why)
@@ -407,8 +370,9 @@ void csv_doubts_tell(struct csv_table *table)
     if (table->options->named == CSV_LEFT_OUT) {
         doubt_ballots(table);
         if (contest->role == CSV_RANK || contest->role == CSV_LIST) {
-            doubt_spellings(table);
+            csv_names_check(table);
         }
+        remark_guesses(table);
     }
     if (table->options->needs_ranks && contest->role == CSV_CANDIDATE && !contest->has_ranks &&
         table->tied > 0) {

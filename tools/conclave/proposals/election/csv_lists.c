@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "proposals/election/csv_table.h"
+#include "proposals/election/scan.h"
 
 /* The items of a column, as one separator divides its different cells. */
 struct items {
@@ -110,6 +111,42 @@ static bool is_list(const struct items *items, const struct csv_column *column, 
            (column->hints & CSV_HINT_DETAIL) == 0;
 }
 
+/* Removes a number such as "2." or "2)" from the start of an item. Returns it, or 0. */
+static uint32_t take_position(struct slice *item)
+{
+    uint32_t number;
+    return scan_number(item, ELECTION_RANKS_MAX, &number) &&
+                   (scan_take(item, ".") || scan_take(item, ")") || scan_take(item, ":"))
+               ? number
+               : 0;
+}
+
+static bool is_numbered(const struct csv_column *column, const char *separator)
+{
+    for (size_t i = 0; i < bag_count(&column->values); i++) {
+        struct slice rest = csv_column_value(column, i);
+        for (uint32_t position = 1; rest.size > 0; position++) {
+            struct slice item = csv_split(&rest, separator);
+            if (take_position(&item) != position) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+struct slice csv_list_name(const struct csv_list *list, struct slice item)
+{
+    struct slice name = item;
+    if (!list->is_numbered || take_position(&name) == 0) {
+        name = item;
+    }
+    if (list->separator[0] == '>' && name.size > 0 && name.data[name.size - 1] == '-') {
+        name.size--;
+    }
+    return name;
+}
+
 bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool is_named)
 {
     static const char *const separators[] = {">", ";", "\n", "|", ","};
@@ -121,6 +158,7 @@ bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool 
         if (items.most > 0 && (is_named || is_list(&items, column, separators[i][0]))) {
             list->separator[0] = separators[i][0];
             list->is_complete = items.fewest >= json_object_size(items.all);
+            list->is_numbered = is_numbered(column, separators[i]);
         }
         if (list->separator[0] == ',') {
             find_pair(list, &items);

@@ -1,5 +1,6 @@
 /* Refuses a contest whose header and cells allow a second reading. See csv_table.h. */
 #include "proposals/election/csv_table.h"
+#include "proposals/minutes/minutes_value.h"
 
 static bool check_list(struct csv_table *table)
 {
@@ -29,6 +30,12 @@ static bool check_list(struct csv_table *table)
 
 static bool check_ranks(struct csv_table *table, const struct csv_column *column)
 {
+    if (!table->chosen->is_sure && (column->hints & CSV_HINT_SCORE) != 0) {
+        return csv_table_refuse(table,
+                                "the number in \"%s\" may be a score, of which the highest is the "
+                                "best: name the columns with --ranks, from the best to the worst",
+                                column->shown);
+    }
     /* Numbers of candidates begin at 0 or at 1. */
     if (column->lowest == 0 && column->cells[CSV_TEXT] == 0) {
         return csv_table_refuse(
@@ -83,7 +90,6 @@ static bool has_answer(struct csv_table *table, const char *word)
 static bool check_candidate(struct csv_table *table, const struct csv_column *column, size_t count)
 {
     const struct csv_contest *contest = table->chosen;
-
     const char *doubt = NULL;
     if (csv_cell_read(slice_of_text(column->name)).kind == CSV_NUMBER &&
         table->options->header_line == 0 && column->highest > count) {
@@ -94,10 +100,14 @@ static bool check_candidate(struct csv_table *table, const struct csv_column *co
     if (column->highest > count) {
         return csv_table_refuse(
             table,
-            "column \"%s\" has the number %u, but there are only %zu "
-            "candidates: if it is no candidate, leave it out with --without "
-            "\"%s\". If its numbers are ranks, name the columns with --candidates",
-            column->shown, column->highest, count, column->handle);
+            "column \"%s\" has the number %u, but there %s only %zu candidate%s: if it is no "
+            "candidate, leave it out with --without \"%s\". If the number is a score, give each "
+            "its "
+            "rank, as in --map %u=1. If it is a sum, write \"Total\" into the first cell of its "
+            "row. "
+            "If it is a rank, name the columns with --candidates",
+            column->shown, column->highest, count == 1 ? "is" : "are", count, count == 1 ? "" : "s",
+            column->handle, column->highest);
     }
     if (contest->has_ranks && column->cells[CSV_YES] > 0) {
         doubt = "has approvals, but the table has ranks too, perhaps in a row of sums";
@@ -125,6 +135,7 @@ static bool check_cells(struct csv_table *table)
                        (table->options->header_line != 0 ||
                         csv_cell_read(slice_of_text(first->name)).kind != CSV_NUMBER);
     bool has_ordinals = false;
+    uint32_t highest = 0;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         if (column->contest == contest) {
@@ -132,6 +143,7 @@ static bool check_cells(struct csv_table *table)
                           column->rank_name.rank <= contest->count &&
                           strcmp(column->rank_name.stem, first->rank_name.stem) == 0;
             has_ordinals = has_ordinals || column->cells[CSV_ORDINAL] > 0;
+            highest = column->highest > highest ? column->highest : highest;
         }
     }
     if (has_answer(table, "x") &&
@@ -153,16 +165,54 @@ static bool check_cells(struct csv_table *table)
            csv_table_refuse(
                table,
                "the numbers of \"%s\" may be scores, of which the highest is the best: "
-               "give each its rank, as in --map 5=1. If 1 is the best, name the "
+               "give each its rank, as in --map %u=1. If 1 is the best, name the "
                "columns with --candidates",
-               first->shown);
+               first->shown, highest);
+}
+
+/* Returns whether the columns seem to be the voters: they are named so, or each of them is a
+ * ranking of the rows, which are too few to rank the columns. */
+static bool is_transposed(const struct csv_table *table)
+{
+    const struct csv_contest *contest = table->chosen;
+    bool are_named = contest->count > 1;
+    bool are_rankings = contest->role == CSV_CANDIDATE && !contest->is_sure && table->rows > 1 &&
+                        contest->count > table->rows && contest->count < table->count;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->contest == contest) {
+            are_named = are_named && !column->rank_name.is_sure &&
+                        minutes_key_is(column->rank_name.stem, "voter|ballot|member|judge|juror");
+            are_rankings = are_rankings && column->highest == column->filled &&
+                           bag_count(&column->values) == column->filled;
+        }
+    }
+    return are_named || (are_rankings && contest->has_ranks);
+}
+
+static bool check_contest(struct csv_table *table)
+{
+    const struct csv_contest *contest = table->chosen;
+    const char *option = csv_option_of(contest->role == CSV_MARK ? CSV_CANDIDATE : contest->role);
+    if (is_transposed(table)) {
+        return csv_table_refuse(table,
+                                "the columns from \"%s\" on seem to be voters: save the table with "
+                                "a row for each ballot. If it has that, name the columns with --%s",
+                                contest->first->shown, option);
+    }
+    return csv_contest_is_ranking(contest) || table->options->answer_count > 0 ||
+           (csv_contest_hints(contest) & CSV_HINT_AGAINST) == 0 ||
+           csv_table_refuse(table,
+                            "\"%s\" seems to ask for votes against candidates: turn the answers "
+                            "round with --map. If they approve, name the columns with --%s",
+                            contest->first->shown, option);
 }
 
 bool csv_readings_check(struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
     size_t count = contest->count; /* with the candidates who have withdrawn */
-    bool good = true;
+    bool good = check_contest(table);
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
         count += column->is_without && column->highest > 0 && column->highest <= table->count;

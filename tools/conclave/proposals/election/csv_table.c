@@ -9,6 +9,7 @@
 #define FIRST_ROWS   40u /* the rows that decide the separator and the header */
 #define HEADER_ROWS  20u /* the header is among these */
 #define HEADER_BYTES 4096u
+#define TEXT_ROWS    4096u  /* so many texts and nothing else make a column one of texts */
 #define NO_SEPARATOR '\x1f' /* for a file with one column: ASCII's unit separator */
 
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
@@ -283,6 +284,17 @@ static void split_name(struct csv_column *column)
     }
 }
 
+/* Returns whether this is one of the two columns that a quiz of Google Forms has after a question.
+ */
+static bool is_of_quiz(const struct csv_table *table, const struct csv_column *column)
+{
+    size_t distance = slice_is_text(column->label, "Score")      ? 1
+                      : slice_is_text(column->label, "Feedback") ? 2
+                                                                 : 0;
+    return distance > 0 && csv_column_number(table, column) > distance &&
+           slice_is_text(column->question, (column - distance)->name);
+}
+
 static bool add_column(struct csv_table *table, struct slice name)
 {
     struct csv_column *column = &table->columns[table->count];
@@ -294,6 +306,7 @@ static bool add_column(struct csv_table *table, struct slice name)
     }
     table->count++;
     bag_init(&column->values);
+    bag_init(&column->seen);
     snprintf(number, sizeof number, "column %zu", table->count);
     election_copy_text(column->name, size, name);
     column->is_named = column->name[0] != '\0';
@@ -310,18 +323,32 @@ static bool add_column(struct csv_table *table, struct slice name)
     if (column->label.size < strlen(column->name)) { /* "Proposals [Voter ID]" */
         column->hints &= ~(unsigned)CSV_HINT_OWN;
     }
+    if (is_of_quiz(table, column)) {
+        column->hints |= CSV_HINT_OWN;
+    }
     election_copy_text(column->shown, sizeof column->shown, slice_of_text(column->name));
     bool is_easy = strcmp(column->shown, column->name) == 0 &&
                    strpbrk(column->name, "\"$`\\!") == NULL;
     election_copy_text(column->handle, sizeof column->handle,
                        slice_of_text(is_easy ? column->name : number));
+    struct csv_rank_name whole;
+    csv_rank_name_read(&whole, slice_of_text(column->name));
+    column->is_sure_rank = whole.is_sure && !column->is_without &&
+                           (column->hints & (CSV_HINT_OWN | CSV_HINT_COMMENT)) == 0 &&
+                           table->options->named == CSV_LEFT_OUT &&
+                           table->election->contest == NULL;
     table->is_form = table->is_form || (column->hints & CSV_HINT_TIMESTAMP) != 0;
     return true;
 }
 
 static void survey_cell(struct csv_table *table, struct csv_column *column, struct slice text)
 {
-    struct csv_cell cell = csv_table_cell(table, text, false);
+    /* Interpreting a million different times or addresses would take seconds. */
+    bool is_text = text.size > 0 && column->cells[CSV_TEXT] >= TEXT_ROWS &&
+                   column->cells[CSV_TEXT] == column->filled &&
+                   bag_count(&column->values) == CSV_VALUES_MAX;
+    struct csv_cell cell = is_text ? (struct csv_cell){.kind = CSV_TEXT}
+                                   : csv_table_cell(table, text, false);
     column->cells[cell.kind]++;
     column->is_serial = column->is_serial && cell.kind == CSV_NUMBER &&
                         (column->filled == 0 || cell.number == column->previous + 1);
@@ -337,6 +364,24 @@ static void survey_cell(struct csv_table *table, struct csv_column *column, stru
     if (bag_count(&column->values) < CSV_VALUES_MAX) {
         bag_add(&column->values, text, &(struct bag_item){.weight = 1});
     }
+}
+
+/* Returns whether a column that is certainly a rank has more names than an election can have. Then
+ * the rest of the file need not be read. */
+static bool has_too_many_names(struct csv_table *table, struct csv_column *column,
+                               struct slice text)
+{
+    char key[CSV_NAME_BYTES];
+    if (bag_count(&column->values) < CSV_VALUES_MAX || !column->is_sure_rank) {
+        return false;
+    }
+    csv_key(key, csv_split(&text, "\n|;=,/>"));
+    bag_add(&column->seen, slice_of_text(key), &(struct bag_item){.weight = 1});
+    return bag_count(&column->seen) > ELECTION_CANDIDATES_MAX &&
+           !csv_table_refuse(table,
+                             "column \"%s\" has more than %u different names: if it is no rank, "
+                             "leave it out with --without \"%s\"",
+                             column->shown, ELECTION_CANDIDATES_MAX, column->handle);
 }
 
 static bool is_header_again(const struct csv_table *table, const struct csv_row *row)
@@ -387,7 +432,7 @@ const char *csv_table_other_row(struct csv_table *table, const struct csv_row *r
 struct survey {
     struct csv_table *table;
     size_t widest; /* the most fields of the header, or of any row if there is none */
-    bool failed;
+    bool failed, is_refused;
 };
 
 static bool survey_row(const struct csv_row *row, void *context)
@@ -404,11 +449,12 @@ static bool survey_row(const struct csv_row *row, void *context)
     }
     if (row->line > table->header_line && csv_table_other_row(table, row) == NULL) {
         table->rows++;
-        for (size_t i = 0; i < row->count && i < table->count; i++) {
+        for (size_t i = 0; i < row->count && i < table->count && !survey->is_refused; i++) {
             survey_cell(table, &table->columns[i], csv_field(row, i));
+            survey->is_refused = has_too_many_names(table, &table->columns[i], csv_field(row, i));
         }
     }
-    return !survey->failed && survey->widest <= CSV_COLUMNS_MAX;
+    return !survey->failed && !survey->is_refused && survey->widest <= CSV_COLUMNS_MAX;
 }
 
 bool csv_table_survey(struct csv_table *table)
@@ -425,6 +471,9 @@ bool csv_table_survey(struct csv_table *table)
     }
     enum conclave_code code =
         csv_read_rows(table->text, table->separator, survey_row, &survey, &line);
+    if (survey.is_refused) {
+        return false;
+    }
     if (code == CONCLAVE_BAD_VALUE) {
         problems_add(&table->election->problems, line,
                      "a quote is not closed, or is inside a value: put quotes around the whole "
@@ -454,6 +503,7 @@ void csv_table_close(struct csv_table *table)
     for (size_t i = 0; i < table->count; i++) {
         memory_free(table->columns[i].name);
         bag_close(&table->columns[i].values);
+        bag_close(&table->columns[i].seen);
     }
     memory_free(table->columns);
     memory_free(table->contests);

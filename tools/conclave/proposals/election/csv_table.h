@@ -10,6 +10,8 @@
  * csv_columns.c   chooses a contest, or takes the columns that the user has named
  * csv_readings.c  refuses a contest with two readings
  * read_csv.c      reads the ballots
+ * csv_void.c      looks for rows that may not count, such as a voter's second response
+ * csv_names.c     looks for several spellings of one candidate
  * csv_doubts.c    looks for signs of a misreading in the ballots and in the other columns
  */
 #ifndef CONCLAVE_ELECTION_CSV_TABLE_H
@@ -31,12 +33,16 @@ struct csv_column {
     struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
     unsigned hints;               /* enum csv_hint */
     struct csv_rank_name rank_name;
+    bool is_sure_rank; /* by its name, and no option chooses other columns */
 
     /* From the cells. */
     uint64_t cells[CSV_CELL_KINDS], filled;
     uint32_t lowest, highest, previous; /* of the numbers, ranks and approvals */
     bool is_serial;                     /* it numbers the rows: each cell is one more */
     struct bag values;                  /* different cells that are not empty, and their numbers */
+
+    /* Different names: of candidates beyond `values` during the survey, and later of voters. */
+    struct bag seen;
 
     /* The reading. */
     bool is_without;             /* left out by --without */
@@ -48,12 +54,18 @@ struct csv_column {
     uint64_t ties;          /* whose only equal rank this column shares */
     uint64_t shared, alone; /* on which it has a rank before the last: with another column; alone */
     uint64_t spans, splits; /* with ranks before and from this column; with a 1 in both parts */
+
+    /* For csv_void.c: the rows that this column questions, and the first of them. */
+    uint64_t void_rows;
+    uint32_t void_line, earlier_line;
+    char void_cell[CSV_SAMPLE_BYTES];
 };
 
 /* The candidates in the cells of a column, if it has several in a cell. */
 struct csv_list {
     char separator[2];            /* "": the cells are not lists */
     bool is_complete;             /* every cell has all candidates */
+    bool is_numbered;             /* every item begins with its position: "1. Ann, 2. Bob" */
     char pair[2][CSV_NAME_BYTES]; /* two items that may be one name with a comma, or "" */
 };
 
@@ -86,7 +98,8 @@ struct csv_table {
      * none at the first rank, with a candidate twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
     uint32_t note_line; /* of a last row that may be a note instead of a ballot; 0: none */
-                        /* A cache of csv_table_cell, because most cells are one of a few names. */
+
+    /* A cache of csv_table_cell, because most cells are one of a few names. */
     struct csv_known {
         uint8_t text[63], size;
         struct csv_cell cell;
@@ -152,6 +165,9 @@ bool csv_contest_is_ranking(const struct csv_contest *contest);
  * names that recur. With `is_named` they need not recur. */
 bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool is_named);
 
+/* Returns an item of a list without its number, or without the start of an arrow ("->"). */
+struct slice csv_list_name(const struct csv_list *list, struct slice item);
+
 /* Sets `chosen` and the role of each column, and adds the candidates that the header names. */
 bool csv_columns_choose(struct csv_table *table) MUST_USE;
 
@@ -165,6 +181,16 @@ bool csv_readings_check_header(struct csv_table *table) MUST_USE;
  * each CANDIDATE column, or 0. */
 void csv_doubts_look(struct csv_table *table, const struct election_marks *marks,
                      const uint32_t *ranks);
+
+/* Notes whether the columns that are left out question a row that has votes. */
+void csv_void_look(struct csv_table *table, const struct csv_row *row);
+
+/* After the last ballot: adds a problem or a remark for each column that questions rows. */
+void csv_void_tell(struct csv_table *table);
+
+/* After the last ballot: adds a problem for each name in the cells that may be another spelling of
+ * a candidate, or no name at all. */
+void csv_names_check(struct csv_table *table);
 
 /* After the last ballot: adds a problem for each doubt, and lists the columns that were left out.
  */

@@ -2,7 +2,9 @@
 #include "proposals/election/csv_words.h"
 
 #include <stdio.h>
+#include <strings.h>
 
+#include "proposals/election/scan.h"
 #include "proposals/minutes/minutes_value.h"
 
 #define WORDS_MAX  96u
@@ -46,7 +48,8 @@ struct slice csv_split(struct slice *rest, const char *separators)
 struct word {
     char text[WORD_BYTES]; /* in lower case */
     uint32_t number;       /* of digits and ordinal numbers; otherwise 0 */
-    bool is_ordinal, is_in_parentheses;
+    bool is_ordinal, is_in_parentheses, is_capitalized;
+    bool follows_sign; /* such as = or (, which may begin an explanation of the word before */
 };
 
 struct words {
@@ -111,22 +114,34 @@ static size_t read_word(struct word *word, struct slice text, size_t at)
     return at;
 }
 
+/* Returns whether the letters after a number make it ordinal: "2nd", or "2e" before "choix". */
+static bool is_ordinal_suffix(const struct word *word, struct slice rest)
+{
+    return minutes_key_is(word->text, "st|nd|rd|th") ||
+           (minutes_key_is(word->text, "er|e|\xc3\xa8me") && scan_take(&rest, "choix"));
+}
+
 static void read_words(struct words *words, struct slice text)
 {
     bool is_in_parentheses = false;
+    bool follows_sign = false;
     words->count = 0;
     for (size_t at = 0; at < text.size && words->count < WORDS_MAX;) {
         uint8_t byte = text.data[at];
         if (!is_digit(byte) && !is_letter(byte)) {
             is_in_parentheses = byte == '(' || (is_in_parentheses && byte != ')');
+            follows_sign = follows_sign || byte == '(' || byte == '=' || byte == '-' || byte == ':';
             at++;
             continue;
         }
         bool follows_digit = at > 0 && is_digit(text.data[at - 1]);
         struct word *word = &words->items[words->count];
-        *word = (struct word){.is_in_parentheses = is_in_parentheses};
+        *word = (struct word){.is_in_parentheses = is_in_parentheses,
+                              .is_capitalized = slice_lower_case(byte) != byte,
+                              .follows_sign = follows_sign};
+        follows_sign = false;
         at = read_word(word, text, at);
-        if (follows_digit && minutes_key_is(word->text, "st|nd|rd|th")) {
+        if (follows_digit && is_ordinal_suffix(word, slice_of(text.data + at, text.size - at))) {
             words->items[words->count - 1].is_ordinal = true;
         } else {
             words->count++;
@@ -165,7 +180,8 @@ enum evidence {
 static enum evidence evidence_of(const struct words *words, size_t i)
 {
     const struct word *word = &words->items[i];
-    if (word->number == 0 || word->number > ELECTION_RANKS_MAX) {
+    if (word->number == 0 || word->number > ELECTION_RANKS_MAX ||
+        (word->is_ordinal && word_is(words, i + 1, "vice|vp"))) { /* "2nd Vice President" */
         return NO_RANK;
     }
     if (word->is_ordinal && word_is(words, i + 1, RANK_WORDS "|" PLACE_WORDS)) {
@@ -228,6 +244,26 @@ void csv_rank_name_read(struct csv_rank_name *found, struct slice name)
 
 /* --- Cells --- */
 
+static bool has_letter(const char *text)
+{
+    while (*text != '\0' && !is_letter((uint8_t)*text)) {
+        text++;
+    }
+    return *text != '\0';
+}
+
+/* Returns whether a cell is such as "No third choice" or "No further preference". */
+static bool declines_rank(const char *text)
+{
+    struct words words;
+    if (strncasecmp(text, "no ", 3) != 0) {
+        return false;
+    }
+    read_words(&words, slice_of_text(text));
+    return words.count == 3 && word_is(&words, 2, "choice|choices|preference|preferences") &&
+           (words.items[1].is_ordinal || word_is(&words, 1, "further|other|more"));
+}
+
 /* Returns the rank in a cell such as "2nd", "Choice 2", "#2" or "1 (best)", or 0. */
 static uint32_t rank_in_words(const char *text)
 {
@@ -242,12 +278,12 @@ static uint32_t rank_in_words(const char *text)
         return 0;
     }
     uint32_t rank = words.items[at].number;
-    if (evidence == ANY_NUMBER && words.count == 1) {
-        return text[0] == '#' || text[strlen(text) - 1] == '.' ? rank : 0;
+    if (evidence == ANY_NUMBER && !has_letter(text)) {
+        return words.count == 1 && (text[0] == '#' || text[strlen(text) - 1] == '.') ? rank : 0;
     }
     for (size_t i = 0; i < words.count; i++) {
         /* "5 (best)" is a score. "Candidate 5" and "Option 5" are names. */
-        if (i != at &&
+        if (words.items[i].number != rank &&
             !word_is(&words, i, RANK_WORDS "|my|place|pick|preferred|favorite|favourite") &&
             !word_is(&words, i, rank == 1 ? "best|top|most|highest" : "worst|last|least|lowest")) {
             return 0;
@@ -262,7 +298,7 @@ static enum csv_cell_kind kind_of_word(const char *text)
                        "undervote|skipped|skippedranking|blank|null|noopinion|nopreference|"
                        "n/a|#n/a|n.a.|notapplicable|unranked|notranked|donotrank|noanswer|"
                        "norank|nochoice|novote|noselection|(blank)|\xe2\x80\x93|\xe2\x80\x94") ||
-        text[strspn(text, "-")] == '\0') {
+        text[strspn(text, "-")] == '\0' || declines_rank(text)) {
         return CSV_EMPTY;
     }
     enum minutes_choice vote = minutes_vote_word(text);
@@ -313,6 +349,16 @@ bool csv_is_total(struct slice text)
                                "totalresponses|average|summe|gesamt");
 }
 
+bool csv_is_void(struct slice text)
+{
+    struct words words;
+    read_words(&words, text);
+    return words.count <= 4 &&
+           word_is(&words, 0,
+                   "spoiled|spoilt|invalid|void|voided|rejected|disqualified|duplicate|"
+                   "informal|ung\xc3\xbcltig");
+}
+
 /* --- Names of columns --- */
 
 #define TIMESTAMPS                                                                    \
@@ -329,6 +375,66 @@ static bool is_own(const char *name, const struct words *words)
                           "username|totalpoints|totalscore|quizfeedback|status|remade") ||
            word_is(words, words->count - 1, "id") || strncmp(name, "Points - ", 9) == 0 ||
            strncmp(name, "Feedback - ", 11) == 0;
+}
+
+/* Returns whether the i-th word is a number that is explained as in a score: "5 (best)" or "1 is
+ * the lowest". "Your 3 best" and "top 3 (best first)" are not. */
+static bool is_explained_as_score(const struct words *words, size_t i)
+{
+    uint32_t number = words->items[i].number;
+    size_t at = i + 1;
+    if (number == 0 || words->items[i].is_ordinal || at == words->count ||
+        !(words->items[at].follows_sign || word_is(words, at, "is|being|means|for|as|the"))) {
+        return false;
+    }
+    while (word_is(words, at, "is|being|means|for|as|the|your|my")) {
+        at++;
+    }
+    bool is_direction = word_is(words, at + 1, "first|to") || word_is(words, at + 2, "first|to");
+    return number == 1
+               ? word_is(words, at, "worst|least|lowest")
+               : word_is(words, at, "best|most|highest|top|favorite|favourite") && !is_direction;
+}
+
+static bool asks_for_scores(const char *name, const struct words *words)
+{
+    for (size_t i = 0; i < words->count; i++) {
+        if (is_explained_as_score(words, i)) {
+            return true;
+        }
+    }
+    return minutes_key_has(name, "howmuchdo|howwell|worsttobest|leasttomost|lowesttohighest");
+}
+
+static bool is_person(const struct words *words)
+{
+    return words->count >= 2 && words->count <= 3 && words->items[0].is_capitalized &&
+           words->items[words->count - 1].is_capitalized &&
+           word_is(words, words->count - 1, "ward|page|power|branch");
+}
+
+/* Returns the hints that depend on the whole name, and not on a single word. */
+static unsigned hints_of_name(const char *name)
+{
+    static const struct {
+        unsigned hints;
+        const char *names;
+    } lists[] = {
+        {CSV_HINT_TIMESTAMP, TIMESTAMPS},
+        {CSV_HINT_COUNT | CSV_HINT_WEIGHT,
+         "count|weight|votes|ballots|number|numberofballots|frequency|multiplier"},
+        {CSV_HINT_WEIGHT, "n|#|freq|qty|quantity|total|times|anzahl"},
+        {CSV_HINT_VOTER_ID, "email|emailaddress|emailadresse|youremail|youremailaddress|username|"
+                            "memberid|membernumber|memberno|memberno.|membershipnumber|studentid"},
+        {CSV_HINT_VOTER_NAME, "name|yourname|fullname|voter|votername|member"},
+        {CSV_HINT_STATUS, "status|valid|valid?|validity|note|notes|remark|remarks|comment|comments|"
+                          "bemerkung"}};
+    unsigned hints = strchr(name, '?') != NULL || strncmp(name, "I ", 2) == 0 ? CSV_HINT_QUESTION
+                                                                              : 0;
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        hints |= minutes_key_is(name, lists[i].names) ? lists[i].hints : 0;
+    }
+    return hints;
 }
 
 unsigned csv_hints(const char *name)
@@ -358,22 +464,17 @@ unsigned csv_hints(const char *name)
          "candidate|cand|name|person|nominee|option|proposal|project|item|alternative|team|"
          "entry|design|logo|motion|plan|list|party"}};
     struct words words;
-    unsigned hints = 0;
+    unsigned hints = hints_of_name(name);
     read_words(&words, slice_of_text(name));
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         hints |= has_word(&words, lists[i].words) ? (unsigned)lists[i].hint : 0;
     }
     hints |= is_own(name, &words) ? CSV_HINT_OWN | CSV_HINT_DETAIL : 0;
-    hints |= minutes_key_is(name, TIMESTAMPS) ? CSV_HINT_TIMESTAMP : 0;
-    hints |= strchr(name, '?') != NULL || strncmp(name, "I ", 2) == 0 ? CSV_HINT_QUESTION : 0;
-    hints |= minutes_key_is(name, "count|weight|votes|ballots|number|numberofballots|frequency|"
-                                  "multiplier")
-                 ? CSV_HINT_COUNT | CSV_HINT_WEIGHT
+    hints |= asks_for_scores(name, &words) ? CSV_HINT_SCORE : 0;
+    hints |= has_word(&words, "oppose|veto|unacceptable|against") &&
+                     !has_word(&words, "approve|support|for")
+                 ? CSV_HINT_AGAINST
                  : 0;
-    hints |= minutes_key_is(name, "n|#|freq|qty|quantity|total|times|anzahl") ? CSV_HINT_WEIGHT : 0;
-    hints |= minutes_key_has(name, "1=worst|1=least|1=lowest|1isworst|1istheworst|1isleast|"
-                                   "1istheleast|1beingtheleast|1beingthelowest|1beingtheworst")
-                 ? CSV_HINT_SCORE
-                 : 0;
+    hints |= is_person(&words) ? CSV_HINT_PERSON : 0;
     return hints;
 }

@@ -17,6 +17,7 @@ struct reader {
     json_t *names;                   /* the keys of the cells in the columns of ranks */
     json_t *unknown;                 /* the keys of the answers that were reported */
     size_t other_rows;
+    bool is_full;           /* there is no space for another candidate */
     uint64_t weight_before; /* of the ballots of earlier files */
 };
 
@@ -26,6 +27,11 @@ static bool complain(struct reader *reader, struct slice cell, const char *what)
     election_copy_text(text, sizeof text, cell);
     problems_add(&reader->table.election->problems, reader->row->line, "\"%s\": %s", text, what);
     return false;
+}
+
+static bool is_hopeless(const struct reader *reader)
+{
+    return reader->is_full || election_is_hopeless(reader->table.election);
 }
 
 static bool mark(struct reader *reader, struct slice cell, uint32_t rank, uint32_t candidate)
@@ -65,6 +71,7 @@ static bool take_name(struct reader *reader, struct slice name, uint32_t rank)
                              ? ELECTION_OVERVOTE
                              : election_candidate(table->election, name, true);
     if (candidate == ELECTION_CANDIDATES_MAX) {
+        reader->is_full = true;
         return complain(reader, name, "more than 1,000 different names: is this column a rank?");
     }
     return mark(reader, name, rank, candidate);
@@ -113,9 +120,11 @@ static bool take_names(struct reader *reader, struct slice cell, const char *sep
 static bool take_list(struct reader *reader, struct slice cell)
 {
     const struct csv_table *table = &reader->table;
+    const struct csv_list *list = &table->chosen->list;
     for (uint32_t rank = 1; cell.size > 0;
          rank += table->election->method == TALLY_APPROVAL ? 0 : 1) {
-        if (!take_names(reader, csv_split(&cell, table->chosen->list.separator), "|=", rank)) {
+        if (!take_names(reader, csv_list_name(list, csv_split(&cell, list->separator)),
+                        "|=", rank)) {
             return false;
         }
     }
@@ -149,8 +158,11 @@ static bool refuse_answer(struct reader *reader, const struct csv_column *column
         problems_add(&election->problems, reader->row->line,
                      "\"%s\" is no rank of %s, and neither yes nor no: say what it means with "
                      "--map \"%s=MEANING\" (yes, no, blank, or a rank, where 1 is the best), or "
-                     "leave out the column with --without",
-                     text, election->candidates[column->candidate].name, text);
+                     "%s",
+                     text, election->candidates[column->candidate].name, text,
+                     column->cells[CSV_TEXT] == column->filled && election->method != TALLY_APPROVAL
+                         ? "name the columns with --ranks if their cells are candidates"
+                         : "leave out the column with --without");
     }
     return false;
 }
@@ -184,7 +196,10 @@ static bool take_rank(struct reader *reader, size_t i, struct slice text)
     if (cell.kind == CSV_TEXT) {
         return take_several_ranks(reader, i, text);
     }
-    if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX) {
+    /* Among scores, only the middle one is its own rank. */
+    uint32_t top_score = reader->table.options->top_score;
+    bool is_score = cell.kind == CSV_NUMBER && top_score > 0 && 2 * cell.number != top_score + 1;
+    if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX || is_score) {
         return refuse_answer(reader, column, text);
     }
     reader->ranks[i] = cell.number;
@@ -283,7 +298,7 @@ static bool take_row(const struct csv_row *row, void *context)
         return true;
     }
     reader->marks.count = 0;
-    for (size_t i = 0; i < table->count && !election_is_hopeless(election); i++) {
+    for (size_t i = 0; i < table->count && !is_hopeless(reader); i++) {
         good = take_cell(reader, i, &weight) && good;
     }
     if (good && has_more(row, table->count)) {
@@ -302,9 +317,12 @@ static bool take_row(const struct csv_row *row, void *context)
                       reader->marks.count == 1 && row->filled == 1 && is_sentence(row->source);
         table->note_line = !is_new ? 0 : table->note_line > 0 ? table->note_line : row->line;
         csv_doubts_look(table, &reader->marks, reader->ranks);
+        if (reader->marks.count > 0 && weight > 0) {
+            csv_void_look(table, row);
+        }
         election_add_ballots(election, &reader->marks, weight, row->source);
     }
-    return !election_is_hopeless(election);
+    return !is_hopeless(reader);
 }
 
 static const char *format_of(const struct csv_table *table)
@@ -352,6 +370,7 @@ static void read_ballots(struct reader *reader)
     }
     if (problems_count(&election->problems) == problems) {
         csv_doubts_tell(table);
+        csv_void_tell(table);
     }
 }
 
