@@ -68,6 +68,10 @@ static bool read_secret(const char *path, struct signature_secret *secret,
     } else if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
                        "other users have access to the secret: chmod 600 %.300s", path);
+    } else if ((size_t)size == sizeof text) {
+        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
+                       "%.200s is not a secret: it is larger than the limit of %zu bytes", path,
+                       sizeof text - 1);
     } else if (!signature_parse_secret(slice_of(text, (size_t)size), secret)) {
         (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
                        "%.200s is not a secret: make one with "
