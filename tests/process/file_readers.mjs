@@ -143,7 +143,14 @@ members:
     await refused(putTrack, write('a.yaml', `title: ${'['.repeat(200_000)}`), /a\.yaml:1: .* limit of 64 levels/);
     await refused(putTrack, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:\d+: .* limit of 1 MiB/);
     await refused(putTrack, write('a.json', `{"a": [${'1,'.repeat(100_000)}1]}`), /a\.json:1: .* limit of 100000/);
-    await refused(admit, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:\d+: .* limit of 1 MiB/);
+    await refused(admit, write('a.yaml', `a0: &a0 x\n${bomb}`), /a\.yaml:8: .* aliases .* limit of 2000000/);
+    // The second document would end the loading: only the check before it can see the aliases.
+    await refused(admit, write('a.yaml', `- id: a\n---\na0: &a0 x\n${bomb}`), /a\.yaml:10: .* aliases .* limit of 2000000/);
+    await refused(admit, write('a.yaml', '- &a x\n'.repeat(100_001)), /a\.yaml:100001: .* anchors than the limit of 100000/);
+    await refused(admit, write('a.yaml', `- a: b: c\n${huge.repeat(5)}`), /a\.yaml: .* limit of 40 MiB for YAML/);
+    const secret = write('secret', 'x'.repeat(256));
+    fs.chmodSync(secret, 0o600);
+    await refused(['notify', '--once', '--command', 'true', '--secret'], secret, /limit of 255 bytes/);
     await refused(admit, write('a.csv', `id,name\r\neve,"a\r\nb"\r\nmax,"\r\n${huge}"`), /a\.csv:4: a row .* limit of 8 MiB/);
     await refused(admit, write('a.csv', `id\n${'a\n'.repeat(1_000_100)}`), /a\.csv:\d+: .* limit of 1000000/);
     await refused(admit, write('a.json', Buffer.from(`\ufeff[\n{"id": "${huge}"}]`, 'utf16le')), /a\.json:2: .* limit of 8 MiB/);

@@ -130,6 +130,17 @@ static void errors_have_their_line(void **state)
                                   "scanning a quoted scalar that begins on line 2");
 }
 
+/* The cases 652Z, HM87, JEF9 and L24T of yaml-test-suite, which libyaml alone misreads. */
+static void rare_forms_are_not_misread(void **state)
+{
+    (void)state;
+    expect("{ a: b,\n?foo: bar }\n", "2: put quotes around a text");
+    expect("[?x]\n", "1: put quotes around a text");
+    expect("a: [Why?, '?x', {? b : c}]\n?d: e\n", "{a=[Why? ?x {b=c}] ?d=e}");
+    expect("- |+\n   ", "[\n]");
+    expect("foo: |\n  x\n   ", "{foo=x\n \n}");
+}
+
 /* Writes `before`, `count` times each of `open` and `close`, and returns `text`. */
 static const char *repeat(char text[1024], const char *before, size_t count, char open, char close)
 {
@@ -151,6 +162,8 @@ static void limits_count_what_aliases_repeat(void **state)
     expect(more, "2: lists and maps are nested deeper");
     expect(repeat(text, "", 50, 'x', 'x'), text);
     expect(repeat(text, "\nx", 50, 'x', 'x'), "2: a value is longer than the limit of 100 bytes");
+    expect(repeat(text, "\n- &", 129, 'x', 'x'), "2: an anchor or tag is longer than the limit");
+    expect(repeat(text, "\n- !", 129, 'x', 'x'), "2: an anchor or tag is longer than the limit");
     expect("[a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,\na]", "2: a list has more entries");
     expect("- &a [x,x,x,x,x]\n- &b [*a,*a,*a,*a,*a]\n- [*b,*b,*b,*b,*b]\n",
            "3: *b: the aliases repeat more than the limit of 1 KiB");
@@ -188,6 +201,7 @@ int main(void)
         cmocka_unit_test(aliases_repeat_their_anchor),
         cmocka_unit_test(merge_keys_add_missing_pairs),
         cmocka_unit_test(errors_have_their_line),
+        cmocka_unit_test(rare_forms_are_not_misread),
         cmocka_unit_test(limits_count_what_aliases_repeat),
         cmocka_unit_test(the_format_follows_name_and_start),
     };

@@ -10,18 +10,21 @@
 
 #include "base/buffer.h"
 #include "frame/problems.h"
-#include "json/bounds.h"
+#include "frame/tree.h"
 
-#define LIST_FILE_BYTES   (256u * 1024u * 1024u)
-#define LIST_VALUE_BYTES  (8u * 1024u * 1024u) /* in CSV: of a row */
-#define LIST_ENTRIES_MAX  LIMIT_MEMBERS
-#define LIST_VALUES_MAX   (20u * LIST_ENTRIES_MAX) /* in YAML and JSON */
-#define LIST_ALIAS_FACTOR 16u /* aliases may repeat this many times the size of the file */
-#define LIST_COLUMNS_MAX  256u
-#define LIST_FIELDS_MAX   16u
-#define LIST_NAME_BYTES   64u /* of a normalised column name */
-#define LIST_NO_FIELD     LIST_FIELDS_MAX
-#define LIST_UNUSED_BYTES 512u
+#define LIST_FILE_BYTES  (256u * 1024u * 1024u)
+#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* in CSV: of a row */
+#define LIST_ENTRIES_MAX LIMIT_MEMBERS
+#define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* in JSON */
+/* YAML has lower limits, so that libyaml reaches any of them within a second. */
+#define LIST_YAML_BYTES      (40u * 1024u * 1024u)
+#define LIST_YAML_VALUES_MAX 2000000u
+#define LIST_ALIAS_BYTES     (32u * 1024u * 1024u)
+#define LIST_COLUMNS_MAX     256u
+#define LIST_FIELDS_MAX      16u
+#define LIST_NAME_BYTES      64u /* of a normalised column name */
+#define LIST_NO_FIELD        LIST_FIELDS_MAX
+#define LIST_UNUSED_BYTES    512u
 
 /* A field and the names of its column, separated by spaces, in lower case with letters and digits
  * only. The first name is the main one, the others are synonyms. The first field of a table is the
@@ -117,6 +120,7 @@ enum list_format {
 enum list_format list_format_of(const char *file, struct slice start);
 
 extern const struct bounds_limits list_limits;
+extern const struct tree_limits list_yaml_limits;
 
 /* Read a list in UTF-8. */
 void list_read_csv(struct list *list, struct slice text, struct problems *problems);

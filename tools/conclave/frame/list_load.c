@@ -7,7 +7,7 @@
 #include "frame/list.h"
 #include "frame/saved_text.h"
 #include "frame/session.h"
-#include "frame/tree.h"
+#include "frame/yaml_events.h"
 
 #define PIECE_BYTES    16384u
 #define TITLE_ROWS_MAX 20u /* rows of a table that are not entries: titles and the header */
@@ -15,15 +15,18 @@
 const struct bounds_limits list_limits = {
     .value_bytes = LIST_VALUE_BYTES, .items = LIST_ENTRIES_MAX, .values = LIST_VALUES_MAX};
 
+const struct tree_limits list_yaml_limits = {.bounds = {.value_bytes = LIST_VALUE_BYTES,
+                                                        .items = LIST_ENTRIES_MAX,
+                                                        .values = LIST_YAML_VALUES_MAX},
+                                             .alias_bytes = LIST_ALIAS_BYTES};
+
 struct outline {
-    const char *path;
     struct bounded_file *input;
     const char *utf16; /* as from saved_text_utf16_form */
     bool begun;
     uint8_t piece[PIECE_BYTES + 1];
     size_t at, size; /* the unread part of `piece` */
-    enum list_format format;
-    struct bounds bounds;
+    struct problems problems;
 };
 
 /* Reads the next piece if the last one is used up. Returns false at the end. */
@@ -64,7 +67,7 @@ static struct slice unread(const struct outline *outline)
 static size_t read_yaml(void *context, uint8_t *piece, size_t size)
 {
     struct outline *outline = context;
-    if (!fill(outline)) {
+    if (outline->input->size > LIST_YAML_BYTES || !fill(outline)) {
         return 0;
     }
     size = unread(outline).size < size ? unread(outline).size : size;
@@ -112,6 +115,44 @@ static void count_csv(struct table *table, struct slice piece, struct bounds *bo
     }
 }
 
+static void check_yaml(struct outline *outline)
+{
+    char size[BOUNDED_FILE_SIZE_BYTES];
+    uint8_t piece[PIECE_BYTES];
+    yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
+    /* The size also counts after a syntax error. */
+    while (problems_count(&outline->problems) == 0 && read_yaml(outline, piece, sizeof piece) > 0) {
+    }
+    if (outline->input->size > LIST_YAML_BYTES) {
+        problems_add(&outline->problems, 0,
+                     "the file is larger than the limit of %s for YAML: split it, or save it as "
+                     "CSV or JSON",
+                     bounded_file_size_text(LIST_YAML_BYTES, size));
+    }
+}
+
+static void check_csv_or_json(struct outline *outline, bool is_csv)
+{
+    char text[BOUNDS_PROBLEM_BYTES];
+    struct table table = {.line = 1};
+    struct bounds bounds;
+    bounds_init(&bounds, &list_limits);
+    for (; bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
+        if (is_csv) {
+            count_csv(&table, unread(outline), &bounds);
+        } else if (!bounds_take_json(&bounds, unread(outline))) {
+            break;
+        }
+    }
+    if (is_csv && bounds.fault == BOUNDS_TOO_LONG) {
+        problems_add(&outline->problems, bounds.line,
+                     "a row is longer than the limit of %s: shorten it, or close its quote",
+                     bounded_file_size_text(LIST_VALUE_BYTES, text));
+    } else if (bounds.fault != BOUNDS_KEPT) {
+        problems_add(&outline->problems, bounds.line, "%s", bounds_problem(&bounds, text));
+    }
+}
+
 static bool check(struct bounded_file *input, void *context)
 {
     struct outline *outline = context;
@@ -119,41 +160,23 @@ static bool check(struct bounded_file *input, void *context)
     if (!fill(outline)) {
         return true;
     }
-    outline->format = list_format_of(outline->path, unread(outline));
-    if (outline->format == LIST_CSV) {
-        struct table table = {.line = 1};
-        for (; outline->bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
-            count_csv(&table, unread(outline), &outline->bounds);
-        }
-    } else if (outline->format == LIST_YAML) {
-        tree_count_yaml(&outline->bounds, read_yaml, outline);
+    enum list_format format = list_format_of(outline->problems.file, unread(outline));
+    if (format == LIST_YAML || format == LIST_JSON_OR_YAML) {
+        check_yaml(outline);
     } else {
-        while (fill(outline) && bounds_take_json(&outline->bounds, unread(outline))) {
-            outline->at = outline->size;
-        }
+        check_csv_or_json(outline, format == LIST_CSV);
     }
-    return outline->bounds.fault == BOUNDS_KEPT;
+    return problems_count(&outline->problems) == 0;
 }
 
 int list_load(struct cli *cli, const char *path, struct buffer *contents, const char *nothing_done)
 {
     ASSERT(cli != NULL && path != NULL && contents != NULL && nothing_done != NULL);
-    struct outline outline = {.path = path};
-    bounds_init(&outline.bounds, &list_limits);
+    struct outline outline = {.problems = {.file = path}};
     int status = session_check_file(cli, path, LIST_FILE_BYTES, contents, check, &outline);
-    if (status != 0 || outline.bounds.fault == BOUNDS_KEPT) {
-        return status;
+    if (status == 0) {
+        status = problems_tell(cli, &outline.problems, nothing_done);
     }
-    char text[BOUNDS_PROBLEM_BYTES];
-    struct problems problems = {.file = path};
-    if (outline.format == LIST_CSV && outline.bounds.fault == BOUNDS_TOO_LONG) {
-        problems_add(&problems, outline.bounds.line,
-                     "a row is longer than the limit of %s: shorten it, or close its quote",
-                     bounded_file_size_text(LIST_VALUE_BYTES, text));
-    } else {
-        problems_add(&problems, outline.bounds.line, "%s", bounds_problem(&outline.bounds, text));
-    }
-    status = problems_tell(cli, &problems, nothing_done);
-    problems_close(&problems);
+    problems_close(&outline.problems);
     return status;
 }

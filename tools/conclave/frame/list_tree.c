@@ -9,8 +9,8 @@
 #include "frame/saved_text.h"
 #include "frame/tree.h"
 
-#define MIB               ((size_t)1024 * 1024)
-#define UNKNOWN_NAMES_MAX 1000u /* that are remembered, to report each only once */
+#define RECORD_ALIAS_BYTES ((size_t)1024 * 1024) /* a folder may have many such files */
+#define UNKNOWN_NAMES_MAX  1000u                 /* that are remembered, to report each only once */
 
 struct rows {
     const struct tree *tree;
@@ -260,8 +260,8 @@ static void take_root(struct rows *rows)
 /* --- Formats --- */
 
 /* Builds the tree. Returns false after a problem. */
-static bool read_tree(struct tree *tree, enum list_format format, struct buffer *contents,
-                      struct problems *problems)
+static bool read_tree(struct tree *tree, enum list_format format, bool is_record,
+                      struct buffer *contents, struct problems *problems)
 {
     if (format != LIST_YAML) {
         struct saved_text_problem problem;
@@ -276,10 +276,8 @@ static bool read_tree(struct tree *tree, enum list_format format, struct buffer 
             return false;
         }
     }
-    size_t alias_bytes = (contents->size * LIST_ALIAS_FACTOR / MIB + 1) * MIB;
-    const struct tree_limits limits = {
-        .bounds = list_limits,
-        .alias_bytes = alias_bytes < LIST_FILE_BYTES ? alias_bytes : LIST_FILE_BYTES};
+    struct tree_limits limits = list_yaml_limits;
+    limits.alias_bytes = is_record ? RECORD_ALIAS_BYTES : limits.alias_bytes;
     return tree_read_yaml(tree, buffer_slice(contents), &limits, problems);
 }
 
@@ -291,7 +289,7 @@ void list_read_tree(struct list *list, enum list_format format, struct buffer *c
     struct rows rows = {
         .tree = &tree, .list = list, .problems = problems, .unknown = json_object()};
     tree_init(&tree);
-    bool good = read_tree(&tree, format, contents, problems);
+    bool good = read_tree(&tree, format, list->is_record, contents, problems);
     if (good && tree_is_out_of_memory(&tree)) {
         problems_add(problems, 0, "out of memory");
     } else if (good) {

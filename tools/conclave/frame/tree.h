@@ -124,10 +124,4 @@ struct tree_limits {
 bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limits *limits,
                     struct problems *problems) MUST_USE;
 
-/* Puts at most `size` more bytes of a text into `piece`. Returns their number, or 0 at the end. */
-typedef size_t tree_source(void *context, uint8_t *piece, size_t size);
-
-/* Counts YAML in `bounds` without building a tree, until the end, a limit or a syntax error. */
-void tree_count_yaml(struct bounds *bounds, tree_source *source, void *context);
-
 #endif
