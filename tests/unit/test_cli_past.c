@@ -48,6 +48,8 @@ static void the_past_is_read_backwards(void **state)
         {"UTC0", "2026-12-01", false, 1796169599999},
         {BERLIN, "2026-10-25", true, 1792879200000}, /* a day of 25 hours */
         {BERLIN, "2026-10-26", true, 1792969200000},
+        {BERLIN, "1970-01-01", true, 0},
+        {"UTC0", "1970-01-01", true, 0},
         {BERLIN, "2 hours", true, 1797512400000},
         {BERLIN, "1.12.2026", true, 1796079600000},
         {BERLIN, "thursday 4:30 pm", true, 1796916600000},

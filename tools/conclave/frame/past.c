@@ -77,7 +77,9 @@ bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_m
     if (found.kind == UNTIL_DURATION) {
         *time_ms = found.ms < now_ms ? now_ms - found.ms : 0;
     } else if (found.kind == UNTIL_LOCAL_TIME && found.whole_day && starts) {
-        *time_ms = (has_offset(text) ? found.ms - DAY_MS : end_of_day_before(found.ms)) + 1;
+        *time_ms = found.ms < 26u * HOUR_MS ? 0 /* 1970-01-01 has no day before it */
+                   : has_offset(text)       ? found.ms - DAY_MS + 1
+                                            : end_of_day_before(found.ms) + 1;
     }
     return true;
 }
