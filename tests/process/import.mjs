@@ -151,7 +151,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     const twice = await run();
     assert.equal(twice.problems.length, 1);
     assert.match(twice.problems[0].text, /votes\/ADA\.JSON/);
-    const otherCase = await run('--map', 'ada-2.json=Ada-Lund', '--map', 'ADA.JSON=ada-lund');
+    const otherCase = await run('--map', 'votes/ada-2.json=Ada-Lund');
     assert.match(otherCase.problems[0].text, /one voter with two ballots/);
     const half = await run('--map', 'ADA-LUND=ada-2');
     assert.deepEqual(half.problems.map((problem) => problem.name), ['ada-2/P-057']);
