@@ -118,6 +118,10 @@ const settled = [
   ['votes against candidates', google(['No', 'No', 'Yes'], 'Whom do you oppose?'), /votes against.*--map/, ['--map', 'No=yes', '--map', 'Yes=no'], APPROVAL],
   ['a second response', table(`Email Address,${CHOICES}`, (order, i) => [`${i === 8 ? 'V0' : `v${i}`}@example.org`, order]), /:10: "V0@example.org" has voted in line 2.*--without "Email Address"/, ['--without', 'Email Address']],
   ['a spoiled ballot', table(`${CHOICES},Notes`, (order, i) => [order, i === 3 ? 'Spoiled' : '']), /:5: .*marked as "Spoiled".*--without "Notes"/, ['--without', 'Notes']],
+  ['points in a title', `Borda points\n${table(NAMES, (order) => ranks(order, [3, 2, 1]))}`, /may be scores/, ['--map', '3=1', '--map', '1=3']],
+  ['voters in the first of numbered questions', table('Q1,Q2,Q3,Q4', (order, i) => [`v${i}`, order]), /"Q1" may name the voters.*--ranks/, ['--ranks', '2-4']],
+  ['attendance beside approvals', table(`Present,${NAMES}`, (order) => ['x', ranks(order, ['x', 'x', ''])]), /--without "Present"/, ['--without', 'Present'], APPROVAL],
+  ['a question with ordinals beside numbers', table(`${NAMES},Floor`, (order, i) => [ranks(order), ['1st', '4th', '4th'][i % 3]]), /"Floor" has other answers.*--without "Floor"/, ['--without', 'Floor']],
   ['checkboxes or rankings', microsoft('Chair', (order) => `${order.slice(0, 2).join(';')};`), /checkboxes or rankings.*--ranking 7/, ['--ranking', '7']],
 ];
 for (const [what, text, says, options, both = []] of settled) {
@@ -142,6 +146,7 @@ const refused = [
   ['a column for each ballot', 'Ballot 1,Ballot 2\nOriel,Pell\nPell,Oriel\n', [], /seem to be voters/],
   ['scores of which only one has a rank', google([3, 2, 1]), ['--map', '3=1'], /"1" is no rank.*--map "1=MEANING"/],
   ['a ranking with an unknown separator', table('Voter,Ranking', (order, i) => [i, order.join(' / ')]), ['--ranking', '2'], /no cell .* has several candidates/],
+  ['rankings from the worst', microsoft('Order them from worst to best', (order) => `${order.join(';')};`), [], /may begin with the worst/],
   ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
   ['a row of a grid with another question', google(['1st', '2nd', ''], 'Who?').replace('Who? [Pell]', 'Whom? [Pell]'), [], /"Whom\? \[Pell\]".*could hold votes/],
   ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],

@@ -14,6 +14,13 @@ static bool check_list(struct csv_table *table)
                                 "semicolons between the candidates",
                                 contest->list.pair[0], contest->list.pair[1], name, number);
     }
+    if ((csv_contest_hints(contest) & CSV_HINT_SCORE) != 0 &&
+        table->election->method != TALLY_APPROVAL) {
+        return csv_table_refuse(table,
+                                "the rankings in column \"%s\" may begin with the worst: reverse "
+                                "them. If they begin with the best, give --ranking %zu",
+                                name, number);
+    }
     if (table->election->method == TALLY_APPROVAL) {
         return !contest->list.is_complete ||
                csv_table_refuse(table,
@@ -28,8 +35,33 @@ static bool check_list(struct csv_table *table)
                             name, number);
 }
 
+/* Returns whether the cells of a column all differ, and no other column of its contest has one. */
+static bool has_own_names(const struct csv_table *table, const struct csv_column *column)
+{
+    size_t count = bag_count(&column->values);
+    for (size_t i = 0; i < count; i++) {
+        if (bag_at(&column->values, i)->weight > 1) {
+            return false;
+        }
+        for (size_t j = 0; j < table->count; j++) {
+            const struct csv_column *other = &table->columns[j];
+            if (other != column && other->contest == column->contest &&
+                bag_find(&other->values, csv_column_value(column, i)) != NULL) {
+                return false;
+            }
+        }
+    }
+    return count > 2;
+}
+
 static bool check_ranks(struct csv_table *table, const struct csv_column *column)
 {
+    if (!table->chosen->is_sure && column->rank == 1 && has_own_names(table, column)) {
+        return csv_table_refuse(table,
+                                "column \"%s\" may name the voters, because each row has another "
+                                "name: name the columns of the ranks with --ranks",
+                                column->shown);
+    }
     if (!table->chosen->is_sure && (column->hints & CSV_HINT_SCORE) != 0) {
         return csv_table_refuse(table,
                                 "the number in \"%s\" may be a score, of which the highest is the "
@@ -68,6 +100,27 @@ static bool shares_approval(struct csv_table *table, const struct csv_column *co
         }
     }
     return !has_others || table->options->answer_count > 0;
+}
+
+/* Returns whether this column has only ranks such as "2nd", and the other candidates only numbers.
+ */
+static bool has_own_ordinals(const struct csv_table *table, const struct csv_column *column)
+{
+    uint64_t numbers = 0;
+    if (column->filled < 2 || column->cells[CSV_ORDINAL] < column->filled ||
+        table->options->answer_count > 0) {
+        return false;
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *other = &table->columns[i];
+        if (other != column && other->contest == column->contest) {
+            if (other->cells[CSV_ORDINAL] > 0) {
+                return false;
+            }
+            numbers += other->cells[CSV_NUMBER];
+        }
+    }
+    return numbers > 0;
 }
 
 /* Returns whether a cell of the contest is this word, and --map does not explain it. */
@@ -113,7 +166,8 @@ static bool check_candidate(struct csv_table *table, const struct csv_column *co
         doubt = "has approvals, but the table has ranks too, perhaps in a row of sums";
     } else if (column->rank_name.is_sure && column->cells[CSV_ORDINAL] == 0 && column->filled > 0) {
         doubt = "is named like a rank, but has no names";
-    } else if (!contest->is_sure && !contest->has_ranks && !shares_approval(table, column)) {
+    } else if (!contest->is_sure && (contest->has_ranks ? has_own_ordinals(table, column)
+                                                        : !shares_approval(table, column))) {
         doubt = "has other answers than the other candidates";
     }
     return doubt == NULL ||
@@ -161,7 +215,7 @@ static bool check_cells(struct csv_table *table)
                                 "with --ranks",
                                 first->shown);
     }
-    return (csv_contest_hints(contest) & CSV_HINT_SCORE) == 0 ||
+    return ((csv_contest_hints(contest) | table->title_hints) & CSV_HINT_SCORE) == 0 ||
            csv_table_refuse(
                table,
                "the numbers of \"%s\" may be scores, of which the highest is the best: "
@@ -200,7 +254,8 @@ static bool check_contest(struct csv_table *table)
                                 "a row for each ballot. If it has that, name the columns with --%s",
                                 contest->first->shown, option);
     }
-    return csv_contest_is_ranking(contest) || table->options->answer_count > 0 ||
+    return (csv_contest_is_ranking(contest) && contest->count > 1) ||
+           table->options->answer_count > 0 ||
            (csv_contest_hints(contest) & CSV_HINT_AGAINST) == 0 ||
            csv_table_refuse(table,
                             "\"%s\" seems to ask for votes against candidates: turn the answers "

@@ -5,7 +5,8 @@
  *
  * csv_options.c   takes what the user says about the table
  * csv_words.c     interprets a cell, and the name of a column
- * csv_table.c     finds the separator and the header, and surveys the cells of each column
+ * csv_layout.c    finds the separator and the header
+ * csv_table.c     surveys the cells of each column
  * csv_contests.c  groups the columns into the contests that they can be (csv_lists.c)
  * csv_columns.c   chooses a contest, or takes the columns that the user has named
  * csv_readings.c  refuses a contest with two readings
@@ -87,6 +88,7 @@ struct csv_table {
     struct slice text;
     char separator;
     uint32_t header_line; /* 0: none */
+    unsigned title_hints; /* of the rows above the header */
     struct csv_column *columns;
     size_t count;
     uint64_t rows;
@@ -107,6 +109,9 @@ struct csv_table {
 };
 
 /* These functions return false after they have added a problem. */
+
+/* Sets `separator` and `header_line`. */
+bool csv_layout_find(struct csv_table *table) MUST_USE;
 
 /* Finds the header and surveys the columns. `election`, `options` and `text` must be set. */
 bool csv_table_survey(struct csv_table *table) MUST_USE;

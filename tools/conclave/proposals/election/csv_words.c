@@ -426,6 +426,7 @@ static unsigned hints_of_name(const char *name)
         {CSV_HINT_WEIGHT, "n|#|freq|qty|quantity|total|times|anzahl"},
         {CSV_HINT_VOTER_ID, "email|emailaddress|emailadresse|youremail|youremailaddress|username|"
                             "memberid|membernumber|memberno|memberno.|membershipnumber|studentid"},
+        {CSV_HINT_QUESTION, "present|attendance|attended|voted|signed|guests"},
         {CSV_HINT_VOTER_NAME, "name|yourname|fullname|voter|votername|member"},
         {CSV_HINT_STATUS, "status|valid|valid?|validity|note|notes|remark|remarks|comment|comments|"
                           "bemerkung"}};
@@ -444,7 +445,8 @@ unsigned csv_hints(const char *name)
         const char *words;
     } lists[] = {
         {CSV_HINT_DETAIL,
-         "id|name|email|mail|phone|address|zip|postcode|date|time|year|years|age|grade|class|"
+         "id|name|email|mail|phone|address|zip|postcode|date|time|year|years|semester|age|grade|"
+         "class|"
          "precinct|ward|district|region|county|city|town|branch|department|batch|tabulator|scanner|"
          "style|source|provider|contest|voter|respondent|index|serial|absentee|provisional|type|"
          "method|group|card|sheet|page"},
@@ -471,7 +473,7 @@ unsigned csv_hints(const char *name)
     }
     hints |= is_own(name, &words) ? CSV_HINT_OWN | CSV_HINT_DETAIL : 0;
     hints |= asks_for_scores(name, &words) ? CSV_HINT_SCORE : 0;
-    hints |= has_word(&words, "oppose|veto|unacceptable|against") &&
+    hints |= has_word(&words, "oppose|object|veto|unacceptable|against") &&
                      !has_word(&words, "approve|support|for")
                  ? CSV_HINT_AGAINST
                  : 0;
