@@ -165,10 +165,12 @@ bool outbox_entry_read(const struct outbox_place *place, const char *slot,
     entry->reply = json_is_object(reply) ? json_incref((json_t *)(uintptr_t)reply) : NULL;
     json_decref(file);
     if (!is_good && code != CONCLAVE_NOT_FOUND) {
-        agent_fail(result,
-                   "this call has sent nothing, because the file %.1000s cannot be read: a person "
-                   "must look at it, or remove it",
-                   entry->path);
+        agent_fail(
+            result,
+            "this call has sent nothing, because the file %.1000s cannot be read%s: a person "
+            "must look at it, or remove it",
+            entry->path,
+            code == CONCLAVE_TOO_LARGE ? " (it is larger than the limit of 1 MiB)" : "");
         return false;
     }
     return true;
