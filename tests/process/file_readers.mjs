@@ -132,6 +132,8 @@ members:
     await cluster.json([...openPoll, write('poll.yaml', POLL)]);
     const vote = ['vote', 'lunch', '--file'];
     await refused(vote, write('b.json', '{"answers": [\n{"q": "drink", "a": ["tea"]},\n{"q": "pizza",\n"a": "maybe"}]}'), /b\.json:4: pizza: "a" is "maybe"/);
+    await refused(vote, write('b.yaml', 'answers:\n- {q: pizza, a: no}\n- q: drink\n  a:\n  - tea\n  - rum\n'), /b\.yaml:6: .* no option "rum"/);
+    await refused(vote, write('b.yaml', 'answers:\n- {q: pizza, a: no}\n- {q: cake, a: no}\n'), /b\.yaml:3: .* no question "cake"/);
     await cluster.json([...vote, write('b.yaml', 'answers:\n  - {q: pizza, a: no, veto: False}\n  - {q: drink, a: [tea]}\n')]);
     const { answers } = await cluster.json(['ballot', 'show', 'lunch', 'chair']);
     assert.deepEqual(answers.map((answer) => answer.a), ['no', ['tea']]);

@@ -177,7 +177,9 @@ static bool is_scope(const struct search *search, const struct place *place)
     return (place->number == search->step && slice_is_text(place->outer_key, "steps")) ||
            (step[0] != '\0' && strcmp(step, convert_text(place->value, "name")) == 0) ||
            (question[0] != '\0' && slice_is_text(place->outer_key, "questions") &&
-            strcmp(question, convert_text(place->value, "id")) == 0);
+            strcmp(question, convert_text(place->value, "id")) == 0) ||
+           (question[0] != '\0' && slice_is_text(place->outer_key, "answers") &&
+            strcmp(question, convert_text(place->value, "q")) == 0);
 }
 
 /* --- The walk --- */

@@ -23,7 +23,8 @@
 
 #define HINTS_BYTES 4096u /* the hints on the reasons of a ballot */
 
-static int take_file(struct cli *cli, struct draft *draft)
+/* Leaves `file` open, so that a refusal of the cluster gets its line. */
+static int take_file(struct cli *cli, struct map_file *file, struct draft *draft)
 {
     const char *path = args_text(&cli->args, "file");
     if (path == NULL) {
@@ -31,13 +32,11 @@ static int take_file(struct cli *cli, struct draft *draft)
     }
     /* A ballot is JSON unless its name says YAML, so that a program's mistake is never a vote. */
     static const char *const text_keys[] = {"poll", "q", "a", "why", "review", "by", NULL};
-    struct map_file file;
-    int status = map_file_open(cli, &file, path, tree_is_named_yaml(path) ? text_keys : NULL);
-    if (status == 0 && !draft_take_json(draft, file.value)) {
+    int status = map_file_open(cli, file, path, tree_is_named_yaml(path) ? text_keys : NULL);
+    if (status == 0 && !draft_take_json(draft, file->value)) {
         map_file_point(cli, draft->problem_in, draft->problem_key);
         status = cli_usage(cli, "%s", draft->problem);
     }
-    map_file_close(cli, &file);
     return status;
 }
 
@@ -323,9 +322,10 @@ static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
 
 /* Fills the draft from the command line, or asks for it. Returns 0 if it is to be sent, -1 if not,
  * or the exit status. */
-static int prepare(struct cli *cli, struct vote_words *words, bool *asked, int *signal_number)
+static int prepare(struct cli *cli, struct map_file *file, struct vote_words *words, bool *asked,
+                   int *signal_number)
 {
-    int status = take_file(cli, words->draft);
+    int status = take_file(cli, file, words->draft);
     if (status == 0) {
         status = vote_words_take(words);
     }
@@ -370,10 +370,11 @@ static int run_vote(struct cli *cli)
 {
     struct draft draft;
     struct vote_words words = {.cli = cli, .draft = &draft};
+    struct map_file file = {.path = NULL};
     int signal_number = 0;
     bool asked;
     draft_init(&draft, args_word(&cli->args, 0));
-    int status = prepare(cli, &words, &asked, &signal_number);
+    int status = prepare(cli, &file, &words, &asked, &signal_number);
     if (status != 0) {
         warnings_give(cli, words.warnings, NULL);
         status = status < 0 ? conclave_code_exit_status(CONCLAVE_IO) : status;
@@ -381,6 +382,9 @@ static int run_vote(struct cli *cli)
         status = check(cli, &draft, words.warnings);
     } else {
         status = cast(cli, &words, asked);
+    }
+    if (file.path != NULL) {
+        map_file_close(cli, &file);
     }
     draft_close(&draft);
     json_decref(words.poll);
