@@ -126,6 +126,13 @@ static void errors_have_their_line(void **state)
     expect("a: b\n---\nc: d\n", "2: the file has a second document");
     expect("a: b\nc: d\ne: \x01\n", "3: not valid YAML: control characters");
     expect("a: b\nc: \"x\\0y\"\n", "2: a text has the character \\0");
+    expect(
+        "a: b\nc:d\n\n# e\nf: g\n",
+        "2: not valid YAML: could not find expected ':' while scanning a simple key; write a name");
+    expect("a: b\nc: [>=]\n", "2: not valid YAML: found character that cannot start any token "
+                              "while scanning for the next token; put quotes");
+    expect("a: b\r\n# c\u2028d: e\r\n", "2: there is an invisible line separator");
+    expect("# a\nb: 'c#\u2028d'\n", "{b=c#\u2028d}");
     expect("a: b\nc: 'x\nd: e\n", "4: not valid YAML: found unexpected end of stream while "
                                   "scanning a quoted scalar that begins on line 2");
 }

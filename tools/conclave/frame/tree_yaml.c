@@ -7,6 +7,7 @@
 #include "frame/tree.h"
 #include "frame/yaml_events.h"
 #include "frame/yaml_scalar.h"
+#include "frame/yaml_syntax.h"
 
 struct anchor {
     struct tree_node node; /* a copy, because a key is not a node of the tree */
@@ -174,88 +175,6 @@ static bool take_event(struct reading *reading, const yaml_event_t *event)
     }
 }
 
-/* --- Errors --- */
-
-/* Returns a hint for a syntax error if a tab or a no-break space may be the cause: if there is one
- * on the reported line or the line before. Otherwise returns "". */
-static const char *explain_line(struct slice text, size_t line)
-{
-    for (; line > 1; line--) {
-        const uint8_t *end = text.size == 0 ? NULL : memchr(text.data, '\n', text.size);
-        if (end == NULL) {
-            return "";
-        }
-        size_t size = (size_t)(end - text.data) + 1;
-        text = slice_of(text.data + size, text.size - size);
-    }
-    const uint8_t *end = text.size == 0 ? NULL : memchr(text.data, '\n', text.size);
-    size_t size = end == NULL ? text.size : (size_t)(end - text.data) + 1;
-    end = line == 0 || size == text.size ? NULL : memchr(text.data + size, '\n', text.size - size);
-    size = end == NULL ? size : (size_t)(end - text.data);
-    if (size > 0 && memchr(text.data, '\t', size) != NULL) {
-        return "; there is a tab: use spaces";
-    }
-    return size > 0 && memmem(text.data, size, "\xc2\xa0", 2) != NULL
-               ? "; there is a no-break space: type a normal one"
-               : "";
-}
-
-static void report_syntax(const yaml_parser_t *parser, struct slice text, struct problems *problems)
-{
-    size_t line = parser->problem_mark.line;
-    if (parser->error == YAML_READER_ERROR) { /* has an offset, but no line */
-        line = 0;
-        for (size_t i = 0; i < parser->problem_offset && i < text.size; i++) {
-            line += text.data[i] == '\n';
-        }
-    }
-    char context[128] = "";
-    if (parser->context != NULL && parser->context_mark.line == line) {
-        (void)snprintf(context, sizeof context, " %s", parser->context);
-    } else if (parser->context != NULL) {
-        (void)snprintf(context, sizeof context, " %s that begins on line %zu", parser->context,
-                       parser->context_mark.line + 1);
-    }
-    problems_add(problems, (unsigned)line + 1, "not valid YAML: %s%s%s", parser->problem, context,
-                 strncmp(parser->problem, "mapping values", 14) == 0
-                     ? "; put quotes around a value that contains a colon"
-                     : explain_line(text, line));
-}
-
-/* libyaml reads `[?x]` as `[? x]`, a map with the key "x", where YAML 1.2 has the text "?x". Only
- * its tokens show the difference. The text is valid and within the limits. */
-static void check_question_marks(struct slice text, struct problems *problems)
-{
-    yaml_parser_t parser;
-    yaml_token_t token;
-    if (text.size == 0 || memchr(text.data, '?', text.size) == NULL) {
-        return;
-    }
-    if (yaml_parser_initialize(&parser) == 0) {
-        problems_add(problems, 0, "out of memory");
-        return;
-    }
-    yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
-    yaml_parser_set_input_string(&parser, text.data, text.size);
-    size_t mark_end = SIZE_MAX; /* where the last question mark before a key ends */
-    while (yaml_parser_scan(&parser, &token) != 0 && token.type != YAML_NO_TOKEN) {
-        /* The token of a key without a question mark is empty, like some that end a block. */
-        bool is_empty = token.end_mark.index == token.start_mark.index;
-        if (token.start_mark.index == mark_end && !is_empty) {
-            problems_add(problems, (unsigned)token.start_mark.line + 1,
-                         "put quotes around a text in { } or [ ] that begins with ?");
-        }
-        if (token.type == YAML_KEY_TOKEN && !is_empty) {
-            mark_end = token.end_mark.index;
-        }
-        yaml_token_delete(&token);
-    }
-    if (parser.error == YAML_MEMORY_ERROR) {
-        problems_add(problems, 0, "out of memory");
-    }
-    yaml_parser_delete(&parser);
-}
-
 /* --- Reading --- */
 
 struct source {
@@ -301,7 +220,8 @@ bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limi
     struct source source = {.rest = text, .adds_line_end = ends_with_spaces(text)};
     yaml_event_t event;
     size_t before = problems_count(problems);
-    if (!yaml_events_open(&reading.events, limits, read_source, &source, problems)) {
+    if (!yaml_syntax_check_comments(text, problems) ||
+        !yaml_events_open(&reading.events, limits, read_source, &source, problems)) {
         return false;
     }
     buffer_init(&reading.anchors, SIZE_MAX / 2);
@@ -314,9 +234,9 @@ bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limi
     if (!has_memory(&reading)) {
         problems_add(problems, 0, "out of memory");
     } else if (!has_problem && reading.events.parser.error != YAML_NO_ERROR) {
-        report_syntax(&reading.events.parser, text, problems);
+        yaml_syntax_report(&reading.events.parser, text, problems);
     } else if (!has_problem) {
-        check_question_marks(text, problems);
+        yaml_syntax_check_question_marks(text, problems);
     }
     buffer_close(&reading.anchors);
     yaml_events_close(&reading.events);
