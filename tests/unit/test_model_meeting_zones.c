@@ -546,6 +546,44 @@ static void random_histories_agree_with_the_c_library(void **state)
     }
 }
 
+/* Returns the sum of the beginnings of the moved occurrences that have not ended. */
+static long long sum_of_moved(const json_t *meeting)
+{
+    size_t i;
+    const json_t *exception;
+    long long sum_ms = 0;
+    long long for_ms = json_integer_value(json_object_get(meeting, "for_ms"));
+    json_array_foreach(json_object_get(meeting, "exceptions"), i, exception)
+    {
+        long long at_ms = json_integer_value(json_object_get(exception, "at"));
+        bool is_moved = strcmp(json_string_value(json_object_get(exception, "status")), "moved") ==
+                        0;
+        sum_ms += is_moved && at_ms + for_ms > (long long)fixture.time_ms ? at_ms : 0;
+    }
+    return sum_ms;
+}
+
+static void random_zones_lose_no_moved_occurrence(void **state)
+{
+    (void)state;
+    random_state = 1;
+    call("m", "2027-01-03 01:30", "weekly", BERLIN);
+    for (int step = 0; step < 1000; step++) {
+        long long offset_s = (draw(7) - 3) * 7 * HOUR_S;
+        fixture.time_ms += (uint64_t)draw(4 * 24 * 4) * 900000u;
+        json_t *before = model_ask(&fixture, "meeting.get", "{'id': 'm'}");
+        (void)model_submit(&fixture, "chair", "meeting.update",
+                           "{'id': 'm', %s'zone': {'name': 'Z%lld', 'offset': %lld}}",
+                           draw(8) == 0 ? "'repeat': 'weekly', " : "", offset_s, offset_s);
+        json_t *after = model_ask(&fixture, "meeting.get", "{'id': 'm'}");
+        assert_int_equal(sum_of_moved(after), sum_of_moved(before));
+        change_at_random("m", after);
+        json_decref(before);
+        json_decref(after);
+    }
+    assert_true(time_of("m", "sequence") > 1000);
+}
+
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, set_up, tear_down)
 
 int main(void)
@@ -565,6 +603,7 @@ int main(void)
         TEST(a_moved_occurrence_is_not_dropped),
         TEST(another_repetition_counts_from_the_next_beginning),
         TEST(past_exceptions_make_way),
+        TEST(random_zones_lose_no_moved_occurrence),
         cmocka_unit_test(random_histories_agree_with_the_c_library),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
