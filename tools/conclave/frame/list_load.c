@@ -119,11 +119,17 @@ static void check_yaml(struct outline *outline)
 {
     char size[BOUNDED_FILE_SIZE_BYTES];
     uint8_t piece[PIECE_BYTES];
-    yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
-    /* The size also counts after a syntax error. */
-    while (problems_count(&outline->problems) == 0 && read_yaml(outline, piece, sizeof piece) > 0) {
+    struct stat info;
+    bool is_large = outline->input->is_regular && fstat(fileno(outline->input->file), &info) == 0 &&
+                    info.st_size > (off_t)LIST_YAML_BYTES;
+    if (!is_large) {
+        yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
+        /* The size of a pipe also counts after a syntax error. */
+        while (problems_count(&outline->problems) == 0 &&
+               read_yaml(outline, piece, sizeof piece) > 0) {
+        }
     }
-    if (outline->input->size > LIST_YAML_BYTES) {
+    if (is_large || outline->input->size > LIST_YAML_BYTES) {
         problems_add(&outline->problems, 0,
                      "the file is larger than the limit of %s for YAML: split it, or save it as "
                      "CSV or JSON",
