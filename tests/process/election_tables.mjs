@@ -147,6 +147,7 @@ const refused = [
   ['scores of which only one has a rank', google([3, 2, 1]), ['--map', '3=1'], /"1" is no rank.*--map "1=MEANING"/],
   ['a ranking with an unknown separator', table('Voter,Ranking', (order, i) => [i, order.join(' / ')]), ['--ranking', '2'], /no cell .* has several candidates/],
   ['rankings from the worst', microsoft('Order them from worst to best', (order) => `${order.join(';')};`), [], /may begin with the worst/],
+  ['ranks from 0 of which only the first is explained', google([0, 1, 2]), ['--map', '0=1'], /"1" is no rank/],
   ['weights in percent', lines(`Weight,${CHOICES}`, '60%,Pell', '40%,Oriel'), [], /"Weight".*could hold votes or their weights/],
   ['a row of a grid with another question', google(['1st', '2nd', ''], 'Who?').replace('Who? [Pell]', 'Whom? [Pell]'), [], /"Whom\? \[Pell\]".*could hold votes/],
   ['a row for each candidate', 'Candidate,Ida,Tom\nOriel,x,\nPell,x,x\n', APPROVAL, /the rows are candidates/],

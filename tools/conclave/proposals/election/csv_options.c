@@ -37,9 +37,10 @@ static int take_answer(struct csv_options *options, struct cli *cli, const char 
         }
     }
     struct csv_cell plain = csv_cell_read(slice_of_text(answer->key));
-    if (plain.kind == CSV_NUMBER && plain.number > 1 && answer->meaning.kind == CSV_ORDINAL &&
+    if (plain.kind == CSV_NUMBER && plain.number != 1 && answer->meaning.kind == CSV_ORDINAL &&
         answer->meaning.number == 1) {
-        options->top_score = plain.number;
+        options->has_best = true;
+        options->best = plain.number;
     }
     options->answer_count++;
     return 0;

@@ -34,10 +34,11 @@ struct csv_options {
     uint32_t header_line;    /* 0: find it */
     struct csv_answer answers[CSV_ANSWERS_MAX];
     size_t answer_count;
-    uint32_t top_score; /* the number above 1 that --map makes the first rank, or 0 */
-    const char *none;   /* --none, which is a candidate even if it is called "Abstain" */
-    bool needs_ranks;   /* the method is stv, without a rule for overvotes */
-    bool is_used;       /* a table was read */
+    bool has_best;    /* --map makes another number than 1 the first rank */
+    uint32_t best;    /* that number */
+    const char *none; /* --none, which is a candidate even if it is called "Abstain" */
+    bool needs_ranks; /* the method is stv, without a rule for overvotes */
+    bool is_used;     /* a table was read */
 };
 
 /* Returns the option that names columns of a role: "ranks", "candidates" or "ranking". */

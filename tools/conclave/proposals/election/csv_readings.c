@@ -307,7 +307,7 @@ bool csv_readings_check_header(struct csv_table *table)
                 table,
                 "this row may be the header or a ballot: give --header %u or --header none, and "
                 "name the columns with --candidates (the cells are ranks), --ranks (the cells are "
-                "candidates) or --ranking",
+                "candidates) or --ranking. If the header is another row, give its line",
                 table->header_line);
         }
     }

@@ -211,8 +211,10 @@ static void survey_cell(struct csv_table *table, struct csv_column *column, stru
     bool is_text = text.size > 0 && column->cells[CSV_TEXT] >= TEXT_ROWS &&
                    column->cells[CSV_TEXT] == column->filled &&
                    bag_count(&column->values) == CSV_VALUES_MAX;
-    struct csv_cell cell = is_text ? (struct csv_cell){.kind = CSV_TEXT}
-                                   : csv_table_cell(table, text, false);
+    struct csv_cell cell = {.kind = CSV_TEXT};
+    if (!is_text) {
+        cell = csv_table_cell(table, text, false);
+    }
     column->cells[cell.kind]++;
     column->is_serial = column->is_serial && cell.kind == CSV_NUMBER &&
                         (column->filled == 0 || cell.number == column->previous + 1);

@@ -197,8 +197,9 @@ static bool take_rank(struct reader *reader, size_t i, struct slice text)
         return take_several_ranks(reader, i, text);
     }
     /* Among scores, only the middle one is its own rank. */
-    uint32_t top_score = reader->table.options->top_score;
-    bool is_score = cell.kind == CSV_NUMBER && top_score > 0 && 2 * cell.number != top_score + 1;
+    const struct csv_options *options = reader->table.options;
+    bool is_score = cell.kind == CSV_NUMBER && options->has_best &&
+                    2 * cell.number != options->best + 1;
     if (cell.number < 1 || cell.number > ELECTION_RANKS_MAX || is_score) {
         return refuse_answer(reader, column, text);
     }
