@@ -185,7 +185,8 @@ int64_t audit_series_first_open(const struct audit_series *series, int64_t now_m
 
 int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day)
 {
-    *day = next_regular_day(series, now_ms);
+    int64_t unchanged_day = next_regular_day(series, now_ms);
+    *day = unchanged_day;
     int64_t next_ms = audit_series_regular(series, *day);
     for (uint32_t i = 0; i < series->exception_count; i++) {
         const struct audit_exception *exception = &series->exceptions[i];
@@ -196,5 +197,6 @@ int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int
             *day = exception->day;
         }
     }
+    *day = *day < unchanged_day ? *day : unchanged_day;
     return next_ms;
 }

@@ -67,7 +67,8 @@ bool audit_series_is_pending(const struct audit_series *series,
                              const struct audit_exception *exception, int64_t now_ms);
 
 /* Of the occurrences that are neither cancelled nor over, these return the earliest regular day,
- * and the earliest beginning with its regular `day`. The meeting must repeat. */
+ * and the earliest beginning with its regular `day`, or that of an earlier unchanged occurrence.
+ * The meeting must repeat. */
 int64_t audit_series_first_open(const struct audit_series *series, int64_t now_ms);
 int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day);
 

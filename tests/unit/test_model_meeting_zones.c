@@ -394,6 +394,7 @@ static void another_repetition_counts_from_the_next_beginning(void **state)
 {
     (void)state;
     static const char monthly[] = "{'id': 'm', 'repeat': 'monthly'}";
+    static const char weekly[] = "{'id': 'm', 'repeat': 'weekly'}";
     call("m", "2027-01-04 16:00", "weekly", BERLIN);
     move("2027-01-04", "2027-03-02 16:00");
     model_refused(&fixture, "wrong_stage", "chair", "meeting.update", "%s", monthly);
@@ -402,7 +403,10 @@ static void another_repetition_counts_from_the_next_beginning(void **state)
     model_ok(&fixture, "chair", "meeting.update", "%s", monthly);
     assert_int_equal(time_of("m", "next"), at("2027-01-11 16:00"));
     move("2027-02-11", "2027-01-08 16:00");
-    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'repeat': 'weekly'}");
+    model_refused(&fixture, "wrong_stage", "chair", "meeting.update", "%s", weekly);
+    expect_reason("occurrence_lost"); /* a start in February would skip 11 January */
+    set("2027-01-11", "cancelled");
+    model_ok(&fixture, "chair", "meeting.update", "%s", weekly);
     assert_int_equal(time_of("m", "at"), at("2027-02-11 16:00"));
     assert_int_equal(time_of("m", "next"), at("2027-01-08 16:00"));
     set("2027-02-18", "cancelled"); /* the auditor has the same days */

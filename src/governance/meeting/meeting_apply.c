@@ -226,8 +226,8 @@ enum conclave_code meeting_load_coming(struct model_context *context, struct sli
 }
 
 /* Returns the regular day with which `times` goes on from `was`. Another repetition counts from the
- * occurrence that begins next. Another zone counts from the first regular day whose occurrence is
- * neither cancelled nor over, so that all later exceptions stay. */
+ * occurrence that begins next, but skips no unchanged one. Another zone counts from the first
+ * regular day whose occurrence is neither cancelled nor over, so that all later exceptions stay. */
 static uint64_t day_to_come(const struct meeting_times *was, const struct meeting_times *times,
                             uint64_t now_ms)
 {
@@ -235,7 +235,8 @@ static uint64_t day_to_come(const struct meeting_times *was, const struct meetin
     (void)meeting_next(was, now_ms, &next_ms);
     struct meeting_occurrence occurrence = meeting_coming_from(was, 0, now_ms);
     while (occurrence.status == OCCURRENCE_CANCELLED ||
-           (times->repeat != was->repeat && occurrence.at_ms != next_ms)) {
+           (times->repeat != was->repeat && occurrence.status == OCCURRENCE_MOVED &&
+            occurrence.at_ms != next_ms)) {
         occurrence = meeting_coming_from(was, occurrence.day + 1u, now_ms);
     }
     return occurrence.day;
