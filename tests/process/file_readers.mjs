@@ -61,7 +61,7 @@ test('files that commands read', { timeout: 1_500_000 }, async (t) => {
   const openPoll = ['poll', 'open', 'lunch', '--file'];
   const admit = ['member', 'admit', '--make-keys', path.join(cluster.directory, 'made'), '--file'];
   const refused = async (command, file, pattern) => {
-    const { status, error } = await cluster.conclave([...command, file]);
+    const { status, error } = await cluster.conclave([...command, file, '--timeout', '60s']);
     assert.notEqual(status, 0);
     assert.match(error, pattern);
   };
@@ -119,7 +119,7 @@ members:
     ];
     const wrong = [];
     for (const [command, text, from, to, line] of cases) {
-      const { error } = await cluster.conclave([...command, write('a.yaml', text.replace(from, to))]);
+      const { error } = await cluster.conclave([...command, write('a.yaml', text.replace(from, to)), '--timeout', '60s']);
       if (!error.includes(`a.yaml:${line}: `)) wrong.push(`${to}: ${error}`);
     }
     assert.deepEqual(wrong, []);

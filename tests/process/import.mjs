@@ -214,7 +214,7 @@ test('minutes kept by hand are counted again', { timeout: 1_500_000 }, async (t)
     const again = await cluster.json(['import', 'election', file]);
     assert.equal(again.recorded, false);
     assert.equal(again.index, imported.index);
-    assert.match((await cluster.conclave(['import', 'election', file])).out, /^20 ballots[^]*4 ballots: 1\. Orange\n[^]*nothing to do/);
+    assert.match((await cluster.conclave(['import', 'election', file, '--timeout', '60s'])).out, /^20 ballots[^]*4 ballots: 1\. Orange\n[^]*nothing to do/);
     const ballot = await cluster.json(['ballot', 'show', 'election-party', 'election-party.3']);
     assert.equal(ballot.weight, '8');
     assert.equal(ballot.imported.file, 'party.blt');

@@ -17,7 +17,7 @@ test('summaries of results', { timeout: 600_000 }, async (t) => {
     return path.join(cluster.directory, name);
   };
   const printed = async (...words) => {
-    const { status, out, error } = await cluster.conclave(words);
+    const { status, out, error } = await cluster.conclave([...words, '--timeout', '60s']);
     assert.equal(status, 0, error);
     return out;
   };

@@ -80,7 +80,8 @@ async function checkOverviews(page, site) {
     await page.goto(`${site}/${address}`);
     await shows(page, text);
     await waitFor(page, 'all parts', () => !document.body.innerText.includes('Loading'));
-    assert.doesNotMatch(await page.evaluate(() => document.body.textContent), /native code|NaN|undefined|This page has failed/, address);
+    const words = (await page.evaluate(() => document.body.textContent)).replace(/ed25519:[\w-]{43}/g, ''); // a key may contain NaN
+    assert.doesNotMatch(words, /native code|NaN|undefined|This page has failed/, address);
   }
 }
 

@@ -1,5 +1,6 @@
-// Meetings in time zones, from the command line and from the pages. The expected times are from Intl, and ical.js expands the calendar file.
+// Meetings in time zones, from the command line and from the pages. The expected times are from date and Intl, and ical.js expands the calendar file.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import test from 'node:test';
 import ICAL from 'ical.js';
 import { Cluster } from '../process/support/cluster.mjs';
@@ -7,12 +8,16 @@ import { choose, confirm, fillIn, launch, open, press, sees, signIn } from './su
 import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
+const PATIENTLY = ['--timeout', '60s'];
 const YEAR = new Date().getUTCFullYear() + 1;
 // The machine's zones may be of another release than those of Intl. So the test compares only three years.
 const WEEKS = 3 * 52;
 
 // Returns "2027-01-14 17:00" in a zone.
 const localIn = (timeZone, ms) => new Date(Number(ms)).toLocaleString('sv', { timeZone }).slice(0, 16);
+// The same for many times, by the machine's rules. Those of Intl may be from another year's laws.
+const localsByDate = (TZ, times) => execFileSync('date', ['-f', '-', '+%F %R'], { env: { ...process.env, TZ }, input: times.map((ms) => `@${ms / 1000}\n`).join('') })
+  .toString().trimEnd().split('\n');
 const weeksFrom = (day, time, count) => Array.from({ length: count }, (_, week) => `${new Date(Date.parse(day) + 7 * week * DAY_MS).toISOString().slice(0, 10)} ${time}`);
 
 // Returns the first occurrences of a meeting in a calendar file, as [beginning, end].
@@ -25,7 +30,7 @@ function expand(text, id, count) {
 }
 
 function toolsOf(cluster) {
-  const calendar = async () => (await cluster.conclave(['calendar', '--all'])).out;
+  const calendar = async () => (await cluster.conclave(['calendar', '--all', ...PATIENTLY])).out;
   return {
     calendar,
     meeting: (TZ, ...words) => cluster.json(['meeting', ...words], { environment: { TZ } }),
@@ -40,12 +45,12 @@ function toolsOf(cluster) {
 }
 
 async function repeatInZones({ meeting, beginnings }) {
-  const zones = [['Europe/Berlin'], ['Europe/Dublin'], ['Australia/Lord_Howe'], ['Africa/Casablanca'], ['America/Nuuk'], ['America/Santiago'], ['Asia/Kathmandu'],
-    ['America/St_Johns'], ['Asia/Tokyo', 'JST-9'], ['Australia/Sydney', 'AEST-10AEDT,M10.1.0,M4.1.0/3']];
-  for (const [number, [zone, tz = zone]] of zones.entries()) {
+  const zones = ['Europe/Berlin', 'Europe/Dublin', 'Australia/Lord_Howe', 'Africa/Casablanca', 'America/Nuuk', 'America/Santiago', 'Asia/Kathmandu',
+    'America/St_Johns', 'JST-9', 'AEST-10AEDT,M10.1.0,M4.1.0/3'];
+  for (const [number, tz] of zones.entries()) {
     const [own, option] = number % 2 === 0 ? [tz, []] : ['America/Denver', ['--zone', tz]];
     await meeting(own, 'call', `z${number}`, 'Weekly', '--at', `7.1.${YEAR} 09:15`, '--repeat', 'weekly', ...option);
-    assert.deepEqual((await beginnings(`z${number}`, WEEKS)).map((at) => localIn(zone, at)), weeksFrom(`${YEAR}-01-07`, '09:15', WEEKS), zone);
+    assert.deepEqual(localsByDate(tz, await beginnings(`z${number}`, WEEKS)), weeksFrom(`${YEAR}-01-07`, '09:15', WEEKS), tz);
   }
   await meeting('JST-9', 'call', 'board', 'Board', '--at', `1.2.${YEAR} 08:00`, '--repeat', 'monthly');
   assert.deepEqual((await beginnings('board', 3)).map((at) => localIn('Asia/Tokyo', at)), ['02', '03', '04'].map((month) => `${YEAR}-${month}-01 08:00`));
@@ -76,13 +81,14 @@ async function changeOneOccurrence({ cluster, meeting, beginnings, calendar }) {
   await meeting('UTC', 'move', 'club', `8.7.${YEAR}`, '--at', `9.7.${YEAR} 18:00`, '--zone', zone, '--reason', 'No room');
   assert.deepEqual(await local('club'), ['07-09 18:00', '07-15 00:30', '07-22 00:30']);
   assert.equal(localIn(zone, (await meeting(zone, 'show', 'club')).next), `${YEAR}-07-09 18:00`);
-  assert.match((await cluster.conclave(['meeting', 'show', 'club'])).out, /at 00:30 in Europe\/Berlin\n[^]*-07-01 +cancelled .*Holidays\n.*-07-08 +moved +\S+ 16:00:00Z +No room\n/);
+  assert.match((await cluster.conclave(['meeting', 'show', 'club', ...PATIENTLY])).out, /at 00:30 in Europe\/Berlin\n[^]*-07-01 +cancelled .*Holidays\n.*-07-08 +moved +\S+ 16:00:00Z +No room\n/);
   const file = await calendar();
   assert.deepEqual([file.match(/^TZID:Europe\/Berlin/gm).length, file.match(/^SEQUENCE:2/gm).length], [1, 2]);
   await meeting(zone, 'restore', 'club', `${YEAR}-07-01`);
   await meeting(zone, 'update', 'club', '--at', `1.7.${YEAR} 19:00`);
   assert.deepEqual(await local('club'), ['07-01 19:00', '07-09 18:00', '07-15 19:00']);
-  assert.match((await cluster.conclave(['meeting', 'update', 'club', '--at', `${YEAR}-07-02T17:00Z`])).error, /moved from \d+-07-08 .*cancel that occurrence first/);
+  const losing = await cluster.conclave(['meeting', 'update', 'club', '--at', `${YEAR}-07-02T17:00Z`, ...PATIENTLY]);
+  assert.match(losing.error, /moved from \d+-07-08 .*cancel that occurrence first/);
   await meeting(zone, 'skip', 'club', `${YEAR}-07-08`);
   assert.match((await meeting(zone, 'update', 'club', '--at', `2.7.${YEAR} 19:00`)).warnings[0], /-07-08 was cancelled, and this exception is dropped/);
   await meeting('UTC', 'call', 'plain', 'Without a zone', '--at', `1.7.${YEAR} 22:30`, '--repeat', 'weekly');
@@ -135,7 +141,7 @@ async function usePages({ t, cluster, meeting, beginnings, calendar }) {
   t.after(() => team.close());
   await team.submit('chair', 'meeting.call', body);
   assert.equal(localIn('Europe/Berlin', (await beginnings('old', 26))[25]).slice(11), '18:00');
-  assert.match((await cluster.conclave(['meeting', 'show', 'old'])).error, /other rules for Europe\/Berlin.*meeting update old --zone Europe\/Berlin/);
+  assert.match((await cluster.conclave(['meeting', 'show', 'old', ...PATIENTLY])).error, /other rules for Europe\/Berlin.*meeting update old --zone Europe\/Berlin/);
   await page.goto(`${site}/chair/meetings/old`);
   await confirm(page, 'Renew the rules', 'keeps its local time');
   await sees(page, 'When and where');

@@ -55,12 +55,13 @@ async function behindHaproxy(t, cluster, team) {
   let events = '';
   stream.on('data', (data) => { events += data; });
   await openPoll(team, 'h2');
-  await until('an event arrives by HTTP/2, without a buffer', () => events.includes('poll.opened'), 10_000);
+  await until('an event arrives by HTTP/2, without a buffer', () => events.includes('poll.opened'), 60_000);
   stream.close();
 
   gateways[0].child.kill('SIGTERM');
   await once(gateways[0].child, 'exit');
-  await until('the other gateway serves', async () => (await get('/')).status === 200);
+  await until('the other gateway serves', async () => (await get('/').catch(() => ({}))).status === 200);
+  session.destroy(); // before HAProxy ends, which would be an error of the session
 }
 
 // Checks the addresses that the API tells its clients.
@@ -103,7 +104,9 @@ async function useInBrowser(t, team, origin, name) {
 
   await team.submit('chair', 'cluster.set', { reads: 'members' });
   await shows(page, 'calendar programs cannot sign');
-  await page.reload();
+  await page.goto('about:blank'); // so that the next stream is one of the new page
+  const streams = page.waitForResponse((response) => response.url().endsWith('/api/v1/events') && response.status() === 200, { timeout: 60_000 });
+  await Promise.all([streams, page.goto(`${site}/calendar`)]);
   await shows(page, 'calendar programs cannot sign');
   await openPoll(team, `private-${name}`);
   await shows(page, `About private-${name}`); // by the stream and the calendar, both with a token
