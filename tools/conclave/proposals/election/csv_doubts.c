@@ -144,6 +144,12 @@ static void doubt_candidates(struct csv_table *table)
             "contest with --candidates",
             table->tied_first, table->marked, split == NULL ? "" : ", of which one begins at \"",
             split == NULL ? "" : split->shown, split == NULL ? "" : "\"");
+    } else if (table->is_form && table->tied > 0) {
+        (void)csv_table_refuse(table,
+                               "%" PRIu64 " of %" PRIu64 " ballots have equal ranks, so some "
+                               "columns may be other questions of the form: name the columns of "
+                               "the candidates with --candidates",
+                               table->tied, table->marked);
     }
 }
 
