@@ -70,7 +70,7 @@ mapfile -t orphans < <(cat "$directory"/one/{node?,web}.pid)
 up two --nodes 3
 check "a port in use is named, with the process that has it" holds_port
 
-rm -rf "$directory/one"
+until rm -rf "$directory/one"; do :; done # the nodes may make a file meanwhile
 up one --nodes 3
 check "so it is after the directory was removed while the nodes ran" holds_port
 

@@ -104,12 +104,13 @@ async function useInBrowser(t, team, origin, name) {
 
   await team.submit('chair', 'cluster.set', { reads: 'members' });
   await shows(page, 'calendar programs cannot sign');
-  await page.goto('about:blank'); // so that the next stream is one of the new page
-  const streams = page.waitForResponse((response) => response.url().endsWith('/api/v1/events') && response.status() === 200, { timeout: 60_000 });
-  await Promise.all([streams, page.goto(`${site}/calendar`)]);
+  await page.reload();
   await shows(page, 'calendar programs cannot sign');
-  await openPoll(team, `private-${name}`);
-  await shows(page, `About private-${name}`); // by the stream and the calendar, both with a token
+  let opened = 0;
+  await until('the stream and the calendar bring a new poll, both with a token', async () => {
+    await openPoll(team, `private-${name}-${opened++}`); // again, because the stream may begin after the poll
+    return (await page.evaluate(() => document.body.innerText)).includes(`About private-${name}`);
+  }, 60_000, 1000);
   await press(page, 'Licences');
   await shows(page, 'Permission is hereby granted');
   assert.deepEqual(page.faults, []);
