@@ -269,7 +269,7 @@ static bool find_rule(const struct observance *observance, char *rule, size_t si
     return is_yearly && (is_nth || is_last);
 }
 
-static void put_observance(struct ical *ical, icalcomponent *timezone,
+static void put_observance(struct ical *ical, icalcomponent *definition,
                            const struct observance *observance)
 {
     char rule[64];
@@ -293,7 +293,7 @@ static void put_observance(struct ical *ical, icalcomponent *timezone,
             put(ical, component, lib.icalproperty_new_rdate(onset));
         }
     }
-    lib.icalcomponent_add_component(timezone, component);
+    lib.icalcomponent_add_component(definition, component);
 }
 
 static int32_t offset_before(const struct zone *zone, size_t change)
@@ -306,13 +306,13 @@ static void put_zone(struct ical *ical, const struct zone *zone, const char *tzi
 {
     bool is_put[2u * LIMIT_ZONE_CHANGES] = {false};
     struct observance observance = {.from_s = zone->offset_s, .to_s = zone->offset_s, .count = 1};
-    icalcomponent *timezone = lib.icalcomponent_new(ICAL_VTIMEZONE_COMPONENT);
-    if (timezone == NULL) {
+    icalcomponent *definition = lib.icalcomponent_new(ICAL_VTIMEZONE_COMPONENT);
+    if (definition == NULL) {
         ical->failed = true;
         return;
     }
-    put(ical, timezone, lib.icalproperty_new_tzid(clean(ical, tzid, false)));
-    put_observance(ical, timezone, &observance); /* from 1970 to the first change */
+    put(ical, definition, lib.icalproperty_new_tzid(clean(ical, tzid, false)));
+    put_observance(ical, definition, &observance); /* from 1970 to the first change */
     for (size_t first = 0; first < zone->count; first++) {
         observance = (struct observance){.from_s = offset_before(zone, first),
                                          .to_s = zone->changes[first].offset_s};
@@ -324,11 +324,11 @@ static void put_zone(struct ical *ical, const struct zone *zone, const char *tzi
             }
         }
         if (observance.count > 0) {
-            put_observance(ical, timezone, &observance);
+            put_observance(ical, definition, &observance);
         }
     }
-    append_text(ical, timezone, output);
-    lib.icalcomponent_free(timezone);
+    append_text(ical, definition, output);
+    lib.icalcomponent_free(definition);
 }
 
 /* --- Events --- */
