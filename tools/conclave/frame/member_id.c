@@ -34,7 +34,8 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
     }
     body_init(&params);
     body_text(&params, "id", id);
-    json_decref(session_try_since(cli, "member.get", &params, 0, &code));
+    /* A member's id never changes, so even a node that is catching up may confirm it. */
+    json_decref(session_try_since(cli, "member.get", &params, 1, &code));
     if (code == CONCLAVE_OK || code == CONCLAVE_UNAUTHORISED) {
         return 0;
     }
