@@ -54,7 +54,8 @@ static bool is_valid_id(struct buffer *token)
                                      (size_t)error.position == token->size
                                : json_is_string(id) || json_is_number(id);
     json_decref(id);
-    return is_valid && token->status == CONCLAVE_OK;
+    /* jansson accepts a NUL byte after a number. */
+    return is_valid && token->status == CONCLAVE_OK && memchr(token->data, 0, token->size) == NULL;
 }
 
 static void end_key(struct mcp_outline *outline)

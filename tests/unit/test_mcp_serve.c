@@ -19,6 +19,7 @@
 #define PING        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"ping\"}"
 #define PONG        "{\"id\":1,\"result\":{},\"jsonrpc\":\"2.0\"}\n"
 #define ERROR(text) "{\"error\":{\"code\":" text "\"},\"jsonrpc\":\"2.0\"}\n"
+#define TOO_BIG     "A number is too large. Integers have at most 64 bits"
 #define NOT_JSON    ERROR("-32700,\"message\":\"Parse error: Invalid JSON")
 
 /* Returns a temporary file with this text, positioned at its beginning. */
@@ -62,6 +63,7 @@ static void bad_lines_get_an_error_and_the_next_one_is_read(void **state)
     EXPECT("{\"jsonrpc\":\"2.0\",\0\"id\":1,\"method\":\"ping\"}", NOT_JSON);
     EXPECT("{\"jsonrpc\":\"2.0\",\"id\":\"\xff\",\"method\":\"ping\"}", NOT_JSON);
     EXPECT("{\"jsonrpc\":\"2.0\",\"id\":\"\xed\xa0\x80\",\"method\":\"ping\"}", NOT_JSON);
+    EXPECT("{\"a\":1e999,\"id\":1\0}", ERROR("-32600,\"message\":\"" TOO_BIG));
     EXPECT("", "");
     EXPECT("\r", "");
     EXPECT(PING "\r", PONG);
@@ -93,7 +95,6 @@ static void long_and_deep_messages_are_refused(void **state)
     "{\"id\":" id ",\"error\":{\"code\":-32600,\"message\":\"" text "\"},\"jsonrpc\":\"2.0\"}"
 #define HAS_NUL  "A text contains \\\\u0000. Send the request without it"
 #define HAS_HALF "A text contains half of a surrogate pair. Send whole characters"
-#define TOO_BIG  "A number is too large. Integers have at most 64 bits"
 
 static void unsupported_json_is_refused_with_its_id(void **state)
 {
