@@ -105,6 +105,7 @@ const settled = [
   ['numbers of voters that look like weights', table(`Number,${CHOICES}`, (order, i) => [i + 1, order]), /--without "Number"/, ['--without', 'Number']],
   ['a question of a form that looks like a candidate', microsoft(`${NAMES},Semester`, (order, i) => [...ranks(order), i < 2 ? 1 : 4]), /--candidates/,
     ['--candidates', NAMES]],
+  ['None in place of a name', table(CHOICES, (order) => [order[0], order[1], 'None']), /--map "None=blank"/, ['--map', 'None=blank']],
   ['a question with numbers beside candidates', table(`${NAMES},Guests`, (order, i) => [ranks(order), 1 + (i % 2)]), /--without "Guests"/, ['--without', 'column 4']],
   ['a question beside approvals', table(`${NAMES},Have you paid?`, (order) => [ranks(order, ['Yes', 'Yes', 'No']), 'Yes']), /--without "Have you paid\?"/, ['--without', 'Have you paid?'], APPROVAL],
   ['unknown answers', google(['Ja', 'Ja', 'Nein']), /"Ja" is no rank.*--map[^]*"Nein"/, ['--map', 'ja=yes', '--map', 'Nein=no'], APPROVAL],

@@ -158,6 +158,25 @@ static void check_signs(struct csv_table *table)
     }
 }
 
+/* A word such as "None" is an empty rank in some tables, and an option that can win in others. */
+static void check_nobody(struct csv_table *table)
+{
+    struct election *election = table->election;
+    const char *none = table->options->none;
+    uint32_t chosen = none == NULL ? ELECTION_CANDIDATES_MAX
+                                   : election_candidate(election, slice_of_text(none), false);
+    for (uint32_t i = 0; i < election->candidate_count; i++) {
+        const char *name = election->candidates[i].name;
+        if (i != chosen && minutes_key_is(name, "none|nobody|noone|nochoice|novote|skip|nan") &&
+            !election_is_without(election, name)) {
+            (void)csv_table_refuse(table,
+                                   "\"%s\" may be an empty rank or a candidate: give --map "
+                                   "\"%s=blank\", or name the columns with --%s if it can win",
+                                   name, name, csv_option_of(table->chosen->role));
+        }
+    }
+}
+
 void csv_names_check(struct csv_table *table)
 {
     ASSERT(table != NULL && table->chosen != NULL);
@@ -165,6 +184,7 @@ void csv_names_check(struct csv_table *table)
     const struct election *election = table->election;
     size_t problems = problems_count(&election->problems);
     check_signs(table);
+    check_nobody(table);
     check_spellings(table);
     /* Forms offer the items of a list, and a single choice never has two candidates. */
     if (problems_count(&election->problems) == problems && contest->role == CSV_RANK &&
