@@ -41,6 +41,7 @@ class Record {
   async replace(dead, id) {
     const node = new JoiningNode(this.t, this.cluster, id);
     this.joined[id] = node;
+    await this.drill.commitAll();
     await this.cluster.local('kill', String(dead));
     await this.ok('cluster', 'replace', String(dead), String(id), '--peer', node.peer, '--client', node.client);
     node.start('--join', node.ticket);

@@ -76,6 +76,10 @@ export class Drill {
     }).catch((error) => { throw new Error(`${error.message}; they are ${last}\n${this.cluster.logTails()}`); });
   }
 
+  // Commits a write, and so all earlier entries. The leader shows a change of the nodes before others have it. If it fails then, the earlier
+  // nodes are still the voters, and may have no majority.
+  commitAll() { return this.ok('member', 'update', 'chair', '--name', 'chair', '--timeout', '60s'); }
+
   // Lets all voters vote in a new poll with this name while `operation` runs.
   async during(name, operation) {
     const { cluster } = this;
