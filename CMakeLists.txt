@@ -22,10 +22,10 @@ include(Compiler)     # language, warnings, hardening, sanitizers
 include(Dependencies) # PkgConfig::<NAME> for every library we use
 include(Layers)       # conclave_layer(): one static library for one folder of src/
 
-conclave_layer(base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
-conclave_layer(codec DEPENDS conclave_base PkgConfig::MSGPACK)
-conclave_layer(tls DEPENDS conclave_base PkgConfig::SSL)
-conclave_layer(auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
+conclave_layer(common/base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
+conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
+conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
+conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(client DEPENDS conclave_tls conclave_codec conclave_auth conclave_base)
 include(Library) # libconclave.a, conclave::conclave
 if(NOT CONCLAVE_PROGRAMS)
@@ -35,8 +35,8 @@ if(NOT CONCLAVE_PROGRAMS)
     return()
 endif()
 
-conclave_layer(service DEPENDS conclave_base PkgConfig::INIH)
-conclave_layer(kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
+conclave_layer(common/service DEPENDS conclave_base PkgConfig::INIH)
+conclave_layer(common/kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(tally DEPENDS conclave_base)
 # The same count for elections with more options than a poll has: see src/tally/contest_set.h.
 add_library(conclave_tally_wide STATIC
@@ -44,7 +44,7 @@ add_library(conclave_tally_wide STATIC
     src/tally/contest_ties.c src/tally/stv.c)
 target_compile_definitions(conclave_tally_wide PRIVATE CONTEST_WIDE)
 target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
-conclave_layer(schema DEPENDS conclave_auth conclave_codec conclave_base)
+conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
             PkgConfig::SODIUM)
@@ -52,7 +52,7 @@ conclave_layer(record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig
 conclave_layer(audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
-conclave_layer(json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
+conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(history
     DEPENDS conclave_audit conclave_record conclave_json conclave_client conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
@@ -68,7 +68,7 @@ conclave_layer(log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(consensus # includes net.h for its vtable; the caller brings the network
     DEPENDS conclave_log conclave_kv conclave_governance conclave_record conclave_auth conclave_codec
             conclave_base PkgConfig::RAFT PkgConfig::SODIUM)
-conclave_layer(net DEPENDS conclave_tls conclave_auth conclave_codec conclave_base PkgConfig::UV
+conclave_layer(common/net DEPENDS conclave_tls conclave_auth conclave_codec conclave_base PkgConfig::UV
                PkgConfig::URING)
 conclave_layer(api
     DEPENDS conclave_consensus conclave_governance conclave_schema conclave_record conclave_auth

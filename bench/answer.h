@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <sys/socket.h>
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 
 struct answer {
     uint32_t msgid;

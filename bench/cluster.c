@@ -4,10 +4,10 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "auth/key_file.h"
-#include "base/clock.h"
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/auth/key_file.h"
+#include "common/base/clock.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 #include "load.h"
 
 #define ASK_TIMEOUT_MS 2000u

@@ -1,7 +1,7 @@
 /* Records latencies in a histogram. See latency.h. */
 #include "latency.h"
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define SUB_COUNT (UINT64_C(1) << LATENCY_SUB_BITS)
 

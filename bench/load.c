@@ -20,8 +20,8 @@
 #include <unistd.h>
 
 #include "answer.h"
-#include "base/memory.h"
-#include "net/transfers.h"
+#include "common/base/memory.h"
+#include "common/net/transfers.h"
 #include "socket.h"
 
 #define RETRY_US   5000u

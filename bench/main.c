@@ -4,11 +4,11 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "cluster.h"
 #include "load.h"
 #include "report.h"
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 /* Number of prepared requests per second if --requests is not given: more than a cluster on one
  * machine can process. */

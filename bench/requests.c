@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 
 #define ARENA_BYTES       (UINT64_C(16) * 1024 * 1024 * 1024)
 #define NOT_AFTER_MS      (3600u * 1000u)

@@ -5,8 +5,8 @@
 
 #include <stdint.h>
 
-#include "auth/auth.h"
-#include "base/buffer.h"
+#include "common/auth/auth.h"
+#include "common/base/buffer.h"
 
 struct request_set {
     struct buffer bytes;

@@ -7,8 +7,8 @@
 #include <stdbool.h>
 #include <sys/socket.h>
 
-#include "base/buffer.h"
-#include "tls/tls.h"
+#include "common/base/buffer.h"
+#include "common/tls/tls.h"
 
 struct bench_socket {
     int fd; /* -1: none */

@@ -6,7 +6,7 @@ option(CONCLAVE_COVERAGE "Record which lines run (gcov)" OFF)
 option(CONCLAVE_FUZZ "Build the libFuzzer harnesses of tests/fuzz (clang only)" OFF)
 
 # LMDB maps its files as a whole, a log of some GB too, and lays them out for the machine's pointers and byte order; our own walk through
-# them (src/base/tree_walk.h) knows one layout.
+# them (src/common/base/tree_walk.h) knows one layout.
 if(NOT CMAKE_SIZEOF_VOID_P EQUAL 8 OR CMAKE_C_BYTE_ORDER STREQUAL "BIG_ENDIAN")
     message(FATAL_ERROR "Conclave needs a 64-bit little-endian machine, such as x86-64 or arm64: its data files are mapped into memory as a whole, and are laid out for one.")
 endif()

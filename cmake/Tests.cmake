@@ -63,7 +63,7 @@ target_link_libraries(conclave_test_support ${SCOPE}
 
 include(Simulator)
 
-# Seeded faults (src/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
+# Seeded faults (src/common/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
 # which also contain these files of src/. Never installed.
 add_library(conclave_seeded_faults OBJECT "${TEST_DIR}/faults/seeded.c"
     "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/consensus/read/query.c"
@@ -129,7 +129,7 @@ add_library(test-cut-off MODULE "${TEST_DIR}/process/support/cut_off.c")
 set_target_properties(test-cut-off PROPERTIES PREFIX "")
 target_link_libraries(test-cut-off PRIVATE ${CMAKE_DL_LIBS})
 
-# conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/base/state_version.h). test_upgrade.sh founds a cluster with
+# conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/common/base/state_version.h). test_upgrade.sh founds a cluster with
 # them, upgrades it and rolls it back. Every source file that uses STATE_VERSION_MAX is compiled again with the value 2. These objects are linked
 # before the library, which also contains the file, so that the linker takes them.
 file(GLOB_RECURSE DAEMON_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/*.c")

@@ -14,9 +14,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 
 #define READ_BYTES   65536
 #define EVENTS       256

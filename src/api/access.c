@@ -3,8 +3,8 @@
 
 #include "api/answer.h"
 #include "api/session.h"
-#include "base/logger.h"
-#include "schema/schema.h"
+#include "common/base/logger.h"
+#include "common/schema/schema.h"
 
 #define ACCESS_REMEMBERED_MS 1000u
 

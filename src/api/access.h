@@ -1,4 +1,5 @@
-/* Decides what a connection may do: applies the rules of auth/roles.h to the session's member.
+/* Decides what a connection may do: applies the rules of common/auth/roles.h to the session's
+ * member.
  *
  * `prove` binds a session to a member. The session lasts while the member is active or retired and
  * the key used to prove it is in force. The end of another key of the member does not matter.

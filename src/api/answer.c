@@ -5,8 +5,8 @@
 #include <stdio.h>
 
 #include "api/pending.h"
-#include "codec/utf8.h"
-#include "codec/writer.h"
+#include "common/codec/utf8.h"
+#include "common/codec/writer.h"
 
 #define ANSWER_TYPE_RESPONSE 1u
 

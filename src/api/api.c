@@ -8,7 +8,7 @@
 #include "api/request.h"
 #include "api/session.h"
 #include "api/watch.h"
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 static const struct api_replica_operations replica_operations = {
     .status = replica_status,

@@ -20,10 +20,10 @@
 #include <conclave/codes.h>
 
 #include "api/operations.h"
-#include "auth/verification.h"
-#include "base/buffer.h"
-#include "base/clock.h"
-#include "base/rate.h"
+#include "common/auth/verification.h"
+#include "common/base/buffer.h"
+#include "common/base/clock.h"
+#include "common/base/rate.h"
 #include "consensus/replica.h"
 
 struct api;

@@ -8,7 +8,7 @@
 
 #include <conclave/codes.h>
 
-#include "base/metric.h"
+#include "common/base/metric.h"
 
 enum api_outcome {
     API_ANSWERED, /* answered or decided */

@@ -5,8 +5,8 @@
 #include "api/answer.h"
 #include "api/pending.h"
 #include "api/rate_limit.h"
-#include "auth/nobody.h"
-#include "base/mutant.h"
+#include "common/auth/nobody.h"
+#include "common/base/mutant.h"
 
 /* The most keys that are tried for one signature. */
 #define KEYS_TRIED_MAX (LIMIT_KEYS_IN_FORCE + MODEL_OLD_KEYS)

@@ -4,7 +4,7 @@
 #include "api/access.h"
 #include "api/answer.h"
 #include "api/view.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define HELLO_PROTOCOL 1u
 

@@ -1,8 +1,8 @@
 /* The table of requests in progress, their stages, and the queue of requests that can continue. */
 #include "api/pending.h"
 
-#include "base/memory.h"
-#include "base/sanitized.h"
+#include "common/base/memory.h"
+#include "common/base/sanitized.h"
 
 /* The allowed transitions between stages. An answer may end a request in any stage. */
 static const bool stage_follows[REQUEST_STAGES][REQUEST_STAGES] = {

@@ -6,9 +6,9 @@
 #include "api/author.h"
 #include "api/request.h"
 #include "api/view.h"
-#include "auth/statement.h"
-#include "base/memory.h"
-#include "codec/writer.h"
+#include "common/auth/statement.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
 
 #define STATEMENT_BYTES_MAX 256u
 

@@ -5,7 +5,7 @@
 
 #include "api/answer.h"
 #include "api/session.h"
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 /* The token buckets of members: a set-associative table with a fixed size. If a set is full, the
  * fullest bucket is dropped, because that forgives its member the least. The key is the member's

@@ -3,7 +3,7 @@
 #include "api/rate_limit.h"
 #include "api/rpc_message.h"
 #include "api/session.h"
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 #define SWEEP_MS          1000u
 #define INPUT_USUAL_BYTES 65536u

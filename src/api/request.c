@@ -15,9 +15,9 @@
 #include "api/submit.h"
 #include "api/view.h"
 #include "api/watch.h"
-#include "schema/all.h"
+#include "common/schema/all.h"
 
-/* The methods of schema/session.h have handlers of their own, all others are queries. */
+/* The methods of common/schema/session.h have handlers of their own, all others are queries. */
 #define QUERY(name_, FIELDS_, method_, ...) \
     {.name = (method_), .handle = query_handle, .linearizable = true},
 static const struct api_method methods[] = {

@@ -5,7 +5,7 @@
 #ifndef API_RPC_MESSAGE_H
 #define API_RPC_MESSAGE_H
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 
 /* The slices and `params` point into the decoded tree. */
 struct rpc_message {

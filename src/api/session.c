@@ -15,8 +15,8 @@
 #include "api/request.h"
 #include "api/rpc_message.h"
 #include "api/watch.h"
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 
 /* Memory that an empty input buffer keeps for the next message. */
 #define SESSION_INPUT_KEPT_BYTES (64u * 1024u)

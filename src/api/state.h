@@ -11,9 +11,9 @@
 
 #include "api/api.h"
 #include "api/api_metrics.h"
-#include "auth/statement.h"
-#include "codec/envelope.h"
-#include "codec/reader.h"
+#include "common/auth/statement.h"
+#include "common/codec/envelope.h"
+#include "common/codec/reader.h"
 #include "governance/model.h"
 
 /* Powers of two. Ids and tokens are consecutive numbers, so their low bits are evenly

@@ -3,7 +3,7 @@
 
 #include "api/answer.h"
 #include "api/view.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 static const char *state_name(enum replica_state state)
 {

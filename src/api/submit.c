@@ -19,7 +19,7 @@
 #include "api/rate_limit.h"
 #include "api/request.h"
 #include "api/view.h"
-#include "codec/reply.h"
+#include "common/codec/reply.h"
 
 struct submit_params {
     struct slice command;

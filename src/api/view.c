@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define VIEW_HEX_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
 

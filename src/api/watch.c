@@ -5,8 +5,8 @@
 #include "api/access.h"
 #include "api/answer.h"
 #include "api/session.h"
-#include "base/logger.h"
-#include "codec/writer.h"
+#include "common/base/logger.h"
+#include "common/codec/writer.h"
 
 #define WATCH_TYPE_NOTIFICATION 2u
 

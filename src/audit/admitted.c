@@ -1,7 +1,7 @@
 /* Checks which members are active: those whom a chair admitted as such, and applicants whose
  * application has passed its vote (docs/TRACKS.md, "The preset membership"). */
 #include "audit/core.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 /* Updates the proposal of a question, or of one of its options, after a vote. */
 static enum conclave_code settle_proposal(struct audit *audit, const struct audit_matter *matter,

@@ -1,7 +1,7 @@
 /* Computes the hash of a poll's questions (docs/SEMANTICS.md, "Votes of models"). */
 #include "audit/rights.h"
-#include "auth/auth.h"
-#include "codec/writer.h"
+#include "common/auth/auth.h"
+#include "common/codec/writer.h"
 
 /* Writes the first elements of the array for a question or an option: id, title and the proposal's
  * revision. Without a title of its own, a question about a proposal has the proposal's title. */

@@ -6,10 +6,10 @@
 
 #include "audit/core.h"
 #include "audit/notes.h"
-#include "auth/auth.h"
-#include "base/memory.h"
-#include "base/state_version.h"
-#include "codec/envelope.h"
+#include "common/auth/auth.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
+#include "common/codec/envelope.h"
 
 /* --- Opening and closing --- */
 

@@ -26,7 +26,7 @@
 #include "audit/expect.h"
 #include "audit/links.h"
 #include "audit/receipt.h"
-#include "auth/genesis.h"
+#include "common/auth/genesis.h"
 
 struct audit;
 
@@ -144,8 +144,8 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note) MUS
 enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_expected *expected)
     MUST_USE;
 
-/* Adds a link that came with a checkpoint (auth/signers.h). Before the first entry, it means that
- * the checkpoint is signed by a later signer set, which the log itself will name. Before
+/* Adds a link that came with a checkpoint (common/auth/signers.h). Before the first entry, it means
+ * that the checkpoint is signed by a later signer set, which the log itself will name. Before
  * audit_covered, the link may be later than the end of the log. Errors are those below. */
 enum conclave_code audit_expect_link(struct audit *audit, struct slice link) MUST_USE;
 

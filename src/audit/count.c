@@ -1,7 +1,7 @@
 /* Counts votes independently of src/tally. */
 #include "audit/count.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 static const char PASSED[] = "passed";
 static const char FAILED[] = "failed";

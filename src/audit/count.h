@@ -4,7 +4,7 @@
 #define AUDIT_COUNT_H
 
 #include "audit/rule.h"
-#include "base/paged.h"
+#include "common/base/paged.h"
 
 enum audit_choice {
     AUDIT_LEFT_OUT,

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 enum conclave_code audit_expect_add(struct audit_expect *expect, const struct audit_expected *item)
 {

@@ -4,7 +4,7 @@
 #define AUDIT_FIGURES_H
 
 #include "audit/poll.h"
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define AUDIT_PATH_BYTES 192u
 

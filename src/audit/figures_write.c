@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define CARRIERS_MAX 100u
 

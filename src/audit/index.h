@@ -5,8 +5,8 @@
 
 #include <sodium.h>
 
-#include "base/paged.h"
-#include "base/slice.h"
+#include "common/base/paged.h"
+#include "common/base/slice.h"
 
 /* A struct of zeros is an empty index. */
 struct audit_index {

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "audit/core.h"
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 /* The internal command [TIMERS, most] (docs/PROTOCOL.md, "Batches"). */
 #define TIMERS      5u

@@ -1,10 +1,10 @@
 /* The kinds of commands that the auditor knows, and who may send each (docs/PROTOCOL.md, "Kinds of
  * commands"). The table is the auditor's own. tests/unit/test_audit_kinds.c compares it with
- * src/schema, so a new command cannot pass the audit unchecked. */
+ * src/common/schema, so a new command cannot pass the audit unchecked. */
 #ifndef AUDIT_KINDS_H
 #define AUDIT_KINDS_H
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 enum audit_senders {
     AUDIT_SENDERS_UNKNOWN,      /* also for the commands that found a cluster */

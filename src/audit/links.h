@@ -13,7 +13,7 @@
 #define AUDIT_LINKS_H
 
 #include "audit/poll.h"
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u                       /* the oldest ones are kept */

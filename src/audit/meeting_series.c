@@ -2,7 +2,7 @@
  * Processing Calendar Dates" (CACM 11, 1968), which counts Julian days. */
 #include "audit/meeting_series.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 #define JULIAN_1970 2440588
 #define ENDLESS_MS  UINT64_MAX /* state machine version 4 accepts a meeting of this duration */

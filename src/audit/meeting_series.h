@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 #define AUDIT_DAY_MS INT64_C(86400000)
 

@@ -18,9 +18,9 @@
 #ifndef AUDIT_NOTES_H
 #define AUDIT_NOTES_H
 
-#include "base/buffer.h"
-#include "codec/envelope.h"
-#include "kv/kv.h"
+#include "common/base/buffer.h"
+#include "common/codec/envelope.h"
+#include "common/kv/kv.h"
 
 enum audit_space {
     AUDIT_SPACE_APPLIED = 0xf0,

@@ -1,8 +1,8 @@
 /* The register of members: an index by id, and an array by number. */
 #include "audit/people.h"
 
-#include "auth/auth.h"
-#include "base/mutant.h"
+#include "common/auth/auth.h"
+#include "common/base/mutant.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
 

@@ -11,8 +11,8 @@
 #include "audit/carry.h"
 #include "audit/contest.h"
 #include "audit/people.h"
-#include "base/buffer.h"
-#include "kv/kv.h"
+#include "common/base/buffer.h"
+#include "common/kv/kv.h"
 
 /* The first 80 bytes of a text, for "%.*s". */
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data

@@ -5,8 +5,8 @@
 #include "audit/core.h"
 #include "audit/figures.h"
 #include "audit/notes.h"
-#include "base/sha256.h"
-#include "codec/writer.h"
+#include "common/base/sha256.h"
+#include "common/codec/writer.h"
 
 static enum conclave_code compare(struct audit *audit, const struct audit_published *published,
                                   const struct audit_figures *counted)

@@ -6,8 +6,8 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "auth/genesis.h"
-#include "base/memory.h"
+#include "common/auth/genesis.h"
+#include "common/base/memory.h"
 
 #define CLUSTER_TEXT_BYTES (2u * CHECKPOINT_CLUSTER_BYTES + 1u)
 

@@ -4,8 +4,8 @@
 #ifndef AUDIT_RECEIPT_H
 #define AUDIT_RECEIPT_H
 
-#include "auth/signers.h"
-#include "codec/envelope.h"
+#include "common/auth/signers.h"
+#include "common/codec/envelope.h"
 #include "record/receipt.h"
 
 /* Reads the nodes and the cluster id from a genesis command. Errors: BAD_REQUEST, TOO_LARGE,
@@ -14,7 +14,7 @@ enum conclave_code audit_genesis(struct slice command, struct checkpoint_nodes *
                                  struct codec_error *error) MUST_USE;
 
 /* The signer set whose checkpoints are valid. It starts with the nodes of genesis, and changes by
- * links (auth/signers.h). The struct may be copied. */
+ * links (common/auth/signers.h). The struct may be copied. */
 struct audit_signers {
     struct checkpoint_nodes nodes;     /* current signers */
     struct signer_set set;             /* the same nodes, with the number of the set */

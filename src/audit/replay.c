@@ -2,10 +2,10 @@
 #include "audit/replay.h"
 
 #include "audit/value.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "governance/model.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 
 /* A batch being applied. */
 struct replaying {

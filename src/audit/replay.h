@@ -9,10 +9,10 @@
 #include <conclave/limits.h>
 
 #include "audit/expect.h"
-#include "auth/auth.h"
-#include "codec/part.h"
-#include "kv/kv.h"
-#include "kv/kv_digest.h"
+#include "common/auth/auth.h"
+#include "common/codec/part.h"
+#include "common/kv/kv.h"
+#include "common/kv/kv_digest.h"
 #include "record/leaf.h"
 #include "record/tree.h"
 

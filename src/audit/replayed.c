@@ -1,7 +1,7 @@
 /* An audit without a second opinion has no records of its own. This file reads what the proof needs
  * from the replayed state instead: the members' keys, and the decided questions. */
 #include "audit/core.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 void audit_replayed_open(struct audit_replayed *replayed)
 {

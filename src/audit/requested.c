@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "audit/core.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
                                    uint64_t after, struct buffer *answer, struct codec_tree *tree)

@@ -6,7 +6,7 @@
 
 #include "audit/kinds.h"
 #include "audit/notes.h"
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
                        const struct audit_polls *polls, const struct audit_links *links)

@@ -1,7 +1,7 @@
 /* Checks commands about proposals, and finds the subjects of comments and tasks. */
 
 #include "audit/rights.h"
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 
 struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id)
 {

@@ -2,7 +2,7 @@
 #include "audit/roll.h"
 
 #include "audit/notes.h"
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 
 #define CHUNK_MEMBERS 256u
 

@@ -6,7 +6,7 @@
 #include <conclave/limits.h>
 
 #include "audit/value.h"
-#include "base/paged.h"
+#include "common/base/paged.h"
 
 struct audit_share {
     uint64_t numerator, denominator;

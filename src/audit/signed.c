@@ -2,8 +2,8 @@
 #include <stdio.h>
 
 #include "audit/core.h"
-#include "base/memory.h"
-#include "base/plural.h"
+#include "common/base/memory.h"
+#include "common/base/plural.h"
 
 static const char note_name[] = "the checkpoint that came with the log";
 

@@ -4,8 +4,8 @@
 #include <endian.h>
 
 #include "audit/value.h"
-#include "auth/auth.h"
-#include "base/assert.h"
+#include "common/auth/auth.h"
+#include "common/base/assert.h"
 
 #define DAY_MS UINT64_C(86400000)
 

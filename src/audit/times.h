@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 #define AUDIT_EPOCH_BYTES 6u
 

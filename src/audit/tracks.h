@@ -1,6 +1,6 @@
-/* The auditor's own record of the tracks: those in the log (src/schema/track.h describes the map),
- * and the presets `charter` and `membership`. With it the auditor checks the steps of proposals,
- * and the polls that the cluster opened itself. Shares no code with src/governance. */
+/* The auditor's own record of the tracks: those in the log (src/common/schema/track.h describes the
+ * map), and the presets `charter` and `membership`. With it the auditor checks the steps of
+ * proposals, and the polls that the cluster opened itself. Shares no code with src/governance. */
 #ifndef AUDIT_TRACKS_H
 #define AUDIT_TRACKS_H
 
@@ -8,7 +8,7 @@
 
 #include "audit/index.h"
 #include "audit/value.h"
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 /* The known tracks. A struct of zeros has only the presets. */
 struct audit_tracks {

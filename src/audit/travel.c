@@ -2,7 +2,7 @@
 #include "audit/travel.h"
 
 #include "audit/core.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define RULES_TRACKS 4u /* the first state machine version with tracks */
 

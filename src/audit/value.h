@@ -6,8 +6,8 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "base/mutant.h"
-#include "codec/reader.h"
+#include "common/base/mutant.h"
+#include "common/codec/reader.h"
 
 /* Returns the value of a key in a map, or NULL. */
 static inline const msgpack_object *value_get(const msgpack_object *map, const char *key)

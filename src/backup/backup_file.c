@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define PIECE_BYTES 65536u
 #define SCHEMA_HEAD "{\"schema\":\""

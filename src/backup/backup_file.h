@@ -9,9 +9,9 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/assert.h"
-#include "base/sha256.h"
-#include "codec/envelope.h"
+#include "common/base/assert.h"
+#include "common/base/sha256.h"
+#include "common/codec/envelope.h"
 
 #define BACKUP_HEAD_SCHEMA     "conclave.backup.v1"
 #define BACKUP_PART_SCHEMA     "conclave.backup.part.v1"

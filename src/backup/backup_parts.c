@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/whole_file.h"
-#include "json/convert.h"
+#include "common/base/whole_file.h"
+#include "common/json/convert.h"
 
 #define PART_ANY   "{\"schema\":\"conclave.backup.part."
 #define NAME_BYTES 32u

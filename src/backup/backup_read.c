@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
-#include "base/bounded_file.h"
-#include "base/buffer.h"
-#include "base/memory.h"
-#include "json/entry_line.h"
+#include "common/base/bounded_file.h"
+#include "common/base/buffer.h"
+#include "common/base/memory.h"
+#include "common/json/entry_line.h"
 
 #define BASE64_VARIANT sodium_base64_VARIANT_URLSAFE_NO_PADDING
 

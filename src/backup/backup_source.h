@@ -7,7 +7,7 @@
 #define BACKUP_BACKUP_SOURCE_H
 
 #include "backup/backup_parts.h"
-#include "json/bounds.h"
+#include "common/json/bounds.h"
 
 /* The limits of a line, also of an export. They follow from LIMIT_FRAME_BYTES: a line shows one
  * message, in which a value has at least one byte, and a byte becomes at most six characters. */

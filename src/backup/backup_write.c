@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/entry_json.h"
+#include "common/json/entry_json.h"
 
 /* Returns the position of a key in a map, or the map's size. */
 static uint32_t find_key(const msgpack_object_map *map, const char *key)

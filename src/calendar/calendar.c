@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "calendar/ical.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define NAME_BYTES (LIMIT_NAME_BYTES + LIMIT_ID_BYTES + 16u)
 

@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define CALENDAR_PROBLEM_BYTES 320u
 

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define DEADLINE_MS (15u * UINT64_C(60000)) /* how long the event of a deadline lasts */
 #define DAY_MS      UINT64_C(86400000)

@@ -15,7 +15,7 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "calendar/zone.h"
 
 #define EVENT_UID_BYTES (2u * LIMIT_ID_BYTES + 64u)

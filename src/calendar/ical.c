@@ -7,8 +7,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/library.h"
-#include "codec/text.h"
+#include "common/base/library.h"
+#include "common/codec/text.h"
 
 #define END_MS    (UINT64_C(253402300800) * 1000u) /* the year 10000 */
 #define DAY_S     INT64_C(86400)

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 static int32_t offset_in(const char *text)
 {

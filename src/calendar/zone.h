@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define ZONE_YEAR_S INT64_C(31556952) /* on average */
 /* Two zones that agree for this long count as one. Chairs' programs send more years. */

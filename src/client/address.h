@@ -4,7 +4,7 @@
 
 #include <conclave/codes.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define CLIENT_ADDRESS_TEXT_BYTES 96u
 #define CLIENT_ADDRESS_HOST_BYTES 80u

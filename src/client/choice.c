@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 /* Parses an unsigned decimal number. */
 static bool parse_number(struct slice text, uint64_t *number)

@@ -8,8 +8,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/memory.h"
+#include "common/auth/auth.h"
+#include "common/base/memory.h"
 
 #define DEFAULT_TIMEOUT_MS 10000u
 

@@ -13,7 +13,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 
 #define RECEIVE_BYTES 16384u
 /* the first byte of a TLS alert (RFC 8446 section 5.1); no answer of a node begins with it */

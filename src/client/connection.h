@@ -15,10 +15,10 @@
 
 #include <conclave/codes.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "client/address.h"
-#include "codec/reader.h"
-#include "tls/tls.h"
+#include "common/codec/reader.h"
+#include "common/tls/tls.h"
 
 #define CLIENT_WHY_BYTES 256u
 

@@ -12,7 +12,7 @@
  *
  * The query is linearizable, so a page never ends before an event that a node has sent. */
 #include "client/client.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define PAGE_EVENTS 1000u
 #define LEAST_MS    1000u /* least time for trying to continue after a lost connection */

@@ -10,8 +10,8 @@
 
 #include <conclave/client.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 /* The connection that is being checked. */
 struct client_probe;

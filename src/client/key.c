@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/key_file.h"
+#include "common/auth/key_file.h"
 #include "client/client.h"
 
 _Static_assert(CONCLAVE_MEMBER_BYTES == LIMIT_ID_BYTES + 1, "a member id and its NUL");

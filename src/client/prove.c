@@ -1,9 +1,9 @@
 /* Proves the client's identity to a node: docs/PROTOCOL.md, "Sessions". */
 #include <stdio.h>
 
-#include "auth/statement.h"
+#include "common/auth/statement.h"
 #include "client/client.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define PARAMS_BYTES_MAX 512u
 

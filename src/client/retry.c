@@ -3,9 +3,9 @@
 
 #include <stdio.h>
 
-#include "base/clock.h"
-#include "codec/reply.h"
-#include "codec/writer.h"
+#include "common/base/clock.h"
+#include "common/codec/reply.h"
+#include "common/codec/writer.h"
 
 /* The timeout of one try. In the first round it is TRY_FIRST_MS at most, because a node may hang
  * and another one may answer. Later tries, and commands to a node that has already answered, get at

@@ -7,8 +7,8 @@
 #include <conclave/limits.h>
 #include <stdio.h>
 
-#include "codec/utf8.h"
-#include "codec/writer.h"
+#include "common/codec/utf8.h"
+#include "common/codec/writer.h"
 
 #define RPC_REQUEST        0u
 #define RPC_RESPONSE       1u

@@ -4,10 +4,10 @@
 #include <conclave/limits.h>
 #include <sodium.h>
 
-#include "auth/auth.h"
-#include "codec/envelope.h"
-#include "codec/reply.h"
-#include "codec/writer.h"
+#include "common/auth/auth.h"
+#include "common/codec/envelope.h"
+#include "common/codec/reply.h"
+#include "common/codec/writer.h"
 
 #define NOT_AFTER_AHEAD_MS (3600u * 1000u)
 

@@ -1,7 +1,7 @@
 /* See time.h. */
 #include "client/time.h"
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 static uint64_t distance(uint64_t a, uint64_t b)
 {

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 
 #define CLIENT_TIME_FRESH_MS (600u * 1000u)
 #define CLIENT_TIME_STEP_MS \

@@ -5,7 +5,7 @@
 
 #include "client/choice.h"
 #include "client/client.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 /* --- ballots --- */
 

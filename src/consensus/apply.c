@@ -1,9 +1,9 @@
 /* Applies committed entries to the state machine. See the header. */
 #include "consensus/apply.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
+#include "common/codec/envelope.h"
 #include "consensus/catchup/archived.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/halt/lookahead.h"

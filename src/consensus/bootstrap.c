@@ -1,8 +1,8 @@
 /* Creates the log of a new node, and reads and writes the identity of its disk. */
-#include "base/memory.h"
-#include "base/state_version.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/bootstrap.h"
 #include "consensus/raft/configuration.h"
 #include "consensus/replica.h"

@@ -4,8 +4,8 @@
 
 #include <raft.h>
 
-#include "auth/genesis.h"
-#include "base/clock.h"
+#include "common/auth/genesis.h"
+#include "common/base/clock.h"
 #include "log/log.h"
 
 /* Decodes the command that founds a cluster, and checks that it names this node and that the log

@@ -101,7 +101,7 @@ struct replica {
     /* when a follower applies the entries that it has collected; 0: none */
     uint64_t collect_ms;
     struct model_times times; /* log time of the last entry */
-    uint32_t state_version;   /* version in force (base/state_version.h) */
+    uint32_t state_version;   /* version in force (common/base/state_version.h) */
     uint64_t next_due_ms;     /* log time of the next poll deadline or timer; UINT64_MAX: none */
 
     struct halt halt;

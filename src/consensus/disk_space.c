@@ -1,7 +1,7 @@
 /* Handles a full disk. See the header. */
 #include "consensus/disk_space.h"
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "consensus/core.h"
 #include "consensus/membership/membership.h"
 #include "consensus/raft/driver.h"

@@ -1,11 +1,11 @@
 /* The public functions of the replica, and the order in which it does its work. */
 #include "consensus/replica.h"
 
-#include "base/logger.h"
-#include "base/memory.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "consensus/apply.h"
 #include "consensus/core.h"
 #include "consensus/halt/endorse.h"

@@ -28,11 +28,11 @@
 #include <conclave/codes.h>
 #include <conclave/limits.h>
 
-#include "base/buffer.h"
-#include "base/clock.h"
-#include "codec/part.h"
-#include "codec/reader.h"
-#include "kv/kv.h"
+#include "common/base/buffer.h"
+#include "common/base/clock.h"
+#include "common/codec/part.h"
+#include "common/codec/reader.h"
+#include "common/kv/kv.h"
 #include "log/log.h"
 
 struct replica;
@@ -63,7 +63,7 @@ struct replica_node_role {
 /* A request to read log entries for another node (catchup.h). */
 struct replica_log_read;
 
-/* A signature to verify (auth/verification.h). */
+/* A signature to verify (common/auth/verification.h). */
 struct auth_verification;
 
 struct replica_host {
@@ -290,8 +290,8 @@ void replica_receive(struct replica *replica, uint64_t node_id, struct slice mes
  * sends a message first. This is only a hint: a missing or wrong report does no harm. */
 void replica_peer_lost(struct replica *replica, uint64_t node_id);
 
-/* Reports the latest state machine version that a node supports (base/state_version.h). It holds
- * until the connection is lost. */
+/* Reports the latest state machine version that a node supports (common/base/state_version.h). It
+ * holds until the connection is lost. */
 void replica_peer_runs(struct replica *replica, uint64_t node_id, uint32_t version);
 
 /* Returns true if the node has recently reported that its log is lost. It takes no part in the

@@ -2,7 +2,7 @@
 #ifndef CONSENSUS_REPLICA_METRICS_H
 #define CONSENSUS_REPLICA_METRICS_H
 
-#include "base/metric.h"
+#include "common/base/metric.h"
 
 struct replica_metrics {
     struct metric_counter candidacies;    /* elections started by this node */

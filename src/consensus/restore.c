@@ -9,9 +9,9 @@
  */
 #include "consensus/restore.h"
 
-#include "base/memory.h"
-#include "base/state_version.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
+#include "common/codec/envelope.h"
 #include "consensus/bootstrap.h"
 
 #define FLUSH_ENTRIES 256u

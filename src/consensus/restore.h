@@ -1,10 +1,10 @@
 /* Creates a node of a restored cluster: its log is built from a backup and the command that founds
- * the cluster (auth/genesis.h). docs/RECORD.md, "Restoring". */
+ * the cluster (common/auth/genesis.h). docs/RECORD.md, "Restoring". */
 #ifndef CONSENSUS_RESTORE_H
 #define CONSENSUS_RESTORE_H
 
-#include "base/clock.h"
-#include "codec/envelope.h"
+#include "common/base/clock.h"
+#include "common/codec/envelope.h"
 #include "log/log.h"
 
 struct replica_restore;

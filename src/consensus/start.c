@@ -1,9 +1,9 @@
 /* Starts the Raft core from what is on disk. */
 #include "consensus/start.h"
 
-#include "auth/auth.h"
-#include "base/logger.h"
-#include "base/mutant.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
 #include "consensus/apply.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/raft/driver.h"

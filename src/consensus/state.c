@@ -2,9 +2,9 @@
  * index], ...]]. */
 #include "consensus/state.h"
 
-#include "base/mutant.h"
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/base/mutant.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 #include "consensus/replica.h"
 
 #define STATE_VERSION  1u

@@ -6,8 +6,8 @@
 #define CONSENSUS_STATE_H
 
 #include "consensus/raft/configuration.h"
-#include "kv/kv.h"
-#include "kv/kv_digest.h"
+#include "common/kv/kv.h"
+#include "common/kv/kv_digest.h"
 
 /* A voter, and the index of the configuration that gave it its vote. If the following
  * configurations only changed addresses, it is the index of the newest of them, so that the leader

@@ -20,21 +20,21 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
-#include "base/memory.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/state.h"
 #include "daemon/data_dir.h"
 #include "daemon/settings.h"
 #include "daemon/state_trust.h"
 #include "governance/model.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_archive.h"
 #include "log/log_journal.h"
 #include "record/tree.h"
-#include "service/settings_file.h"
+#include "common/service/settings_file.h"
 
 #define KEPT_BYTES_MAX ((size_t)1024 * 1024)
 

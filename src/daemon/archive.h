@@ -2,7 +2,7 @@
 #ifndef DAEMON_ARCHIVE_H
 #define DAEMON_ARCHIVE_H
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Runs `conclaved archive` with the arguments after `archive`. Returns the exit status: 0; 1 for
  * damage, or a disk that failed or is full; 2 for wrong usage, a missing data directory or one in

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/duration.h"
-#include "base/log_repeat.h"
+#include "common/base/duration.h"
+#include "common/base/log_repeat.h"
 
 #define MINUTE_MS (60ull * 1000u)
 #define HOUR_MS   (60u * MINUTE_MS)

@@ -3,9 +3,9 @@
 #ifndef DAEMON_CERTIFICATES_H
 #define DAEMON_CERTIFICATES_H
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "daemon/config.h"
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 /* The interval between calls of certificates_watch. */
 #define CERTIFICATES_WATCH_MS (10u * 1000u)

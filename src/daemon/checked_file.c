@@ -5,9 +5,9 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "auth/auth.h"
-#include "base/log_repeat.h"
-#include "base/whole_file.h"
+#include "common/auth/auth.h"
+#include "common/base/log_repeat.h"
+#include "common/base/whole_file.h"
 
 #define CHECKED_VERSION 1u
 

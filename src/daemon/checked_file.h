@@ -10,7 +10,7 @@
 #include <uv.h>
 
 #include "consensus/replica.h"
-#include "service/settings.h"
+#include "common/service/settings.h"
 
 struct checked_file {
     char path[SETTINGS_VALUE_BYTES + 16];

@@ -4,7 +4,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "daemon/mirrored_file.h"
 
 #define MARK      "sha256 "

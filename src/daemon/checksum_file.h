@@ -3,7 +3,7 @@
 #ifndef DAEMON_CHECKSUM_FILE_H
 #define DAEMON_CHECKSUM_FILE_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define CHECKSUM_FILE_BYTES_MAX (128u * 1024u) /* one line for each of LIMIT_NODE_IDS */
 

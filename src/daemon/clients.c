@@ -2,10 +2,10 @@
  * multiple of the number of slots. So it is found without a search, and is never used twice. */
 #include "daemon/clients.h"
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 
 #define CLIENTS_TURN_AWAY_MS 2000u
 #define CLIENTS_ANSWER_BYTES 256u

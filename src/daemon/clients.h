@@ -3,7 +3,7 @@
 #define DAEMON_CLIENTS_H
 
 #include "api/api.h"
-#include "net/net.h"
+#include "common/net/net.h"
 
 struct clients;
 

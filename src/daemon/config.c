@@ -9,12 +9,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 #include "daemon/certificates.h"
 #include "daemon/genesis_file.h"
 #include "daemon/join_file.h"
-#include "net/address.h"
-#include "service/suggest.h"
+#include "common/net/address.h"
+#include "common/service/suggest.h"
 
 /* Checks that all three TLS files are given, or none. */
 static enum conclave_code check_tls(const struct config *config, struct settings_error *error)

@@ -7,9 +7,9 @@
 #ifndef DAEMON_CONFIG_H
 #define DAEMON_CONFIG_H
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/settings.h"
-#include "service/settings_load.h"
+#include "common/service/settings_load.h"
 
 struct config {
     enum settings_action action;

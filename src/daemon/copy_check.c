@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
 #include "daemon/checksum_file.h"
 #include "daemon/log_replace.h"
 #include "daemon/mirrored_file.h"

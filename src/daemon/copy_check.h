@@ -4,7 +4,7 @@
  * creation time of the log's data file (statx, stx_btime), and whether the node is running. Copying
  * the files (cp, rsync, a backup program) creates new ones, so the times differ. A copy of a
  * stopped node is complete, and may start. The other nodes check that it is the newest copy
- * (net/disk.h).
+ * (common/net/disk.h).
  *
  * Two kinds of copies are not detected: snapshots of the block device, because they keep the
  * creation time, and copies on file systems without creation times.

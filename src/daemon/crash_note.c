@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/data_dir.h"
 
 /* Not SIGBUS, which means that the disk of a mapped file has failed. */

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 #include "daemon/data_dir_files.h"
 
 #define DATA_DIR_MODE 0750

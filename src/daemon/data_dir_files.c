@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 
 #define PATH_BYTES (SETTINGS_VALUE_BYTES + 512u)
 

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "base/assert.h"
-#include "base/logger.h"
+#include "common/base/assert.h"
+#include "common/base/logger.h"
 #include "daemon/clients.h"
 #include "http/http.h"
 

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <uv.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Start with zeros, except `loop` and `directory`. */
 struct disk_space {

@@ -7,12 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "auth/auth.h"
-#include "auth/genesis.h"
-#include "base/bounded_file.h"
-#include "base/file_owner.h"
-#include "codec/envelope.h"
-#include "codec/utf8.h"
+#include "common/auth/auth.h"
+#include "common/auth/genesis.h"
+#include "common/base/bounded_file.h"
+#include "common/base/file_owner.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
 
 #define GENESIS_MARK           "conclave-genesis-v1"
 #define GENESIS_LOG_INDEX      2u /* entry 1 is the configuration */

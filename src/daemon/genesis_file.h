@@ -9,9 +9,9 @@
 
 #include <conclave/limits.h>
 
-#include "auth/auth.h"
-#include "base/buffer.h"
-#include "codec/reader.h"
+#include "common/auth/auth.h"
+#include "common/base/buffer.h"
+#include "common/codec/reader.h"
 #include "log/log.h"
 
 struct genesis_file_node {

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 
 #define KEPT_NAME  "join"
 #define PATH_BYTES (SETTINGS_VALUE_BYTES + 32u)

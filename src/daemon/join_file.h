@@ -1,9 +1,9 @@
-/* Reads the ticket of a joining node (auth/join.h) from the operator's file, and stores a copy in
- * the data directory. */
+/* Reads the ticket of a joining node (common/auth/join.h) from the operator's file, and stores a
+ * copy in the data directory. */
 #ifndef DAEMON_JOIN_FILE_H
 #define DAEMON_JOIN_FILE_H
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "daemon/settings.h"
 
 /* Reads the operator's file. Returns CONFIG with `error` set ("FILE:LINE: what"), also if users

@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/auth.h"
-#include "base/log_repeat.h"
-#include "base/memory.h"
+#include "common/auth/auth.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
 #include "daemon/mirrored_file.h"
 
 #define PATH_BYTES (SETTINGS_VALUE_BYTES + 32u)

@@ -1,5 +1,5 @@
-/* Stores which disk each other node had when it was last accepted (net/disk.h). The small file is
- * replaced as a whole and synced, on a libuv worker thread.
+/* Stores which disk each other node had when it was last accepted (common/net/disk.h). The small
+ * file is replaced as a whole and synced, on a libuv worker thread.
  *
  *   conclave-peers-v1
  *   <node id> <disk id, hex> <generation> <start number, hex>
@@ -12,7 +12,7 @@
 #include <uv.h>
 
 #include "daemon/settings.h"
-#include "net/peers.h"
+#include "common/net/peers.h"
 
 #define KNOWN_DISKS_MAX LIMIT_NODE_IDS
 

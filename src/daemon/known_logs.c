@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
 #include "daemon/checksum_file.h"
 #include "daemon/mirrored_file.h"
 

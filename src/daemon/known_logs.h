@@ -13,7 +13,7 @@
 
 #include <uv.h>
 
-#include "net/peers.h"
+#include "common/net/peers.h"
 
 struct known_logs;
 

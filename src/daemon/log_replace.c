@@ -12,8 +12,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/logger.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
 #include "consensus/raft/configuration.h"
 #include "consensus/replica.h"
 #include "daemon/state_trust.h"

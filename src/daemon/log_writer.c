@@ -5,7 +5,7 @@
  * and wait for the lock. */
 #include "daemon/log_writer.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "daemon/wakeup.h"
 
 struct log_writer {

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 #define MS_NS   1000000u
 #define READ_NS (100u * MS_NS)   /* interval between reads of the kernel's counters */

@@ -11,7 +11,7 @@
 
 #include <uv.h>
 
-#include "base/metric.h"
+#include "common/base/metric.h"
 
 struct loop_time {
     uv_loop_t *loop; /* must measure its idle time (UV_METRICS_IDLE_TIME) */

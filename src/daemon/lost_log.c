@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/auth.h"
-#include "base/log_repeat.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/log_repeat.h"
+#include "common/base/state_version.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"
 #include "daemon/certificates.h"
@@ -15,8 +15,8 @@
 #include "daemon/known_disks.h"
 #include "daemon/readdress.h"
 #include "daemon/signals.h"
-#include "net/peers.h"
-#include "service/notify.h"
+#include "common/net/peers.h"
+#include "common/service/notify.h"
 
 #define SEND_MS 300u   /* interval between messages to each node */
 #define LOG_MS  30000u /* interval between log lines */

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "auth/process.h"
-#include "base/file_owner.h"
+#include "common/auth/auth.h"
+#include "common/auth/process.h"
+#include "common/base/file_owner.h"
 #include "daemon/archive.h"
 #include "daemon/copy_check.h"
 #include "daemon/node.h"
@@ -17,7 +17,7 @@
 #include "daemon/recover.h"
 #include "daemon/signals.h"
 #include "daemon/signing_store.h"
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 /* Opens /dev/null in place of closed standard files (`2>&-`). Otherwise a data file could get the
  * number of standard error, and error messages would be written into it. */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 static void copy_path(char beside[MIRRORED_FILE_PATH_BYTES + 8], const char *path)
 {

@@ -11,8 +11,8 @@
 #include <conclave/codes.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define MIRRORED_FILE_PATH_BYTES 560u
 

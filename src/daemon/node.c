@@ -18,9 +18,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "daemon/port_holder.h"
-#include "service/notify.h"
+#include "common/service/notify.h"
 
 /* --- Host functions of the replica --- */
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "daemon/mirrored_file.h"
 
 #define HEADING             "conclave-seat-v1\n"

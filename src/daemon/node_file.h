@@ -8,21 +8,21 @@
  *     or: log free <leader's id> <term> <index> <seconds since 1970>
  *   disk <disk id, hex> <generation> <start numbers, hex>
  *   # lost <token, hex>                     (only if the log is lost and its disk had a token)
- *   <the lines of a join ticket, auth/join.h>
+ *   <the lines of a join ticket, common/auth/join.h>
  *   sha256 <of all lines before, hex>
  *
  * The ticket has the token of this disk or, while the log is lost, the token of the next disk. The
  * line "# lost" then has the token of the lost disk. Older releases read that line as a comment of
  * the ticket, so they can read the file and see that the log is lost. A copy of this file is no
  * more dangerous than a copy of the whole disk. The other nodes detect both, because each start is
- * counted (net/disk.h).
+ * counted (common/net/disk.h).
  */
 #ifndef DAEMON_NODE_FILE_H
 #define DAEMON_NODE_FILE_H
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "daemon/settings.h"
-#include "net/disk.h"
+#include "common/net/disk.h"
 
 enum node_file_log {
     NODE_FILE_LOG_WHOLE, /* usable, as far as is known */

@@ -26,7 +26,7 @@
 #include "daemon/signing_store.h"
 #include "daemon/storage.h"
 #include "daemon/verifier.h"
-#include "net/peers.h"
+#include "common/net/peers.h"
 
 /* Identifies a data file that the node opened. */
 struct data_file {

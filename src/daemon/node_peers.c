@@ -9,8 +9,8 @@
 
 #include <stdio.h>
 
-#include "base/log_repeat.h"
-#include "base/state_version.h"
+#include "common/base/log_repeat.h"
+#include "common/base/state_version.h"
 
 /* --- Certificates --- */
 

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "daemon/settings.h"
-#include "service/settings_file.h"
+#include "common/service/settings_file.h"
 
 static enum conclave_code read_configuration(struct offline *offline, const char *word,
                                              struct settings_error *error)

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "net/address.h"
+#include "common/net/address.h"
 
 #define TCP_LISTENING 0x0a
 #define WORDS_BYTES   33u /* an IPv6 address in hexadecimal, with its NUL */

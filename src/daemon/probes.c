@@ -4,10 +4,10 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/data_dir.h"
 #include "daemon/port_holder.h"
-#include "net/address.h"
+#include "common/net/address.h"
 
 static enum conclave_code refuse(const struct config *config, const union net_address *address,
                                  enum conclave_code code, int error_number,

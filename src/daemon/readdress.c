@@ -6,13 +6,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
 #include "daemon/checksum_file.h"
 #include "daemon/mirrored_file.h"
 #include "daemon/node_file.h"
 #include "daemon/offline.h"
-#include "net/address.h"
+#include "common/net/address.h"
 
 #define HEADING "conclave-addresses-v1\n"
 #define NONE    "-" /* stands for an unknown address */

@@ -21,7 +21,7 @@
 #ifndef DAEMON_READDRESS_H
 #define DAEMON_READDRESS_H
 
-#include "net/peers.h"
+#include "common/net/peers.h"
 
 struct settings_error;
 

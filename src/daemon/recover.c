@@ -23,14 +23,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/file_owner.h"
-#include "base/logger.h"
-#include "base/memory.h"
-#include "base/whole_file.h"
+#include "common/auth/auth.h"
+#include "common/base/file_owner.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/base/whole_file.h"
 #include "daemon/recover_record.h"
 #include "daemon/settings.h"
-#include "service/settings_file.h"
+#include "common/service/settings_file.h"
 
 enum recover_status {
     RECOVER_DONE = 0,

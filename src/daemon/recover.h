@@ -2,7 +2,7 @@
 #ifndef DAEMON_RECOVER_H
 #define DAEMON_RECOVER_H
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Runs `conclaved recover` with the arguments after `recover`. Returns the exit status: 0; 1 for
  * damage, or a disk that failed; 2 for wrong usage, a data directory that is missing or in use, or

@@ -16,10 +16,10 @@
 #include <string.h>
 
 #include "backup/backup_write.h"
-#include "base/clock.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/checkpoint/signer_set.h"
 #include "daemon/recover_amend.h"
 #include "governance/model.h"

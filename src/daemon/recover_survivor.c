@@ -18,11 +18,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/memory.h"
-#include "base/tree_file.h"
+#include "common/base/memory.h"
+#include "common/base/tree_file.h"
 #include "consensus/state.h"
 #include "daemon/state_trust.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_journal.h"
 
 #define CHUNK_BYTES     ((size_t)1024 * 1024)

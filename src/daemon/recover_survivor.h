@@ -6,7 +6,7 @@
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/replica.h"
 #include "daemon/data_dir.h"
-#include "kv/kv_digest.h"
+#include "common/kv/kv_digest.h"
 
 struct recover_survivor {
     char path[SETTINGS_VALUE_BYTES]; /* its data directory */

@@ -6,8 +6,8 @@
 #include <stdatomic.h>
 #include <sys/resource.h>
 
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 
 /* Not the lowest priority, because a killed process ends only with its last thread. */
 #define NICENESS      10

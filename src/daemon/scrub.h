@@ -1,10 +1,10 @@
 /* Reads all stored data slowly and repeatedly, so that damage is found before the data is needed.
  *
- * A thread of low priority walks the B-trees of LMDB (base/tree_walk.h), then reads the log entries
- * and the values of the state in chunks. The stores verify what they read. Pauses between chunks
- * limit the use of disk and CPU, and there is a longer pause between rounds. A finding is reported
- * on the event loop, and ends the round. Data in the kernel's page cache is read from there, so
- * damage below it is found only once the data is read from the disk again.
+ * A thread of low priority walks the B-trees of LMDB (common/base/tree_walk.h), then reads the log
+ * entries and the values of the state in chunks. The stores verify what they read. Pauses between
+ * chunks limit the use of disk and CPU, and there is a longer pause between rounds. A finding is
+ * reported on the event loop, and ends the round. Data in the kernel's page cache is read from
+ * there, so damage below it is found only once the data is read from the disk again.
  */
 #ifndef DAEMON_SCRUB_H
 #define DAEMON_SCRUB_H

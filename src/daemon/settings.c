@@ -2,8 +2,8 @@
 #include "daemon/settings.h"
 
 #include "api/api.h"
-#include "base/rate.h"
-#include "net/address.h"
+#include "common/base/rate.h"
+#include "common/net/address.h"
 
 static const char *const client_certificates[] = {"optional", "required", NULL};
 

@@ -2,7 +2,7 @@
 #ifndef DAEMON_SETTINGS_H
 #define DAEMON_SETTINGS_H
 
-#include "service/settings.h"
+#include "common/service/settings.h"
 
 enum setting {
     SETTING_NODE_ID,

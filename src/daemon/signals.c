@@ -11,9 +11,9 @@
 #include <sys/signalfd.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
-#include "base/logger.h"
-#include "service/notify.h"
+#include "common/base/file_owner.h"
+#include "common/base/logger.h"
+#include "common/service/notify.h"
 
 static struct {
     bool threaded;

@@ -11,7 +11,7 @@
 #include <conclave/codes.h>
 #include <uv.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* The signal handler of an event loop. */
 struct signals {

@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/key_file.h"
-#include "base/file_owner.h"
-#include "base/log_repeat.h"
+#include "common/auth/key_file.h"
+#include "common/base/file_owner.h"
+#include "common/base/log_repeat.h"
 #include "daemon/mirrored_file.h"
 #include "daemon/start_note.h"
 

@@ -8,7 +8,7 @@
 
 #include <uv.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "consensus/replica.h"
 #include "daemon/config.h"
 #include "daemon/storage.h"

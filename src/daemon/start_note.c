@@ -12,8 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
-#include "base/whole_file.h"
+#include "common/base/file_owner.h"
+#include "common/base/whole_file.h"
 #include "daemon/signing_store.h"
 
 #define CANNOT_KEEP                                                                           \

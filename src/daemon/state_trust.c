@@ -8,8 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/file_cache.h"
-#include "base/tree_file.h"
+#include "common/base/file_cache.h"
+#include "common/base/tree_file.h"
 
 #define TRUST_FILE     "TRUST"
 #define TRUST_FILE_NEW "TRUST.new"

@@ -7,10 +7,10 @@
  * state is deleted.
  *
  * With the same boot id, the page cache has survived if the volume stayed mounted and every
- * write-back succeeded (base/file_cache.h). To check this, the data file is marked, and a second
- * line of TRUST says so. If the mark is missing or a write-back has failed, the state is deleted
- * too. Checksums cannot replace this check, because a page that reverted to old contents is valid
- * by itself. Without the second line (earlier releases, kernels without marks) the boot id is
+ * write-back succeeded (common/base/file_cache.h). To check this, the data file is marked, and a
+ * second line of TRUST says so. If the mark is missing or a write-back has failed, the state is
+ * deleted too. Checksums cannot replace this check, because a page that reverted to old contents is
+ * valid by itself. Without the second line (earlier releases, kernels without marks) the boot id is
  * sufficient.
  */
 #ifndef DAEMON_STATE_TRUST_H
@@ -20,7 +20,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define STATE_TRUST_BOOT_ID_BYTES 64u
 

@@ -7,15 +7,15 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/duration.h"
+#include "common/base/clock.h"
+#include "common/base/duration.h"
 #include "daemon/copy_check.h"
 #include "daemon/join_file.h"
 #include "daemon/log_replace.h"
 #include "daemon/restore_log.h"
 #include "daemon/start_note.h"
 #include "daemon/state_trust.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_journal.h"
 
 /* How far the time of a new genesis, where log time begins, may be ahead of this machine's

@@ -2,7 +2,7 @@
 #ifndef DAEMON_STORAGE_H
 #define DAEMON_STORAGE_H
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "consensus/replica.h"
 #include "daemon/config.h"
 #include "daemon/data_dir.h"

@@ -6,7 +6,7 @@
  * fewer ballots. */
 #include "daemon/verifier.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define VERIFIER_BATCH 32u
 

@@ -5,7 +5,7 @@
 
 #include <uv.h>
 
-#include "auth/verification.h"
+#include "common/auth/verification.h"
 
 struct verifier;
 

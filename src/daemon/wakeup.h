@@ -11,7 +11,7 @@
 
 #include <conclave/codes.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 struct wakeup {
     int file; /* an eventfd */

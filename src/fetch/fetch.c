@@ -6,7 +6,7 @@
 #undef curl_easy_setopt
 #undef curl_easy_getinfo
 
-#include "base/library.h"
+#include "common/base/library.h"
 
 #define CURL_FUNCTIONS(F)  \
     F(curl_easy_cleanup)   \

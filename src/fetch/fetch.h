@@ -8,7 +8,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define FETCH_PROBLEM_BYTES  512u
 #define FETCH_RETRY_AFTER_MS (24ull * 3600u * 1000u)

@@ -39,9 +39,9 @@
  */
 #include "governance/command.h"
 
-#include "base/mutant.h"
-#include "base/sha256.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/sha256.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/set_aside.h"
@@ -50,7 +50,7 @@
 #include "governance/member/member_signature.h"
 #include "governance/state/parts.h"
 #include "governance/state/replies.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 static const struct handler {
     const char *kind;

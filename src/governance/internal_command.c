@@ -1,8 +1,8 @@
 /* See internal_command.h. */
 #include "governance/internal_command.h"
 
-#include "auth/set_aside.h"
-#include "base/state_version.h"
+#include "common/auth/set_aside.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/node_lost.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"

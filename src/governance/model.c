@@ -2,9 +2,9 @@
  * need to know of the state. See model.h. */
 #include "governance/model.h"
 
-#include "auth/auth.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/set_aside.h"

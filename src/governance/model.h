@@ -20,8 +20,8 @@
  * All releases must decide an old log alike, because nodes compare the digests of their states and
  * the roots of their Merkle trees. Under a released state machine version these must never change:
  * the order of checks, the records and the order in which they are written, and the replies. New
- * behaviour needs a new version (base/state_version.h). docs/ARCHITECTURE.md, "What must never
- * change", has the whole list.
+ * behaviour needs a new version (common/base/state_version.h). docs/ARCHITECTURE.md, "What must
+ * never change", has the whole list.
  *
  * docs/PROTOCOL.md describes the commands and their fields, docs/SEMANTICS.md the rules of voting.
  *
@@ -35,11 +35,11 @@
 #include <conclave/codes.h>
 #include <conclave/limits.h>
 
-#include "auth/roles.h"
-#include "base/buffer.h"
-#include "codec/envelope.h"
-#include "codec/part.h"
-#include "kv/kv.h"
+#include "common/auth/roles.h"
+#include "common/base/buffer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/part.h"
+#include "common/kv/kv.h"
 
 /* A decided command. A command that cannot be decoded has no author, nonce, hash or signature. */
 struct model_decided {
@@ -176,8 +176,8 @@ enum conclave_code model_founding(struct kv_transaction *transaction,
 enum conclave_code model_archive_before(struct kv_transaction *transaction, uint64_t *before)
     MUST_USE;
 
-/* Reads the state machine version in force (base/state_version.h). STATE_VERSION_2 before the first
- * batch. */
+/* Reads the state machine version in force (common/base/state_version.h). STATE_VERSION_2 before
+ * the first batch. */
 enum conclave_code model_state_version(struct kv_transaction *transaction, uint32_t *version)
     MUST_USE;
 

@@ -1,6 +1,6 @@
 /* Calls the function that answers a query. */
 #include "governance/state/query.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 static const struct {
     const char *method;

@@ -4,15 +4,15 @@
  * These are copies of decided commands, commands that the checks before the handler refuse without
  * a stored reply (command.c), and from state machine version 5 on those that the author's status
  * rules out. Nothing is written. A command that passes is still decided at its place in the log. */
-#include "base/sha256.h"
-#include "base/state_version.h"
+#include "common/base/sha256.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
 #include "governance/state/replies.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 /* Refuses a ballot unless its author is on the roll of an open poll. */
 static enum conclave_code check_roll(struct model_context *context, const struct command *command)

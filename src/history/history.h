@@ -17,7 +17,7 @@
 
 #include <conclave/client.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 struct history_options {
     const char *root; /* has a directory for each cluster; copied. NULL: nothing is stored */

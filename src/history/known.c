@@ -10,8 +10,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/bounded_file.h"
-#include "base/whole_file.h"
+#include "common/base/bounded_file.h"
+#include "common/base/whole_file.h"
 
 /* Hidden, because scripts pass all files of the directory to `conclave verify`. */
 #define REMEMBERED_NAME ".checkpoint"

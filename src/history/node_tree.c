@@ -1,8 +1,8 @@
 /* See node_tree.h. */
 #include "history/node_tree.h"
 
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 #define GENESIS_INDEX    2u /* the first entry is Raft's configuration */
 #define PARAMS_BYTES_MAX 128u

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 
 const char *health_name(enum health health)
 {

@@ -7,7 +7,7 @@
 #ifndef HTTP_HEALTH_H
 #define HTTP_HEALTH_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "http/http.h"
 
 /* After HEALTH_STUCK_MS without an iteration the event loop counts as stuck, and after

@@ -13,10 +13,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/guard.h"
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "base/tree_walk.h"
+#include "common/base/guard.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/base/tree_walk.h"
 #include "http/metrics.h"
 
 #define LISTEN_BACKLOG 64

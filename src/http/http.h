@@ -2,8 +2,8 @@
  *
  * The server runs on its own thread, with libmicrohttpd. The event loop publishes a view of the
  * node a few times a second (http_publish, which copies the view under a short lock) and updates
- * lock-free instruments (base/metric.h). The HTTP thread reads the rest from a snapshot of the
- * state.
+ * lock-free instruments (common/base/metric.h). The HTTP thread reads the rest from a snapshot of
+ * the state.
  *
  * The happy path is: connection -> request -> an answer from the view -> the connection is closed.
  * The failure modes are: too many connections (refused), a slow or silent client (closed after
@@ -21,7 +21,7 @@
 #include "api/api.h"
 #include "api/api_metrics.h"
 #include "consensus/replica_metrics.h"
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 #include "log/log.h"
 
 /* The daemon's own instruments. Times are microseconds. */

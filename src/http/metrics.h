@@ -4,8 +4,8 @@
 
 #include "governance/cluster/overview.h"
 #include "http/health.h"
-#include "service/exposition.h"
-#include "service/process.h"
+#include "common/service/exposition.h"
+#include "common/service/process.h"
 
 struct metrics_source {
     const struct http_config *config;

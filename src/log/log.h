@@ -25,9 +25,9 @@
 #include <inttypes.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
-#include "base/tree_walk.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
+#include "common/base/tree_walk.h"
 
 /* Types of entries. The values are stored, and are those of libraft (consensus maps them). */
 enum log_entry_type {

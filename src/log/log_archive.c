@@ -12,10 +12,10 @@
 #include <unistd.h>
 #include <xxhash.h>
 
-#include "base/file_owner.h"
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "base/sha256.h"
+#include "common/base/file_owner.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
 #include "log/log_environment.h"
 #include "log/log_record.h"
 

@@ -11,9 +11,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/logger.h"
-#include "base/memory.h"
-#include "base/tree_file.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/base/tree_file.h"
 #include "log/log_file.h"
 
 #define MAP_BYTES_DEFAULT ((size_t)1 << 30)

@@ -11,7 +11,7 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-#include "base/file_space.h"
+#include "common/base/file_space.h"
 
 struct log_environment {
     MDB_env *env;

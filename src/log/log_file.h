@@ -4,7 +4,7 @@
 
 #include <conclave/codes.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define LOG_FILE_NAME "data.mdb"
 

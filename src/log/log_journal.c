@@ -1,8 +1,8 @@
 /* Appends, reads and closing of the journal. */
 #include "log/log_journal_internal.h"
 
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 
 #define FRAME_SHARE      2u /* a frame uses at most this fraction of the space */
 #define FRAME_BYTES_MIN  ((size_t)16 * LOG_FRAME_BLOCK_BYTES)

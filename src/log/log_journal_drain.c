@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <time.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_journal_internal.h"
 
 /* Pause after a failed round. It doubles after each failure. */

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "log/log_environment.h"
 
 #define NEW_NAME    "journal.new"

@@ -1,8 +1,8 @@
 /* Opens a journal: moves the entries of the frames after the mark to LMDB, and restarts the
  * file. */
-#include "base/clock.h"
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 #include "log/log_journal_internal.h"
 
 #define BYTES_DEFAULT   ((uint64_t)8 * 1024 * 1024)

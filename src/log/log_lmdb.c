@@ -14,7 +14,7 @@
 #include <errno.h>
 #include <stdatomic.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_lmdb_internal.h"
 
 #define GROW_TRIES 64u /* each attempt doubles the map, so there cannot be more */

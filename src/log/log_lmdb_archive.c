@@ -8,7 +8,7 @@
  * stored header. */
 #include <errno.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_archive.h"
 #include "log/log_lmdb_internal.h"
 

@@ -1,7 +1,7 @@
 /* Opens the LMDB log. Checks that it is a log, and that it is in the state of the last commit. */
 #include <errno.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_lmdb_internal.h"
 
 #define DATABASE_COUNT 2u

@@ -1,5 +1,5 @@
-/* Checks the B-trees of an open log by base/tree_walk.h, within a read transaction. */
-#include "base/tree_file.h"
+/* Checks the B-trees of an open log by common/base/tree_walk.h, within a read transaction. */
+#include "common/base/tree_file.h"
 #include "log/log_lmdb_internal.h"
 
 static enum conclave_code renew_snapshot(void *context, uint64_t *snapshot)

@@ -3,7 +3,7 @@
 
 #include <pthread.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_record.h"
 
 struct stored {

@@ -3,7 +3,7 @@
 
 #include <xxhash.h>
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 #define RECORD_VERSION      1u
 #define RECORD_COVERED_SIZE 24u /* bytes of the header covered by its checksum */

@@ -1,7 +1,7 @@
 /* A ring of the entries that are not in LMDB yet. */
 #include "log/log_tail.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_record.h"
 
 #define CAPACITY_MIN 64u

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 bool mcp_lines_open(struct mcp_lines *lines, int file)
 {

@@ -31,9 +31,9 @@
 
 #include <jansson.h>
 
-#include "base/clock.h"
-#include "base/slice.h"
-#include "base/assert.h"
+#include "common/base/clock.h"
+#include "common/base/slice.h"
+#include "common/base/assert.h"
 
 #define MCP_LINE_BYTES (1024u * 1024u)     /* the largest message */
 #define MCP_DEPTH_MAX  32u                 /* levels of nested arrays and objects */

@@ -7,7 +7,7 @@
 #ifndef MCP_OUTLINE_H
 #define MCP_OUTLINE_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 struct mcp_outline {
     size_t size_bytes;

@@ -4,9 +4,9 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "base/sha256.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
+#include "common/json/convert.h"
 
 #define SEALED_BYTES_MAX (256u * 1024u)
 

@@ -5,7 +5,7 @@
 #include <signal.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "mcp/lines.h"
 
 /* True after an allocation by jansson, the JSON library, has failed. The server and its tools do

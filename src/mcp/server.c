@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define META(name) "io.modelcontextprotocol/" name
 #define CANCELLED  "notifications/cancelled"

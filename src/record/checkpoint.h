@@ -15,7 +15,7 @@
 
 #include <conclave/limits.h>
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 #include "record/merkle.h"
 #include "record/note.h"
 

@@ -3,8 +3,8 @@
 
 #include <conclave/limits.h>
 
-#include "base/sha256.h"
-#include "codec/writer.h"
+#include "common/base/sha256.h"
+#include "common/codec/writer.h"
 
 #define COMMAND_ELEMENTS 9u
 #define CLOSING_ELEMENTS 5u /* also for INTERNAL_COMMANDS */

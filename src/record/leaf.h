@@ -12,8 +12,8 @@
 #ifndef RECORD_LEAF_H
 #define RECORD_LEAF_H
 
-#include "base/buffer.h"
-#include "codec/reader.h"
+#include "common/base/buffer.h"
+#include "common/codec/reader.h"
 
 #define LEAF_VERSION         1u
 #define LEAF_DIGEST_BYTES    32u

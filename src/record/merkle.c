@@ -1,7 +1,7 @@
 /* See merkle.h. */
 #include "record/merkle.h"
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 
 _Static_assert(MERKLE_HASH_BYTES == SHA256_BYTES, "nodes are SHA-256");
 

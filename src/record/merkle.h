@@ -18,8 +18,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define MERKLE_HASH_BYTES 32u
 #define MERKLE_LEVELS     63u

@@ -5,7 +5,7 @@
 #include <sodium.h>
 #include <stdio.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 
 #define BASE64             sodium_base64_VARIANT_ORIGINAL
 #define SIGNATURE_PREFIX   "\xe2\x80\x94 " /* em dash, space */

@@ -14,7 +14,7 @@
 #include <conclave/codes.h>
 #include <stdbool.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define NOTE_BYTES_MAX        (256u * 1024u)
 #define NOTE_SIGNATURES_MAX   64u

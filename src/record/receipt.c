@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/memory.h"
-#include "base/sha256.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
+#include "common/codec/writer.h"
 
 #define RECEIPT_HEAD     "c2sp.org/tlog-proof@v1"
 #define RECEIPT_VERSION  1u

@@ -6,7 +6,7 @@
  * It has everything that a verifier with only the cluster's id needs. Each part can be verified:
  * the leaf by the inclusion proof, the genesis command by the cluster id, which is its hash, and
  * the command and the reply by the digests in the leaf. The links lead from the nodes of genesis to
- * the signers of the checkpoint, and are verified by their signatures (auth/signers.h).
+ * the signers of the checkpoint, and are verified by their signatures (common/auth/signers.h).
  * docs/RECORD.md, "Receipts", is the contract.
  */
 #ifndef RECORD_RECEIPT_H

@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 
 #define TREE_VERSION   1u
 #define TREE_SPACE     0x01u

@@ -15,8 +15,8 @@
 #ifndef RECORD_TREE_H
 #define RECORD_TREE_H
 
-#include "base/buffer.h"
-#include "kv/kv.h"
+#include "common/base/buffer.h"
+#include "common/kv/kv.h"
 #include "record/leaf.h"
 #include "record/merkle.h"
 

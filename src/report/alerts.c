@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/order.h"
 #include "report/sentence.h"
 #include "report/step_text.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/phrase.h"
 #include "report/result/result.h"
 #include "report/result/words.h"

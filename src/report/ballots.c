@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/period_votes.h"
 #include "report/order.h"
 #include "report/poll_ballots.h"

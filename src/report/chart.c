@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/escape.h"
 #include "report/html.h"
 #include "report/phrase.h"

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 static const char *const english[] = {"a",           "about",      "acceptable",  "across",
                                       "add",         "address",    "addresses",   "adds",

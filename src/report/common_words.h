@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 enum language {
     LANGUAGE_ENGLISH,

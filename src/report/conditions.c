@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Returns the name of the share whose base is `base`. */
 static const char *share_of(const char *base, const char *const names[3])

@@ -6,7 +6,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define CONDITION_TEXT_BYTES 160u
 #define CONDITION_NOTE_BYTES (LIMIT_LABEL_BYTES + 64u)

@@ -1,7 +1,7 @@
 /* See copies.h. */
 #include "report/copies.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/quality.h"
 #include "report/rationales.h"
 

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Called for each reason that is similar to an earlier one. `ballot` and `earlier` are the
  * positions of their ballots, and `percent` is the similarity. Returns false after an error, which

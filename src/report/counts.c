@@ -1,7 +1,7 @@
 /* Counts what happened in one period. See facts.h. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/facts.h"
 #include "report/timezone.h"
 

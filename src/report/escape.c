@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
-#include "codec/text.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
 
 /* Returns a new text node of libcmark, or NULL if there is no memory. Escapes control characters,
  * and removes spaces at both ends. */

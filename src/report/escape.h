@@ -4,7 +4,7 @@
 
 #include <cmark.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* Appends a text as one line of HTML, which is also valid in an attribute with double quotes. */
 void escape_html(struct buffer *out, const char *text);

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/state_version.h"
-#include "json/convert.h"
+#include "common/base/state_version.h"
+#include "common/json/convert.h"
 #include "report/order.h"
 #include "report/source.h"
 

@@ -5,7 +5,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "report/people.h"
 #include "report/report.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/escape.h"
 #include "report/report.h"
 #include "report/phrase.h"

@@ -4,7 +4,7 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/phrase.h"
 
 /* --- Decisions --- */

@@ -16,7 +16,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 enum layout_tone {
     LAYOUT_PLAIN,

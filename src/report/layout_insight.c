@@ -1,5 +1,5 @@
 /* The section of a report that compares the votes of its period. See layout.h. */
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/findings.h"
 #include "report/layout.h"
 #include "report/phrase.h"

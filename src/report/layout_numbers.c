@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/layout.h"
 #include "report/phrase.h"
 #include "report/timezone.h"

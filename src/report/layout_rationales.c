@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/layout.h"
 #include "report/phrase.h"
 

@@ -1,7 +1,7 @@
 /* The decisions of a period, and those that lost their force in it. See lists.h. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/arithmetic.h"
 #include "report/lists.h"
 #include "report/result/result.h"

@@ -1,7 +1,7 @@
 /* What is open at the end of the log: polls, proposals and tasks. See lists.h. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/lists.h"
 #include "report/order.h"
 #include "report/step_text.h"

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/alerts.h"
 #include "report/ballots.h"
 #include "report/insight/forecast.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/thresholds.h"
 
 /* Finds the Prometheus job of the cluster's nodes, unless the URL names it. In the configuration of

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 
 struct entry {
     uint64_t number;

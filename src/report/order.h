@@ -5,7 +5,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Returns a new array with the same items, sorted by two of their fields: first by the one named
  * `number`, and then by the one named `text`. Items whose number is 0 come last. Returns NULL if

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 void outages_close(struct outages *outages)
 {

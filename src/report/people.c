@@ -1,7 +1,7 @@
 /* See people.h. */
 #include "report/people.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define CAPACITY_FIRST 64u
 

@@ -7,7 +7,7 @@
 #include <jansson.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define PHRASE_BYTES 160u
 

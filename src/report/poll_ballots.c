@@ -1,7 +1,7 @@
 /* See poll_ballots.h. */
 #include "report/poll_ballots.h"
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/order.h"
 #include "report/source.h"
 

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "fetch/fetch.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define QUERY_BYTES 8192u
 #define TIMEOUT_MS  120000u /* Prometheus servers end a query after this time by default */

@@ -12,7 +12,7 @@
 
 #include <jansson.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define PROMETHEUS_URL_BYTES     512u
 #define PROMETHEUS_JOB_BYTES     128u

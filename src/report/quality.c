@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "report/sections.h"
 #include "report/terms.h"
 #include "report/words.h"

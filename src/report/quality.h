@@ -10,8 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 /* The terms of a text, prepared to measure many rationales against it. */
 struct quality_terms;

@@ -4,8 +4,8 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "report/copies.h"
 #include "report/quality.h"
 #include "report/source.h"

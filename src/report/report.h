@@ -12,7 +12,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* 2 January 1971 in UTC, when 1970 has ended in all time zones. */
 #define REPORT_EARLIEST_MS UINT64_C(31622400000)

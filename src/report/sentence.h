@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define SENTENCE_BYTES 1024u
 #define SENTENCE_TITLE_BYTES \

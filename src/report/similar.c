@@ -14,7 +14,7 @@
  * grow if many texts are similar. */
 #include <stdlib.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/quality.h"
 #include "report/words.h"
 

@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Requests one page. Does not take the reference to `params`. */
 static json_t *ask_page(const struct report_source *source, const char *method,

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 void step_text_append(char text[STEP_TEXT_BYTES], const char *format, ...)
 {

@@ -1,7 +1,7 @@
 /* The sentences of the summary about votes. See summary.h. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/arithmetic.h"
 #include "report/result/result.h"
 #include "report/result/text.h"

@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include "base/buffer.h"
-#include "base/memory.h"
+#include "common/base/buffer.h"
+#include "common/base/memory.h"
 
 #define TERMS_MIN      3u   /* a text with fewer terms is not compared */
 #define LANGUAGE_WORDS 100u /* how many words are read to find the language */

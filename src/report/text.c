@@ -2,8 +2,8 @@
  * column. See layout.h. */
 #include <string.h>
 
-#include "base/memory.h"
-#include "codec/text.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
 #include "report/layout.h"
 #include "report/report.h"
 

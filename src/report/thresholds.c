@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 #include "report/outages.h"
 
 #define STEP_MS   15000u  /* the scrape interval in cluster/prometheus */

@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <time.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define TIMEZONE_BYTES  128u
 #define TIMEZONE_DAY_MS UINT64_C(86400000)

@@ -5,8 +5,8 @@
 #include <utf8proc.h>
 #include <xxhash.h>
 
-#include "base/assert.h"
-#include "codec/utf8.h"
+#include "common/base/assert.h"
+#include "common/codec/utf8.h"
 
 #define STEM_LETTERS        5u
 #define DECOMPOSITION_MAX   32 /* the longest one in Unicode has 18 characters */

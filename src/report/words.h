@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 enum word_script {
     WORD_ALPHABET,  /* Latin, Greek, Cyrillic, or digits */

@@ -3,8 +3,8 @@
 
 #include <conclave/limits.h>
 
-#include "base/assert.h"
-#include "base/mutant.h"
+#include "common/base/assert.h"
+#include "common/base/mutant.h"
 
 static bool has_visited(const uint32_t *line, uint32_t count, uint32_t voter)
 {

@@ -1,7 +1,7 @@
 /* Adds up the answers to a question with several options. */
 #include "tally/contest.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 bool contest_prefers(enum tally_unranked unranked, uint16_t rank, uint16_t other)
 {

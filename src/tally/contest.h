@@ -11,7 +11,7 @@
 #ifndef TALLY_CONTEST_H
 #define TALLY_CONTEST_H
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 #include "tally/contest_set.h"
 #include "tally/tally.h"
 

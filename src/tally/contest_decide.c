@@ -1,7 +1,7 @@
 /* Decides questions with several options. See contest.h. */
 #include "tally/contest_decide.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 /* --- Which options may win --- */
 

@@ -8,7 +8,7 @@
  *   between two options by at most rest x (1, or the range of scores). So a greater lead stays.
  * - ranked: an option that beats every other option by more than `rest` does so in every
  *   completion. Schulze's method always elects such an option, because no link leads to it. */
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "tally/contest_decide.h"
 
 /* --- Quorum, vetoes and reviews --- */

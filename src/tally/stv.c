@@ -1,8 +1,8 @@
 /* See stv.h. */
 #include "tally/stv.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
 #include "tally/contest_decide.h"
 
 #define PAPERS_FIRST_CAPACITY 1024u

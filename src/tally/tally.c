@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 /* All figures of a tally. */
 #define FIGURES(X)      \

@@ -25,7 +25,7 @@
  * The converse holds because the three are completions themselves. */
 #include "tally/tally.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 
 static void assert_outstanding_fits(const struct tally *tally, const struct tally_rule *rule,
                                     const struct tally_roll *roll,

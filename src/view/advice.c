@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/duration.h"
-#include "json/convert.h"
+#include "common/base/duration.h"
+#include "common/json/convert.h"
 #include "view/cluster_rules.h"
 
 #define TEXT_BYTES    640u

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "view/cluster_rules.h"
 
 static json_t *text_or_null(const char *text)

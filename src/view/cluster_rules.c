@@ -3,8 +3,8 @@
 
 #include <inttypes.h>
 
-#include "base/state_version.h"
-#include "json/convert.h"
+#include "common/base/state_version.h"
+#include "common/json/convert.h"
 
 uint64_t cluster_rules_known(const struct cluster_node *node)
 {

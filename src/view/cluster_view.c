@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 #include "client/connection.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define ASK_MOST_MS 1000u
 /* how often the nodes are asked again during an election, or while their reports may be old */

@@ -7,7 +7,7 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 #include "client/time.h"
 
 #define CLUSTER_VIEW_CERTIFICATE_SOON_MS (30ull * 24u * 3600u * 1000u)

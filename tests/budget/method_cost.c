@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "unit/support/model_fixture.h"
 
 #define BATCH   64u   /* ballots in a log entry under load */

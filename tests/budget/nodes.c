@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "api/api.h"
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "budget/count.h"
-#include "codec/writer.h"
-#include "kv/kv_lmdb.h"
+#include "common/codec/writer.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_memory.h"
 #include "unit/support/model_json.h"
 

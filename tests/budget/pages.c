@@ -5,7 +5,7 @@
  * To add one, write a function that sends its requests, and a row in `operations`. */
 #include <stdio.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "budget/count.h"
 #include "budget/gateway.h"
 

@@ -15,9 +15,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/replica.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_memory.h"
 #include "record/receipt.h"
 #include "record/tree.h"

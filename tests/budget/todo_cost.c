@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 #include "unit/support/model_fixture.h"
 
 #define ROUNDS 201u

@@ -14,10 +14,10 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "support/export_maker.h"
 
 #define BATCH_COMMANDS 32u

@@ -26,8 +26,8 @@ __attribute__((constructor)) static void read_environment(void)
     exit(2);
 }
 
-/* A failed assertion leaks memory by design (base/guard.h). The stack traces of zones end in the
- * MessagePack library, which has no frame pointers, so they cannot show the guard. */
+/* A failed assertion leaks memory by design (common/base/guard.h). The stack traces of zones end in
+ * the MessagePack library, which has no frame pointers, so they cannot show the guard. */
 __attribute__((visibility("default"))) const char *__lsan_default_suppressions(
     void);                                    // NOLINT(bugprone-reserved-identifier,cert-dcl*)
 const char *__lsan_default_suppressions(void) // NOLINT(bugprone-reserved-identifier,cert-dcl*)

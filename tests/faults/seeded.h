@@ -1,5 +1,5 @@
-/* Seeded faults in the state machine and in queries (base/seeded.h). Only conclaved-with-faults and
- * the tests named test_halt* are linked with this.
+/* Seeded faults in the state machine and in queries (common/base/seeded.h). Only
+ * conclaved-with-faults and the tests named test_halt* are linked with this.
  *
  * conclaved-with-faults reads its fault from the environment: CONCLAVE_FAULT=PLACE,EFFECT,TEXT, for
  * example "command,assertion,poison". Without that variable it has none.
@@ -7,8 +7,8 @@
 #ifndef TESTS_FAULTS_SEEDED_H
 #define TESTS_FAULTS_SEEDED_H
 
-#include "base/seeded.h"
-#include "kv/kv.h"
+#include "common/base/seeded.h"
+#include "common/kv/kv.h"
 
 enum seeded_effect {
     SEEDED_ERROR,     /* "error" */

@@ -1,10 +1,10 @@
-/* Fuzzes json/convert.h: any answer of a node becomes JSON. The JSON can be written, read and
- * packed again without a difference. Policies are described in words, whatever a node sends as a
- * policy.
+/* Fuzzes common/json/convert.h: any answer of a node becomes JSON. The JSON can be written, read
+ * and packed again without a difference. Policies are described in words, whatever a node sends as
+ * a policy.
  *
  * fuzz: -max_len=300
  */
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #include <conclave/limits.h>
 #include <stdlib.h>

@@ -1,12 +1,12 @@
-/* Fuzzes the batches of src/codec/envelope.h: a decoded batch that is written again is decoded as
- * the same batch.
+/* Fuzzes the batches of src/common/codec/envelope.h: a decoded batch that is written again is
+ * decoded as the same batch.
  *
  * fuzz: -max_len=256
  */
 #include <conclave/limits.h>
 #include <stdlib.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "fuzz/mutate.h"
 #include "support/actors.h"
 

@@ -1,9 +1,9 @@
-/* Fuzzes src/tls/certificate.h, which reads certificate files. The input is a file, or a
+/* Fuzzes src/common/tls/certificate.h, which reads certificate files. The input is a file, or a
  * certificate (DER) that the harness writes as PEM. All texts that are read must be terminated.
  *
  * fuzz: -max_len=900
  */
-#include "tls/certificate.h"
+#include "common/tls/certificate.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 
 #include "fuzz/harness.h"
 #include "support/scratch.h"
-#include "tls/issue.h"
+#include "common/tls/issue.h"
 
 static struct fuzz_file file;
 

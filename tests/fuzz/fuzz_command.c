@@ -11,11 +11,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
 #include "governance/state/keys.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define COMMANDS_MAX 3u
 #define BATCHES_MAX  3u

@@ -1,9 +1,9 @@
-/* Fuzzes src/service/settings_file.h: a file is accepted as a whole, or refused with an error that
- * names the line. Accepted values are in range.
+/* Fuzzes src/common/service/settings_file.h: a file is accepted as a whole, or refused with an
+ * error that names the line. Accepted values are in range.
  *
  * fuzz: -max_len=512
  */
-#include "service/settings_file.h"
+#include "common/service/settings_file.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
-/* Fuzzes tools/conclave/voting/ballot_draft.h and json/convert.h: ballots and policies in JSON, and
- * answers in words. An accepted ballot can be written, and is a map. A refused one has an error
- * message.
+/* Fuzzes tools/conclave/voting/ballot_draft.h and common/json/convert.h: ballots and policies in
+ * JSON, and answers in words. An accepted ballot can be written, and is a map. A refused one has an
+ * error message.
  *
  * fuzz: -max_len=500
  */
@@ -8,9 +8,9 @@
 
 #include <stdlib.h>
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 #include "fuzz/harness.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 static struct buffer packed;
 

@@ -4,10 +4,10 @@
  *
  * fuzz: -max_len=800
  */
-#include "codec/envelope.h"
-#include "codec/utf8.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
 #include "fuzz/harness.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/proposals/election/formats.h"
 #include "tools/conclave/proposals/election/recount.h"
 

@@ -1,13 +1,13 @@
-/* Fuzzes the commands of src/codec/envelope.h: a decoded command that is written again is decoded
- * as the same command. A refusal has an error message.
+/* Fuzzes the commands of src/common/codec/envelope.h: a decoded command that is written again is
+ * decoded as the same command. A refusal has an error message.
  *
  * fuzz: -max_len=512
  */
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 #include <conclave/limits.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "support/actors.h"
 

@@ -11,10 +11,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "support/actors.h"
 
 static struct fuzz_file file;

@@ -1,9 +1,9 @@
-/* Fuzzes src/net/frame.h: a stream gives the same frames, however it is cut into pieces. */
+/* Fuzzes src/common/net/frame.h: a stream gives the same frames, however it is cut into pieces. */
 #include <conclave/limits.h>
 
 #include "fuzz/harness.h"
-#include "net/frame.h"
-#include "net/handshake.h"
+#include "common/net/frame.h"
+#include "common/net/handshake.h"
 
 void fuzz_open(void)
 {

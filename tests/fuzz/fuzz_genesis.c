@@ -1,11 +1,11 @@
-/* Fuzzes src/auth/genesis.h and src/daemon/genesis_file.h: the two readers of a genesis accept the
- * same ones, and read the same cluster from them.
+/* Fuzzes src/common/auth/genesis.h and src/daemon/genesis_file.h: the two readers of a genesis
+ * accept the same ones, and read the same cluster from them.
  *
  * One mutation in eight signs the command again, with the key of the chair in the seeds.
  *
  * fuzz: -max_len=1000
  */
-#include "auth/genesis.h"
+#include "common/auth/genesis.h"
 
 #include <sodium.h>
 #include <stdio.h>

@@ -1,9 +1,10 @@
-/* Fuzzes src/net/handshake.h: the first messages between nodes, in both directions. A message that
- * is written again is read as the same message. The reader sets every field of the caller's struct.
+/* Fuzzes src/common/net/handshake.h: the first messages between nodes, in both directions. A
+ * message that is written again is read as the same message. The reader sets every field of the
+ * caller's struct.
  *
  * fuzz: -max_len=256
  */
-#include "net/handshake.h"
+#include "common/net/handshake.h"
 
 #include "fuzz/mutate.h"
 

@@ -1,9 +1,9 @@
-/* Fuzzes src/auth/join.h: a ticket that is written again is read as the same ticket. An error names
- * an existing line.
+/* Fuzzes src/common/auth/join.h: a ticket that is written again is read as the same ticket. An
+ * error names an existing line.
  *
  * fuzz: -max_len=1024
  */
-#include "auth/join.h"
+#include "common/auth/join.h"
 
 #include "fuzz/harness.h"
 

@@ -1,16 +1,16 @@
-/* Fuzzes src/auth/key_file.h and auth.h: key files, and public keys as text. A key has exactly one
- * text: a key that is read and written again gives the same text.
+/* Fuzzes src/common/auth/key_file.h and auth.h: key files, and public keys as text. A key has
+ * exactly one text: a key that is read and written again gives the same text.
  *
  * fuzz: -max_len=200
  */
-#include "auth/key_file.h"
+#include "common/auth/key_file.h"
 
 #include <conclave/limits.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "fuzz/harness.h"
 
 static struct fuzz_file file;

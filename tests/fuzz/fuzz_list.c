@@ -6,10 +6,10 @@
  */
 #include <string.h>
 
-#include "codec/envelope.h"
-#include "codec/utf8.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
 #include "fuzz/harness.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/people/member_list.h"
 #include "tools/conclave/proposals/proposal_list.h"
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 #include <xxhash.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "fuzz/harness.h"
 #include "log/log_memory.h"
 #include "log/log_record.h"

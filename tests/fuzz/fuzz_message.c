@@ -8,7 +8,7 @@
 #include <conclave/limits.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 
 static const char *const words[] = {"ok", "busy", NULL};

@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "fuzz/harness.h"
 
 #define FILES 5u

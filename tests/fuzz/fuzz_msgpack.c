@@ -1,15 +1,15 @@
-/* Fuzzes src/codec/reader.h and utf8.h. The scan finds the same end of a value as msgpack-c, at
- * once or in pieces. A parsed value that is written again is parsed as the same value. The table of
- * fields accepts any map. UTF-8 is checked as in RFC 3629.
+/* Fuzzes src/common/codec/reader.h and utf8.h. The scan finds the same end of a value as msgpack-c,
+ * at once or in pieces. A parsed value that is written again is parsed as the same value. The table
+ * of fields accepts any map. UTF-8 is checked as in RFC 3629.
  *
  * fuzz: -max_len=400
  */
 #include <conclave/limits.h>
 #include <stdlib.h>
 
-#include "codec/reader.h"
-#include "codec/utf8.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/utf8.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 
 struct fields {

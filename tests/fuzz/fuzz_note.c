@@ -8,7 +8,7 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "fuzz/harness.h"
 #include "record/checkpoint.h"
 

@@ -5,10 +5,10 @@
  */
 #include <conclave/limits.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 static struct model_fixture *state;
 static struct buffer answers[2];

@@ -10,12 +10,12 @@
 #include <conclave/limits.h>
 #include <stdlib.h>
 
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"
 #include "fuzz/mutate.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "support/actors.h"
 

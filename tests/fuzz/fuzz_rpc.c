@@ -10,8 +10,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "codec/utf8.h"
-#include "codec/writer.h"
+#include "common/codec/utf8.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 
 #define MESSAGE_ID 7u

@@ -12,10 +12,10 @@
 #include <xxhash.h>
 
 #include "api/api.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define UNDER_WAY_MAX 64u
 

@@ -1,14 +1,14 @@
-/* Fuzzes src/auth/signers.h: a link that is written again is read as the same link, and no input
- * contains a valid signature.
+/* Fuzzes src/common/auth/signers.h: a link that is written again is read as the same link, and no
+ * input contains a valid signature.
  *
  * fuzz: -max_len=1024
  */
-#include "auth/signers.h"
+#include "common/auth/signers.h"
 
 #include <sodium.h>
 
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 
 static const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES] = {7};

@@ -1,16 +1,16 @@
-/* Fuzzes src/tls/tls.h: a server and a client get arbitrary bytes before the peer has proved its
- * identity. The bytes never complete a handshake, however they are cut, and a failure has an error
- * message.
+/* Fuzzes src/common/tls/tls.h: a server and a client get arbitrary bytes before the peer has proved
+ * its identity. The bytes never complete a handshake, however they are cut, and a failure has an
+ * error message.
  *
  * fuzz: -max_len=600 -entropic=0
  */
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 #include <stdlib.h>
 
 #include "fuzz/harness.h"
 #include "support/scratch.h"
-#include "tls/issue.h"
+#include "common/tls/issue.h"
 
 static struct tls_context *context;
 static struct buffer output;

@@ -1,12 +1,12 @@
-/* Fuzzes src/base/tree_walk.h: for any data file, the walk ends, reads only the file's pages, and
- * gives the same result twice.
+/* Fuzzes src/common/base/tree_walk.h: for any data file, the walk ends, reads only the file's
+ * pages, and gives the same result twice.
  *
  * The input is the file, with pages of 512 bytes. The harness corrects the head of each page, so
  * that the fuzzer reaches the trees.
  *
  * fuzz: -max_len=24576
  */
-#include "base/tree_walk.h"
+#include "common/base/tree_walk.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -14,9 +14,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/tree_meta.h"
+#include "common/base/tree_meta.h"
 #include "fuzz/harness.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 
 #define PAGE 512u
 

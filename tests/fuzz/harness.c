@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 /* `--seeds=DIRECTORY` writes the seeds to the directory and ends. libFuzzer ignores flags with two
  * dashes. */

@@ -13,9 +13,9 @@
 
 #include <stdbool.h>
 
-#include "base/assert.h"
-#include "base/buffer.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/buffer.h"
+#include "common/base/slice.h"
 
 /* --- Functions that a harness defines --- */
 

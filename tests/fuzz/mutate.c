@@ -3,8 +3,8 @@
 
 #include <conclave/limits.h>
 
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 
 #define WALK_DEPTH    24u /* includes values packed in bins */
 #define PAYLOAD_BYTES 4096u

@@ -7,10 +7,10 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "fuzz/state_options.h"
-#include "json/convert.h"
-#include "schema/schema.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
 #include "support/scratch.h"
 
 /* The state before the upgrade, and the one that was upgraded. */
@@ -264,7 +264,7 @@ static void make_polls(void)
     ok("eve", "ballot.cast", "{'poll': 'done', 'answers': [{'q': 'q1', 'a': 'yes'}]}");
     fixture->time_ms += 2000;
     (void)model_close_due(fixture);
-    /* what the examples of src/schema are about */
+    /* what the examples of src/common/schema are about */
     ok("ann", "proposal.submit", "{'id': 'P-001', 'title': 'An example', 'body': 'text'}");
     ok("chair", "poll.open",
        "{'id': 'lunch', 'title': 'Lunch', 'open_for_ms': 100000, 'questions': "
@@ -325,7 +325,8 @@ static void make_tracks(void)
        "{'id': 'join', 'title': 'Me', 'body': 'text', 'track': 'membership'}");
 }
 
-/* Adds comments and tasks. The examples in src/schema refer to comments 1 to 3 and task 1. */
+/* Adds comments and tasks. The examples in src/common/schema refer to comments 1 to 3 and task 1.
+ */
 static void make_discussion(void)
 {
     ok("chair", "comment.add",

@@ -24,11 +24,11 @@ struct model_fixture *fuzz_state_before_upgrade(void);
 #define FUZZ_AUTHORS 10u
 extern const char *const fuzz_authors[FUZZ_AUTHORS];
 
-/* Keys and values of bodies and params, for mutations: those that src/schema describes and those
- * inside of nested maps. Ends with NULL. */
+/* Keys and values of bodies and params, for mutations: those that src/common/schema describes and
+ * those inside of nested maps. Ends with NULL. */
 const char *const *fuzz_words(void);
 
-/* More bodies that are accepted in this state, besides the examples of src/schema. */
+/* More bodies that are accepted in this state, besides the examples of src/common/schema. */
 struct fuzz_body {
     unsigned author;
     const char *kind;

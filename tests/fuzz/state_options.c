@@ -2,7 +2,7 @@
  */
 #include "fuzz/state_options.h"
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* The poll `which` is open, and `chosen` is closed. Both have a question for each method. */
 #define QUESTIONS                                                                           \

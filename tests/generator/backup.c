@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-#include "auth/key_file.h"
+#include "common/auth/key_file.h"
 #include "backup/backup_write.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "daemon/genesis_file.h"
 #include "daemon/restore_log.h"
 #include "tools/conclave/frame/cli.h"

@@ -1,7 +1,7 @@
 /* See ballots.h. */
 #include "generator/ballots.h"
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/queries.h"
 
 struct question {

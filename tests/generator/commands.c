@@ -3,11 +3,11 @@
 
 #include <inttypes.h>
 
-#include "auth/genesis.h"
-#include "codec/writer.h"
+#include "common/auth/genesis.h"
+#include "common/codec/writer.h"
 #include "generator/draft.h"
 #include "generator/queries.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define USUAL_WEIGHT  4u
 #define FIRST_MEMBERS 6u

@@ -6,7 +6,7 @@
 
 #include "generator/edges.h"
 #include "generator/queries.h"
-#include "schema/parts.h"
+#include "common/schema/parts.h"
 
 static struct {
     const char *owner;

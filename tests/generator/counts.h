@@ -2,16 +2,16 @@
 #ifndef TESTS_GENERATOR_COUNTS_H
 #define TESTS_GENERATOR_COUNTS_H
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
-#define COUNTS_NAMES  128u  /* commands, queries or events in src/schema, at most */
+#define COUNTS_NAMES  128u  /* commands, queries or events in src/common/schema, at most */
 #define COUNTS_FIELDS 1024u /* fields of all commands, queries and parts, at most */
 
 struct counts_pair {
     uint64_t accepted, refused;
 };
 
-/* The arrays are in the order of src/schema. */
+/* The arrays are in the order of src/common/schema. */
 struct counts {
     uint64_t histories, restores, closings, timers, records;
     struct counts_pair commands[COUNTS_NAMES], queries[COUNTS_NAMES];

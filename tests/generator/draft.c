@@ -1,7 +1,7 @@
 /* See draft.h. */
 #include "generator/draft.h"
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/fitting.h"
 
 #define LONG_LIST 6u
@@ -105,8 +105,8 @@ static void write_part(struct draft *draft, const struct schema_field *field, en
     size_t count;
     const struct schema_part *part = schema_find_parts(draft->owner, field->name, &count);
     if (part == NULL) {
-        history_fail(draft->history, "describe `%s` of %s in src/schema/parts.c", field->name,
-                     draft->owner);
+        history_fail(draft->history, "describe `%s` of %s in src/common/schema/parts.c",
+                     field->name, draft->owner);
     }
     const char *owner = draft->owner;
     const struct schema_field *fields = draft->fields;

@@ -1,4 +1,5 @@
-/* Writes the body of a command, or the params of a query, from its description in src/schema.
+/* Writes the body of a command, or the params of a query, from its description in
+ * src/common/schema.
  *
  * Values fit the state as far as fitting.h knows how, so that many commands are accepted. A draft
  * can then be written again from the same random numbers, with exactly one value at an edge
@@ -8,7 +9,7 @@
 
 #include "generator/edges.h"
 #include "generator/history.h"
-#include "schema/parts.h"
+#include "common/schema/parts.h"
 
 #define DRAFT_VALUES 128u
 

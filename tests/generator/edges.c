@@ -1,7 +1,7 @@
 /* See edges.h. */
 #include "generator/edges.h"
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define BIT(edge)    (1u << (edge))
 #define SIZES        (BIT(EDGE_ZERO) | BIT(EDGE_ONE) | BIT(EDGE_LIMIT) | BIT(EDGE_OVER))

@@ -2,7 +2,7 @@
 #ifndef TESTS_GENERATOR_EDGES_H
 #define TESTS_GENERATOR_EDGES_H
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "sim/sim_random.h"
 
 enum edge {

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "governance/cluster/signers.h"
 

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdarg.h>
 
-#include "auth/statement.h"
+#include "common/auth/statement.h"
 #include "generator/fitting.h"
 #include "generator/queries.h"
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/backup.h"
 #include "generator/commands.h"
 #include "generator/queries.h"
@@ -15,7 +15,7 @@
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
 #include "governance/timer_command.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "support/actors.h"
 
 #define START_MS    UINT64_C(1767225600000)

@@ -2,7 +2,7 @@
 #ifndef TESTS_GENERATOR_LOADERS_H
 #define TESTS_GENERATOR_LOADERS_H
 
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 /* Decodes the record with this key, unless it is empty or `was_read` by a query. Returns
  * NOT_SUPPORTED if its key space has no loader. */

@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "generator/history.h"
 #include "support/scratch.h"
 

@@ -5,7 +5,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 #include "sim/sim_random.h"
 
 #define NAMES_TOPICS 24u

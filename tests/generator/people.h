@@ -4,8 +4,8 @@
 
 #include <conclave/limits.h>
 
-#include "auth/auth.h"
-#include "auth/roles.h"
+#include "common/auth/auth.h"
+#include "common/auth/roles.h"
 #include "sim/sim_random.h"
 
 #define PEOPLE_MOST 512u

@@ -1,10 +1,10 @@
 /* See queries.h. */
 #include "generator/queries.h"
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/draft.h"
 #include "governance/state/store.h"
-#include "schema/all.h"
+#include "common/schema/all.h"
 #include "support/world.h"
 
 bool queries_reads_state(const struct schema_query *query)

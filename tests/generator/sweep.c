@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "generator/queries.h"
 
 #define VERSIONS_MOST 1000u

@@ -46,7 +46,7 @@ for program in conclave conclaved conclave-web; do
         fi
     done < <(objdump -p "$work/unpacked/usr/bin/$program" | awk '$1 == "NEEDED" && $2 !~ /^ld-linux/ { print $2 }')
 done
-# conclave loads some libraries only when it needs them (src/base/library.h). The package must recommend the packages of these libraries.
+# conclave loads some libraries only when it needs them (src/common/base/library.h). The package must recommend the packages of these libraries.
 while read -r library; do
     owner=$(dpkg-query -S "*/$multiarch/$library" 2>/dev/null | sed -n '1s/:.*//p')
     if [[ -z $owner ]] || ! dpkg-deb -f "$package" Recommends | grep -qwF -- "$owner"; then

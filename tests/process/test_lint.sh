@@ -34,22 +34,22 @@ run() {
 
 # A tree in which everything is allowed, with near misses of each rule.
 put include/conclave/limits.h 'enum { LIMIT = 1 };'
-put src/base/slice.h '#include <conclave/limits.h>'
-put src/kv/kv.h '#include "base/slice.h"'
-put src/kv/kv_lmdb.h '#include "kv/kv.h"'
-put src/kv/kv_lmdb.c '#include <lmdb.h>' '#include "kv/kv_lmdb.h"'
-put src/governance/model.h '#include "kv/kv.h"' '#include "governance/model.h"'
-put src/net/net_tcp.c '#include <uv.h>' '#include "base/slice.h"'
+put src/common/base/slice.h '#include <conclave/limits.h>'
+put src/common/kv/kv.h '#include "common/base/slice.h"'
+put src/common/kv/kv_lmdb.h '#include "common/kv/kv.h"'
+put src/common/kv/kv_lmdb.c '#include <lmdb.h>' '#include "common/kv/kv_lmdb.h"'
+put src/governance/model.h '#include "common/kv/kv.h"' '#include "governance/model.h"'
+put src/common/net/net_tcp.c '#include <uv.h>' '#include "common/base/slice.h"'
 put src/consensus/raft/driver.c '#include <raft.h>' '#include "governance/model.h"'
-put src/daemon/main.c '#include <uv.h>' '#include "kv/kv_lmdb.h"' '#include "consensus/raft/driver.h"'
+put src/daemon/main.c '#include <uv.h>' '#include "common/kv/kv_lmdb.h"' '#include "consensus/raft/driver.h"'
 put src/consensus/raft/driver.h
-put src/base/text.c \
+put src/common/base/text.c \
     'int n = snprintf(buffer, sizeof buffer, "%d", 1); // not sprintf()' \
     'const char *text = "strcpy(a, b) /* strtok(a, b)";' \
     'char quote = '\''"'\''; int strtokens(void); /* alloca(1)' \
     'gets(line) */ int hundred;' \
     "// $(printf 'é%.0s' {1..97})"
-put tools/conclave/main.c '#include "table.h"' '#include "base/slice.h"'
+put tools/conclave/main.c '#include "table.h"' '#include "common/base/slice.h"'
 put tools/conclave/table.h
 put tests/unit/test_slice.c '#include "support/helper.h"' '#include "tests/support/helper.h"'
 put tests/support/helper.h
@@ -61,58 +61,58 @@ if [[ $status -ne 0 || -n $output ]]; then
 fi
 
 # One fault of each kind.
-put src/tally/count.c '#include "kv/kv.h"'
-put src/governance/store.c '#include "kv/kv_lmdb.h"'
-put src/base/upward.c '' '  #  include "governance/model.h"'
-put include/conclave/client.h '#include "base/slice.h"'
-put tools/conclave/deep.c '#include "kv/kv_lmdb.h"'
+put src/tally/count.c '#include "common/kv/kv.h"'
+put src/governance/store.c '#include "common/kv/kv_lmdb.h"'
+put src/common/base/upward.c '' '  #  include "governance/model.h"'
+put include/conclave/client.h '#include "common/base/slice.h"'
+put tools/conclave/deep.c '#include "common/kv/kv_lmdb.h"'
 put src/api/loop.c '#include <uv.h>'
 put src/governance/database.c '#include <lmdb.h>'
-put src/net/core.c '#include <raft.h>'
-put src/auth/plain.c '#include "slice.h"'
-put src/auth/dots.c '#include "../base/slice.h"'
-put src/auth/gone.c '#include "base/gone.h"'
-put src/auth/public.c '#include "conclave/limits.h"'
-put src/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(a, ",");' 'p = alloca(1);'
+put src/common/net/core.c '#include <raft.h>'
+put src/common/auth/plain.c '#include "slice.h"'
+put src/common/auth/dots.c '#include "../base/slice.h"'
+put src/common/auth/gone.c '#include "common/base/gone.h"'
+put src/common/auth/public.c '#include "conclave/limits.h"'
+put src/common/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(a, ",");' 'p = alloca(1);'
 put src/newlayer/a.c
-put src/schema/schema.h
-put src/governance/command.h '#include "schema/schema.h"'
+put src/common/schema/schema.h
+put src/governance/command.h '#include "common/schema/schema.h"'
 put src/audit/count.c '#include "governance/command.h"'
-put tests/sim/sim_model.c '#include "schema/schema.h"'
-put src/base/wide.c "$(printf 'x%.0s' {1..101})"
-put src/base/tab.c $'\tint x;'
-put src/base/later.c '/* TO''DO: later */' 'int x; // FIX''ME'
+put tests/sim/sim_model.c '#include "common/schema/schema.h"'
+put src/common/base/wide.c "$(printf 'x%.0s' {1..101})"
+put src/common/base/tab.c $'\tint x;'
+put src/common/base/later.c '/* TO''DO: later */' 'int x; // FIX''ME'
 mapfile -t many < <(seq -f 'int x%g;' 700)
-put src/base/long.c "${many[@]}"
-printf 'int x;\n' >"$tree/src/base/silent.c"
+put src/common/base/long.c "${many[@]}"
+printf 'int x;\n' >"$tree/src/common/base/silent.c"
 mkdir -p "$tree/tests/client"
 printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client/package-lock.json"
 run
-expect 'layer to a layer not in its row' '^src/tally/count\.c:2: .*kv/kv\.h.*it may include base'
-expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*kv/kv_lmdb\.h'
-expect 'base upward, odd spacing' '^src/base/upward\.c:3: .*governance/model\.h.*nothing of src/'
-expect 'public header on private' '^include/conclave/client\.h:2: .*base/slice\.h'
-expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*kv/kv_lmdb\.h'
-expect 'uv.h in api' '^src/api/loop\.c:2: <uv\.h> may appear only in src/net src/daemon'
-expect 'lmdb.h in governance' '^src/governance/database\.c:2: <lmdb\.h> may appear only in src/kv src/log'
-expect 'raft.h in net' '^src/net/core\.c:2: <raft\.h> may appear only in src/consensus'
-expect 'header without folder' '^src/auth/plain\.c:2: .*has no folder'
-expect 'header through dots' '^src/auth/dots\.c:2: .*goes through dots'
-expect 'header that does not exist' '^src/auth/gone\.c:2: .*is not a file'
-expect 'public header in quotes' '^src/auth/public\.c:2: .*write <conclave/limits\.h>'
-expect 'strcpy' '^src/auth/calls\.c:2: strcpy\(\) is forbidden'
-expect 'sprintf' '^src/auth/calls\.c:3: sprintf\(\) is forbidden'
-expect 'strtok' '^src/auth/calls\.c:4: strtok\(\) is forbidden'
-expect 'alloca' '^src/auth/calls\.c:5: alloca\(\) is forbidden'
+expect 'layer to a layer not in its row' '^src/tally/count\.c:2: .*common/kv/kv\.h.*it may include base'
+expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
+expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*nothing of src/'
+expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
+expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*common/kv/kv_lmdb\.h'
+expect 'uv.h in api' '^src/api/loop\.c:2: <uv\.h> may appear only in src/common/net src/daemon'
+expect 'lmdb.h in governance' '^src/governance/database\.c:2: <lmdb\.h> may appear only in src/common/kv src/log'
+expect 'raft.h in net' '^src/common/net/core\.c:2: <raft\.h> may appear only in src/consensus'
+expect 'header without folder' '^src/common/auth/plain\.c:2: .*has no folder'
+expect 'header through dots' '^src/common/auth/dots\.c:2: .*goes through dots'
+expect 'header that does not exist' '^src/common/auth/gone\.c:2: .*is not a file'
+expect 'public header in quotes' '^src/common/auth/public\.c:2: .*write <conclave/limits\.h>'
+expect 'strcpy' '^src/common/auth/calls\.c:2: strcpy\(\) is forbidden'
+expect 'sprintf' '^src/common/auth/calls\.c:3: sprintf\(\) is forbidden'
+expect 'strtok' '^src/common/auth/calls\.c:4: strtok\(\) is forbidden'
+expect 'alloca' '^src/common/auth/calls\.c:5: alloca\(\) is forbidden'
 expect 'folder without a row' '^src/newlayer/a\.c:1: .*no row'
-expect 'an independent check on a description' '^tests/sim/sim_model\.c:2: .*brings in src/schema'
-expect 'the same through another header' '^src/audit/count\.c:2: .*governance/command\.h. brings in src/schema'
-expect 'line length' '^src/base/wide\.c:2: the line has 101 columns'
-expect 'tab' '^src/base/tab\.c:2: a tab'
-expect 'promise' '^src/base/later\.c:2: the word TO''DO'
-expect 'another promise' '^src/base/later\.c:3: the word FIX''ME'
-expect 'file length' '^src/base/long\.c:701: the file has 701 lines'
-expect 'no opening comment' '^src/base/silent\.c:1: .*does not open with a comment'
+expect 'an independent check on a description' '^tests/sim/sim_model\.c:2: .*brings in src/common/schema'
+expect 'the same through another header' '^src/audit/count\.c:2: .*governance/command\.h. brings in src/common/schema'
+expect 'line length' '^src/common/base/wide\.c:2: the line has 101 columns'
+expect 'tab' '^src/common/base/tab\.c:2: a tab'
+expect 'promise' '^src/common/base/later\.c:2: the word TO''DO'
+expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
+expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
+expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
 expect 'count of faults: none but these' 'tools/lint: 26 faults'
 checks=$((checks + 1))

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 #include "support/world.h"
 
 static uint64_t committed(struct world *world)

@@ -17,7 +17,7 @@
 #include <cmocka.h>
 #include <raft.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "log/log_memory.h"
 #include "support/changes.h"
 

@@ -12,9 +12,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/key_file.h"
+#include "common/auth/key_file.h"
 #include "daemon/genesis_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "record/note.h"
 #include "support/scratch.h"
 

@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "client/rpc.h"
-#include "codec/utf8.h"
-#include "json/convert.h"
+#include "common/codec/utf8.h"
+#include "common/json/convert.h"
 
 static void expect_json(const char *packed, size_t size, const char *text)
 {

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "net/handshake.h"
+#include "common/net/handshake.h"
 
 /* The euro sign, which has three bytes. 10 of them fit into 32 bytes, and 85 into 256. */
 #define EURO "\xe2\x82\xac"

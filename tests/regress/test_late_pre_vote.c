@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "support/world.h"
 
 static struct replica_status status_of(struct world *world, unsigned node)

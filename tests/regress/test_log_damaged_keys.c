@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "log/log_journal.h"
 #include "support/journal_files.h"
 #include "support/scratch.h"

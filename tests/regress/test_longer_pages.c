@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "base/tree_file.h"
-#include "kv/kv_lmdb.h"
+#include "common/base/tree_file.h"
+#include "common/kv/kv_lmdb.h"
 #include "support/scratch.h"
 
 static const uint8_t value[9000];

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <raft.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "consensus/raft/message.h"
 #include "support/world.h"
 

@@ -16,7 +16,7 @@
 #include <cmocka.h>
 
 #include "daemon/state_trust.h"
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "support/scratch.h"
 
 #define BOOT "11111111-2222-3333-4444-555555555555"

@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "support/scratch.h"
 
 #define RECORDS    20u

@@ -1,7 +1,7 @@
 /* Comments: random commands, and an independent implementation of docs/DISCUSSION.md. */
 #include <stdio.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_proposals.h"
 #include "sim/sim_tracks.h"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "log/log_record.h"
 #include "sim/sim_host.h"

@@ -9,7 +9,7 @@
 #ifndef TESTS_SIM_DISK_H
 #define TESTS_SIM_DISK_H
 
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 #include "log/log.h"
 #include "sim/sim_log.h"
 

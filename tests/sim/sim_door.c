@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "api/api.h"
-#include "net/frame.h"
-#include "net/peers.h"
+#include "common/net/frame.h"
+#include "common/net/peers.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_lost.h"
 #include "sim/sim_net.h"

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_door.h"
 #include "sim/sim_lost.h"

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
-#include "codec/writer.h"
-#include "net/frame.h"
-#include "net/handshake.h"
+#include "common/codec/writer.h"
+#include "common/net/frame.h"
+#include "common/net/handshake.h"
 #include "sim/sim_commands.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_door.h"
@@ -15,7 +15,7 @@
 #include "sim/sim_op.h"
 #include "sim/sim_queue.h"
 #include "sim/sim_unpack.h"
-#include "tls/certificate.h"
+#include "common/tls/certificate.h"
 
 #define VISITS   16u
 #define KINDS    18u

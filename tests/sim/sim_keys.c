@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_op.h"
 #include "sim/sim_unpack.h"

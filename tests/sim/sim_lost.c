@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "auth/auth.h"
-#include "auth/join.h"
+#include "common/auth/auth.h"
+#include "common/auth/join.h"
 #include "consensus/raft/message.h"
 #include "sim/sim_clients.h"
 #include "sim/sim_disk.h"

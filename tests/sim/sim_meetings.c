@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "sim/sim_query.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_unpack.h"

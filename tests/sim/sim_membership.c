@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "sim/sim_members.h"
 #include "sim/sim_unpack.h"
 

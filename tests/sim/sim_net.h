@@ -8,7 +8,7 @@
 #ifndef TESTS_SIM_NET_H
 #define TESTS_SIM_NET_H
 
-#include "net/net.h"
+#include "common/net/net.h"
 #include "sim/sim.h"
 
 struct net *sim_net_open(struct sim *sim);

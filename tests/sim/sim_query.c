@@ -3,8 +3,8 @@
 
 #include <inttypes.h>
 
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_model.h"

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 struct sim_random {
     uint64_t state;

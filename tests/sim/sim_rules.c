@@ -3,8 +3,8 @@
 
 #include <inttypes.h>
 
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"

@@ -1,6 +1,6 @@
 /* In some runs, the nodes' programs support different state machine versions
- * (base/state_version.h). Each start may use an older or a newer program. The chair upgrades the
- * cluster when that is allowed. A node that meets a version unknown to its program stops, and
+ * (common/base/state_version.h). Each start may use an older or a newer program. The chair upgrades
+ * the cluster when that is allowed. A node that meets a version unknown to its program stops, and
  * returns with a newer program. All invariants hold as in other runs. Above all, all nodes must
  * decide alike (I3), by the version that the model computes. */
 #ifndef TESTS_SIM_RULES_H

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
-#include "auth/verification.h"
-#include "codec/writer.h"
+#include "common/auth/verification.h"
+#include "common/codec/writer.h"
 #include "consensus/signature/blame.h"
 #include "governance/model.h"
 #include "sim/sim_disk.h"

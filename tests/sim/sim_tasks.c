@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "sim/sim_query.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_tracks.h"

@@ -5,7 +5,7 @@
 #include <msgpack.h>
 #include <stdbool.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 /* Returns the value of a map's key, or NULL. */
 static inline const msgpack_object *unpack_get(const msgpack_object *map, const char *key)

@@ -2,7 +2,7 @@
 #ifndef TESTS_SIM_WRITE_H
 #define TESTS_SIM_WRITE_H
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 static inline void pair(struct buffer *body, const char *name, const char *value)
 {

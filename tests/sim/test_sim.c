@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "sim/sim.h"
 
 #define SEEDS 60u

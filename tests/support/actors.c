@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 
 void actor_init(struct actor *actor, const char *id)
 {

@@ -6,9 +6,9 @@
 
 #include <conclave/limits.h>
 
-#include "auth/auth.h"
-#include "auth/genesis.h"
-#include "base/buffer.h"
+#include "common/auth/auth.h"
+#include "common/auth/genesis.h"
+#include "common/base/buffer.h"
 
 struct actor {
     char id[LIMIT_ID_BYTES + 1];

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 
 struct issue_files test_ca_files(const struct test_ca *ca, const char *name, struct test_pair *pair)
 {

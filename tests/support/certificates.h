@@ -3,8 +3,8 @@
 #define TESTS_SUPPORT_CERTIFICATES_H
 
 #include "support/scratch.h"
-#include "tls/issue.h"
-#include "tls/tls.h"
+#include "common/tls/issue.h"
+#include "common/tls/tls.h"
 
 #define TEST_DAY_MS (24ull * 3600u * 1000u)
 

@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
-#include "kv/kv_digest.h"
+#include "common/base/memory.h"
+#include "common/kv/kv_digest.h"
 
 #define FAULT_ROUNDS_MAX 10000u
 

@@ -5,7 +5,7 @@
 #ifndef TESTS_SUPPORT_CONTRACT_KV_H
 #define TESTS_SUPPORT_CONTRACT_KV_H
 
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 struct contract_kv {
     struct kv *kv;                            /* empty at first */

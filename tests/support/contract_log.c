@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define FAULT_ROUNDS_MAX 10000u
 #define LARGE_DATA_BYTES (2u * 1024u * 1024u)

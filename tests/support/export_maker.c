@@ -3,7 +3,7 @@
 
 #include "audit/value.h"
 #include "backup/backup_write.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define VALID_FOR_MS 3600000u
 

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 struct journal_files {
     uint8_t *tree; /* data.mdb */

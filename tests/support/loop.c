@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "net/address.h"
+#include "common/net/address.h"
 
 static void on_wake(uv_timer_t *timer)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 
 static const msgpack_object *child(const msgpack_object *object, struct slice name)
 {

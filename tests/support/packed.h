@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 /* Returns true if the value at `path` is the text `expected`. */
 bool packed_is(struct slice packed, const char *path, const char *expected);

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "codec/reader.h"
-#include "kv/kv_memory.h"
+#include "common/codec/reader.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "support/world_check.h"
 

@@ -15,7 +15,7 @@
 #define TESTS_SUPPORT_WORLD_H
 
 #include "consensus/replica.h"
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 #include "log/log.h"
 #include "support/actors.h"
 

@@ -1,7 +1,7 @@
 /* Lost logs at random. */
 #include "support/world_lost.h"
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "consensus/raft/message.h"
 #include "log/log_memory.h"
 

@@ -1,6 +1,6 @@
 /* Starts nodes, and exchanges the state machine versions that their programs support, as the peers'
  * handshakes do. */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "support/world.h"
 
 static uint32_t rules_of(const struct world_node *node)

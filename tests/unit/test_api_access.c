@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "support/api_fixture.h"
 
 #define MEMBER  ROLE_SET(ROLE_MEMBER)

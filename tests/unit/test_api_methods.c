@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "support/api_fixture.h"
 
 /* A cluster.get answer: {"index": 4, "name": "hive", "chair": nil, "nodes": [[1, "a:1", "a:2"], [2,

@@ -1,5 +1,6 @@
 /* Tests who may use each method, where reads are public and where they are for members. The table
- * is written by hand from PROTOCOL.md ("Sessions", "Methods"), and shares nothing with src/schema.
+ * is written by hand from PROTOCOL.md ("Sessions", "Methods"), and shares nothing with
+ * src/common/schema.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -7,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "support/api_fixture.h"
 
 /* The authors of requests. Those with "was" in their names had proved their identity before they

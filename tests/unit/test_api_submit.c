@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "support/api_fixture.h"
 
 /* {"code": "ok", "index": 7} */

@@ -12,8 +12,8 @@
 #include <cmocka.h>
 
 #include "audit/audit.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "support/actors.h"
 
 #define CREATED_MS  UINT64_C(1000000)

@@ -1,4 +1,4 @@
-/* The auditor knows every command of src/schema, and agrees on who may send it. */
+/* The auditor knows every command of src/common/schema, and agrees on who may send it. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "audit/kinds.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 static enum audit_senders senders_of(role_set allowed)
 {
@@ -41,7 +41,8 @@ static void the_auditor_knows_every_command(void **state)
                      rule->name);
         }
         if (known != senders_of(rule->allowed)) {
-            fail_msg("src/audit/kinds.c and src/schema differ on who may send %s", rule->name);
+            fail_msg("src/audit/kinds.c and src/common/schema differ on who may send %s",
+                     rule->name);
         }
     }
 }

@@ -11,7 +11,7 @@
 
 #include "audit/links.h"
 #include "audit/roll.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 #define VOTERS 4u
 

@@ -9,7 +9,7 @@
 
 #include "audit/figures.h"
 #include "audit/roll.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "unit/support/model_json.h"
 
 #define CLOSE_MS 1000u

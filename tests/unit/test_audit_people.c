@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 #include "audit/people.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 
 static void write_labels(struct buffer *packed, const char *labels)
 {

@@ -11,8 +11,8 @@
 #include <sodium.h>
 
 #include "audit/receipt.h"
-#include "base/memory.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
 #include "support/actors.h"
 
 #define NOT_AFTER_MS UINT64_C(9000000)

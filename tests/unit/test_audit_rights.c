@@ -11,8 +11,8 @@
 #include <cmocka.h>
 
 #include "audit/rights.h"
-#include "kv/kv_memory.h"
-#include "codec/writer.h"
+#include "common/kv/kv_memory.h"
+#include "common/codec/writer.h"
 #include "unit/support/model_json.h"
 
 #define NOW_MS 1000u

@@ -1,5 +1,5 @@
-/* Tests join tickets. The texts are written by hand in the format of auth/join.h. The token's text
- * and hash are from `base64` and `sha256sum`. */
+/* Tests join tickets. The texts are written by hand in the format of common/auth/join.h. The
+ * token's text and hash are from `base64` and `sha256sum`. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 
 #define CLUSTER "000102030405060708090a0b0c0d0e0f"
 /* printf '%s' 'a token of thirty-two characters' | base64 | tr '+/' '-_' | tr -d '=' */

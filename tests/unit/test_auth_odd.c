@@ -14,7 +14,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 
 static const struct {
     const char *name;

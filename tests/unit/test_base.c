@@ -1,4 +1,4 @@
-/* Tests src/base: buffers, allocation failures, codes, slices and assertions. */
+/* Tests src/common/base: buffers, allocation failures, codes, slices and assertions. */
 #include <ctype.h>
 #include <fcntl.h>
 #include <setjmp.h>
@@ -12,11 +12,11 @@
 
 #include <cmocka.h>
 
-#include "base/buffer.h"
-#include "base/clock.h"
-#include "base/duration.h"
-#include "base/memory.h"
-#include "base/rate.h"
+#include "common/base/buffer.h"
+#include "common/base/clock.h"
+#include "common/base/duration.h"
+#include "common/base/memory.h"
+#include "common/base/rate.h"
 
 static void test_buffer_appends(void **state)
 {

@@ -7,9 +7,9 @@
 #include <cmocka.h>
 #include <stdlib.h>
 
-#include "base/bounded_file.h"
-#include "base/temporary_file.h"
-#include "json/bounds.h"
+#include "common/base/bounded_file.h"
+#include "common/base/temporary_file.h"
+#include "common/json/bounds.h"
 
 #define LARGE_BYTES (BOUNDED_FILE_MEMORY_BYTES + 100001u)
 

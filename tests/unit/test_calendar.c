@@ -8,9 +8,9 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "calendar/calendar.h"
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "unit/support/model_json.h"
 
 #define NOW "'1785542400000'" /* 2026-08-01T00:00:00Z */

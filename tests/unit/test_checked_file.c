@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "daemon/checked_file.h"
 #include "support/scratch.h"
 

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/agents/confirm.h"
 
 #define RULE                                                                                      \

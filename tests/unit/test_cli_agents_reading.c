@@ -14,9 +14,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/state_version.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 #include "tools/conclave/agents/agent.h"
 #include "tools/conclave/agents/quote.h"
 #include "unit/support/client_calls.h"

@@ -1,5 +1,5 @@
-/* Tests the to-do list of an AI agent: for each kind of item in src/schema, it must name tools that
- * exist, with valid arguments. */
+/* Tests the to-do list of an AI agent: for each kind of item in src/common/schema, it must name
+ * tools that exist, with valid arguments. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
-#include "json/field_schema.h"
+#include "common/json/convert.h"
+#include "common/json/field_schema.h"
 #include "tools/conclave/agents/argument_value.h"
 #include "tools/conclave/agents/arguments.h"
 #include "unit/support/client_calls.h"

@@ -9,8 +9,8 @@
 
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "tools/conclave/frame/body.h"
 #include "tools/conclave/voting/ballot_draft.h"
 #include "tools/conclave/voting/question.h"

@@ -29,7 +29,8 @@ struct election {
     bool is_open;
 };
 
-/* Turns integers into texts, as in the answers that the command line reads (json/entry_json.h). */
+/* Turns integers into texts, as in the answers that the command line reads
+ * (common/json/entry_json.h). */
 static json_t *with_texts(const json_t *value)
 {
     const char *key;

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/proposals/election/recount.h"
 
 /* An election with all that its reading needs. */

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/proposals/election/csv_options.h"
 #include "tools/conclave/proposals/election/file_limits.h"
 #include "tools/conclave/proposals/election/formats.h"

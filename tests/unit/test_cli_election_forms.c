@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "support/scratch.h"
 #include "tools/conclave/frame/cli.h"
 #include "unit/support/election_sample.h"

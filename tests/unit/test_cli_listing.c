@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/frame/listing.h"
 #include "unit/support/client_calls.h"
 

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/discussion/meeting_agenda.h"
 #include "unit/support/client_calls.h"
 

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/notify/concern.h"
 #include "unit/support/client_calls.h"
 

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/notify/message.h"
 #include "tools/conclave/notify/program.h"
 #include "tools/conclave/notify/send.h"

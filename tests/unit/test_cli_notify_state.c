@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "support/scratch.h"
 #include "tools/conclave/notify/message.h"
 #include "tools/conclave/notify/state.h"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/voting/option_order.h"
 
 static json_t *question_of(const json_t *vector)

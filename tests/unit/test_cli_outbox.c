@@ -18,8 +18,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "codec/envelope.h"
-#include "json/convert.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
 #include "tools/conclave/agents/outbox.h"
 #include "unit/support/client_calls.h"
 

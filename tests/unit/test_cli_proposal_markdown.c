@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/proposals/proposal_list.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

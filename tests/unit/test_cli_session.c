@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 #include "tools/conclave/proposals/task_print.h"
 #include "unit/support/client_calls.h"
 

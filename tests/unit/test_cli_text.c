@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "tools/conclave/frame/args.h"
 #include "tools/conclave/frame/format.h"
 #include "tools/conclave/frame/message_times.h"

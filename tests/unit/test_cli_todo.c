@@ -11,7 +11,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "tools/conclave/voting/todo.h"
 #include "tools/conclave/voting/todo_item.h"
 
@@ -151,7 +151,7 @@ static void expect_command(char *command)
     }
 }
 
-/* Each word of `kind` in schema/todo.h needs a row in the table of todo_item.c. */
+/* Each word of `kind` in common/schema/todo.h needs a row in the table of todo_item.c. */
 static void every_kind_has_a_command(void **state)
 {
     (void)state;

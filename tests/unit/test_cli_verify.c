@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "auth/statement.h"
-#include "codec/writer.h"
+#include "common/auth/statement.h"
+#include "common/codec/writer.h"
 #include "support/export_maker.h"
 #include "tools/conclave/proof/verify_export.h"
 #include "tools/conclave/proof/verify_signatures.h"

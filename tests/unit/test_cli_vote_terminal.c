@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "support/scratch.h"
 #include "tools/conclave/frame/prompt.h"
 #include "tools/conclave/frame/text.h"

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "tools/conclave/frame/list.h"
 #include "tools/conclave/frame/tree.h"
 

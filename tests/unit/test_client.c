@@ -12,8 +12,8 @@
 #include <conclave/limits.h>
 
 #include "client/address.h"
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 #include "unit/support/client_calls.h"
 
 /* {"answer": 42} as MessagePack, by its specification. */

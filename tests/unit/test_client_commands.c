@@ -11,10 +11,10 @@
 #include <conclave/limits.h>
 #include <sodium.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "client/guard.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "unit/support/client_calls.h"
 
 /* {"code": "ok"} */

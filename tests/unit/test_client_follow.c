@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "unit/support/client_calls.h"
 
 struct place {

@@ -10,7 +10,7 @@
 #include <conclave/limits.h>
 
 #include "client/client.h"
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "unit/support/client_calls.h"
 
 #define HOUR_MS   3600000

@@ -15,8 +15,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "auth/key_file.h"
-#include "codec/writer.h"
+#include "common/auth/key_file.h"
+#include "common/codec/writer.h"
 #include "unit/support/client_calls.h"
 
 /* RFC 8032, 7.1, test 1: the seed, then the public key. */

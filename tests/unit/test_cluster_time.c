@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "audit/audit.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "governance/model.h"
 #include "support/packed.h"
 #include "support/world.h"

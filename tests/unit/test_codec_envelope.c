@@ -9,9 +9,9 @@
 
 #include <conclave/limits.h>
 
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 
 /* Packed by hand from the table of PROTOCOL.md: [1, bin 16, "ada", bin 16, 1000, "poll.close",
  * {"id": "p1"}] */

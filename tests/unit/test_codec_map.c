@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 
 struct target {
     uint64_t count;

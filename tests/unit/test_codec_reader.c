@@ -8,9 +8,9 @@
 
 #include <conclave/limits.h>
 
-#include "base/memory.h"
-#include "codec/reader.h"
-#include "codec/utf8.h"
+#include "common/base/memory.h"
+#include "common/codec/reader.h"
+#include "common/codec/utf8.h"
 
 #define BYTES(...) slice_of((const uint8_t[]){__VA_ARGS__}, sizeof((const uint8_t[]){__VA_ARGS__}))
 

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
 
 static struct buffer buffer;
 

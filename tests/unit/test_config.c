@@ -14,7 +14,7 @@
 #include <conclave/limits.h>
 
 #include "daemon/config.h"
-#include "service/suggest.h"
+#include "common/service/suggest.h"
 
 struct fixture {
     char directory[64];

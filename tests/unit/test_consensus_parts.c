@@ -8,11 +8,11 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/core.h"
 #include "consensus/propose/pending.h"
 #include "consensus/state.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "support/world.h"
 
 /* --- Cache --- */

@@ -16,8 +16,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/logger.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
 #include "daemon/data_dir.h"
 #include "daemon/genesis_file.h"
 #include "daemon/log_writer.h"
@@ -27,8 +27,8 @@
 #include "daemon/wakeup.h"
 #include "log/log_lmdb.h"
 #include "log/log_memory.h"
-#include "net/address.h"
-#include "service/notify.h"
+#include "common/net/address.h"
+#include "common/service/notify.h"
 #include "support/actors.h"
 #include "support/loop.h"
 #include "support/scratch.h"

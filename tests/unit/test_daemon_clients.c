@@ -14,7 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/clients.h"
 #include "support/fake_replica.h"
 #include "support/loop.h"

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 #include "daemon/data_dir.h"
 #include "daemon/data_dir_files.h"
 #include "support/scratch.h"

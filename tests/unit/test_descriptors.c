@@ -8,7 +8,7 @@
 
 #include <sys/resource.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/descriptors.h"
 
 /* The node itself needs about 45 descriptors for its files, 14 for its peers and 32 for probes. */

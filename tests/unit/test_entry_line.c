@@ -9,11 +9,11 @@
 #include <jansson.h>
 #include <sodium.h>
 
-#include "codec/utf8.h"
-#include "json/base64url.h"
-#include "json/convert.h"
-#include "json/entry_json.h"
-#include "json/entry_line.h"
+#include "common/codec/utf8.h"
+#include "common/json/base64url.h"
+#include "common/json/convert.h"
+#include "common/json/entry_json.h"
+#include "common/json/entry_line.h"
 #include "support/actors.h"
 
 #define PACKED(bytes) slice_of((bytes), sizeof(bytes) - 1)

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/insight/forecast.h"
 #include "unit/support/model_json.h"
 #include "unit/support/report_source.h"

@@ -7,9 +7,9 @@
 
 #include <cmocka.h>
 
-#include "auth/set_aside.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/auth/set_aside.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/raft/message.h"
 #include "faults/seeded.h"
 #include "governance/cluster/set_aside.h"

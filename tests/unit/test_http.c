@@ -16,9 +16,9 @@
 
 #include "governance/model.h"
 #include "http/http.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
-#include "net/address.h"
+#include "common/net/address.h"
 #include "support/loop.h"
 
 struct fixture {

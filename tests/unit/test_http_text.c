@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "http/metrics.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 
 #define NOW_MS UINT64_C(5000000)

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "report/insight/insight.h"
 #include "unit/support/model_json.h"
 #include "unit/support/report_source.h"

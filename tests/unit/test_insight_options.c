@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/agreement.h"
 #include "unit/support/model_json.h"
 

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "daemon/known_disks.h"
 #include "support/loop.h"
 #include "support/scratch.h"

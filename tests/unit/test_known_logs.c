@@ -13,8 +13,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
 #include "daemon/copy_check.h"
 #include "daemon/known_logs.h"
 #include "support/loop.h"

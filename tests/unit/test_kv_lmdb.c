@@ -14,8 +14,8 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
-#include "kv/kv_lmdb.h"
+#include "common/base/memory.h"
+#include "common/kv/kv_lmdb.h"
 #include "support/contract_kv.h"
 #include "support/disk_faults.h"
 #include "support/scratch.h"

@@ -16,9 +16,9 @@
 
 #include <cmocka.h>
 
-#include "codec/reader.h"
-#include "codec/writer.h"
-#include "kv/kv_lmdb.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_lmdb.h"
 #include "support/scratch.h"
 

@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
-#include "kv/kv_memory.h"
+#include "common/base/memory.h"
+#include "common/kv/kv_memory.h"
 #include "support/contract_kv.h"
 
 static void reopen(struct contract_kv *stored)

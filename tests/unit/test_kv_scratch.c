@@ -14,8 +14,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "kv/kv_memory.h"
-#include "kv/kv_scratch.h"
+#include "common/kv/kv_memory.h"
+#include "common/kv/kv_scratch.h"
 #include "support/contract_kv.h"
 #include "unit/support/random_rule.h"
 

@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_archive.h"
 #include "log/log_journal.h"
 #include "log/log_lmdb.h"

@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_journal.h"
 #include "log/log_lmdb.h"
 #include "support/contract_log.h"

@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "log/log_journal.h"
 #include "support/contract_log.h"
 #include "support/disk_faults.h"

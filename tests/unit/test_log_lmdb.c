@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "log/log_lmdb.h"
 #include "support/contract_log.h"
 #include "support/disk_faults.h"

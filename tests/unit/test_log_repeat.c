@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/log_repeat.h"
+#include "common/base/log_repeat.h"
 #include "support/scratch.h"
 
 #define SECOND UINT64_C(1000)

@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 struct fixture {
     char directory[64];

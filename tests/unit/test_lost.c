@@ -14,13 +14,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
 #include "consensus/replica.h"
 #include "daemon/checksum_file.h"
 #include "daemon/lost_log.h"
 #include "daemon/signals.h"
-#include "net/peers.h"
+#include "common/net/peers.h"
 #include "support/loop.h"
 #include "support/scratch.h"
 

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "mcp/serve.h"
 #include "support/mcp_example.h"
 

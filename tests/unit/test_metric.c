@@ -9,7 +9,7 @@
 
 #include <pthread.h>
 
-#include "base/metric.h"
+#include "common/base/metric.h"
 
 static const struct metric_scale scale = {.bound_count = 3, .bounds = {10, 20, 50}};
 

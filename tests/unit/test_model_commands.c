@@ -9,8 +9,8 @@
 
 #include <conclave/limits.h>
 
-#include "base/memory.h"
-#include "kv/kv_memory.h"
+#include "common/base/memory.h"
+#include "common/kv/kv_memory.h"
 #include "unit/support/model_fixture.h"
 
 static struct model_fixture fixture;

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/state/keys.h"
 #include "unit/support/model_fixture.h"
 

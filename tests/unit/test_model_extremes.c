@@ -12,7 +12,7 @@
 #include <cmocka.h>
 
 #include "governance/state/store.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "unit/support/model_fixture.h"
 
 /* The maximum size of an answer, which is either a page with a few more fields or one object. */
@@ -23,8 +23,8 @@
 
 static struct model_fixture fixture;
 
-/* Commands that create the objects in the examples of src/schema, and objects with the longest
- * ids. */
+/* Commands that create the objects in the examples of src/common/schema, and objects with the
+ * longest ids. */
 static const struct {
     const char *author, *kind, *body;
 } state_commands[] = {

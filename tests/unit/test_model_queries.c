@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
-#include "base/state_version.h"
+#include "common/codec/writer.h"
+#include "common/base/state_version.h"
 #include "unit/support/model_fixture.h"
 
 static struct model_fixture fixture;

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
-#include "json/convert.h"
+#include "common/base/state_version.h"
+#include "common/json/convert.h"
 #include "unit/support/model_fixture.h"
 
 #define TEXT_BYTES 512u

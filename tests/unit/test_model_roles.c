@@ -1,6 +1,6 @@
 /* Tests who may send each kind of command. The table of expected codes is written by hand from
- * PROTOCOL.md ("Kinds of commands", "Keys"), and shares nothing with src/schema. Each author sends
- * each command with a valid body, in a new cluster.
+ * PROTOCOL.md ("Kinds of commands", "Keys"), and shares nothing with src/common/schema. Each author
+ * sends each command with a valid body, in a new cluster.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,7 +10,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "unit/support/model_fixture.h"
 
 /* The authors. In the poll "p", whose electorate is the class "v", they are a voter, an expert
@@ -297,7 +297,7 @@ static void open_world(unsigned rules)
     model_ok(&fixture, "author", "proposal.submit", "{'id': 'prop', 'title': 'P', 'body': ''}");
     model_ok(&fixture, "suspended-author", "proposal.submit",
              "{'id': 'prop-old', 'title': 'P', 'body': ''}");
-    /* the members and proposals in the examples of src/schema */
+    /* the members and proposals in the examples of src/common/schema */
     model_ok(&fixture, "chair", "member.admit", "{'id': 'bob', 'key': '%s'}", model_key("bob"));
     model_ok(&fixture, "author", "proposal.submit", "{'id': 'P-001', 'title': 'P', 'body': ''}");
     if (rules >= 4) { /* the comments: open, resolved and hidden */

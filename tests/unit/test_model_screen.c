@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 #include "unit/support/crowd.h"
 
 static struct model_fixture fixture;

@@ -9,7 +9,7 @@
 #include <sodium.h>
 #include <stdio.h>
 
-#include "auth/statement.h"
+#include "common/auth/statement.h"
 #include "unit/support/model_fixture.h"
 
 #define BALLOT "{'poll': 'none', 'answers': [{'q': 'q', 'a': 'yes'}]}"

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/state/keys.h"
 
 static struct model_fixture fixture;

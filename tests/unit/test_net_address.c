@@ -10,7 +10,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "net/address.h"
+#include "common/net/address.h"
 
 static void test_good_addresses_read_back(void **state)
 {

@@ -14,9 +14,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/buffer.h"
-#include "base/memory.h"
-#include "net/net.h"
+#include "common/base/buffer.h"
+#include "common/base/memory.h"
+#include "common/net/net.h"
 #include "support/loop.h"
 
 #define WAIT_MS    60000u

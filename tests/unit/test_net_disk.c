@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "net/peers.h"
+#include "common/net/peers.h"
 #include "support/loop.h"
 
 #define WAIT_MS 60000u

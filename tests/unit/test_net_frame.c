@@ -11,9 +11,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "codec/writer.h"
-#include "net/frame.h"
-#include "net/handshake.h"
+#include "common/codec/writer.h"
+#include "common/net/frame.h"
+#include "common/net/handshake.h"
 
 static void test_header_is_big_endian(void **state)
 {

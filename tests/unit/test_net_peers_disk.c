@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "net/peers.h"
+#include "common/net/peers.h"
 #include "support/loop.h"
 
 #define WAIT_MS 60000u

@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "net/peers.h"
+#include "common/net/peers.h"
 #include "support/loop.h"
 
 #define WAIT_MS 60000u

@@ -16,9 +16,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/buffer.h"
-#include "net/frame.h"
-#include "net/peers.h"
+#include "common/base/buffer.h"
+#include "common/net/frame.h"
+#include "common/net/peers.h"
 #include "support/certificates.h"
 #include "support/loop.h"
 

@@ -12,7 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "net/transfers.h"
+#include "common/net/transfers.h"
 
 #define PAIRS TRANSFERS_MAX
 

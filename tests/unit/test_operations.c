@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/operations.h"
 #include "report/prometheus.h"
 #include "unit/support/fake_http.h"

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/outages.h"
 
 #define STEP 15u

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#include "base/paged.h"
+#include "common/base/paged.h"
 
 #define BLOCKS 600u
 

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/quality.h"
 #include "unit/support/random_rule.h"
 

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "daemon/readdress.h"
 #include "daemon/settings.h"
 #include "support/scratch.h"

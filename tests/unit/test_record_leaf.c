@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "record/leaf.h"
 #include "record/tree.h"
 

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "record/note.h"
 
 /* From the documentation of Go's package note. The seed is its secret key without the first

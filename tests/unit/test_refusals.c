@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
-#include "codec/reply.h"
+#include "common/base/state_version.h"
+#include "common/codec/reply.h"
 #include "governance/state/replies.h"
 #include "unit/support/model_fixture.h"
 #include "unit/support/refusal_cases.h"

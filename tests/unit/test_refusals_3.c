@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/state/replies.h"
 #include "unit/support/model_fixture.h"
 

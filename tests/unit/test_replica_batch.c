@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "consensus/membership/membership.h"
 #include "consensus/propose/batch.h"
 #include "support/world.h"

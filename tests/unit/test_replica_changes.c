@@ -12,7 +12,7 @@
 #include <cmocka.h>
 #include <raft.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "support/changes.h"
 
 #define SEEDS 900u

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "support/packed.h"
 #include "support/world.h"
 #include "support/world_check.h"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "support/world.h"
 

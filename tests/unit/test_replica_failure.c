@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "consensus/raft/message.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"

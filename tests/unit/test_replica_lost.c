@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "consensus/membership/contact.h"
 #include "consensus/raft/message.h"
 #include "support/world_lost.h"

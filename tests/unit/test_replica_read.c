@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/raft/message.h"
 #include "support/packed.h"
 #include "support/world.h"

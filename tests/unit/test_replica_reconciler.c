@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/core.h"
 #include "log/log_memory.h"
 #include "unit/support/nodes_fixture.h"

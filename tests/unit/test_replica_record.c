@@ -10,9 +10,9 @@
 #include <cmocka.h>
 #include <stdlib.h>
 
-#include "auth/genesis.h"
-#include "codec/writer.h"
-#include "kv/kv_memory.h"
+#include "common/auth/genesis.h"
+#include "common/codec/writer.h"
+#include "common/kv/kv_memory.h"
 #include "record/checkpoint.h"
 #include "record/tree.h"
 #include "support/world.h"

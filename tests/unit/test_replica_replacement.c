@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/raft/message.h"
 #include "unit/support/nodes_fixture.h"
 

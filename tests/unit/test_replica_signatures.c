@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "base/logger.h"
-#include "codec/writer.h"
+#include "common/base/logger.h"
+#include "common/codec/writer.h"
 #include "consensus/core.h"
 #include "support/packed.h"
 #include "support/world.h"

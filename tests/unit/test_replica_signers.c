@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "audit/receipt.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "support/packed.h"
 #include "unit/support/nodes_fixture.h"
 
@@ -332,7 +332,7 @@ static bool is_seated(const struct world_node *by, unsigned id)
     return found;
 }
 
-/* Like net/peers.h, prevents connections with nodes that have left the cluster. */
+/* Like common/net/peers.h, prevents connections with nodes that have left the cluster. */
 static void cut_strangers(void *context, unsigned from, unsigned to, struct slice message)
 {
     (void)message;

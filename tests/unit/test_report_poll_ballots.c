@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/poll_ballots.h"
 
 #define BALLOTS 40

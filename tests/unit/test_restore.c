@@ -13,14 +13,14 @@
 #include <sodium.h>
 
 #include "audit/audit.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/replica.h"
 #include "consensus/restore.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/restore.h"
 #include "governance/model.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 #include "support/actors.h"
 

@@ -11,8 +11,8 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/restore.h"
 #include "log/log_memory.h"
 #include "support/packed.h"

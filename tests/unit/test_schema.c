@@ -1,4 +1,4 @@
-/* Tests the descriptions in src/schema: names are unique, examples are valid, and values are
+/* Tests the descriptions in src/common/schema: names are unique, examples are valid, and values are
  * decoded by the table of fields. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
-#include "schema/all.h"
+#include "common/codec/writer.h"
+#include "common/schema/all.h"
 #include "unit/support/model_json.h"
 
 static void check_rule(const struct role_rule *rule)

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "daemon/scrub.h"
-#include "kv/kv_memory.h"
+#include "common/kv/kv_memory.h"
 #include "log/log_memory.h"
 
 #define ENTRIES     700u

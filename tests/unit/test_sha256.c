@@ -11,7 +11,7 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 
 static void assert_hash(struct slice message, const char *hex)
 {

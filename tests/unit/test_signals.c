@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "daemon/signals.h"
 #include "support/loop.h"
 #include "support/scratch.h"

@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/auth.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
 #include "consensus/replica.h"
 #include "daemon/join_file.h"
 #include "daemon/node_file.h"

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "support/certificates.h"
 
 #define OUTPUT_MAX (4u << 20)

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <openssl/crypto.h>
 
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 /* 2^14 bytes, 256 for padding and tag, 5 for the record's header, and 64 for OpenSSL. */
 #define RECORD_BYTES 16709u

@@ -28,8 +28,8 @@
 
 #include <cmocka.h>
 
-#include "base/tree_walk.h"
-#include "kv/kv_lmdb.h"
+#include "common/base/tree_walk.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_lmdb.h"
 #include "support/scratch.h"
 

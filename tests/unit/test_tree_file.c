@@ -19,9 +19,9 @@
 
 #include <cmocka.h>
 
-#include "base/tree_file.h"
-#include "base/tree_walk.h"
-#include "kv/kv_lmdb.h"
+#include "common/base/tree_file.h"
+#include "common/base/tree_walk.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_lmdb.h"
 #include "support/scratch.h"
 

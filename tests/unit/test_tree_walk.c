@@ -16,7 +16,7 @@
 
 #include <cmocka.h>
 
-#include "kv/kv_lmdb.h"
+#include "common/kv/kv_lmdb.h"
 #include "log/log_lmdb.h"
 #include "support/scratch.h"
 

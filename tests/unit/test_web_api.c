@@ -10,9 +10,9 @@
 
 #include <jansson.h>
 
-#include "auth/statement.h"
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/auth/statement.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "server/api/cache.h"
 #include "server/api/notation.h"
 #include "server/api/paging.h"

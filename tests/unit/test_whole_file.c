@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/whole_file.h"
+#include "common/base/whole_file.h"
 
 static char directory[] = "/tmp/conclave-whole-XXXXXX";
 static char path[64];

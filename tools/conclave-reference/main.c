@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buffer.h"
-#include "base/whole_file.h"
+#include "common/base/buffer.h"
+#include "common/base/whole_file.h"
 #include "frame/cli.h"
 #include "reference.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "frame/cli.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define LINE_COLUMNS 80u
 #define NAME_BYTES   64u

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 

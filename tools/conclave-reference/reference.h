@@ -1,4 +1,5 @@
-/* The parts of the documentation that are made from src/schema and the table of the command line.
+/* The parts of the documentation that are made from src/common/schema and the table of the command
+ * line.
  */
 #ifndef REFERENCE_REFERENCE_H
 #define REFERENCE_REFERENCE_H

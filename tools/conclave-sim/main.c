@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "sim/sim.h"
 
 struct arguments {

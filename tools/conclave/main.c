@@ -1,9 +1,9 @@
 /* conclave: the command line of a Conclave cluster. */
 #include <stdio.h>
 
-#include "auth/process.h"
+#include "common/auth/process.h"
 #include "frame/cli.h"
-#include "tls/tls.h"
+#include "common/tls/tls.h"
 
 int main(int argc, char **argv)
 {

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "base/log_repeat.h"
+#include "common/base/log_repeat.h"
 
 #define FILE_NAME_BYTES 64u
 

@@ -1,8 +1,8 @@
 /* Catch-up: the receiver, and the leader's part. See the header. */
 #include "consensus/catchup/catchup.h"
 
-#include "base/log_repeat.h"
-#include "base/state_version.h"
+#include "common/base/log_repeat.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 #include "consensus/propose/upgrade.h"
 #include "consensus/raft/driver.h"

@@ -3,8 +3,8 @@
  * Each requesting node has one place in a queue. The next request is served when the rate limit
  * allows another chunk. Only committed entries are served, because they do not change while they
  * are read. */
-#include "base/log_repeat.h"
-#include "base/mutant.h"
+#include "common/base/log_repeat.h"
+#include "common/base/mutant.h"
 #include "consensus/catchup/catchup.h"
 #include "consensus/core.h"
 

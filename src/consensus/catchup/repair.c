@@ -1,7 +1,7 @@
 /* Repairs corrupt log entries. See the header. */
 #include "consensus/catchup/repair.h"
 
-#include "base/log_repeat.h"
+#include "common/base/log_repeat.h"
 #include "consensus/core.h"
 
 #define ASK_MS 300u

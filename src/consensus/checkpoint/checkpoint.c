@@ -3,10 +3,10 @@
 
 #include <sodium.h>
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/checkpoint/checkpoint_signers.h"
 #include "consensus/checkpoint/checkpoint_spread.h"

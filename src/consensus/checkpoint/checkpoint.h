@@ -22,8 +22,8 @@
 #ifndef CONSENSUS_CHECKPOINT_H
 #define CONSENSUS_CHECKPOINT_H
 
-#include "auth/genesis.h"
-#include "auth/signers.h"
+#include "common/auth/genesis.h"
+#include "common/auth/signers.h"
 #include "consensus/checkpoint/checkpoint_pace.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"

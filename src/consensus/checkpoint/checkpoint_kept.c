@@ -7,11 +7,11 @@
  */
 #include "consensus/checkpoint/checkpoint_kept.h"
 
-#include "base/logger.h"
-#include "base/memory.h"
-#include "base/mutant.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "governance/model.h"
 
 #define KEPT_VERSION      1u

@@ -1,7 +1,7 @@
 /* See the header. */
 #include "consensus/checkpoint/checkpoint_pace.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 #include "consensus/propose/upgrade.h"
 

@@ -1,7 +1,7 @@
 /* Finds this node's turn to make a checkpoint. See the header. */
 #include "consensus/checkpoint/checkpoint_signers.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 
 /* Time that each node has to make a checkpoint in place of the leader. */

@@ -1,5 +1,5 @@
 /* Requests that wait until a final checkpoint covers a leaf. */
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "consensus/core.h"
 
 #define WAITERS_MAX LIMIT_READS_IN_FLIGHT

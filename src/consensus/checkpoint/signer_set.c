@@ -1,10 +1,10 @@
 /* Keeps the signer set up to date. See the header. */
 #include "consensus/checkpoint/signer_set.h"
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "consensus/core.h"
 #include "consensus/membership/membership.h"
 #include "consensus/propose/batch.h"

@@ -19,9 +19,9 @@
 #ifndef CONSENSUS_SIGNER_SET_H
 #define CONSENSUS_SIGNER_SET_H
 
-#include "auth/signers.h"
+#include "common/auth/signers.h"
 #include "consensus/raft/message.h"
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 struct replica;
 

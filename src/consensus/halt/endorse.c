@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/log_repeat.h"
-#include "base/logger.h"
-#include "base/state_version.h"
+#include "common/base/log_repeat.h"
+#include "common/base/logger.h"
+#include "common/base/state_version.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/halt/lookahead.h"
 #include "consensus/propose/batch.h"

@@ -1,4 +1,4 @@
-/* Turns a chair's command cluster.set-aside into a warrant in the log (auth/set_aside.h).
+/* Turns a chair's command cluster.set-aside into a warrant in the log (common/auth/set_aside.h).
  *
  * The happy path is: the halted leader checks the command, and asks all nodes to endorse it -> each
  * checks it too, and agrees if it is halted at this very part and has never signed a root that

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "base/logger.h"
-#include "base/state_version.h"
+#include "common/base/logger.h"
+#include "common/base/state_version.h"
 #include "consensus/apply.h"
 #include "consensus/checkpoint/checkpoint_kept.h"
 #include "consensus/halt/lookahead.h"

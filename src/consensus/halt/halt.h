@@ -20,7 +20,7 @@
 #ifndef CONSENSUS_HALT_H
 #define CONSENSUS_HALT_H
 
-#include "base/guard.h"
+#include "common/base/guard.h"
 #include "consensus/halt/warrants.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"

@@ -1,7 +1,7 @@
 /* See lookahead.h. */
 #include "consensus/halt/lookahead.h"
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "consensus/membership/lost_log.h"
 #include "governance/cluster/set_aside.h"
 

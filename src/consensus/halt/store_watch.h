@@ -7,7 +7,7 @@
 #ifndef CONSENSUS_STORE_WATCH_H
 #define CONSENSUS_STORE_WATCH_H
 
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 struct store_watch {
     struct kv_transaction base; /* must be first, because the struct is used as a kv_transaction */

@@ -1,8 +1,8 @@
 /* See warrants.h. */
 #include "consensus/halt/warrants.h"
 
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "governance/cluster/set_aside.h"
 
 /* Only an entry up to this size can have a warrant for an earlier one: it has one command, and one

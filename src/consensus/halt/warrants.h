@@ -1,10 +1,10 @@
-/* Finds the warrants in a log (auth/set_aside.h), and amends the entries that they name
+/* Finds the warrants in a log (common/auth/set_aside.h), and amends the entries that they name
  * (governance/cluster/set_aside.h). It needs no replica, so `conclaved recover` uses it too. */
 #ifndef CONSENSUS_WARRANTS_H
 #define CONSENSUS_WARRANTS_H
 
-#include "auth/set_aside.h"
-#include "kv/kv.h"
+#include "common/auth/set_aside.h"
+#include "common/kv/kv.h"
 #include "log/log.h"
 
 /* An amended entry has at most this size. */

@@ -1,5 +1,5 @@
 /* Checks the tokens that nodes show when they connect (replica.h). */
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "consensus/core.h"
 #include "governance/cluster/node.h"
 

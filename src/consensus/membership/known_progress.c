@@ -1,7 +1,7 @@
 /* Sends and records how far the nodes' logs are. See the header. */
 #include "consensus/membership/known_progress.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 #include "consensus/propose/upgrade.h"
 

@@ -1,8 +1,8 @@
 /* The leader's part in the return of nodes with a lost log. See the header. */
 #include "consensus/membership/lost_log.h"
 
-#include "base/logger.h"
-#include "base/mutant.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/propose/batch.h"
 #include "governance/cluster/node_lost.h"

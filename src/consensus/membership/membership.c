@@ -2,9 +2,9 @@
  * Practice", chapter 4). */
 #include "consensus/membership/membership.h"
 
-#include "base/log_repeat.h"
-#include "base/logger.h"
-#include "base/mutant.h"
+#include "common/base/log_repeat.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/propose/batch.h"
 #include "consensus/raft/driver.h"

@@ -1,7 +1,7 @@
 /* Brings the configuration to the wanted one. See the header. */
 #include "consensus/membership/reconciler.h"
 
-#include "base/log_repeat.h"
+#include "common/base/log_repeat.h"
 #include "consensus/core.h"
 #include "consensus/membership/membership.h"
 #include "consensus/membership/reconciler_plan.h"

@@ -1,7 +1,7 @@
 /* Plans changes of the configuration. See the header. */
 #include "consensus/membership/reconciler_plan.h"
 
-#include "base/log_repeat.h"
+#include "common/base/log_repeat.h"
 #include "consensus/membership/membership.h"
 
 static const struct raft_server *find_at(const struct raft_configuration *configuration,

@@ -1,7 +1,7 @@
 /* Finds failed voters and their replacements. See the header. */
 #include "consensus/membership/replacement.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/cluster/node.h"
 
 /* Upper limit for the time that one check adds. If more has passed, the leader was not running. */

@@ -1,9 +1,9 @@
 /* Proposes log entries with commands, poll closings and internal commands. See the header. */
 #include "consensus/propose/batch.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
-#include "codec/envelope.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
+#include "common/codec/envelope.h"
 #include "consensus/propose/upgrade.h"
 #include "consensus/raft/driver.h"
 #include "governance/cluster/set_aside.h"

@@ -1,9 +1,9 @@
 /* Measures clocks and computes the cluster's time. See the header. */
 #include "consensus/propose/clocks.h"
 
-#include "base/logger.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 #include "consensus/membership/membership.h"
 #include "consensus/propose/upgrade.h"

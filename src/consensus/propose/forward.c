@@ -1,8 +1,8 @@
 /* Forwards commands to the leader, and handles their results. See the header. */
 #include "consensus/propose/forward.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "consensus/halt/endorse.h"
 #include "consensus/propose/batch.h"
 #include "consensus/propose/upgrade.h"

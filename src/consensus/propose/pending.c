@@ -3,7 +3,7 @@
 
 #include <sodium.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "consensus/propose/upgrade.h"
 
 enum conclave_code pending_open(struct pending *pending)

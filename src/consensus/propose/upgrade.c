@@ -4,9 +4,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "base/logger.h"
-#include "base/state_version.h"
-#include "codec/utf8.h"
+#include "common/base/logger.h"
+#include "common/base/state_version.h"
+#include "common/codec/utf8.h"
 #include "consensus/core.h"
 #include "consensus/propose/forward.h"
 

@@ -9,7 +9,7 @@
 #ifndef CONSENSUS_UPGRADE_H
 #define CONSENSUS_UPGRADE_H
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 struct replica;
 

@@ -8,7 +8,7 @@
 #ifndef CONSENSUS_WORK_H
 #define CONSENSUS_WORK_H
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 #include "governance/model.h"
 
 /* Limit for entries that take longer than half of LIMIT_ENTRY_WORK_US and are not applied yet. What

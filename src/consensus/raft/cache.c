@@ -1,7 +1,7 @@
 /* The cache is a ring buffer of pointers. */
 #include "consensus/raft/cache.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define CACHE_CAPACITY_MIN 64u
 

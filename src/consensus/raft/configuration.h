@@ -9,8 +9,8 @@
 #include <conclave/limits.h>
 #include <raft.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 /* Largest size of an encoded configuration: version, count, and for each server its id, address
  * with a NUL, and role, padded to 8 bytes. */

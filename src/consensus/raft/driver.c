@@ -1,8 +1,8 @@
 /* Performs raft_step and its effects. */
 #include "consensus/raft/driver.h"
 
-#include "base/logger.h"
-#include "base/mutant.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/propose/batch.h"
 #include "consensus/raft/outbound.h"

@@ -9,7 +9,7 @@
 
 #include <raft.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 #include "consensus/core.h"
 
 /* Performs one step and its effects: saves term and vote, adds new entries to the cache, sends

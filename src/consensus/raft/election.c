@@ -1,7 +1,7 @@
 /* Starts early elections. See the header. */
 #include "consensus/raft/election.h"
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "consensus/core.h"
 #include "consensus/raft/driver.h"
 

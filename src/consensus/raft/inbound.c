@@ -1,8 +1,8 @@
 /* Checks incoming messages and dispatches them by type. */
 #include "consensus/raft/inbound.h"
 
-#include "base/log_repeat.h"
-#include "base/mutant.h"
+#include "common/base/log_repeat.h"
+#include "common/base/mutant.h"
 #include "consensus/halt/endorse.h"
 #include "consensus/membership/known_progress.h"
 #include "consensus/propose/forward.h"

@@ -1,7 +1,7 @@
 /* Reads entry headers and configurations. See the header. */
 #include "consensus/raft/log_scan.h"
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 
 /* Number of entry headers checked before the listed entries. Damage is best found before the node
  * takes part in the cluster. In a longer log the scrub finds it. */

@@ -13,7 +13,7 @@
 #ifndef CONSENSUS_LOG_SCAN_H
 #define CONSENSUS_LOG_SCAN_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "consensus/state.h"
 #include "log/log.h"
 

@@ -4,10 +4,10 @@
 #include <conclave/limits.h>
 #include <xxhash.h>
 
-#include "auth/set_aside.h"
-#include "auth/signers.h"
-#include "base/memory.h"
-#include "codec/utf8.h"
+#include "common/auth/set_aside.h"
+#include "common/auth/signers.h"
+#include "common/base/memory.h"
+#include "common/codec/utf8.h"
 #include "consensus/raft/configuration.h"
 #include "record/checkpoint.h"
 

@@ -54,8 +54,8 @@
 
 #include <raft.h>
 
-#include "base/buffer.h"
-#include "codec/reader.h"
+#include "common/base/buffer.h"
+#include "common/codec/reader.h"
 
 #define MESSAGE_VERSION          1u
 #define MESSAGE_COMMAND_ID_BYTES 16u
@@ -181,7 +181,7 @@ struct message_node_key {
 };
 
 struct message_signers {
-    struct slice set;       /* packed as auth/signers.h defines */
+    struct slice set;       /* packed as common/auth/signers.h defines */
     struct slice signature; /* NOTE_ED25519_BYTES; empty: the sender requests a signature */
 };
 

@@ -1,7 +1,7 @@
 /* Encodes the messages between nodes. */
 #include <xxhash.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "consensus/raft/message.h"
 #include "record/checkpoint.h"
 

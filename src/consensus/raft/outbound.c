@@ -1,7 +1,7 @@
 /* Sends Raft messages to other nodes. */
 #include "consensus/raft/outbound.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "consensus/catchup/archived.h"
 
 /* The state of packing entries into replica->entries: at least one entry, and no more after

@@ -1,8 +1,8 @@
 /* Writes log entries and acknowledges them. */
 #include "consensus/raft/writer.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/raft/driver.h"
 

@@ -5,7 +5,7 @@
 #ifndef CONSENSUS_COMMAND_READER_H
 #define CONSENSUS_COMMAND_READER_H
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "consensus/core.h"
 
 struct command_reader {

@@ -2,11 +2,11 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
-#include "base/seeded.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/base/seeded.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/catchup/archived.h"
 #include "consensus/core.h"
 #include "consensus/halt/store_watch.h"

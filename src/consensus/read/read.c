@@ -1,8 +1,8 @@
 /* ReadIndex rounds of the leader, and index requests of the followers. See the header. */
 #include "consensus/read/read.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/raft/driver.h"
 

@@ -6,10 +6,10 @@
 #include <msgpack.h>
 #include <stddef.h>
 
-#include "auth/auth.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/auth/auth.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "consensus/core.h"
 #include "consensus/raft/configuration.h"
 #include "governance/cluster/signers.h"

@@ -1,7 +1,7 @@
 /* Recomputes leaves from the log. */
-#include "base/logger.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "consensus/read/entry_read.h"
 #include "consensus/read/record.h"
 #include "governance/model.h"

@@ -2,8 +2,8 @@
  * meets the same error, or checks by itself. */
 #include "consensus/signature/ahead.h"
 
-#include "base/memory.h"
-#include "base/state_version.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 
 /* Limits of the commands that are checked but not applied, and of the copies that jobs hold. */

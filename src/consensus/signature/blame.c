@@ -1,9 +1,9 @@
 /* See blame.h. */
 #include "consensus/signature/blame.h"
 
-#include "base/log_repeat.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/log_repeat.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "consensus/core.h"
 #include "consensus/read/command_reader.h"
 

@@ -1,8 +1,8 @@
 /* See forwarded.h. */
 #include "consensus/signature/forwarded.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
 #include "consensus/core.h"
 #include "consensus/propose/forward.h"
 

@@ -1,8 +1,8 @@
 /* See job.h. */
 #include "consensus/signature/job.h"
 
-#include "base/memory.h"
-#include "base/sha256.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
 #include "consensus/core.h"
 
 /* Ends the job if the last check has decided it. */

@@ -3,7 +3,7 @@
 #ifndef CONSENSUS_SIGNATURE_JOB_H
 #define CONSENSUS_SIGNATURE_JOB_H
 
-#include "auth/verification.h"
+#include "common/auth/verification.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"
 

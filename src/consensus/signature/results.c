@@ -1,7 +1,7 @@
 /* The results are a ring buffer, and a hash table whose chains lead through the ring. */
 #include "consensus/signature/results.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 struct signature_result {
     uint8_t hash[AUTH_SHA256_BYTES];

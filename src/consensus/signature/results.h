@@ -6,7 +6,7 @@
 #ifndef CONSENSUS_SIGNATURE_RESULTS_H
 #define CONSENSUS_SIGNATURE_RESULTS_H
 
-#include "auth/verification.h"
+#include "common/auth/verification.h"
 
 struct signature_result;
 

@@ -1,7 +1,7 @@
 /* See signatures.h. */
 #include "consensus/signature/signatures.h"
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 #include "consensus/core.h"
 
 /* Room for the commands that wait on this node, and for those that it has checked ahead. */

@@ -3,7 +3,7 @@
 
 #include <sodium.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/member/member_table.h"
 #include "governance/policy/policy_store.h"

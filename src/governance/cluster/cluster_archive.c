@@ -3,7 +3,7 @@
 #include "governance/model.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "schema/cluster.h"
+#include "common/schema/cluster.h"
 
 #define ARCHIVE_VERSION 1u
 

@@ -1,9 +1,9 @@
 /* cluster.set changes the settings of the cluster as a whole. */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/replacement.h"
 #include "governance/state/events.h"
-#include "schema/cluster.h"
+#include "common/schema/cluster.h"
 
 #define NOT_GIVEN UINT64_MAX
 

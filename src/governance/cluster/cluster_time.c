@@ -9,7 +9,7 @@
  * that the command may be older than the epoch, its nonce must end with the epoch. state/epoch.h
  * deals with older commands whose authors foresaw it.
  */
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/cluster/cluster.h"
 #include "governance/state/epoch.h"
 #include "governance/state/events.h"

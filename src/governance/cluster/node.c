@@ -1,7 +1,7 @@
 /* The records of nodes. A node of genesis has a record only after a command has changed it. */
 #include "governance/cluster/node.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/signers.h"

@@ -6,7 +6,7 @@
  * state machine does not know whether the remaining nodes are up. The sender of the command must
  * check that.
  */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/node.h"
 
 #define VOTERS_LEAST 2u

@@ -1,8 +1,8 @@
 /* See node_lost.h. */
 #include "governance/cluster/node_lost.h"
 
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 
 void node_lost_write(struct buffer *buffer, uint64_t node_id,
                      const uint8_t token_hash[NODE_TOKEN_BYTES])

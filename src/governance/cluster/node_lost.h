@@ -7,7 +7,7 @@
 #ifndef GOVERNANCE_NODE_LOST_H
 #define GOVERNANCE_NODE_LOST_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "governance/cluster/node.h"
 #include "governance/internal_command.h"
 

@@ -2,7 +2,7 @@
 #ifndef GOVERNANCE_OVERVIEW_H
 #define GOVERNANCE_OVERVIEW_H
 
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 struct model_overview {
     uint64_t time_ms; /* log time */

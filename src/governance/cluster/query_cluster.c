@@ -1,5 +1,5 @@
 /* cluster.get and request. */
-#include "codec/reply.h"
+#include "common/codec/reply.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/replacement.h"
@@ -10,7 +10,7 @@
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "governance/state/replies.h"
-#include "schema/record.h"
+#include "common/schema/record.h"
 
 /* Writes the current nodes, including changes since genesis. */
 static void write_nodes(struct buffer *answer, const struct node_list *list)

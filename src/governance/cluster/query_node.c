@@ -3,7 +3,7 @@
 #include "governance/cluster/replacement.h"
 #include "governance/model.h"
 #include "governance/state/query.h"
-#include "schema/node.h"
+#include "common/schema/node.h"
 
 #define NODE_PAIRS 7u
 

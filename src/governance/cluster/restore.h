@@ -3,7 +3,7 @@
 #ifndef GOVERNANCE_RESTORE_H
 #define GOVERNANCE_RESTORE_H
 
-#include "auth/genesis.h"
+#include "common/auth/genesis.h"
 #include "governance/state/context.h"
 
 /* The origin of a restored cluster. */

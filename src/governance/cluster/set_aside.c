@@ -1,10 +1,10 @@
 /* See set_aside.h. */
 #include "governance/cluster/set_aside.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/cluster/signers.h"
 #include "governance/state/body.h"
-#include "schema/cluster.h"
+#include "common/schema/cluster.h"
 
 /* --- Validity --- */
 

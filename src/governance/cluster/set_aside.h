@@ -1,9 +1,9 @@
 /* Sets parts of a log entry aside (docs/CONSENSUS.md, "Halting").
  *
- * A warrant (auth/set_aside.h) enters the log after the entry that it names, and has no effect
- * there. Before a node applies the named entry, it adds the warrant to the entry's own internal
- * commands. The result is the *amended entry*. The state machine, the leaves, exports and backups
- * know only amended entries, so none of them has to look ahead.
+ * A warrant (common/auth/set_aside.h) enters the log after the entry that it names, and has no
+ * effect there. Before a node applies the named entry, it adds the warrant to the entry's own
+ * internal commands. The result is the *amended entry*. The state machine, the leaves, exports and
+ * backups know only amended entries, so none of them has to look ahead.
  *
  * All of this works under every state machine version, because a halted cluster cannot upgrade. It
  * changes no decision of a release: releases cannot apply an entry with a warrant.
@@ -11,7 +11,7 @@
 #ifndef GOVERNANCE_SET_ASIDE_H
 #define GOVERNANCE_SET_ASIDE_H
 
-#include "auth/set_aside.h"
+#include "common/auth/set_aside.h"
 #include "governance/state/context.h"
 
 /* Checks that an active chair has signed the command for this cluster. Returns BAD_SIGNATURE if

@@ -2,7 +2,7 @@
  * link. The key with number 0 stores the number of the set in force. */
 #include "governance/cluster/signers.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/cluster/cluster.h"
 
 #define SIGNERS_VERSION 1u

@@ -13,7 +13,7 @@
 #ifndef GOVERNANCE_SIGNERS_H
 #define GOVERNANCE_SIGNERS_H
 
-#include "auth/signers.h"
+#include "common/auth/signers.h"
 #include "governance/cluster/node.h"
 #include "governance/internal_command.h"
 

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/poll.h"
 
 #define DELEGATION_VERSION 1u

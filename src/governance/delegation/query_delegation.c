@@ -3,7 +3,7 @@
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
 #include "governance/state/query.h"
-#include "schema/delegation.h"
+#include "common/schema/delegation.h"
 
 #define DELEGATION_PAIRS 8u
 #define PLACE_BYTES      (LIMIT_ID_BYTES + 1u + DELEGATION_SCOPE_BYTES)

@@ -1,5 +1,5 @@
 /* comment.add and comment.edit. */
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/discussion/comment_command.h"
 #include "governance/discussion/mentioned.h"
 #include "governance/discussion/waiting.h"
@@ -8,7 +8,7 @@
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/track/travel.h"
-#include "schema/comment.h"
+#include "common/schema/comment.h"
 
 /* --- comment.add --- */
 

@@ -3,7 +3,7 @@
 #include "governance/discussion/waiting.h"
 #include "governance/state/body.h"
 #include "governance/track/travel.h"
-#include "schema/comment.h"
+#include "common/schema/comment.h"
 
 enum change {
     CHANGE_HIDE,

@@ -3,7 +3,7 @@
 
 #include "governance/discussion/mentioned.h"
 #include "governance/state/events.h"
-#include "schema/comment.h"
+#include "common/schema/comment.h"
 
 static bool is_space(uint8_t byte)
 {

@@ -12,7 +12,7 @@ enum conclave_code comment_check_text(struct model_context *context, const char 
 enum conclave_code comment_named(struct model_context *context, uint64_t number,
                                  struct buffer *copy, struct comment *comment) MUST_USE;
 
-/* Sends the event comment.changed. `change` is one of the words in schema/comment.h. */
+/* Sends the event comment.changed. `change` is one of the words in common/schema/comment.h. */
 enum conclave_code comment_send_changed(struct model_context *context,
                                         const struct command *command,
                                         const struct comment *comment, const char *change) MUST_USE;

@@ -1,7 +1,7 @@
 /* See mentioned.h. */
 #include "governance/discussion/mentioned.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/discussion/mentions.h"
 
 /* Finds the member with exactly this id. */

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define FENCE_LEAST  3u
 #define FENCE_INDENT 3u  /* more spaces do not open a fence */

@@ -4,7 +4,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 /* Finds the first LIMIT_MENTIONS names that follow an @, in their order, and returns their number.
  * A name has the characters of an id, and may end with punctuation of the sentence.

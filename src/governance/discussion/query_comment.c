@@ -3,7 +3,7 @@
 #include "governance/discussion/unreached.h"
 #include "governance/state/head.h"
 #include "governance/state/query.h"
-#include "schema/comment.h"
+#include "common/schema/comment.h"
 
 #define COMMENT_PAIRS 15u
 

@@ -6,7 +6,7 @@
 
 #include "governance/discussion/waiting.h"
 #include "governance/state/query.h"
-#include "schema/comment.h"
+#include "common/schema/comment.h"
 
 /* Continues the scan after all comments on this subject. */
 static void skip_subject(struct scan *scan, const struct subject *subject)

@@ -1,7 +1,7 @@
 /* See unreached.h. */
 #include "governance/discussion/unreached.h"
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "governance/discussion/mentioned.h"
 #include "governance/discussion/mentions.h"
 

@@ -1,7 +1,7 @@
 /* See waiting.h. */
 #include "governance/discussion/waiting.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/discussion/mentioned.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"

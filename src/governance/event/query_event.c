@@ -1,5 +1,5 @@
 /* The query event.list. */
-#include "schema/event.h"
+#include "common/schema/event.h"
 
 #include "governance/event/event_search.h"
 #include "governance/member/member.h"

@@ -1,7 +1,7 @@
 /* See meeting.h. */
 #include "governance/meeting/meeting.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/state/recent.h"
 
 /* A meeting with a zone or with exceptions has the later versions, and only such a meeting. */

@@ -1,11 +1,11 @@
 /* meeting.call, meeting.update and meeting.cancel. */
-#include "base/mutant.h"
-#include "codec/reader.h"
+#include "common/base/mutant.h"
+#include "common/codec/reader.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/subject.h"
-#include "schema/meeting.h"
+#include "common/schema/meeting.h"
 
 /* The memory of the slices in a meeting that a command makes. */
 struct drafting {

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define MEETING_DAY_MS     UINT64_C(86400000)
 #define MEETING_DATE_BYTES 32u

@@ -6,7 +6,7 @@
 
 #include <stddef.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "governance/state/encoding.h"
 
 #define DAY_S         86400

@@ -2,7 +2,7 @@
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "schema/meeting.h"
+#include "common/schema/meeting.h"
 
 /* Sets all of `wanted` from the command, but its beginning only if it is moved. */
 static enum conclave_code take_wanted(struct model_context *context,

@@ -1,11 +1,11 @@
 /* meeting.get, meeting.list and meeting.occurrences. */
 #include <stdlib.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/meeting/meeting.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
-#include "schema/meeting.h"
+#include "common/schema/meeting.h"
 
 #define MEETING_PAIRS 19u
 

@@ -1,8 +1,8 @@
 /* The commands member.admit and member.update. */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/member/member_key.h"
 #include "governance/state/body.h"
-#include "schema/member.h"
+#include "common/schema/member.h"
 
 /* The body of member.admit and member.update. Fields that are missing leave the member
  * unchanged. */

@@ -2,7 +2,7 @@
  * applies the commands that change keys. */
 #include "governance/member/member_key.h"
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 
 #define KEYS_VERSION          1u
 #define OLD_KEY_VERSION       1u

@@ -1,11 +1,11 @@
 /* The commands that change a member's keys: member.add-key, remove-key, rotate-key and revoke. */
-#include "auth/statement.h"
-#include "base/state_version.h"
+#include "common/auth/statement.h"
+#include "common/base/state_version.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member_key.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "schema/member.h"
+#include "common/schema/member.h"
 
 #define STATEMENT_BYTES_MAX 512u
 

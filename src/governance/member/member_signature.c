@@ -1,9 +1,9 @@
 /* See member_signature.h. */
 #include "governance/member/member_signature.h"
 
-#include "auth/auth.h"
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/member/member_key.h"
 
 /* A member and its keys in force. */

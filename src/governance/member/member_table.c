@@ -1,7 +1,7 @@
 /* See member_table.h. */
 #include "governance/member/member_table.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 
 #define TABLE_VERSION 1u
 #define HEADER_BYTES  1u  /* version byte */

@@ -3,7 +3,7 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
-#include "schema/member.h"
+#include "common/schema/member.h"
 
 #define MEMBER_PAIRS 12u
 #define KEY_PAIRS    7u

@@ -1,7 +1,7 @@
 /* Reads policies from maps. policy_write.c writes them. */
 #include "governance/policy/policy.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/policy/policy_parts.h"
 #include "governance/policy/policy_read.h"
 

@@ -1,7 +1,7 @@
 /* See possible.h. */
 #include "governance/policy/possible.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/state/labels.h"
 
 #define EXPERT_PREFIX_BYTES (sizeof LABEL_EXPERT_PREFIX - 1)

@@ -1,7 +1,7 @@
 /* policy.get and policy.list. */
 #include "governance/policy/policy_store.h"
 #include "governance/state/query.h"
-#include "schema/policy.h"
+#include "common/schema/policy.h"
 
 #define POLICY_PAIRS 6u
 

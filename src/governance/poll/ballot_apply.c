@@ -1,8 +1,8 @@
 /* The command ballot.cast. */
 #include <sodium.h>
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
 #include "governance/state/events.h"

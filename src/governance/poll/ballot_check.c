@@ -1,7 +1,7 @@
 /* See ballot_check.h. */
 #include "governance/poll/ballot_check.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/poll/ballot_options.h"
 
 struct answer_body {

@@ -1,7 +1,7 @@
 /* See closing.h. */
 #include "governance/poll/closing.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/poll/ballot.h"
 #include "governance/poll/carried_by.h"
 #include "governance/poll/closing_lines.h"

@@ -1,8 +1,8 @@
 /* See closing_lines.h. */
 #include "governance/poll/closing_lines.h"
 
-#include "base/memory.h"
-#include "base/mutant.h"
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member.h"
 #include "governance/poll/closing_voters.h"

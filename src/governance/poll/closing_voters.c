@@ -1,7 +1,7 @@
 /* See closing_voters.h. */
 #include "governance/poll/closing_voters.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/poll/roll.h"
 
 static void add_voter(void *context, const struct roll_voter *voter)

@@ -1,8 +1,8 @@
 /* See decision.h. */
 #include "governance/poll/decision.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"

@@ -1,7 +1,7 @@
 /* See in_force.h. */
 #include "governance/poll/in_force.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/decision.h"
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"

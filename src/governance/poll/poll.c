@@ -1,7 +1,7 @@
 /* The records of polls. poll_hold.c manages the current poll. */
 #include "governance/poll/poll.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
 #include "governance/poll/tally_record.h"

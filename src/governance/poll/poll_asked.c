@@ -1,8 +1,8 @@
 /* See poll_asked.h. */
 #include "governance/poll/poll_asked.h"
 
-#include "auth/auth.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/state_version.h"
 #include "governance/proposal/proposal.h"
 
 /* Writes the hash of the proposal's body, or nil if there is no proposal. */

@@ -2,7 +2,7 @@
 #include "governance/poll/decision.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/state/body.h"
-#include "schema/poll.h"
+#include "common/schema/poll.h"
 
 /* Returns why a poll that is due closes: its deadline has passed, or it is settled. */
 static enum poll_closed_by due_by(const struct model_context *context, const struct poll *poll)

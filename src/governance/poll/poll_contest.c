@@ -1,7 +1,7 @@
 /* See poll_contest.h. */
 #include "governance/poll/poll_contest.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/poll/tally_record.h"
 
 #define CONTEST_VERSION 1u

@@ -1,7 +1,7 @@
 /* See poll_draft.h. */
 #include "governance/poll/poll_draft.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/draft_options.h"
 #include "governance/poll/poll_asked.h"

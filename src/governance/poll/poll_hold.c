@@ -1,6 +1,6 @@
 /* Manages the current poll while a batch is applied, and the keys of polls in POLL_STATE and
  * DUE. */
-#include "base/seeded.h"
+#include "common/base/seeded.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/poll/poll_contest.h"

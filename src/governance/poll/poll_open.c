@@ -1,5 +1,5 @@
 /* The command poll.open. Reads its body; poll_draft.c has the rules. */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/poll_request.h"

@@ -1,7 +1,7 @@
 /* See poll_possible.h. */
 #include "governance/poll/poll_possible.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/policy/possible.h"
 #include "governance/state/labels.h"
 

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/replace.h"

@@ -1,7 +1,7 @@
 /* See poll_subjects.h. */
 #include "governance/poll/poll_subjects.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/poll/decision.h"
 
 bool poll_next_option(const struct poll *poll, const struct poll_question *asked, uint32_t *option,

@@ -6,7 +6,7 @@
 #include "governance/poll/carried_by.h"
 #include "governance/poll/query_poll.h"
 #include "governance/poll/roll.h"
-#include "schema/ballot.h"
+#include "common/schema/ballot.h"
 
 #define BALLOT_PAIRS 11u
 

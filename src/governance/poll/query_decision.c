@@ -1,5 +1,5 @@
 /* decision.get and decision.list. */
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/in_force.h"
@@ -10,7 +10,7 @@
 #include "governance/proposal/standing.h"
 #include "governance/state/head.h"
 #include "governance/state/recent.h"
-#include "schema/poll.h"
+#include "common/schema/poll.h"
 
 #define DECISION_PAIRS 15u
 

@@ -2,7 +2,7 @@
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/state/recent.h"
-#include "schema/poll.h"
+#include "common/schema/poll.h"
 
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"

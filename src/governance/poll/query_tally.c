@@ -3,7 +3,7 @@
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/query_standing.h"
-#include "schema/poll.h"
+#include "common/schema/poll.h"
 
 #define TALLY_PAIRS   21u
 #define VERDICT_PAIRS 12u

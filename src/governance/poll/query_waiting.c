@@ -1,7 +1,7 @@
 /* poll.waiting: the open polls in which a member can vote and has not voted. */
 #include "governance/member/query_member.h"
 #include "governance/poll/open_polls.h"
-#include "schema/poll.h"
+#include "common/schema/poll.h"
 
 static enum conclave_code fill_page(const struct query *query, struct open_polls *polls,
                                     struct page *page)

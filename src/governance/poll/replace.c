@@ -1,7 +1,7 @@
 /* See replace.h. */
 #include "governance/poll/replace.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/in_force.h"
 #include "governance/poll/poll_subjects.h"
@@ -9,7 +9,7 @@
 #include "governance/proposal/replaces.h"
 #include "governance/proposal/standing.h"
 #include "governance/state/events.h"
-#include "schema/proposal.h"
+#include "common/schema/proposal.h"
 
 static bool is_replaced_by(const struct standing *standing, struct slice proposal)
 {

@@ -1,7 +1,7 @@
 /* See roll_change.h. */
 #include "governance/poll/roll_change.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/roll.h"
 #include "governance/poll/roll_open.h"
 

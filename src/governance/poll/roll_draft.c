@@ -1,8 +1,8 @@
 /* See roll_draft.h. */
 #include "governance/poll/roll_draft.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/member/member_table.h"
 #include "governance/poll/roll.h"
 #include "governance/poll/roll_open.h"

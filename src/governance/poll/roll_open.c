@@ -1,7 +1,7 @@
 /* See roll_open.h. */
 #include "governance/poll/roll_open.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/poll.h"
 
 enum conclave_code roll_open_add(struct model_context *context, uint32_t roll)

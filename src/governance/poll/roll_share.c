@@ -1,8 +1,8 @@
 /* See roll_share.h. */
 #include "governance/poll/roll_share.h"
 
-#include "auth/auth.h"
-#include "base/state_version.h"
+#include "common/auth/auth.h"
+#include "common/base/state_version.h"
 
 #define SHARED_VERSION 1u
 

@@ -1,7 +1,7 @@
 /* See supersede.h. */
 #include "governance/poll/supersede.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/proposal/proposal.h"

@@ -1,7 +1,7 @@
 /* The records and stages of proposals. proposal_apply.c has the commands. */
 #include "governance/proposal/proposal.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/state/events.h"
 #include "governance/state/recent.h"

@@ -1,7 +1,7 @@
 /* The commands about proposals: submit, revise and withdraw. */
 #include <sodium.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "governance/discussion/discussion.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member.h"
@@ -10,7 +10,7 @@
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/track/travel.h"
-#include "schema/proposal.h"
+#include "common/schema/proposal.h"
 
 struct proposal_body {
     struct slice id;

@@ -5,7 +5,7 @@
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/track/travel.h"
-#include "schema/proposal.h"
+#include "common/schema/proposal.h"
 
 #define PROPOSAL_PAIRS (12u + STANDING_PAIRS + TRAVEL_PAIRS)
 

@@ -1,7 +1,7 @@
 /* See body.h. */
 #include "governance/state/body.h"
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 static enum conclave_code check_prose(struct model_context *context,
                                       const struct schema_field *field, struct slice text)

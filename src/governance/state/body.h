@@ -1,4 +1,4 @@
-/* Reads the body of a command by its description (schema/schema.h). */
+/* Reads the body of a command by its description (common/schema/schema.h). */
 #ifndef GOVERNANCE_BODY_H
 #define GOVERNANCE_BODY_H
 

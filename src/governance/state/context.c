@@ -1,8 +1,8 @@
 /* See context.h. */
 #include "governance/state/context.h"
 
-#include "base/state_version.h"
-#include "codec/utf8.h"
+#include "common/base/state_version.h"
+#include "common/codec/utf8.h"
 
 #define TEXT_SHOWN_BYTES 64u
 

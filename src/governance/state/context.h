@@ -8,17 +8,17 @@
  * - Any other code is a refusal, which `error` explains. A refused command must not have written
  *   anything. So every handler finishes its checks before its first write.
  *
- * The digest of the state covers every write, in order (kv/kv_digest.h). So under a released state
- * machine version, every later program must write the same records in the same order.
+ * The digest of the state covers every write, in order (common/kv/kv_digest.h). So under a released
+ * state machine version, every later program must write the same records in the same order.
  */
 #ifndef GOVERNANCE_CONTEXT_H
 #define GOVERNANCE_CONTEXT_H
 
 #include <conclave/limits.h>
 
-#include "auth/roles.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/auth/roles.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "governance/model.h"
 #include "governance/state/encoding.h"
 #include "governance/state/event_record.h"
@@ -27,7 +27,7 @@
 
 /* Log time and the counters of the state (record HEAD). */
 struct model_head {
-    uint32_t state_version; /* the version in force (base/state_version.h) */
+    uint32_t state_version; /* the version in force (common/base/state_version.h) */
     uint64_t time_ms;       /* log time: stamp_ms - offset_ms */
     uint32_t members;       /* ever admitted; their numbers are 1..members */
     uint32_t proposals;
@@ -92,8 +92,8 @@ struct command {
     const struct role_rule *rule;        /* who may send the command; part of `schema` */
 };
 
-/* Refuses the current command for a reason in codec/refusals.h, and returns the reason's code:
- *     return refuse(context, REFUSAL_POLL_UNKNOWN, .poll = id); */
+/* Refuses the current command for a reason in common/codec/refusals.h, and returns the reason's
+ * code: return refuse(context, REFUSAL_POLL_UNKNOWN, .poll = id); */
 #define refuse(context_, reason_, ...) \
     refuse_with(context_, reason_, &(const struct refusal_details){__VA_ARGS__})
 enum conclave_code refuse_with(struct model_context *context, enum refusal_reason reason,

@@ -8,7 +8,7 @@
 #ifndef GOVERNANCE_ENCODING_H
 #define GOVERNANCE_ENCODING_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 static inline void store_be16(uint8_t *bytes, uint16_t value)
 {

@@ -1,8 +1,8 @@
 /* See epoch.h. */
 #include "governance/state/epoch.h"
 
-#include "base/sha256.h"
-#include "base/state_version.h"
+#include "common/base/sha256.h"
+#include "common/base/state_version.h"
 #include "governance/state/encoding.h"
 
 #define EPOCH_FIRST UINT64_C(0xffff00000000)

@@ -1,7 +1,7 @@
 /* See events.h. */
 #include "governance/state/events.h"
 
-#include "schema/all.h"
+#include "common/schema/all.h"
 
 #define COMMON_PAIRS 4u /* type, index, time, position */
 #define BALLOT_PAIRS 4u

@@ -7,7 +7,7 @@
 #include "governance/state/context.h"
 
 /* Sends an event of this type to watchers. `event` is the struct of the type's description in
- * src/schema, such as struct time_set_event for "time.set". */
+ * src/common/schema, such as struct time_set_event for "time.set". */
 enum conclave_code event_emit(struct model_context *context, const char *type, const void *event)
     MUST_USE;
 

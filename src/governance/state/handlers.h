@@ -1,13 +1,13 @@
 /* The functions that decide commands and answer queries, with the names on the wire. A line in
  * these tables declares the function, and lets governance/command.c or governance/query.c call it.
- * src/schema describes the commands and queries, and who may use them.
+ * src/common/schema describes the commands and queries, and who may use them.
  */
 #ifndef GOVERNANCE_HANDLERS_H
 #define GOVERNANCE_HANDLERS_H
 
 #include <conclave/codes.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 struct model_context;
 struct command;

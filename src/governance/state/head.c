@@ -1,7 +1,7 @@
 /* See head.h. */
 #include "governance/state/head.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 
 /* Fields of later state machine versions are appended only from that version on. So under version 2
  * the record has the same bytes as in releases that know only version 2. */

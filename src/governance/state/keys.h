@@ -105,8 +105,8 @@
 
 #include <stdint.h>
 
-#include "base/slice.h"
-#include "kv/kv.h"
+#include "common/base/slice.h"
+#include "common/kv/kv.h"
 
 enum key_space {
     KEY_HEAD = 0x10,

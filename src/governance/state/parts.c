@@ -1,7 +1,7 @@
 /* See parts.h. */
 #include "governance/state/parts.h"
 
-#include "base/seeded.h"
+#include "common/base/seeded.h"
 
 enum conclave_code part_outside(struct model_context *context, struct slice command)
 {

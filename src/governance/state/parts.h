@@ -1,5 +1,5 @@
-/* Notes which part of an entry is being applied (codec/part.h), so that a failure can be named, and
- * tells the state machine which parts are set aside. */
+/* Notes which part of an entry is being applied (common/codec/part.h), so that a failure can be
+ * named, and tells the state machine which parts are set aside. */
 #ifndef GOVERNANCE_PARTS_H
 #define GOVERNANCE_PARTS_H
 

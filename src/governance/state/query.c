@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "governance/state/head.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define PAGE_ITEMS_DEFAULT 100u
 #define AFTER_BYTES_MAX    (2u * LIMIT_ID_BYTES + 1u) /* "poll/question" */

@@ -6,7 +6,7 @@
 #ifndef GOVERNANCE_QUERY_H
 #define GOVERNANCE_QUERY_H
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "governance/state/context.h"
 
 struct query {

@@ -3,7 +3,7 @@
 
 #include <sodium.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 
 #define PLACE_BYTES  13u
 #define PLACE_DIGITS (2u * PLACE_BYTES)

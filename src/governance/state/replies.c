@@ -1,8 +1,8 @@
 /* See replies.h. */
 #include "governance/state/replies.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/epoch.h"
 #include "governance/state/sentences_3.h"
 

@@ -1,7 +1,7 @@
 /* See share.h. */
 #include "governance/state/share.h"
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 
 static bool has_shares(const struct model_context *context)
 {

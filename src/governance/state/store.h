@@ -1,12 +1,12 @@
 /* Functions for single records and for scans, used by all files of the state machine. Also
  * distinguishes failures of the store from refusals.
  *
- * Slices that point into the store are valid until the next write (kv/kv.h).
+ * Slices that point into the store are valid until the next write (common/kv/kv.h).
  */
 #ifndef GOVERNANCE_STORE_H
 #define GOVERNANCE_STORE_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "governance/state/keys.h"
 
 /* Returns whether the code is a failure of the store, of memory, or of the log's bytes. A failure

@@ -1,8 +1,8 @@
 /* See timer.h. */
 #include "governance/state/timer.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/parts.h"
 
 #define TIMER_KEY_BYTES (8u + 1u + 4u) /* after the key space */

@@ -4,7 +4,7 @@
  * lets todo/query_todo.c call it. A source must find its items by an index of the state, because a
  * cluster may have 10,000 members and 1,000 open polls.
  *
- * A new kind of item also needs its word in schema/todo.h, the command that settles it in
+ * A new kind of item also needs its word in common/schema/todo.h, the command that settles it in
  * tools/conclave/voting/todo_item.c, the tool with which an AI agent does that in
  * tools/conclave/agents/reading_todo.c, and a row in docs/MEMBERS.md.
  */
@@ -37,7 +37,7 @@ struct todo {
 };
 
 struct todo_waiting {
-    const char *kind;   /* one of the words of `kind` in schema/todo.h */
+    const char *kind;   /* one of the words of `kind` in common/schema/todo.h */
     struct slice id;    /* what the member acts on, such as a poll */
     struct slice on;    /* its subject, such as "proposal/P-001" (state/subject.h); empty: none */
     struct slice title; /* one line for people; cut to LIMIT_TITLE_BYTES */

@@ -8,7 +8,7 @@
 #include "governance/proposal/standing.h"
 #include "governance/task/query_task.h"
 #include "governance/task/task_record.h"
-#include "schema/task.h"
+#include "common/schema/task.h"
 
 #define OVERDUE_PAIRS   12u
 #define DUE_PLACE_BYTES 12u

@@ -6,7 +6,7 @@
 #include "governance/state/recent.h"
 #include "governance/task/query_task.h"
 #include "governance/task/task_record.h"
-#include "schema/task.h"
+#include "common/schema/task.h"
 
 #define TASK_PAIRS    11u
 #define HISTORY_PAIRS 8u

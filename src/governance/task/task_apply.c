@@ -1,6 +1,6 @@
 /* The commands about tasks: add and update. */
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/state/body.h"
@@ -9,7 +9,7 @@
 #include "governance/task/task_share.h"
 #include "governance/task/task_subject.h"
 #include "governance/track/travel.h"
-#include "schema/task.h"
+#include "common/schema/task.h"
 
 /* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. Unless
  * the command's author manages the tasks of the subject, refuses everybody but the author. */

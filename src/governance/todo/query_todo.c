@@ -8,11 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
 #include "governance/state/todo.h"
-#include "schema/todo.h"
+#include "common/schema/todo.h"
 
 #define TURN_ITEMS  10u
 #define GROUP_VOTES 0u

@@ -10,7 +10,7 @@
 #include "governance/track/step_counts.h"
 #include "governance/track/track_store.h"
 #include "governance/track/travel.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 #define STEP_PAIRS 19u
 

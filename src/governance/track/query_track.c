@@ -1,7 +1,7 @@
 /* track.get and track.list. */
 #include "governance/state/query.h"
 #include "governance/track/track_store.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 #define TRACK_PAIRS 6u
 

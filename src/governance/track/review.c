@@ -1,14 +1,14 @@
 /* See review.h. The commands proposal.review and proposal.move. */
 #include "governance/track/review.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/member/member.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/track/authors.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/travel_step.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 #define REVIEW_VERSION 1u
 

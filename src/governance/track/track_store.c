@@ -3,7 +3,7 @@
 
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 #define TRACK_VERSION 1u
 

@@ -1,9 +1,9 @@
 /* Handles the timers of steps: the time of a step is over, or a report on the work is due. */
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 #include "governance/track/travel_step.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 /* Does what the track says for a late step. Sets `moved` if the step has ended. */
 static enum conclave_code handle_late(struct travel *travel, bool *moved)

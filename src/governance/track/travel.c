@@ -1,8 +1,8 @@
 /* See travel.h. */
 #include "governance/track/travel.h"
 
-#include "base/mutant.h"
-#include "base/state_version.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/share.h"
 #include "governance/track/travel_step.h"
 

@@ -1,13 +1,13 @@
 /* See travel_step.h. */
 #include "governance/track/travel_step.h"
 
-#include "base/mutant.h"
+#include "common/base/mutant.h"
 #include "governance/poll/poll_request.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
 #include "governance/track/step_counts.h"
-#include "schema/track.h"
+#include "common/schema/track.h"
 
 enum conclave_code travel_open(struct travel *travel, struct model_context *context,
                                uint32_t proposal)

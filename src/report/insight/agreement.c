@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "report/insight/chance.h"
 
 void agreement_add(struct agreement *agreement, bool is_same, uint64_t have, uint64_t of)

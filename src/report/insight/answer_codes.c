@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/buffer.h"
-#include "json/convert.h"
+#include "common/base/buffer.h"
+#include "common/json/convert.h"
 
 _Static_assert(ANSWER_SCORE + LIMIT_SCORE < ANSWER_OPTIONS, "every score has a code");
 

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 enum answer_code {
     ANSWER_NONE, /* not answered */

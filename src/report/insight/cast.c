@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "json/convert.h"
-#include "json/entry_json.h"
+#include "common/json/convert.h"
+#include "common/json/entry_json.h"
 #include "report/order.h"
 #include "report/poll_ballots.h"
 #include "report/source.h"

@@ -15,7 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Fixed-point numbers: results have 60 fractional bits, and the p of a question has 32. */
 #define CHANCE_ONE       (UINT64_C(1) << 60)

@@ -1,6 +1,6 @@
 /* Finds answers that were changed to the leading one. See course.h. */
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "report/insight/answer_codes.h"
 #include "report/insight/course.h"
 

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/duration.h"
-#include "json/convert.h"
+#include "common/base/duration.h"
+#include "common/json/convert.h"
 #include "report/insight/agreement.h"
 #include "report/sentence.h"
 

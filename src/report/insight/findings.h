@@ -5,7 +5,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* At most this many findings of each kind become sentences. The field `more` counts the others. */
 #define FINDINGS_OF_KIND 3u

@@ -2,7 +2,7 @@
  * lines. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/forecast.h"
 #include "report/sentence.h"
 

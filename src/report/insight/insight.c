@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "report/insight/agreement.h"
 #include "report/insight/course.h"
 #include "report/insight/findings.h"

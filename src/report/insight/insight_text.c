@@ -1,7 +1,7 @@
 /* Writes an insight as text for a terminal. Does not wrap long lines. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/findings.h"
 #include "report/insight/forecast.h"
 #include "report/insight/insight.h"

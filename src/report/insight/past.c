@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/poll_ballots.h"
 #include "report/source.h"
 

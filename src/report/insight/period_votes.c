@@ -1,7 +1,7 @@
 /* See period_votes.h. */
 #include "report/insight/period_votes.h"
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/findings.h"
 #include "report/insight/insight.h"
 #include "report/insight/past.h"

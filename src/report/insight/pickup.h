@@ -31,7 +31,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* A moment is a time within a poll, as a share of its planned length: 0 is the opening, and
  * PICKUP_END the planned end. */

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "report/insight/course.h"
 #include "report/source.h"
 #include "report/words.h"

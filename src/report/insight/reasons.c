@@ -1,7 +1,7 @@
 /* Finds similar reasons and the member who wrote each first. See course.h. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/copies.h"
 #include "report/insight/course.h"
 #include "report/order.h"

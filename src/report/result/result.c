@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/arithmetic.h"
 #include "report/phrase.h"
 

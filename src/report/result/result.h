@@ -9,7 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define RESULT_NONE    "none"
 #define RESULT_IDS_MAX 513u /* the options of the largest recount, and `none` */

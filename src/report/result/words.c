@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "report/result/text.h"
 

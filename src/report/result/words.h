@@ -10,7 +10,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Says who won and why, which ties were met, and what to do about a tie that nothing resolved.
  * `final` means that the poll is closed. */

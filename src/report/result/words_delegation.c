@@ -1,7 +1,7 @@
 /* Says which votes delegates carried, and why others were not carried. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/text.h"
 #include "report/result/words.h"
 

@@ -1,7 +1,7 @@
 /* Says why an option won a ranked count (Schulze's method), and which options could not win. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "report/result/text.h"
 

@@ -1,7 +1,7 @@
 /* Describes the stages of an stv count. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/phrase.h"
 #include "report/result/result.h"
 #include "report/result/text.h"

@@ -1,7 +1,7 @@
 /* Says which ties a count met, and what resolved them. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "report/result/text.h"
 

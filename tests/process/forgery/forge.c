@@ -15,8 +15,8 @@
 
 #include <conclave/limits.h>
 
-#include "codec/envelope.h"
-#include "codec/reader.h"
+#include "common/codec/envelope.h"
+#include "common/codec/reader.h"
 #include "log/log_journal.h"
 
 #define ENTRIES_MAX   4096u

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "record/merkle.h"
 #include "record/note.h"
 

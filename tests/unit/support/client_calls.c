@@ -10,8 +10,8 @@
 
 #include <sodium.h>
 
-#include "base/assert.h"
-#include "base/clock.h"
+#include "common/base/assert.h"
+#include "common/base/clock.h"
 
 struct conclave_client *client_of(const char *const *endpoints, size_t count, uint64_t timeout_ms)
 {

@@ -2,7 +2,7 @@
 #include <jansson.h>
 #include <string.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 #include "unit/support/election_sample.h"
 
 /* How a format writes a ranking. */

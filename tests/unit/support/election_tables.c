@@ -3,7 +3,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 #include "unit/support/election_sample.h"
 
 #define ROWS_MAX    (SAMPLE_BALLOTS_MAX * SAMPLE_WEIGHT_MAX)

@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define REQUEST_BYTES (16u * 1024u * 1024u)
 

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 /* Answers a request on the socket `client`. `request` is the header and the body, followed by a
  * zero byte. Called on the server's thread. */

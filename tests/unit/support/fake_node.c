@@ -11,10 +11,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "base/buffer.h"
-#include "base/clock.h"
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/base/buffer.h"
+#include "common/base/clock.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 #include "support/loop.h"
 
 #define CONNECTIONS 16

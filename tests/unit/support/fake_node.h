@@ -12,8 +12,8 @@
 
 #include <conclave/codes.h>
 
-#include "base/buffer.h"
-#include "base/slice.h"
+#include "common/base/buffer.h"
+#include "common/base/slice.h"
 
 enum fake_step {
     FAKE_ANSWER, /* the result given by `result` */

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "faults/seeded.h"
 #include "support/packed.h"
 #include "unit/support/halt_world.h"

@@ -9,7 +9,7 @@
 
 #include "audit/audit.h"
 #include "audit/value.h"
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "unit/support/model_json.h"
 
 struct replica_status halt_status(struct world *world, unsigned node)

@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_SUPPORT_LONG_NAMES_H
 #define TESTS_UNIT_SUPPORT_LONG_NAMES_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* Appends a name with exactly `size` bytes: `name`, underscores, and `number`. */
 void long_name(struct buffer *to, struct slice name, size_t size, struct slice number);

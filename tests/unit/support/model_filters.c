@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/source.h"
 
 struct asking {

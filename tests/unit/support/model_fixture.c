@@ -10,12 +10,12 @@
 
 #include <cmocka.h>
 
-#include "base/state_version.h"
-#include "codec/reply.h"
-#include "codec/writer.h"
-#include "kv/kv_lmdb.h"
-#include "kv/kv_memory.h"
-#include "schema/schema.h"
+#include "common/base/state_version.h"
+#include "common/codec/reply.h"
+#include "common/codec/writer.h"
+#include "common/kv/kv_lmdb.h"
+#include "common/kv/kv_memory.h"
+#include "common/schema/schema.h"
 #include "unit/support/model_audit.h"
 
 #define BATCH_BYTES  (8u * 1024u * 1024u)
@@ -185,7 +185,7 @@ static void capture_reply(void *context, const struct model_decided *decided)
     buffer_append(&capture->raw, decided->reply.data, decided->reply.size);
 }
 
-/* Expects an event to have the fields of its description in src/schema, in their order. */
+/* Expects an event to have the fields of its description in src/common/schema, in their order. */
 static void expect_described(json_t *event)
 {
     const char *type = json_string_value(json_object_get(event, "type"));

@@ -15,7 +15,7 @@
 #include <jansson.h>
 
 #include "governance/model.h"
-#include "kv/kv_digest.h"
+#include "common/kv/kv_digest.h"
 #include "unit/support/model_json.h"
 
 #define MODEL_START_MS UINT64_C(1000000)

@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
-#include "codec/reader.h"
-#include "codec/writer.h"
+#include "common/codec/reader.h"
+#include "common/codec/writer.h"
 
 json_t *model_json_of(const char *format, va_list arguments)
 {

@@ -7,7 +7,7 @@
 #include <jansson.h>
 #include <stdarg.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* Parses a JSON text (' for "). The caller owns the value. */
 json_t *model_json(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "support/packed.h"
 #include "unit/support/nodes_fixture.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_REFUSAL_CASES_H
 #define TESTS_UNIT_SUPPORT_REFUSAL_CASES_H
 
-#include "codec/refusal.h"
+#include "common/codec/refusal.h"
 
 /* The stored codes, names and details. They must not change after the first release with state
  * machine version 4. */

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "unit/support/model_json.h"
 
 #define PAGE_ITEMS 2u

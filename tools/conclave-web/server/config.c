@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/rate.h"
-#include "net/address.h"
+#include "common/base/rate.h"
+#include "common/net/address.h"
 #include "server/http/check.h"
 #include "server/http/tls.h"
 #include "server/limits.h"

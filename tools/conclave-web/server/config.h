@@ -4,9 +4,9 @@
 
 #include <conclave/client.h>
 
-#include "base/logger.h"
+#include "common/base/logger.h"
 #include "server/http/http.h"
-#include "service/settings_load.h"
+#include "common/service/settings_load.h"
 
 #define WEB_HOSTS_MAX   16u
 #define WEB_PROXIES_MAX 16u

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "base/log_repeat.h"
-#include "base/memory.h"
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
 
 #define REFRESH_AFTER_S 2 /* nodes make a checkpoint once a second */
 

@@ -5,10 +5,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "auth/process.h"
-#include "base/file_owner.h"
-#include "base/logger.h"
+#include "common/auth/auth.h"
+#include "common/auth/process.h"
+#include "common/base/file_owner.h"
+#include "common/base/logger.h"
 #include "report/timezone.h"
 #include "server/api/openapi.h"
 #include "server/config.h"
@@ -18,7 +18,7 @@
 #include "server/live/stream.h"
 #include "server/monitoring.h"
 #include "server/pages.h"
-#include "service/notify.h"
+#include "common/service/notify.h"
 
 enum exit_status {
     EXIT_STOPPED = 0,

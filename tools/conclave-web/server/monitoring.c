@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "server/limits.h"
 #include "server/live/feed.h"
-#include "service/exposition.h"
-#include "service/process.h"
+#include "common/service/exposition.h"
+#include "common/service/process.h"
 
 #define PROBE_S       5
 #define READY_MS      15000u /* longest time since a node has named a leader */

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 /* Allows only scripts from this server, and prevents that text is interpreted as HTML or script. */
 #define CONTENT_SECURITY_POLICY                                                       \

@@ -6,7 +6,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "server/limits.h"
 
 #define THREADS_MAX                                                                   \

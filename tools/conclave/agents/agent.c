@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "agents/quote.h"
-#include "base/memory.h"
-#include "codec/text.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 void agent_fail(struct mcp_result *result, const char *format, ...)
 {

@@ -22,7 +22,7 @@
 #ifndef AGENTS_AGENT_H
 #define AGENTS_AGENT_H
 
-#include "base/rate.h"
+#include "common/base/rate.h"
 #include "frame/body.h"
 #include "frame/cli.h"
 #include "mcp/mcp.h"
@@ -58,7 +58,8 @@ struct agent_tool {
     const char *name;
     const char *title;
     const char *description;
-    const char *source; /* the query or command in src/schema, such as "poll.get"; NULL: none */
+    const char
+        *source; /* the query or command in src/common/schema, such as "poll.get"; NULL: none */
     const char *fields; /* the fields of `source` that are arguments: "id title body" */
     /* Adds the other arguments to the properties of the tool's JSON Schema, and the names of
      * required ones to `required`. NULL: there are no others. */

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "frame/format.h"
 
 #define PRECISE_MAX 9007199254740992.0 /* 2^53 */

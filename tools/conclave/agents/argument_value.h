@@ -6,7 +6,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Converts a value to the type of the schema. Returns a new reference:
  *

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agents/argument_value.h"
-#include "json/field_schema.h"
+#include "common/json/field_schema.h"
 
 bool arguments_has(const char *names, const char *name)
 {

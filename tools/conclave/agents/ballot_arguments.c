@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/reasons.h"
 
 void ballot_arguments_add(json_t *properties, json_t *required)

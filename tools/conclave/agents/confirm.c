@@ -6,10 +6,10 @@
 
 #include "agents/rule_words.h"
 #include "agents/shown.h"
-#include "base/memory.h"
-#include "base/sha256.h"
-#include "codec/text.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
+#include "common/codec/text.h"
+#include "common/json/convert.h"
 
 #define MESSAGE_BYTES  (1024u * 1024u)
 #define TITLE_COLUMNS  200u

@@ -5,9 +5,9 @@
 
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "discussion/mention_warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* --- Common parts --- */
 

@@ -12,8 +12,8 @@
 #include "agents/reading.h"
 #include "agents/rule_words.h"
 #include "agents/shown.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 #define TITLE_COLUMNS 200u
 #define MESSAGE_BYTES 4096u

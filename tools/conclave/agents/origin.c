@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/reasons.h"
 
 /* Returns the id of an answered question whose policy requires `by`, or NULL. */

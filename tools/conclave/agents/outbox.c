@@ -5,11 +5,11 @@
 #include <string.h>
 
 #include "agents/outbox_settle.h"
-#include "base/memory.h"
-#include "base/sha256.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
+#include "common/codec/envelope.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* --- Contents --- */
 

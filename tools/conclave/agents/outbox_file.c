@@ -10,10 +10,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/kept_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define FILE_BYTES_MAX (1024u * 1024u)
 #define LOCK_NAME      "LOCK"

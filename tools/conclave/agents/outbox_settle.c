@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "auth/auth.h"
-#include "codec/envelope.h"
-#include "codec/reply.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/auth/auth.h"
+#include "common/codec/envelope.h"
+#include "common/codec/reply.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 /* Decodes the command in a file. On failure returns false and sets `result` to the error. */
 static bool decode(const struct outbox_entry *entry, struct envelope *envelope,

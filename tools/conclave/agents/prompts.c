@@ -10,7 +10,7 @@
 #include "agents/reading.h"
 #include "agents/shown.h"
 #include "discussion/discussion.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_answer.h"
 #include "voting/rationale.h"
 

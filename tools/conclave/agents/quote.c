@@ -5,10 +5,10 @@
 #include <time.h>
 
 #include "agents/arguments.h"
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "codec/text.h"
-#include "json/convert.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
+#include "common/json/convert.h"
 
 #define PRECISE_MAX (1ull << 53u) /* JSON parsers may round larger numbers */
 
@@ -16,7 +16,8 @@
 static const char word_letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                                    "._-:+/";
 
-/* Fields of replies to commands (src/schema): those with ids or enum values, and with numbers. */
+/* Fields of replies to commands (src/common/schema): those with ids or enum values, and with
+ * numbers. */
 static const char reply_words[] = "code request author step state";
 static const char reply_numbers[] = "index position ballot answered comment version revision task "
                                     "approvals needed objections allowed";

@@ -8,7 +8,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* The queries for subjects such as "poll/lunch", by the prefix of the subject. */
 static const struct source {

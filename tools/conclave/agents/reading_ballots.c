@@ -4,7 +4,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* --- Ballots --- */
 

@@ -5,7 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define PAGE_ITEMS 20u           /* the default of `limit` */
 #define PAGE_BYTES (24u * 1024u) /* a page ends at this size, even before `limit` items */

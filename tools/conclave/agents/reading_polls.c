@@ -5,7 +5,7 @@
 #include "agents/reading.h"
 #include "agents/rule_words.h"
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 static bool is_open(const json_t *poll)
 {

@@ -3,11 +3,11 @@
 
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "base/clock.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
 

@@ -5,7 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define REVIEWS_MAX 100u
 #define CHANGES_MAX 50u

@@ -4,7 +4,7 @@
 
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/asking.h"
 #include "report/period.h"
 #include "report/timezone.h"

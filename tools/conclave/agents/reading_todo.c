@@ -4,15 +4,15 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "frame/own_clock.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/todo_item.h"
 
 #define TODO_ITEMS_MAX 20u /* besides votes, which are all shown */
 
-/* Tells the agent how to settle an item, by the item's kind (schema/todo.h): what to do, which tool
- * to read with first, and which tool settles the item. Arguments are pairs of a name and a value.
- * Values in braces are replaced (argument_value): `{id}`, `{on}` and `{number}` by fields of the
- * item, and `{before}` by the cursor that makes a list begin with the item's comment.
+/* Tells the agent how to settle an item, by the item's kind (common/schema/todo.h): what to do,
+ * which tool to read with first, and which tool settles the item. Arguments are pairs of a name and
+ * a value. Values in braces are replaced (argument_value): `{id}`, `{on}` and `{number}` by fields
+ * of the item, and `{before}` by the cursor that makes a list begin with the item's comment.
  *
  * Kinds that concern only chairs are missing, because chairs settle them at the command line. */
 static const struct todo_way {

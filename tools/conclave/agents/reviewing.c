@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "agents/contributing.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Returns the member's last review of the proposal as a new reference, or JSON null. */
 static json_t *find_review(struct agent *agent, const char *proposal, struct mcp_result *result)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "agents/quote.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_answer.h"
 
 static void add(char text[RULE_WORDS_BYTES], const char *format, ...)

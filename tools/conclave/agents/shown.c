@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "agents/reading.h"
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "voting/option_answer.h"
 #include "voting/option_order.h"
 

@@ -11,8 +11,8 @@
 #define AGENTS_SHOWN_H
 
 #include "agents/agent.h"
-#include "base/sha256.h"
-#include "base/slice.h"
+#include "common/base/sha256.h"
+#include "common/base/slice.h"
 
 #define SHOWN_BYTES      17u           /* a hash in hexadecimal, and its NUL */
 #define SHOWN_PART_BYTES (32u * 1024u) /* size of a part */

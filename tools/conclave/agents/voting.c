@@ -18,7 +18,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipts.h"
 #include "voting/rationale.h"
 #include "voting/reasons.h"

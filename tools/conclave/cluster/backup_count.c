@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
-#include "base/bounded_file.h"
+#include "common/base/bounded_file.h"
 #include "frame/repeats.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* The sets in which repeats are found. */
 enum set {

@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/assert.h"
-#include "json/bounds.h"
+#include "common/base/assert.h"
+#include "common/json/bounds.h"
 
 /* Refused commands can have any kind. Further kinds are counted together. */
 #define BACKUP_KINDS_MAX 256u

@@ -4,14 +4,14 @@
 #include <string.h>
 
 #include "backup/backup_source.h"
-#include "base/memory.h"
-#include "base/plural.h"
-#include "base/temporary_file.h"
+#include "common/base/memory.h"
+#include "common/base/plural.h"
+#include "common/base/temporary_file.h"
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
 #include "frame/format.h"
 #include "frame/repeats.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 struct inspect {
     struct cli *cli;

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/export_lines.h"
 #include "proof/record_ask.h"
 

@@ -14,15 +14,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
-#include "base/plural.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/base/plural.h"
 #include "client/connection.h"
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
 #include "cluster/cluster_view.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "proof/record_ask.h"
 

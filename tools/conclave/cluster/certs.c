@@ -8,7 +8,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "cluster/certs_list.h"
 #include "cluster/certs_make.h"
 #include "frame/commands.h"

@@ -6,12 +6,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
 #include "cluster/certs_make.h"
 #include "frame/format.h"
 #include "frame/kept_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define DAY_MS          (24ull * 3600u * 1000u)
 #define SOON_DAYS       30u

@@ -4,7 +4,7 @@
 #define CONCLAVE_CERTS_LIST_H
 
 #include "frame/cli.h"
-#include "tls/issue.h"
+#include "common/tls/issue.h"
 
 #define CERTS_FILES_MAX 1000u
 

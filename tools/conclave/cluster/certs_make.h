@@ -10,7 +10,7 @@
 #define CONCLAVE_CERTS_MAKE_H
 
 #include "frame/cli.h"
-#include "tls/issue.h"
+#include "common/tls/issue.h"
 
 #define CERTS_CA_DAYS         3650u
 #define CERTS_DAYS            397u

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "cluster/cluster_address.h"
 #include "cluster/cluster_nodes.h"
 #include "cluster/cluster_signers.h"
@@ -12,7 +12,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 static int run_show(struct cli *cli)
 {

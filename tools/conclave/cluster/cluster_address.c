@@ -10,11 +10,11 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "cluster/cluster_nodes.h"
 #include "frame/format.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 const struct args_option cluster_address_options[] = {
     {.name = "peer", .argument = "IP:PORT", .help = "The node's new address for other nodes"},

@@ -12,9 +12,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/join.h"
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/auth/join.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "client/connection.h"
 #include "cluster/cluster_start.h"
 #include "cluster/cluster_upgrade.h"
@@ -23,7 +23,7 @@
 #include "frame/kept_file.h"
 #include "frame/node_address.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define OPTION_PEER                                                                         \
     {                                                                                       \

@@ -4,12 +4,12 @@
 
 #include <inttypes.h>
 
-#include "auth/auth.h"
-#include "auth/signers.h"
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/auth/auth.h"
+#include "common/auth/signers.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 const struct args_option cluster_signers_options[] = {
     {.name = "renew",

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_CLUSTER_START_H
 #define CONCLAVE_CLUSTER_START_H
 
-#include "auth/join.h"
+#include "common/auth/join.h"
 #include "frame/cli.h"
 
 /* Prints the command that starts the node of `ticket` for the first time, and the files that the

@@ -10,11 +10,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/duration.h"
-#include "base/state_version.h"
+#include "common/base/duration.h"
+#include "common/base/state_version.h"
 #include "frame/format.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Log time that is ahead by less than this is normal: it waits until the clocks catch up. */
 #define AHEAD_LEAST_MS 1000u

@@ -9,10 +9,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/state_version.h"
+#include "common/base/state_version.h"
 #include "client/connection.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 const struct args_option cluster_upgrade_options[] = {
     {.name = "to",

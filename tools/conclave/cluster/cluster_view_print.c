@@ -2,12 +2,12 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/duration.h"
+#include "common/base/clock.h"
+#include "common/base/duration.h"
 #include "cluster/cluster_view.h"
 #include "frame/format.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 void cluster_view_print_reasons(const struct output *output, const struct cluster_view *view,
                                 size_t width)

@@ -10,20 +10,20 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "base/state_version.h"
-#include "base/whole_file.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/base/state_version.h"
+#include "common/base/whole_file.h"
 #include "client/address.h"
 #include "cluster/certs_make.h"
 #include "cluster/init.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/node_address.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 
 #define NOT_AFTER_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_INIT_H
 #define CONCLAVE_INIT_H
 
-#include "auth/genesis.h"
-#include "base/buffer.h"
+#include "common/auth/genesis.h"
+#include "common/base/buffer.h"
 #include "frame/cli.h"
 
 struct init_node {

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "client/connection.h"
-#include "base/state_version.h"
-#include "json/convert.h"
+#include "common/base/state_version.h"
+#include "common/json/convert.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
 #include "frame/own_clock.h"

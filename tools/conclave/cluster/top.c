@@ -8,7 +8,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define LOOK_MS          1500u /* time limit for one round of requests to all nodes */
 #define INTERVAL_MS      1000u

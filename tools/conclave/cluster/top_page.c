@@ -5,7 +5,7 @@
 
 #include "cluster/top.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define BAR_COLUMNS   10u
 #define RATE_BYTES    32u

@@ -4,13 +4,13 @@
 #include <poll.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/session.h"
-#include "json/convert.h"
-#include "schema/schema.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
 #include "voting/count.h"
 #include "voting/todo_watch.h"
 

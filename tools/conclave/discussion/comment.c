@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "discussion/mention_warnings.h"
 #include "frame/commands.h"
 #include "frame/format.h"
@@ -12,7 +12,7 @@
 #include "frame/own_clock.h"
 #include "frame/past.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "discussion/comment_text.h"
 #include "discussion/discussion.h"
 #include "discussion/thread.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "frame/editor.h"
 #include "frame/saved_text.h"
 #include "frame/session.h"

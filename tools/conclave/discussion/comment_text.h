@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_COMMENT_TEXT_H
 #define CONCLAVE_COMMENT_TEXT_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/cli.h"
 
 /* Appends the text of the command to `text`, with a NUL. It is `word`, unless that is NULL, or the

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define LINE_BYTES (DISCUSSION_COUNTS_BYTES + DISCUSSION_ON_BYTES + 32u)
 

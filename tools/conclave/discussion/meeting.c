@@ -3,7 +3,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "discussion/meeting_agenda.h"
 #include "discussion/meeting_clock.h"
 #include "discussion/meeting_occurrence.h"
@@ -16,7 +16,7 @@
 #include "frame/session.h"
 #include "frame/until.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/track_text.h"
 
 #define BEGINS_BYTES (FORMAT_TIME_BYTES + UNTIL_TEXT_BYTES + 8u)

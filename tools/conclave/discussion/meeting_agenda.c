@@ -16,7 +16,7 @@
 #include "frame/pages.h"
 #include "frame/past.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/track_text.h"
 #include "voting/todo_item.h"
 

@@ -9,12 +9,12 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/timezone.h"
 
 #define DAY_S        INT64_C(86400)

@@ -9,7 +9,7 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define DAY_BYTES     32u
 #define SHOWN_DEFAULT 10u

@@ -5,7 +5,7 @@
 
 #include "discussion/discussion.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* For each kind of reference, the query that returns the title, and the field with the state. */
 static const struct {

@@ -5,7 +5,7 @@
 
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 void mention_warnings_give(struct cli *cli, uint64_t comment, const char *text)
 {

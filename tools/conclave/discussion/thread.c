@@ -4,11 +4,11 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/duration.h"
-#include "base/memory.h"
+#include "common/base/duration.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/own_clock.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define INDENT       4u
 #define DEPTH_MOST   5u /* deeper replies are indented like this */

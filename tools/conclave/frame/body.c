@@ -3,8 +3,8 @@
 
 #include <conclave/limits.h>
 
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 void body_init(struct body *body)
 {

@@ -7,7 +7,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 struct body {
     struct buffer pairs;

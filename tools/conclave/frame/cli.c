@@ -7,13 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/map_file.h"
 #include "frame/message_times.h"
 #include "frame/nearest.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipts.h"
 
 #define DEFAULT_ENDPOINTS     "127.0.0.1:7201,127.0.0.1:7202,127.0.0.1:7203"

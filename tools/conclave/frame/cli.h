@@ -12,7 +12,7 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 #include "frame/args.h"
 #include "frame/output.h"
 

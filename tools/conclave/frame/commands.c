@@ -33,7 +33,7 @@ static const struct {
 #define GROUPS_MAX   64u
 #define COMMANDS_MAX 256u
 
-/* Copies of the groups, with the plain commands of src/schema added. */
+/* Copies of the groups, with the plain commands of src/common/schema added. */
 static struct command_group groups[GROUPS_MAX];
 static const struct command_group *group_list[GROUPS_MAX + 1];
 static const char *group_sections[GROUPS_MAX];

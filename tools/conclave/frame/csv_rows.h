@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_CSV_ROWS_H
 #define CONCLAVE_CSV_ROWS_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define CSV_COLUMNS_MAX 2048u
 

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/output.h"
 
 #define EDITOR_PROBLEM_BYTES 512u

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define FORMAT_TIME_BYTES     32u
 #define FORMAT_DURATION_BYTES 32u

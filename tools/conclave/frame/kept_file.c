@@ -8,8 +8,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/bounded_file.h"
-#include "base/whole_file.h"
+#include "common/base/bounded_file.h"
+#include "common/base/whole_file.h"
 #include "people/key.h"
 
 static enum conclave_code code_of_errno(int cause)

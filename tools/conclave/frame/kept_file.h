@@ -6,7 +6,7 @@
 #include <conclave/codes.h>
 #include <stdbool.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* Finds the path of `name` in the user's data directory: $XDG_DATA_HOME/conclave/NAME, or
  * ~/.local/share/conclave/NAME. Returns NOT_FOUND if neither XDG_DATA_HOME nor HOME is set, and

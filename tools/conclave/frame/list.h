@@ -8,7 +8,7 @@
 #ifndef CONCLAVE_LIST_H
 #define CONCLAVE_LIST_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/problems.h"
 #include "frame/tree.h"
 

@@ -5,7 +5,7 @@
 
 #include "frame/format.h"
 #include "frame/past.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define LINE_BYTES 256u
 /* The first page is small, so that the first line comes soon even if the items are large. If its

@@ -2,15 +2,15 @@
  *
  * A refusal of the cluster has no path into the file. Its details name a field, a value, a step or
  * a question, and "within" may be in every step. So the search walks the file beside its
- * description (schema/parts.h), gives each value points for the details that it matches, and takes
- * the best. Among equals it takes the first, which the cluster also checks first. */
+ * description (common/schema/parts.h), gives each value points for the details that it matches, and
+ * takes the best. Among equals it takes the first, which the cluster also checks first. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "frame/map_file.h"
-#include "json/convert.h"
-#include "schema/parts.h"
+#include "common/json/convert.h"
+#include "common/schema/parts.h"
 
 enum points {
     POINTS_LEAST = 1,  /* decides between otherwise equal values */

@@ -4,10 +4,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "frame/pages.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define LIST_BYTES 640u
 

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/decimal.h"
-#include "base/duration.h"
+#include "common/base/decimal.h"
+#include "common/base/duration.h"
 #include "frame/format.h"
 
 #define TIME_DIGITS 13u /* milliseconds since 1970, for the years 2001 to 2286 */

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define WORD_MAX 64u
 

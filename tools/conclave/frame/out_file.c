@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/whole_file.h"
+#include "common/base/whole_file.h"
 #include "frame/kept_file.h"
 
 #define MODE_NEW 0644u /* so that a web server can read it */

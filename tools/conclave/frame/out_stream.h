@@ -1,7 +1,7 @@
 /* Writes a large file as a stream, for exports and backups.
  *
- * The file gets its name only when it is complete (base/whole_file.h). An error or a signal leaves
- * no unfinished file, and an existing file of that name stays.
+ * The file gets its name only when it is complete (common/base/whole_file.h). An error or a signal
+ * leaves no unfinished file, and an existing file of that name stays.
  *
  * The data is synced in small steps and then dropped from the page cache. A node on the same disk
  * would otherwise wait for hundreds of megabytes in its next fsync, and lose its cached state. */
@@ -9,7 +9,7 @@
 #define CONCLAVE_OUT_STREAM_H
 
 #include "backup/backup_file.h"
-#include "base/whole_file.h"
+#include "common/base/whole_file.h"
 #include "frame/cli.h"
 
 struct out_stream {

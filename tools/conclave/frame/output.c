@@ -7,8 +7,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/text.h"
 

@@ -14,7 +14,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 enum output_style {
     OUTPUT_PLAIN,

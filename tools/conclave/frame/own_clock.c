@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define OFF_MS           60000u
 #define OFF_FOR_POLLS_MS 1000u

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_OWN_CLOCK_H
 #define CONCLAVE_OWN_CLOCK_H
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 #include "frame/cli.h"
 #include "frame/until.h"
 #include "report/timezone.h"

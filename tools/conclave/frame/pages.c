@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "base/decimal.h"
-#include "json/convert.h"
-#include "schema/schema.h"
+#include "common/base/decimal.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
 
 void pages_open(struct pages *pages, struct cli *cli, const char *method, const char *cursor,
                 struct body *params)

@@ -11,7 +11,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "frame/format.h"
 
 #define DESCRIPTOR_MAX 1000000u

@@ -7,7 +7,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/own_clock.h"
 #include "frame/until.h"
 

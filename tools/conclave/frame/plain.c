@@ -6,13 +6,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/text.h"
-#include "json/convert.h"
-#include "schema/schema.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
 
 #define PLAIN_MAX     64u
 #define NAME_BYTES    32u

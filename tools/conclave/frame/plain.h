@@ -1,4 +1,4 @@
-/* Makes plain commands of the command line from the descriptions in src/schema.
+/* Makes plain commands of the command line from the descriptions in src/common/schema.
  *
  * `conclave proposal withdraw P-001 --reason TEXT` submits proposal.withdraw with the fields `id`
  * and `reason`. The first field is an argument if it is required. The others are options. A command

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define PROBLEM_BYTES 1024u
 

@@ -6,7 +6,7 @@
 #ifndef CONCLAVE_PROGRESS_H
 #define CONCLAVE_PROGRESS_H
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/output.h"
 
 struct progress {

@@ -13,7 +13,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/output.h"
 
 #define PROMPT_SIGNALS 5u

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "codec/writer.h"
-#include "json/convert.h"
-#include "json/entry_json.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+#include "common/json/entry_json.h"
 
 #define ANSWER_BYTES (2u * LIMIT_FRAME_BYTES)
 

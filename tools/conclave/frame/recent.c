@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define SORTED_ITEMS 500u /* in one page of the result */
 

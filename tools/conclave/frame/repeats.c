@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/buffer.h"
-#include "base/memory.h"
-#include "base/temporary_file.h"
+#include "common/base/buffer.h"
+#include "common/base/memory.h"
+#include "common/base/temporary_file.h"
 
 struct record {
     uint64_t hash[2];

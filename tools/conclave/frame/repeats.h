@@ -7,8 +7,8 @@
 
 #include <stdint.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define REPEATS_IN_MEMORY (256u * 1024u) /* a good number of texts to keep in memory: 6 MB */
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 
 static void set_problem(struct saved_text_problem *problem, int line, int column,
                         const char *format, ...) __attribute__((format(printf, 4, 5)));

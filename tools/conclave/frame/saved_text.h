@@ -8,8 +8,8 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
-#include "json/bounds.h"
+#include "common/base/buffer.h"
+#include "common/json/bounds.h"
 
 #define SAVED_TEXT_PROBLEM_BYTES 256u
 

@@ -7,18 +7,18 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "frame/format.h"
 #include "frame/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/saved_text.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipts.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
 #define HINT_BYTES    256u

@@ -5,8 +5,8 @@
 #ifndef CONCLAVE_SESSION_H
 #define CONCLAVE_SESSION_H
 
-#include "auth/key_file.h"
-#include "base/bounded_file.h"
+#include "common/auth/key_file.h"
+#include "common/base/bounded_file.h"
 #include "frame/body.h"
 #include "frame/cli.h"
 #include "frame/passphrase.h"

@@ -5,7 +5,7 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "proof/receipts.h"
 
 #define PROGRESS_EVERY 500u

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/text.h"
 
 #define GAP        2u  /* spaces between two columns */

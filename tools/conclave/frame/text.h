@@ -1,8 +1,8 @@
-/* Text on a terminal: the locale, and the functions of codec/text.h. */
+/* Text on a terminal: the locale, and the functions of common/codec/text.h. */
 #ifndef CONCLAVE_TEXT_H
 #define CONCLAVE_TEXT_H
 
-#include "codec/text.h"
+#include "common/codec/text.h"
 
 /* Sets the locale so that wcwidth knows Unicode. Returns whether the user's own locale is UTF-8. */
 bool text_start(void);

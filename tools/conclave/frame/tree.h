@@ -6,9 +6,9 @@
 #ifndef CONCLAVE_TREE_H
 #define CONCLAVE_TREE_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/problems.h"
-#include "json/bounds.h"
+#include "common/json/bounds.h"
 
 #define TREE_NONE         UINT32_MAX
 #define TREE_NUMBER_BYTES 24u

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <termios.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 struct typed {
     int terminal;

@@ -3,7 +3,7 @@
 
 #include <stdarg.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/text.h"
 
 #define WARNING_BYTES 1024u

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/bounded_file.h"
+#include "common/base/bounded_file.h"
 
 #define VALUE_BYTES        8u      /* what a value adds to the size of an alias, besides its text */
 #define ANCHORS_MAX        100000u /* each stays in memory */

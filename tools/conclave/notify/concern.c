@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 enum concerned {
     NOBODY,

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/bounded_file.h"
-#include "base/file_owner.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/bounded_file.h"
+#include "common/base/file_owner.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/nearest.h"
 
 #define EVERYBODY "*"

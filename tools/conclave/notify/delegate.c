@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Returns how narrow the scope of a delegation is: 3 for this poll, 2 for its category, 1 for all
  * polls, or 0 if the delegation is for other polls. */

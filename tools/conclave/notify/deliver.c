@@ -12,9 +12,9 @@
 
 #include <string.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/own_clock.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "notify/delegate.h"
 #include "notify/message.h"
 #include "notify/send.h"

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/memory.h"
-#include "codec/text.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/todo_item.h"
 
 #define MAIL_LINE_BYTES 57u /* 76 characters of base64, the limit of a line (RFC 2045) */

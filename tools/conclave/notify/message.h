@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define MESSAGE_ID_BYTES 40u /* "msg_", 32 hexadecimal digits, and a NUL */
 
@@ -23,7 +23,7 @@ const json_t *message_items(const json_t *message);
 
 /* Appends at most `items_max` items as text for people, with up to three lines for each. Votes get
  * these places first, and a last line names the polls of those that got none. Deadlines
- * are in the time zone of hours_use_zone. text_safe (codec/text.h) removes what could
+ * are in the time zone of hours_use_zone. text_safe (common/codec/text.h) removes what could
  * control a terminal, and line breaks in titles become spaces. */
 void message_text(const json_t *message, size_t items_max, struct buffer *text);
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define HOUR_MS   UINT64_C(3600000)
 #define DAY_MS    (24 * HOUR_MS)

@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 
 /* Returns a file with these contents, opened at its beginning, or -1 with errno. */

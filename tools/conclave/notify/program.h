@@ -2,8 +2,8 @@
 #ifndef NOTIFY_PROGRAM_H
 #define NOTIFY_PROGRAM_H
 
-#include "base/slice.h"
-#include "base/assert.h"
+#include "common/base/slice.h"
+#include "common/base/assert.h"
 
 #define PROGRAM_PROBLEM_BYTES 512u
 

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 #include "fetch/fetch.h"
 
 #define SECRET_TEXT_BYTES 256u

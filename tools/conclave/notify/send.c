@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "fetch/fetch.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "notify/message.h"
 #include "notify/program.h"
 

@@ -17,10 +17,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/member_id.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "notify/concern.h"
 #include "notify/deliver.h"
 

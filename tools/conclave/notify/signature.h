@@ -5,8 +5,8 @@
 
 #include <stdint.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define SIGNATURE_SECRET_LEAST 24u
 #define SIGNATURE_SECRET_MOST  64u

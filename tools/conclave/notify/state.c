@@ -9,10 +9,10 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "base/file_owner.h"
+#include "common/base/file_owner.h"
 #include "frame/kept_file.h"
-#include "json/bounds.h"
-#include "json/convert.h"
+#include "common/json/bounds.h"
+#include "common/json/convert.h"
 #include "notify/message.h"
 
 #define FILE_BYTES_MAX  (16u * 1024u * 1024u)

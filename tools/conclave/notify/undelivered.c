@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "notify/message.h"
 #include "notify/send.h"
 

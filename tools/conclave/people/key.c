@@ -6,10 +6,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/commands.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 #include "people/key_device.h"
 

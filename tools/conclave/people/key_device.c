@@ -9,10 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "frame/member_id.h"
 #include "frame/prompt.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 #include "people/key_request.h"
 

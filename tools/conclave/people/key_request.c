@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "auth/statement.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/utf8.h"
-#include "json/convert.h"
+#include "common/auth/statement.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
+#include "common/json/convert.h"
 
 #define FIELDS          6u /* conclave-key, version, member, key, proof, name */
 #define STATEMENT_BYTES 512u

@@ -11,7 +11,7 @@
 
 #include <conclave/limits.h>
 
-#include "auth/auth.h"
+#include "common/auth/auth.h"
 
 #define KEY_REQUEST_BYTES 1024u /* more than the longest request */
 

@@ -2,15 +2,15 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 #include "people/member_clean_up.h"
 #include "people/member_key.h"

@@ -7,7 +7,7 @@
 #include "frame/pages.h"
 #include "frame/past.h"
 #include "frame/submit_many.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 const struct args_option member_clean_up_options[] = {
     {.name = "since", .argument = "TIME", .help = "The start of the period, such as 2h or monday"},

@@ -12,9 +12,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/statement.h"
-#include "base/whole_file.h"
-#include "json/convert.h"
+#include "common/auth/statement.h"
+#include "common/base/whole_file.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 
 struct rotation {

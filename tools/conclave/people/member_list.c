@@ -13,11 +13,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
 #include "frame/submit_many.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 
 #define PAGE_MEMBERS 1000u

@@ -5,13 +5,13 @@
 #include <string.h>
 #include <strings.h>
 
-#include "auth/key_file.h"
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/auth/key_file.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/format.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/member_list.h"
 #include "people/member_words.h"
 

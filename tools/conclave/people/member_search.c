@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define PAGE_MEMBERS 1000u
 

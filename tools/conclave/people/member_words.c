@@ -5,9 +5,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 #include "frame/nearest.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define KNOWN_ROLES "the only roles with powers are chair and expert:DOMAIN"
 

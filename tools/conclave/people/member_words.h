@@ -6,7 +6,7 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 
 #define MEMBER_WORDS_REMARK_BYTES 256u
 

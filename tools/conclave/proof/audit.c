@@ -13,13 +13,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "auth/genesis.h"
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/auth/genesis.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/kept_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
 

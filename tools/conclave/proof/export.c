@@ -14,9 +14,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/plural.h"
+#include "common/base/plural.h"
 #include "frame/commands.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/export_decisions.h"
 
 /* Writes the first line, and passes it on at once. */

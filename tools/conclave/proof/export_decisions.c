@@ -6,7 +6,7 @@
 
 #include "backup/backup_parts.h"
 #include "backup/backup_write.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* --- Polls --- */
 

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "backup/backup_write.h"
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/progress.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "record/leaf.h"
 

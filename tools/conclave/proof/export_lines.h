@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_EXPORT_LINES_H
 #define CONCLAVE_EXPORT_LINES_H
 
-#include "codec/reader.h"
+#include "common/codec/reader.h"
 #include "frame/out_stream.h"
 #include "frame/session.h"
 #include "proof/export_pace.h"

@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define SLOW_MS         1000u
 #define SLOW_PAGE_BYTES 32000u /* takes a node much less than a millisecond */

@@ -2,14 +2,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "auth/set_aside.h"
+#include "common/auth/set_aside.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
-#include "json/convert.h"
-#include "json/entry_json.h"
+#include "common/json/convert.h"
+#include "common/json/entry_json.h"
 #include "proof/entry.h"
 #include "proof/log_range.h"
 

@@ -10,7 +10,7 @@
 #include "proof/log_range.h"
 
 #include "frame/past.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/entry.h"
 
 uint64_t log_range_time_ms(const json_t *entry)

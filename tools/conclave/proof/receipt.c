@@ -2,13 +2,13 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/plural.h"
-#include "codec/envelope.h"
+#include "common/base/clock.h"
+#include "common/base/plural.h"
+#include "common/codec/envelope.h"
 #include "frame/commands.h"
 #include "frame/kept_file.h"
 #include "frame/member_id.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"

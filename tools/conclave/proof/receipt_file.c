@@ -7,7 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/whole_file.h"
+#include "common/base/whole_file.h"
 #include "frame/kept_file.h"
 
 #define FIRST_LINE "c2sp.org/tlog-proof"

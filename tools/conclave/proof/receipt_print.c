@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "base/plural.h"
-#include "codec/reply.h"
+#include "common/base/memory.h"
+#include "common/base/plural.h"
+#include "common/codec/reply.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/answer_line.h"
 
 /* --- The command --- */

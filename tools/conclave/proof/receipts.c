@@ -8,12 +8,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/own_clock.h"
 #include "history/history.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 

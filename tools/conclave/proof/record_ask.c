@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 
 #define GENESIS_ENTRIES 8u /* genesis is in the first entry with commands */
 #define BEHIND_WAIT_MS  50

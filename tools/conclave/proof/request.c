@@ -5,7 +5,7 @@
 #include "frame/format.h"
 #include "frame/message_times.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define MESSAGE_BYTES 1024u
 

@@ -22,11 +22,11 @@
 
 #include "audit/receipt.h"
 #include "audit/replay.h"
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/readable.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/verify_lines.h"
 
 /* --- Errors --- */

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "frame/readable.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/verify_lines.h"
 
 /* --- The first line --- */

@@ -3,7 +3,7 @@
 #define CONCLAVE_VERIFY_INPUT_H
 
 #include "backup/backup_source.h"
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 /* Several times the longest line that an export can have. */
 struct verify_input {

@@ -5,7 +5,7 @@
 #define CONCLAVE_VERIFY_LINES_H
 
 #include "frame/progress.h"
-#include "json/entry_line.h"
+#include "common/json/entry_line.h"
 #include "proof/verify_export.h"
 #include "proof/verify_input.h"
 #include "proof/verify_scratch.h"

@@ -2,11 +2,11 @@
  * verify_lines.h. */
 #include <inttypes.h>
 
-#include "base/memory.h"
-#include "base/plural.h"
+#include "common/base/memory.h"
+#include "common/base/plural.h"
 #include "frame/format.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/verify_lines.h"
 
 /* Names of the unsigned members of an entry's line, ended by NULL. */

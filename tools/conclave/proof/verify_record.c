@@ -3,10 +3,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "frame/format.h"
 #include "frame/readable.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/verify_lines.h"
 
 /* --- Entries --- */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "kv/kv_scratch.h"
+#include "common/kv/kv_scratch.h"
 
 #define MAPPED_BYTES (64u * 1024u * 1024u)
 

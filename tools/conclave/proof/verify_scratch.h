@@ -2,9 +2,9 @@
 #ifndef CONCLAVE_VERIFY_SCRATCH_H
 #define CONCLAVE_VERIFY_SCRATCH_H
 
-#include "base/paged.h"
+#include "common/base/paged.h"
 #include "frame/cli.h"
-#include "kv/kv.h"
+#include "common/kv/kv.h"
 
 struct verify_scratch {
     const char *directory;

@@ -8,7 +8,7 @@
 #include <pthread.h>
 #include <sched.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 /* More threads would be idle, because one thread reads and replays the log. */
 #define THREADS_MAX 16u

@@ -9,11 +9,11 @@
 #include <poll.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/witness_state.h"
 
 #define INTERVAL_MS     10000u

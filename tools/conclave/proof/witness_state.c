@@ -10,11 +10,11 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/kept_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 
 #define GENESIS_HEAD      "conclave-genesis-v1 "

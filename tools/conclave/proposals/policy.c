@@ -8,7 +8,7 @@
 #include "frame/map_file.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "people/member_search.h"
 #include "proposals/rule.h"
 #include "proposals/version_list.h"

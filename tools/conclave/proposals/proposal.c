@@ -2,13 +2,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 #include "frame/commands.h"
 #include "frame/editor.h"
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/proposal_diff.h"
 #include "proposals/proposal_list.h"

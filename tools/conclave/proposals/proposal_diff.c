@@ -11,13 +11,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/saved_text.h"
 #include "frame/session.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define LABEL_BYTES 256u
 #define PATH_BYTES  32u

@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/bounded_file.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
+#include "common/base/bounded_file.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "frame/saved_text.h"
 #include "frame/warnings.h"
 #include "proposals/proposal_list.h"

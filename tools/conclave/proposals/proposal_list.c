@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "codec/writer.h"
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
 #include "frame/submit_many.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define PAGE_PROPOSALS 1000u
 

@@ -7,7 +7,7 @@
 #ifndef CONCLAVE_PROPOSAL_LIST_H
 #define CONCLAVE_PROPOSAL_LIST_H
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 #include "frame/list.h"
 #include "frame/session.h"
 #include "proposals/replaces.h"

@@ -2,7 +2,7 @@
 #include "proposals/proposal_review.h"
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 const struct args_option proposal_review_options[] = {
     {.name = "approve", .help = "Approve it"},

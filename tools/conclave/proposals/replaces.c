@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "codec/envelope.h"
-#include "json/convert.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
 #include "proposals/proposal_list.h"
 #include "proposals/standing.h"
 

@@ -5,7 +5,7 @@
 
 #include <conclave/limits.h>
 
-#include "base/slice.h"
+#include "common/base/slice.h"
 #include "frame/body.h"
 #include "frame/problems.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/conditions.h"
 
 static void add(char text[RULE_TEXT_BYTES], const char *format, ...)

@@ -3,8 +3,8 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
 #include "discussion/discussion.h"
 #include "frame/commands.h"
 #include "frame/format.h"
@@ -13,7 +13,7 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/task_print.h"
 
 /* Writes the deadline in --due, also to `due_ms`. "none" removes it. Returns 0 or the exit

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define SHOWN_TASKS   100u
 #define LISTED_TASKS  5000u /* task_list_all keeps at most so many in memory */

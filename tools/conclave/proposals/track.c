@@ -8,7 +8,7 @@
 #include "frame/map_file.h"
 #include "frame/session.h"
 #include "frame/until.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/track_text.h"
 #include "proposals/version_list.h"
 

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "frame/own_clock.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/track_text.h"
 
 void track_print_field(struct cli *cli, const json_t *proposal)

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/step_text.h"
 
 #define DAY_BYTES 32u

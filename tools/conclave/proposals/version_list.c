@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "frame/listing.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* `context` is the struct version_list. */
 static void add_row(struct output_table *table, const json_t *item, void *context)

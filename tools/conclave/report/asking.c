@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Sends a query for data that may be archived. Prints no error, because a report can do without
  * archived data. */

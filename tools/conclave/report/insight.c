@@ -9,7 +9,7 @@
 #include "frame/own_clock.h"
 #include "frame/past.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/asking.h"
 #include "report/timezone.h"
 

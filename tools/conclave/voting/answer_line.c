@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_answer.h"
 
 static void add(struct buffer *line, const char *text)

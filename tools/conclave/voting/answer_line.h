@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/output.h"
 
 /* Appends the answer, veto and review in an item of `answers` of ballot.get or ballot.cast: "yes",

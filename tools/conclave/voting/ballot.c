@@ -7,7 +7,7 @@
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/answer_line.h"
 #include "voting/option_answer.h"
 #include "voting/option_words.h"

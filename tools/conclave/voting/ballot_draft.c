@@ -5,12 +5,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "codec/writer.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/codec/writer.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 void draft_init(struct draft *draft, const char *poll)
 {

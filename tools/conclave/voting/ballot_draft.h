@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "base/sha256.h"
+#include "common/base/sha256.h"
 #include "frame/body.h"
 #include "frame/cli.h"
 #include "voting/option_answer.h"

@@ -5,12 +5,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "frame/format.h"
 #include "frame/nearest.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/minutes_value.h"
 #include "voting/ballot_draft.h"
 

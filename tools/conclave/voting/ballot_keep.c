@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/whole_file.h"
+#include "common/base/clock.h"
+#include "common/base/whole_file.h"
 #include "frame/kept_file.h"
 
 static bool has_text(const struct draft *draft)

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 #include "frame/own_clock.h"
 #include "frame/prompt.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* Asks for confirmation. Returns 0 if the answer is yes, else the exit status. */
 static int ask(struct cli *cli, const json_t *poll, uint64_t left_ms)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "report/conditions.h"
 #include "report/result/result.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/phrase.h"
 #include "report/result/result.h"
 #include "voting/count_draw.h"

@@ -2,9 +2,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "report/sentence.h"
 #include "voting/count_draw.h"

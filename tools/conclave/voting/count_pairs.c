@@ -12,7 +12,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "voting/count_draw.h"
 

@@ -10,7 +10,7 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/phrase.h"
 #include "report/result/result.h"
 #include "report/result/words.h"

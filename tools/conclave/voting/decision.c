@@ -6,7 +6,7 @@
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
@@ -12,7 +12,7 @@
 #include "frame/session.h"
 #include "frame/until.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define SCOPE_BYTES (LIMIT_ID_BYTES + sizeof "the category ")
 #define UNTIL_BYTES (UNTIL_BOTH_BYTES + sizeof " until ")

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
-#include "json/convert.h"
+#include "common/base/decimal.h"
+#include "common/json/convert.h"
 #include "voting/option_names.h"
 
 #define DIGITS "0123456789"

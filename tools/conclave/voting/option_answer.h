@@ -15,7 +15,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 #define OPTION_PROBLEM_BYTES 256u
 /* Enough for any answer: each option and `none` with a separator and ":approve". */

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
+#include "common/base/decimal.h"
 #include "frame/nearest.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define DIGITS "0123456789"
 

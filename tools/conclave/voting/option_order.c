@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/sha256.h"
-#include "json/convert.h"
+#include "common/base/sha256.h"
+#include "common/json/convert.h"
 
 struct placed {
     uint8_t digest[SHA256_BYTES];

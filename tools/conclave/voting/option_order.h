@@ -7,7 +7,7 @@
 #include <jansson.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Returns the options of a question (an item of `questions` in the answer of poll.get, as JSON) as
  * this member sees them: an array of {id, title, ...}, as a new reference. Its last item is `none`,

@@ -2,7 +2,7 @@
 #include "voting/option_titles.h"
 
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/words.h"
 
 static void check_question(const json_t *question, json_t **warnings)

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_answer.h"
 
 /* Enough for the titles of all options. */

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/output.h"
 
 /* Appends the answer with the titles of the options, without a terminating zero:

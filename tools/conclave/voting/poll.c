@@ -8,7 +8,7 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "voting/closing.h"

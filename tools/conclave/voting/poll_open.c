@@ -3,14 +3,14 @@
 
 #include <string.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/format.h"
 #include "frame/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/until.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_titles.h"
 #include "voting/poll_questions.h"
 

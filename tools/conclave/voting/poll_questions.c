@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/decimal.h"
-#include "codec/envelope.h"
+#include "common/base/decimal.h"
+#include "common/codec/envelope.h"
 #include "frame/map_file.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/question.h"
 
 #define DEFAULT_POLICY         "simple-majority"

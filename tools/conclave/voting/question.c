@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "codec/envelope.h"
+#include "common/codec/envelope.h"
 
 static const char *const part_names[] = {"policy", "proposal", "supersedes", "title"};
 

@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "codec/utf8.h"
-#include "json/convert.h"
+#include "common/codec/utf8.h"
+#include "common/json/convert.h"
 
 static const char scissors[] = "------------------------ >8 ------------------------\n";
 

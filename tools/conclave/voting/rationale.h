@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 struct rationale {
     bool taken;             /* false: the policy accepts no rationale */

@@ -7,7 +7,7 @@
 #ifndef CONCLAVE_REASON_FILE_H
 #define CONCLAVE_REASON_FILE_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/cli.h"
 
 enum reason_kind {

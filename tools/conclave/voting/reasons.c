@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/rationales.h"
 
 #define HINT_MS     1000u

@@ -1,11 +1,11 @@
 /* Shows the measures of reasons: hints before a ballot is sent, and vote --check. */
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/session.h"
 #include "frame/text.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/rationale.h"
 #include "voting/reasons.h"
 

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <yaml.h>
 
-#include "base/memory.h"
-#include "codec/utf8.h"
+#include "common/base/memory.h"
+#include "common/codec/utf8.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "report/escape.h"
 #include "report/result/result.h"

@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/text.h"
 
 #define LINE_BYTES 2048u

@@ -5,7 +5,7 @@
 
 #include <cmark.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Adds an empty node. */
 cmark_node *block_add(cmark_node *parent, cmark_node_type type);

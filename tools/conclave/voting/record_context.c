@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
-#include "codec/text.h"
+#include "common/base/memory.h"
+#include "common/codec/text.h"
 #include "proposals/proposal_list.h"
 #include "voting/record.h"
 #include "voting/record_blocks.h"

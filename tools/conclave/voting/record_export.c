@@ -6,9 +6,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/whole_file.h"
+#include "common/base/whole_file.h"
 #include "frame/kept_file.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/task_print.h"
 #include "voting/record.h"
 

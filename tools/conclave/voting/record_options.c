@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/result/result.h"
 #include "report/result/words.h"
 #include "voting/record.h"

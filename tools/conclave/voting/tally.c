@@ -4,7 +4,7 @@
 
 #include "frame/commands.h"
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/closing.h"
 #include "voting/count.h"
 

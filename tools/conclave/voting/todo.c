@@ -12,7 +12,7 @@
 #include "frame/session.h"
 #include "frame/text.h"
 #include "frame/until.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "notify/delegate.h"
 #include "voting/todo_item.h"
 

@@ -4,15 +4,16 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/duration.h"
+#include "common/base/duration.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define MINUTE_MS   60000u
 #define DAY_MS      86400000u
 #define WEEKDAYS_MS (6u * DAY_MS)
 
-/* The words of `kind` in schema/todo.h. In a command, {id} and {on} are the item's fields. */
+/* The words of `kind` in common/schema/todo.h. In a command, {id} and {on} are the item's fields.
+ */
 static const struct {
     const char *kind;
     const char *what;

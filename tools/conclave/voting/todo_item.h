@@ -5,7 +5,7 @@
 #ifndef CONCLAVE_TODO_ITEM_H
 #define CONCLAVE_TODO_ITEM_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "frame/cli.h"
 
 #define TODO_DUE_BYTES 96u

@@ -13,11 +13,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/clock.h"
+#include "common/base/clock.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/text.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/todo.h"
 #include "voting/todo_item.h"
 

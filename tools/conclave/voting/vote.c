@@ -3,14 +3,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "frame/map_file.h"
 #include "frame/prompt.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proof/receipts.h"
 #include "voting/ballot_draft.h"
 #include "voting/ballot_keep.h"

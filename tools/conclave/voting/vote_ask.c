@@ -5,12 +5,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "frame/editor.h"
 #include "frame/format.h"
 #include "frame/prompt.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "voting/rationale.h"
 #include "voting/vote_ask_options.h"

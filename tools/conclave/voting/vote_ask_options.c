@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/decimal.h"
-#include "json/convert.h"
+#include "common/base/decimal.h"
+#include "common/json/convert.h"
 #include "voting/option_words.h"
 
 /* Prints the options with their numbers and ids. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "frame/session.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define PROMPT_BYTES (256u << 20) /* the largest file that is hashed */
 

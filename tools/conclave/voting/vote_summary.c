@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/option_words.h"
 #include "voting/reasons.h"
 

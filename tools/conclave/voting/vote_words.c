@@ -4,11 +4,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/nearest.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "voting/only_question.h"
 #include "voting/reason_file.h"
 #include "voting/reasons.h"

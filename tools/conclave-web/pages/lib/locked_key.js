@@ -1,4 +1,4 @@
-// Decrypts key files that have a passphrase. src/auth/key_file.h describes the format. This module is loaded only for such a file.
+// Decrypts key files that have a passphrase. src/common/auth/key_file.h describes the format. This module is loaded only for such a file.
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { argon2idAsync } from '@noble/hashes/argon2.js';
 import { fromBase64 } from './keys.js';

@@ -1,7 +1,7 @@
 // Checks and texts about members that several pages share.
 import { urlOf } from './root.js';
 
-/** Matches valid ids of members, polls and meetings, as src/codec/envelope.c does. */
+/** Matches valid ids of members, polls and meetings, as src/common/codec/envelope.c does. */
 const ID = /^[A-Za-z0-9][\w.:+-]{0,63}$/;
 
 /** Returns an error message for an invalid id, or null. @param {string} id */

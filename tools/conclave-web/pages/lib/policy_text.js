@@ -15,7 +15,7 @@ export function policyText(policy) {
     early && `Ends as soon as the result is certain, after ${exactLength(Number(early.min_open_ms))} at the earliest.`].filter(Boolean);
 }
 
-/** Texts for the actions after the deadline of a step. The names are those of src/schema/track.h. @type {Record<string, string>} */
+/** Texts for the actions after the deadline of a step. The names are those of src/common/schema/track.h. @type {Record<string, string>} */
 const LATE = {
   remind: '',
   escalate: ' If it takes longer, a chair is asked.',

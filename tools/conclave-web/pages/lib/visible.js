@@ -1,4 +1,4 @@
-// Shows invisible characters as escapes, such as \u200b. AI agents and the terminal get the same escapes from src/codec/text.c, and
+// Shows invisible characters as escapes, such as \u200b. AI agents and the terminal get the same escapes from src/common/codec/text.c, and
 // tests/web/test_hidden_text.mjs compares the two.
 import { options } from 'preact';
 

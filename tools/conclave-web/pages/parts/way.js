@@ -7,7 +7,7 @@ import { nameWords, phaseOf, waitsFor } from '../lib/steps.js';
 import { Time } from '../lib/time.js';
 import { Loaded } from './parts.js';
 
-/** Texts for the ways in which a step can end. The names are those of src/schema/track.h. @type {Record<string, string>} */
+/** Texts for the ways in which a step can end. The names are those of src/common/schema/track.h. @type {Record<string, string>} */
 const ENDS = { done: 'done', late: 'its time was over', returned: 'returned to the author', revised: 'begun anew after a revision', rejected: 'rejected',
   decided: 'decided by another poll', moved: 'moved on by', withdrawn: 'withdrawn' };
 

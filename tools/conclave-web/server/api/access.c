@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "auth/statement.h"
-#include "base/clock.h"
-#include "base/memory.h"
-#include "json/convert.h"
-#include "schema/schema.h"
+#include "common/auth/statement.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
 #include "server/api/api.h"
 #include "server/api/job.h"
 #include "server/api/signer.h"

@@ -1,4 +1,4 @@
-/* Decides who may read, by the role table (auth/roles.h).
+/* Decides who may read, by the role table (common/auth/roles.h).
  *
  * If only members may read, a request needs a bearer token that was signed with the member's key
  * (docs/HTTP.md, "Reading as a member"). The gateway queries the cluster's settings and the
@@ -12,8 +12,8 @@
 #ifndef WEB_API_ACCESS_H
 #define WEB_API_ACCESS_H
 
-#include "auth/auth.h"
-#include "auth/roles.h"
+#include "common/auth/auth.h"
+#include "common/auth/roles.h"
 #include "server/gateway.h"
 
 #define ACCESS_MEMBERS 16384u /* limit for members in memory */

@@ -1,8 +1,8 @@
 /* Dispatches the requests of the HTTP API, which docs/HTTP.md describes. */
 #include "server/api/api.h"
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "server/api/commands.h"
 #include "server/api/openapi.h"
 #include "server/api/reads.h"

@@ -1,7 +1,7 @@
 /* A hash table whose entries are also in a list, ordered by their last use. See cache.h. */
 #include "server/api/cache.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "server/limits.h"
 
 #define BUCKETS 4096u

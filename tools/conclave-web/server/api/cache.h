@@ -27,9 +27,9 @@
 #ifndef WEB_API_CACHE_H
 #define WEB_API_CACHE_H
 
-#include "auth/roles.h"
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/auth/roles.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 struct cache;
 

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/memory.h"
-#include "codec/envelope.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
 #include "server/api/api.h"
 #include "server/api/job.h"
 #include "server/api/signer.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "calendar/calendar.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "report/insight/insight.h"
 #include "report/period.h"
 #include "report/report.h"

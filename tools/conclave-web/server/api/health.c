@@ -2,7 +2,7 @@
 #include "server/api/health.h"
 
 #include "client/connection.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "server/limits.h"
 #include "view/advice.h"
 #include "view/cluster_json.h"

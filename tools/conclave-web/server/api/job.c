@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "server/api/api.h"
 #include "server/http/problem.h"
 #include "server/limits.h"

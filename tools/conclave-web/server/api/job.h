@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "server/gateway.h"
 
 struct api_job {

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define REFERENCE "#/components/schemas/"
 #define INTEGER   REFERENCE "integer"

@@ -5,7 +5,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-#include "json/field_schema.h"
+#include "common/json/field_schema.h"
 #include "server/api/notation.h"
 #include "server/api/routes.h"
 

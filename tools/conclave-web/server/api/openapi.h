@@ -1,5 +1,5 @@
 /* The description of the HTTP API as OpenAPI 3.1 (https://spec.openapis.org/oas/v3.1.1), made from
- * src/schema. */
+ * src/common/schema. */
 #ifndef WEB_API_OPENAPI_H
 #define WEB_API_OPENAPI_H
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 /* The field of the last item that becomes the parameter `after` of the next page. Methods that are
  * not in this table use `id`. */

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define PAGING_LINK_BYTES 1024u
 

@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
-#include "base/memory.h"
-#include "base/sha256.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
 #include "server/api/api.h"
 #include "server/api/documents.h"
 #include "server/api/job.h"

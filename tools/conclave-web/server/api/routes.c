@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/decimal.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/base/decimal.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 /* Takes the part up to the next slash from `path`. Returns false at the end. */
 static bool next_part(const char **path, struct slice *part)
@@ -47,7 +47,7 @@ static unsigned fit(const char *pattern, const char *path)
     return path == NULL ? literal : 0;
 }
 
-/* Additional paths, for queries that already have a path in src/schema. */
+/* Additional paths, for queries that already have a path in src/common/schema. */
 static const struct {
     const char *path, *method;
 } more_paths[] = {

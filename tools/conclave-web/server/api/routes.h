@@ -1,10 +1,10 @@
-/* Finds the query that a path of the HTTP API stands for. The paths are in src/schema. */
+/* Finds the query that a path of the HTTP API stands for. The paths are in src/common/schema. */
 #ifndef WEB_API_ROUTES_H
 #define WEB_API_ROUTES_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 #include "server/http/http.h"
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 #define ROUTES_PROBLEM_BYTES 256u
 

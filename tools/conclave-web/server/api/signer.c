@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "auth/nobody.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/auth/nobody.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 /* --- Keys --- */
 

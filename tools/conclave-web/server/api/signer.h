@@ -13,8 +13,8 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "auth/auth.h"
-#include "auth/roles.h"
+#include "common/auth/auth.h"
+#include "common/auth/roles.h"
 
 /* A node tries the keys in force, and the 8 that ended last: a command that is sent again gets its
  * first reply even if its key has ended. */

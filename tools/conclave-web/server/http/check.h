@@ -5,7 +5,7 @@
 #include <event2/http.h>
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Checks that the request is valid by RFC 9112, and that a proxy in front would find the end of the
  * request at the same byte: one Host, one length, no body with GET. With `any_host`, Host may be

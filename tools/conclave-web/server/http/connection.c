@@ -8,9 +8,9 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
-#include "base/clock.h"
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 #include "server/http/refusal.h"
 #include "server/http/request.h"
 #include "server/limits.h"

@@ -16,8 +16,8 @@
 #include <conclave/codes.h>
 #include <event2/event.h>
 
-#include "base/buffer.h"
-#include "base/metric.h"
+#include "common/base/buffer.h"
+#include "common/base/metric.h"
 #include "server/http/address.h"
 #include "server/http/coding.h"
 

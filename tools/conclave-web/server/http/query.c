@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 /* Returns the parameter in the first `size` bytes of `text`, or NULL if there is no memory. */
 static struct query_parameter *make_parameter(const char *text, size_t size)

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 struct query_parameter {
     struct query_parameter *next;

@@ -4,7 +4,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define IPV6_NETWORK_BYTES 8u
 

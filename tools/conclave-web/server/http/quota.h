@@ -8,7 +8,7 @@
 #ifndef WEB_HTTP_QUOTA_H
 #define WEB_HTTP_QUOTA_H
 
-#include "base/rate.h"
+#include "common/base/rate.h"
 #include "server/http/address.h"
 
 #define QUOTA_ENTRIES 16384u

@@ -13,9 +13,9 @@
 #include <strings.h>
 #include <sys/queue.h>
 
-#include "base/clock.h"
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 #include "server/http/query.h"
 
 #define POLICY "Content-Security-Policy"

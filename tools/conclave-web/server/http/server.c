@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/memory.h"
-#include "net/address.h"
+#include "common/base/clock.h"
+#include "common/base/memory.h"
+#include "common/net/address.h"
 #include "server/http/check.h"
 #include "server/http/connection.h"
 #include "server/http/problem.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/bounded_file.h"
+#include "common/base/bounded_file.h"
 
 static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *file,
                                  const char *what)

@@ -20,9 +20,9 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/clock.h"
-#include "base/logger.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/logger.h"
+#include "common/base/memory.h"
 #include "server/limits.h"
 #include "server/live/messages.h"
 

@@ -11,8 +11,8 @@
 #include <conclave/client.h>
 #include <event2/event.h>
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 struct feed;
 

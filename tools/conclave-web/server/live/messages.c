@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 
 /* Later than any log time: the last ms of the year 9999. */
 #define END_OF_TIME_MS 253402300799999u

@@ -11,7 +11,7 @@
 #include <conclave/client.h>
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 #define MESSAGES_CLUSTER_BYTES (2u * CONCLAVE_CLUSTER_ID_BYTES + 1u)
 

@@ -18,9 +18,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/clock.h"
-#include "base/decimal.h"
-#include "base/memory.h"
+#include "common/base/clock.h"
+#include "common/base/decimal.h"
+#include "common/base/memory.h"
 #include "server/api/access.h"
 #include "server/http/problem.h"
 #include "server/limits.h"

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "schema/schema.h"
+#include "common/schema/schema.h"
 
 /* Returns the bit of a type, or 0 if it is unknown. */
 static uint64_t bit_of(struct slice type)

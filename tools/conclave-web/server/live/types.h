@@ -1,9 +1,10 @@
-/* Sets of event types, by which readers choose messages. Each type of src/schema is a bit. */
+/* Sets of event types, by which readers choose messages. Each type of src/common/schema is a bit.
+ */
 #ifndef WEB_LIVE_TYPES_H
 #define WEB_LIVE_TYPES_H
 
-#include "base/assert.h"
-#include "base/slice.h"
+#include "common/base/assert.h"
+#include "common/base/slice.h"
 
 #define TYPES_ALL UINT64_MAX
 

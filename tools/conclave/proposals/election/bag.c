@@ -1,7 +1,7 @@
 /* See bag.h. */
 #include "proposals/election/bag.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define SLOTS_LEAST 1024u
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ELECTION_BAG_H
 #define CONCLAVE_ELECTION_BAG_H
 
-#include "base/buffer.h"
+#include "common/base/buffer.h"
 
 struct bag_item {
     size_t key; /* offset in bag->keys */

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/session.h"
 #include "proposals/election/csv_options.h"
 #include "proposals/election/formats.h"

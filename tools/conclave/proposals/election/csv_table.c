@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 
 #define HEADER_BYTES 4096u
 #define TEXT_ROWS    4096u /* so many texts and nothing else make a column one of texts */

@@ -3,7 +3,7 @@
 
 #include <strings.h>
 
-#include "codec/utf8.h"
+#include "common/codec/utf8.h"
 
 void election_init(struct election *election)
 {

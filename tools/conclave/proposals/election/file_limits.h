@@ -8,7 +8,7 @@
 #define CONCLAVE_ELECTION_FILE_LIMITS_H
 
 #include "frame/problems.h"
-#include "json/bounds.h"
+#include "common/json/bounds.h"
 
 #define FILE_LIMITS_MIB           ((size_t)1024 * 1024)
 #define FILE_LIMITS_BYTES         (2048 * FILE_LIMITS_MIB)

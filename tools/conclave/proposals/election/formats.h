@@ -6,7 +6,7 @@
 #ifndef CONCLAVE_ELECTION_FORMATS_H
 #define CONCLAVE_ELECTION_FORMATS_H
 
-#include "base/bounded_file.h"
+#include "common/base/bounded_file.h"
 #include "proposals/election/election.h"
 
 /* The values of --format, which election->form has. The last one is NULL. */

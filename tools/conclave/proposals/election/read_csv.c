@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <strings.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "proposals/election/csv_table.h"
 
 #define OTHER_ROWS_MAX 10u /* that the report lists */

@@ -1,5 +1,5 @@
 /* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "frame/saved_text.h"
 #include "frame/session.h"
 #include "proposals/election/file_limits.h"

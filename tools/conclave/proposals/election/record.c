@@ -9,11 +9,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/state_version.h"
-#include "codec/writer.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
 #include "frame/session.h"
 #include "frame/submit_many.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/election/record.h"
 #include "proposals/minutes/minutes_id.h"
 #include "voting/count.h"

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "proposals/election/record.h"
 
 /* Returns the id of the member who casts the i-th different ballot. */

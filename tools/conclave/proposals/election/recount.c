@@ -1,7 +1,7 @@
 /* Counts the ballots of an election as a cluster would: see recount.h. */
 #include "proposals/election/recount.h"
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "tally/stv.h"
 
 /* Adds up the papers, and collects them for a transferable vote. */

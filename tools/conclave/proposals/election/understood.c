@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 
 #define EXAMPLES 3u
 

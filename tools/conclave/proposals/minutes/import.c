@@ -9,7 +9,7 @@
 #include "frame/format.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/election/command.h"
 #include "proposals/minutes/minutes_id.h"
 

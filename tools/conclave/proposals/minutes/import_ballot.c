@@ -1,9 +1,9 @@
 /* Ballots of imported minutes. */
 #include <string.h>
 
-#include "codec/writer.h"
+#include "common/codec/writer.h"
 #include "frame/format.h"
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/import.h"
 
 #define TIMESTAMP_BYTES 64u  /* the longest timestamp in a ballot */

@@ -1,7 +1,7 @@
 /* Finds members and earlier versions of imported minutes in the cluster. Records nothing. */
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/import.h"
 
 #define CLASS_PREFIX "minutes:"

@@ -4,11 +4,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "auth/auth.h"
-#include "base/state_version.h"
-#include "codec/utf8.h"
-#include "codec/writer.h"
-#include "json/convert.h"
+#include "common/auth/auth.h"
+#include "common/base/state_version.h"
+#include "common/codec/utf8.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
 #include "people/key.h"
 #include "proposals/minutes/import.h"
 

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/import.h"
 
 static size_t count_true(const json_t *questions, const char *key)

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json/convert.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/import.h"
 
 /* Returns the outcome in the words of results.json: "approved", "rejected" or "vetoed". */

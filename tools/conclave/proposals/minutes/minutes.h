@@ -17,8 +17,8 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
-#include "auth/auth.h"
-#include "base/buffer.h"
+#include "common/auth/auth.h"
+#include "common/base/buffer.h"
 #include "frame/saved_text.h"
 #include "proposals/minutes/minutes_value.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "proposals/minutes/minutes_internal.h"
 
 #define ANSWERS_MAX 10000u /* in one ballot */

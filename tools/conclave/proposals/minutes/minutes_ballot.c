@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "proposals/minutes/minutes_id.h"
 #include "proposals/minutes/minutes_internal.h"
 

@@ -9,8 +9,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/minutes_internal.h"
 
 static const char *text_of(const json_t *object, const char *key)

@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/minutes_internal.h"
 
 #define PATH_BYTES (MINUTES_PATH_BYTES + 512u)

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "codec/envelope.h"
-#include "codec/utf8.h"
+#include "common/codec/envelope.h"
+#include "common/codec/utf8.h"
 
 static bool is_digit(char letter)
 {

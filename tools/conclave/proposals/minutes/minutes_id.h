@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* The rule of minutes_id, for the help text. */
 #define MINUTES_ID_RULE                                                                            \

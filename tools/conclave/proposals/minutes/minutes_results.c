@@ -1,8 +1,8 @@
 /* Reads the published results: the entries in results.json and their questions. */
 #include <string.h>
 
-#include "base/memory.h"
-#include "json/convert.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 #include "proposals/minutes/minutes_internal.h"
 
 #define ENTRIES_MAX 10000u

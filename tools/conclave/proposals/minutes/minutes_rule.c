@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
+#include "common/base/memory.h"
 #include "proposals/minutes/minutes_id.h"
 #include "proposals/minutes/minutes_internal.h"
 

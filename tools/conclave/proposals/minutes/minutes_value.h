@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/assert.h"
+#include "common/base/assert.h"
 
 /* Returns the value of the first key in `names` ("weight|score") that `object` has, or NULL.
  * Ignores letter case, spaces, hyphens and underscores in keys. */

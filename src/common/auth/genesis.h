@@ -1,0 +1,76 @@
+/* The command that founds a cluster, with its nodes, their keys, and the first chair. The cluster's
+ * id is the hash of its envelope. So the id is enough to verify the command, wherever it comes
+ * from.
+ *
+ * A cluster begins with a `genesis`, or with the backup of another cluster and a `cluster.restore`.
+ * The latter has the same fields, and also describes the restored log. */
+#ifndef AUTH_GENESIS_H
+#define AUTH_GENESIS_H
+
+#include <conclave/limits.h>
+
+#include "common/auth/auth.h"
+#include "common/codec/envelope.h"
+
+struct genesis_node {
+    uint64_t id;
+    struct slice address; /* for peers */
+    struct slice client_address;
+    struct slice key; /* AUTH_PUBLIC_KEY_BYTES; verifies the node's checkpoints */
+};
+
+/* How often a log may be restored. Each restore lists all earlier clusters. */
+#define GENESIS_FORMER_MAX   16u
+#define GENESIS_DIGEST_BYTES 16u
+#define GENESIS_HASH_BYTES   32u
+#define GENESIS_NODE_UNKNOWN UINT64_MAX /* not a valid node id */
+
+/* The cluster whose backup was restored. */
+struct genesis_former {
+    /* Number of earlier clusters; 0: a genesis. */
+    uint32_t count;
+    uint8_t clusters[GENESIS_FORMER_MAX][AUTH_CLUSTER_ID_BYTES]; /* oldest first */
+    uint64_t index;                       /* last entry of the backup; this command follows it */
+    uint8_t digest[GENESIS_DIGEST_BYTES]; /* digest of the state after that entry */
+    /* Size of the transparency log after that entry; `root` is its root. */
+    uint64_t leaves;
+    uint8_t root[GENESIS_HASH_BYTES];
+    uint8_t backup[GENESIS_HASH_BYTES]; /* the SHA-256 in the backup's last line */
+    /* The end of the backup comes from a single node, and is not known to be signed by a majority.
+     * Either the majority was lost (`conclaved recover`), or no checkpoint was made in time. */
+    bool recovered;
+    uint64_t recovered_node; /* the node that had it, or GENESIS_NODE_UNKNOWN */
+    /* `decided_index` is the last entry that a majority is known to have had. Later entries may
+     * never have been decided. `signed_leaves` is the size of the tree that nodes are known to have
+     * signed. If it exceeds `leaves`, the other leaves are lost. */
+    uint64_t decided_index, signed_leaves;
+};
+
+/* A decoded genesis command. Slices point into the command. */
+struct genesis {
+    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    struct slice name;
+    uint64_t created_ms;
+    uint32_t node_count;
+    struct genesis_node nodes[LIMIT_NODES];
+    struct slice chair, chair_key;
+    /* Initial state machine version (common/base/state_version.h); 0: that of the restored log. */
+    uint32_t rules;
+    struct genesis_former former;
+};
+
+/* The kinds of these two commands. */
+#define GENESIS_KIND         "genesis"
+#define GENESIS_RESTORE_KIND "cluster.restore"
+
+/* Returns true if the envelope is of one of these kinds, and its cluster id is zero. */
+bool genesis_founds(const struct envelope *envelope);
+
+/* Decodes a genesis command. Checks its form, that the cluster id is zero, the nodes (ids not 0,
+ * addresses of 1 to LIMIT_ADDRESS_BYTES bytes, no duplicate ids, addresses or keys), the restored
+ * log, and the signature with the chair's key. Errors: BAD_REQUEST, TOO_LARGE, BAD_VERSION or
+ * BAD_SIGNATURE, with `error` set; NO_MEMORY. */
+enum conclave_code genesis_decode(struct genesis *genesis, struct slice command,
+                                  struct codec_error *error) MUST_USE;
+
+#endif

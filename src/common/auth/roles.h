@@ -1,0 +1,64 @@
+/* Roles, and the rules that say which roles may use a method or send a command. Each method and
+ * command has a rule in its description (common/schema/schema.h). The api applies the rules of
+ * methods, and the state machine applies those of commands.
+ *
+ * Every session and every author of a command has a set of roles. One of the first seven roles is
+ * always in the set, and follows from the member's status. The others are added to it. Some of them
+ * depend on the object of the command, because a member is a voter or an expert of a poll, and the
+ * author of a proposal. A rule allows everybody who has at least one of its roles.
+ */
+#ifndef AUTH_ROLES_H
+#define AUTH_ROLES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum role {
+    ROLE_NOBODY,    /* an unknown author, or a session without a proof */
+    ROLE_REVOKED,   /* a member whose key was revoked */
+    ROLE_SUSPENDED, /* a suspended member */
+    ROLE_RETIRED,   /* a retired member */
+    ROLE_HISTORIC,  /* an author of ballots in imported minutes */
+    ROLE_APPLICANT, /* somebody who applies for membership */
+    ROLE_MEMBER,    /* an active member */
+    ROLE_VOTER,     /* a voter on the poll's roll, even if suspended or retired since */
+    ROLE_EXPERT,    /* an expert on the poll's roll, even if suspended or retired since */
+    ROLE_AUTHOR,    /* the author of the proposal, if active or an applicant */
+    ROLE_CHAIR,     /* an active chair */
+    ROLE_COUNT
+};
+
+/* A set of roles. */
+typedef uint16_t role_set;
+#define ROLE_SET(role) ((role_set)(1u << (role)))
+
+/* The roles that can get a session by a proof. */
+#define ROLES_OF_SESSIONS \
+    (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_RETIRED))
+
+/* The sets that rules use. */
+#define ROLES_NONE    ((role_set)0)
+#define ROLES_ALL     ((role_set)(ROLE_SET(ROLE_COUNT) - 1u))
+#define ROLES_READERS ROLES_OF_SESSIONS
+#define ROLES_KEY_HOLDERS                                                          \
+    (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_SUSPENDED) | \
+     ROLE_SET(ROLE_RETIRED))
+#define ROLES_MEMBERS      ROLE_SET(ROLE_MEMBER)
+#define ROLES_CONTRIBUTORS (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT))
+#define ROLES_EDITORS      (ROLE_SET(ROLE_AUTHOR) | ROLE_SET(ROLE_CHAIR)) /* of a proposal */
+#define ROLES_VOTERS       (ROLE_SET(ROLE_VOTER) | ROLE_SET(ROLE_EXPERT)) /* of a poll */
+#define ROLES_CHAIRS       ROLE_SET(ROLE_CHAIR)
+
+struct role_rule {
+    const char *name;        /* of the method or the kind of command */
+    role_set allowed;        /* one of these is enough */
+    role_set allowed_public; /* the same in a cluster whose reads are public */
+};
+
+/* Returns whether the rule allows somebody with these roles. */
+static inline bool role_allows(const struct role_rule *rule, role_set held, bool reads_public)
+{
+    return ((reads_public ? rule->allowed_public : rule->allowed) & held) != 0;
+}
+
+#endif

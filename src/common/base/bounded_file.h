@@ -1,0 +1,62 @@
+/* Reads files, pipes and devices that may be of any size, up to a limit.
+ *
+ * A regular file that is too large is refused by its size, before any of it is read. Other input is
+ * read until it passes the limit. Only its first BOUNDED_FILE_MEMORY_BYTES are in memory until its
+ * end is known, and the rest waits in a temporary file. So a refusal takes little memory under any
+ * limit. docs/LIMITS.md has the limits of all readers.
+ */
+#ifndef BASE_BOUNDED_FILE_H
+#define BASE_BOUNDED_FILE_H
+
+#include <stdio.h>
+#include <sys/stat.h>
+
+#include "common/base/buffer.h"
+#include "common/base/file_owner.h"
+
+#define BOUNDED_FILE_MEMORY_BYTES   (16u * 1024u * 1024u)
+#define BOUNDED_FILE_SETTINGS_BYTES (1024u * 1024u) /* settings, certificates, a genesis */
+#define BOUNDED_FILE_SIZE_BYTES     32u
+
+/* Appends the rest of `file` to `contents`, which may then have `limit` bytes. Returns TOO_LARGE,
+ * NO_MEMORY, or IO with errno set. */
+enum conclave_code bounded_file_read(FILE *file, size_t limit, struct buffer *contents) MUST_USE;
+
+/* Replaces the bytes of `line` with the next line and its line feed, and puts a NUL behind them.
+ * Returns NOT_FOUND at the end, TOO_LARGE at the buffer's limit, NO_MEMORY, or IO with errno
+ * set. */
+enum conclave_code bounded_file_read_line(FILE *file, struct buffer *line) MUST_USE;
+
+/* Opens a copy in memory of a small file, for parsers that take a stream. Fills `info` unless it is
+ * NULL. Returns NULL with `code` set as by file_owner_code, and the reason in `why`. */
+FILE *bounded_file_open(const char *path, size_t limit, struct stat *info, enum conclave_code *code,
+                        char why[FILE_OWNER_TEXT_BYTES]) MUST_USE;
+
+/* Writes a limit for a message, and returns `text`: "256 MiB", "64 KiB", "1000 bytes". */
+const char *bounded_file_size_text(size_t bytes, char text[BOUNDED_FILE_SIZE_BYTES]);
+
+/* --- For callers that check a file piece by piece, before it is in memory --- */
+
+struct bounded_file {
+    FILE *file;
+    struct buffer *contents;
+    size_t limit, size; /* `size` counts the bytes in `contents` and in `rest` */
+    bool is_regular;
+    FILE *rest; /* has the bytes that are not in memory: `file`, a temporary file, or NULL */
+    off_t rest_offset;
+    enum conclave_code status; /* the first failure */
+};
+
+void bounded_file_begin(struct bounded_file *input, FILE *file, size_t limit,
+                        struct buffer *contents);
+
+/* Reads the next bytes into `piece`. Returns their number, or 0 at the end and after a failure. */
+size_t bounded_file_next(struct bounded_file *input, uint8_t *piece, size_t size) MUST_USE;
+
+/* Reads to the end, and leaves the whole file in `contents`. Returns like bounded_file_read. */
+enum conclave_code bounded_file_finish(struct bounded_file *input) MUST_USE;
+
+/* Removes the temporary file. Leaves `file` open, and errno unchanged. */
+void bounded_file_close(struct bounded_file *input);
+
+#endif

@@ -1,0 +1,22 @@
+/* See decimal.h. */
+#include "common/base/decimal.h"
+
+#include <ctype.h>
+#include <stddef.h>
+
+bool decimal_parse_u64(const char *text, uint64_t *value)
+{
+    ASSERT(text != NULL && value != NULL);
+    uint64_t number = 0;
+    if (*text == '\0') {
+        return false;
+    }
+    for (; *text != '\0'; text++) {
+        if (!isdigit((unsigned char)*text) || __builtin_mul_overflow(number, 10u, &number) ||
+            __builtin_add_overflow(number, (uint64_t)(*text - '0'), &number)) {
+            return false;
+        }
+    }
+    *value = number;
+    return true;
+}

@@ -1,0 +1,70 @@
+/* See resident.h. proc(5) describes the files. */
+#include "common/base/resident.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+/* A page fault maps up to 64 KiB, so this many calls exceed the limit by about 16 MiB at most. */
+#define CALLS_BETWEEN_LOOKS 256u
+
+void resident_limit_open(struct resident_limit *limit, uint64_t bytes)
+{
+    *limit = (struct resident_limit){.statm = open("/proc/self/statm", O_RDONLY | O_CLOEXEC),
+                                     .bytes = bytes};
+}
+
+void resident_limit_close(struct resident_limit *limit)
+{
+    if (limit->statm >= 0) {
+        (void)close(limit->statm);
+    }
+    limit->statm = -1;
+}
+
+/* Returns the resident bytes of mapped files, which are the third number of statm, or 0. */
+static uint64_t read_mapped_bytes(int statm)
+{
+    char text[128];
+    char *at = text;
+    uint64_t pages = 0;
+    ssize_t size = pread(statm, text, sizeof text - 1, 0);
+    text[size < 0 ? 0 : size] = '\0';
+    for (unsigned i = 0; i < 3; i++) {
+        pages = strtoull(at, &at, 10);
+    }
+    return pages * (uint64_t)sysconf(_SC_PAGESIZE);
+}
+
+/* Unmaps the pages of all shared mappings. Their lines begin like "7f00-7f80 r--s". */
+static void unmap_shared_pages(void)
+{
+    char *line = NULL;
+    size_t capacity = 0;
+    FILE *maps = fopen("/proc/self/maps", "re");
+    if (maps == NULL) {
+        return;
+    }
+    while (getline(&line, &capacity, maps) > 0) {
+        char *at;
+        uintptr_t from = strtoull(line, &at, 16);
+        uintptr_t to = *at == '-' ? strtoull(at + 1, &at, 16) : 0;
+        if (to > from && strlen(at) > 4 && at[4] == 's') {
+            /* After a failure the pages only stay resident. */
+            (void)madvise((void *)from, to - from, MADV_DONTNEED);
+        }
+    }
+    free(line);
+    (void)fclose(maps);
+}
+
+void resident_limit_keep(struct resident_limit *limit)
+{
+    if (limit != NULL && ++limit->calls % CALLS_BETWEEN_LOOKS == 0 && limit->statm >= 0 &&
+        read_mapped_bytes(limit->statm) > limit->bytes) {
+        unmap_shared_pages();
+    }
+}

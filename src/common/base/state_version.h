@@ -1,0 +1,61 @@
+/* State machine versions ("rules" in code and protocol): how commands are decided. The replicated
+ * state holds the version, so all nodes decide alike, whatever later versions their programs know.
+ *
+ * 2  the first version
+ * 3  batches of version 2 with internal commands ("notices"); cluster.upgrade, which raises the
+ *    version (docs/ARCHITECTURE.md, "Versions"); cluster.archive; forced node.remove when one voter
+ *    is left
+ * 4  votes and proposals:
+ *    - only a question on the same matter that passes supersedes a decision; imported minutes
+ *      correct imported ones with any outcome (governance/poll/supersede.h)
+ *    - a proposal can replace others (governance/poll/replace.h)
+ *    - settings that can never work are refused (governance/policy/possible.h)
+ *    - proposals travel by the steps of a track (governance/track/track.h), with deadlines on log
+ *      time (governance/state/timer.h)
+ *    - comments (governance/discussion/comment.h) and tasks (governance/task/task.h)
+ *    - meetings (governance/meeting/meeting.h)
+ *    - applicants and historic members (governance/member/member.h)
+ *    - member.update adds and removes single classes and roles (governance/member/member_apply.c)
+ *    nodes and time:
+ *    - the signers of checkpoints follow the voters (governance/cluster/signers.h)
+ *    - a cluster may have had 1,024 nodes instead of 64; a voter that lost its log can be replaced;
+ *      nodes can get other addresses (governance/cluster/node_apply.c)
+ *    - log time can be set back (governance/cluster/cluster_time.c)
+ *    stored records:
+ *    - polls share a roll; the roll of imported minutes has members of any status
+ *      (governance/poll/roll_share.h)
+ *    - the record of a poll names the chair who ended it early (governance/poll/decision.h)
+ *    - an index sorts lists by what is open and newest (governance/state/recent.h)
+ *    - refusals are stored as data, without a sentence (common/codec/refusals.h)
+ *    - the events of each entry are stored (governance/state/event_record.h)
+ * 5  no single command, node or member harms everybody:
+ *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
+ *    - every node checks signatures (governance/member/member_signature.h)
+ *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
+ *    - no command takes effect twice around a cluster.time (governance/state/epoch.h)
+ *    names and times:
+ *    - a mention finds its member in any letter case (governance/member/member_spelling.h)
+ *    - meetings have a time zone, and single occurrences can be cancelled or moved
+ *      (governance/meeting/meeting_times.h)
+ *
+ * A command that is new in a version says so in its description (src/common/schema).
+ *
+ * Under an earlier version a program must decide exactly as a release that knows only that version.
+ */
+#ifndef BASE_STATE_VERSION_H
+#define BASE_STATE_VERSION_H
+
+#define STATE_VERSION_2 2u
+/* First version in which batches may have internal commands ("notices"). */
+#define STATE_VERSION_3 3u
+#define STATE_VERSION_4 4u
+#define STATE_VERSION_5 5u /* not released yet, so its meaning may still change */
+
+/* The latest version that this program supports. -DCONCLAVE_STATE_VERSION_MAX=2 builds a program
+ * like an old release (conclaved-rules-2), to test upgrades. */
+#ifndef CONCLAVE_STATE_VERSION_MAX
+#define CONCLAVE_STATE_VERSION_MAX 5
+#endif
+#define STATE_VERSION_MAX ((uint32_t)CONCLAVE_STATE_VERSION_MAX)
+
+#endif

@@ -1,0 +1,46 @@
+/* Checks the B-trees of an LMDB data file before LMDB opens it, because LMDB does not verify its
+ * pages. tree_walk.h explains the check.
+ *
+ * Nearly all pages of a large tree are at the bottom: leaves and long values. Ten million ballots
+ * are 7 GB, which take seconds to read. So the upper levels are always checked, and the bottom of a
+ * large tree only in these cases:
+ * - The machine was restarted after the last write, so the data comes from the disk.
+ * - Three processes in a row ended within a minute after opening the file. LMDB's reads may have
+ *   crashed them.
+ * - Damage was found or suspected before.
+ *
+ * One kind of damage can remain: a damaged key above the leaves that is still in order among its
+ * neighbours, and hides entries. The scrub finds it, because it checks the whole file in parts
+ * while the store is open (daemon/scrub.h).
+ */
+#ifndef BASE_TREE_FILE_H
+#define BASE_TREE_FILE_H
+
+#include <conclave/codes.h>
+
+#include "common/base/tree_walk.h"
+
+#define TREE_FILE_NAME "data.mdb"
+/* Exists beside a large file while it is open; its modification time is used. */
+#define TREE_FILE_MARK "OPENED"
+
+/* The page size of new files. LMDB's default is the machine's page size. With larger pages than
+ * this, LMDB refuses some valid writes (MDB_PAGE_FULL): mdb_page_split divides a page of 32 or more
+ * nodes by their number. If nearly all bytes are in one half, a new node of up to a sixteenth of
+ * the page may not fit there. With 4,096 bytes the smaller half always has enough space. Existing
+ * files with other page sizes are opened as they are. */
+#define TREE_FILE_PAGE_BYTES 4096u
+
+/* Checks the data file in an open directory. Creates an empty one if there is none. Errors:
+ * CORRUPT, IO, DISK_FULL, NO_MEMORY. */
+enum conclave_code tree_file_prepare(int folder) MUST_USE;
+
+/* Records that LMDB is about to close the file normally. */
+void tree_file_closes(const char *directory);
+
+/* Checks the next part of a file that LMDB has open, like tree_walk_part. After CORRUPT the next
+ * opening checks the whole file, however this process ends. */
+enum conclave_code tree_file_check_part(const char *directory, const struct tree_store *store,
+                                        struct tree_place *place, uint64_t *bytes) MUST_USE;
+
+#endif

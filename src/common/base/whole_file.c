@@ -1,0 +1,262 @@
+/* See whole_file.h. */
+#include "common/base/whole_file.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "common/base/clock.h"
+
+#define TEMPORARY_DIGITS 16u
+#define TEMPORARY_SUFFIX ".partial"
+#define FD_PATH_BYTES    32u
+
+/* --- Names --- */
+
+static void name_parent(const char *path, char parent[PATH_MAX])
+{
+    const char *slash = strrchr(path, '/');
+    int size = slash == NULL || slash == path ? 1 : (int)(slash - path);
+    (void)snprintf(parent, PATH_MAX, "%.*s", size, slash == NULL ? "." : path);
+}
+
+/* Writes the path by which linkat finds a file that has no name (open(2), O_TMPFILE). */
+static void name_descriptor(int fd, char path[FD_PATH_BYTES])
+{
+    (void)snprintf(path, FD_PATH_BYTES, "/proc/self/fd/%d", fd);
+}
+
+static bool name_temporary(const char *path, char temporary[PATH_MAX])
+{
+    int size = snprintf(temporary, PATH_MAX, "%s.%0*" PRIx64 TEMPORARY_SUFFIX, path,
+                        (int)TEMPORARY_DIGITS, random_next(&random_system));
+    errno = ENAMETOOLONG;
+    return size < PATH_MAX;
+}
+
+static bool is_temporary_of(const char *name, const char *base)
+{
+    size_t size = strlen(base);
+    return strncmp(name, base, size) == 0 && name[size] == '.' &&
+           strspn(name + size + 1, "0123456789abcdef") == TEMPORARY_DIGITS &&
+           strcmp(name + size + 1 + TEMPORARY_DIGITS, TEMPORARY_SUFFIX) == 0;
+}
+
+/* Syncs the directory, so that a rename survives a power failure. Ignores that some file systems do
+ * not support it, and that a writable directory may be unreadable, because the file is already in
+ * place. */
+static bool sync_parent(const char *path)
+{
+    char parent[PATH_MAX];
+    name_parent(path, parent);
+    int fd = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) {
+        return errno == EACCES;
+    }
+    bool synced = fsync(fd) == 0 || errno == EINVAL || errno == ENOTSUP;
+    int why = errno;
+    (void)close(fd);
+    errno = why;
+    return synced;
+}
+
+/* Blocks the signals with which people and programs end a process. */
+static void block_signals(sigset_t *before)
+{
+    sigset_t ending;
+    (void)sigemptyset(&ending);
+    (void)sigaddset(&ending, SIGHUP);
+    (void)sigaddset(&ending, SIGINT);
+    (void)sigaddset(&ending, SIGQUIT);
+    (void)sigaddset(&ending, SIGTERM);
+    (void)pthread_sigmask(SIG_BLOCK, &ending, before);
+}
+
+/* --- Opening and writing --- */
+
+/* Creates a file without a name. Fails if it could not be given one later. */
+static bool open_unnamed(struct whole_file *file, mode_t mode)
+{
+    char parent[PATH_MAX];
+    char own[FD_PATH_BYTES];
+    name_parent(file->path, parent);
+    file->fd = open(parent, O_TMPFILE | O_RDWR | O_CLOEXEC, mode);
+    name_descriptor(file->fd, own);
+    if (file->fd >= 0 && access(own, F_OK) != 0) {
+        whole_file_close(file); /* /proc is not mounted */
+    }
+    return file->fd >= 0;
+}
+
+bool whole_file_open(struct whole_file *file, const char *path, mode_t mode)
+{
+    ASSERT(file != NULL && path != NULL);
+    *file = (struct whole_file){.fd = -1, .path = path};
+    if (!open_unnamed(file, mode)) {
+        if (name_temporary(path, file->temporary)) {
+            file->fd = open(file->temporary, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+        }
+        if (file->fd < 0) {
+            file->temporary[0] = '\0';
+            return false;
+        }
+    }
+    /* For whole_file_remove_abandoned, which removes nothing if locks are not supported. */
+    (void)flock(file->fd, LOCK_EX | LOCK_NB);
+    return true;
+}
+
+bool whole_file_append(const struct whole_file *file, struct slice bytes)
+{
+    ASSERT(file != NULL && file->fd >= 0);
+    size_t written = 0;
+    while (written < bytes.size) {
+        ssize_t rv = write(file->fd, bytes.data + written, bytes.size - written);
+        if (rv < 0 && errno != EINTR) {
+            return false;
+        }
+        written += rv < 0 ? 0 : (size_t)rv;
+    }
+    return true;
+}
+
+/* --- Committing --- */
+
+static bool take_place(const char *beside, const char *path, enum whole_file_place place)
+{
+    if (place != WHOLE_FILE_NEW) {
+        return rename(beside, path) == 0;
+    }
+    if (renameat2(AT_FDCWD, beside, AT_FDCWD, path, RENAME_NOREPLACE) == 0) {
+        return true;
+    }
+    if (errno != EINVAL && errno != ENOSYS) {
+        return false;
+    }
+    /* RENAME_NOREPLACE is not supported. A link does not replace an existing file either. */
+    if (link(beside, path) == 0) {
+        return unlink(beside) == 0;
+    }
+    if (errno == EEXIST || access(path, F_OK) == 0) {
+        errno = EEXIST;
+        return false;
+    }
+    /* Links are not supported either, so here two writers could replace each other's file. */
+    return rename(beside, path) == 0;
+}
+
+static bool give_name(struct whole_file *file, enum whole_file_place place)
+{
+    if (file->temporary[0] == '\0') {
+        char own[FD_PATH_BYTES];
+        name_descriptor(file->fd, own);
+        if (linkat(AT_FDCWD, own, AT_FDCWD, file->path, AT_SYMLINK_FOLLOW) == 0) {
+            return true;
+        }
+        if (errno != EEXIST || place == WHOLE_FILE_NEW) {
+            return false;
+        }
+        /* Only a rename can replace a file. */
+        if (!name_temporary(file->path, file->temporary) ||
+            linkat(AT_FDCWD, own, AT_FDCWD, file->temporary, AT_SYMLINK_FOLLOW) != 0) {
+            file->temporary[0] = '\0';
+            return false;
+        }
+    }
+    if (!take_place(file->temporary, file->path, place)) {
+        return false;
+    }
+    file->temporary[0] = '\0';
+    return true;
+}
+
+/* Gets the write errors that network file systems report only when a descriptor is closed. */
+static bool flush(int fd)
+{
+    int copy = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+    return copy >= 0 && close(copy) == 0;
+}
+
+bool whole_file_commit(struct whole_file *file, enum whole_file_place place)
+{
+    ASSERT(file != NULL && file->fd >= 0);
+    bool synced = place != WHOLE_FILE_REPLACE_UNSYNCED;
+    if (synced ? fsync(file->fd) != 0 : !flush(file->fd)) {
+        return false;
+    }
+    sigset_t before;
+    block_signals(&before);
+    bool named = give_name(file, place);
+    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+    /* Sync the file again, because its number of links has changed. */
+    return named && (!synced || (fsync(file->fd) == 0 && sync_parent(file->path)));
+}
+
+void whole_file_close(struct whole_file *file)
+{
+    ASSERT(file != NULL);
+    int why = errno;
+    if (file->fd >= 0) {
+        (void)close(file->fd);
+    }
+    if (file->temporary[0] != '\0') {
+        (void)unlink(file->temporary);
+    }
+    file->fd = -1;
+    file->temporary[0] = '\0';
+    errno = why;
+}
+
+void whole_file_remove_abandoned(const char *path)
+{
+    ASSERT(path != NULL);
+    char parent[PATH_MAX];
+    const char *slash = strrchr(path, '/');
+    const struct dirent *entry;
+    name_parent(path, parent);
+    DIR *directory = opendir(parent);
+    if (directory == NULL) {
+        return;
+    }
+    while ((entry = readdir(directory)) != NULL) {
+        if (!is_temporary_of(entry->d_name, slash == NULL ? path : slash + 1)) {
+            continue;
+        }
+        int fd = openat(dirfd(directory), entry->d_name, O_RDWR | O_NOFOLLOW | O_CLOEXEC);
+        if (fd < 0) {
+            continue;
+        }
+        if (flock(fd, LOCK_EX | LOCK_NB) == 0) {
+            (void)unlinkat(dirfd(directory), entry->d_name, 0);
+        }
+        (void)close(fd);
+    }
+    (void)closedir(directory);
+}
+
+/* --- Files in one piece --- */
+
+bool whole_file_write(const char *path, struct slice bytes, mode_t mode,
+                      enum whole_file_place place)
+{
+    struct whole_file file;
+    sigset_t before;
+    block_signals(&before);
+    bool written = whole_file_open(&file, path, mode) && whole_file_append(&file, bytes) &&
+                   whole_file_commit(&file, place);
+    whole_file_close(&file);
+    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+    return written;
+}
+
+bool whole_file_move(const char *from, const char *to)
+{
+    ASSERT(from != NULL && to != NULL);
+    return rename(from, to) == 0 && sync_parent(to);
+}

@@ -1,0 +1,59 @@
+/* The parts of a log entry: what a chair can set aside if the nodes cannot apply it
+ * (docs/CONSENSUS.md, "Halting"). A part is named by its kind and its position among the parts of
+ * that kind in the entry, from 0: "command:2". The name "entry" stands for everything else.
+ */
+#ifndef CODEC_PART_H
+#define CODEC_PART_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "common/base/assert.h"
+#include "common/base/slice.h"
+
+enum part_kind {
+    PART_ENTRY,
+    PART_COMMAND,
+    PART_CLOSING,
+    PART_TIMER,
+    PART_INTERNAL
+};
+
+struct part {
+    enum part_kind kind;
+    uint32_t number; /* 0 for PART_ENTRY */
+};
+
+#define PART_TEXT_BYTES 24u
+
+/* After so many parts of one entry have been set aside, every further failure is the entry's. */
+#define PARTS_ASIDE_MOST 8u
+
+/* The progress of the state machine in one entry. All zeros before the entry. */
+struct parts {
+    struct part current;  /* the part that a failure now belongs to */
+    struct part outer;    /* the internal command, while one of its timers runs */
+    struct part unsaved;  /* the last accepted command that used the current poll */
+    bool uses_poll;       /* `current` has made a poll the current one */
+    uint32_t timer_count; /* timers so far */
+    uint32_t aside_count;
+    struct part aside[PARTS_ASIDE_MOST + 1]; /* parts that are set aside */
+};
+
+static inline bool part_equal(struct part a, struct part b)
+{
+    return a.kind == b.kind && a.number == b.number;
+}
+
+bool parts_is_aside(const struct parts *parts, struct part part);
+
+/* Returns "entry", "command", "closing", "timer" or "internal". */
+const char *part_kind_name(enum part_kind kind);
+
+/* Writes the name of a part, and returns `text`. */
+const char *part_text(struct part part, char text[PART_TEXT_BYTES]);
+
+/* Reads a name. Returns false for every text that part_text does not write. */
+bool part_parse(struct slice text, struct part *part) MUST_USE;
+
+#endif

@@ -1,0 +1,83 @@
+/* Refusals as data: a reason and its details.
+ *
+ * A handler or a decoder names a row of common/codec/refusals.h, and gives the details of that row
+ * by name:
+ *
+ *     return codec_refuse(error, REFUSAL_FIELD_MISSING, .field = slice_of_text("title"));
+ *
+ * The replicated state stores only the data. A node that answers a client, or a program that shows
+ * a reply, makes the sentence from the data. So releases with different sentences still agree on
+ * the state.
+ */
+#ifndef CODEC_REFUSAL_H
+#define CODEC_REFUSAL_H
+
+#include <conclave/codes.h>
+#include <msgpack.h>
+
+#include "common/base/assert.h"
+#include "common/base/slice.h"
+#include "common/codec/refusals.h"
+
+enum refusal_reason {
+    REFUSAL_NONE, /* there is only a code or a text */
+#define X(reason, name, code, details, sentence) REFUSAL_##reason,
+    REFUSALS(X)
+#undef X
+    REFUSAL_COUNT
+};
+
+/* The values of all details. Each refusal uses those that its row names. */
+struct refusal_details {
+#define REFUSAL_C_TEXT       struct slice
+#define REFUSAL_C_INTEGER    int64_t
+#define REFUSAL_C_NUMBER     uint64_t
+#define REFUSAL_C_BYTE       uint64_t
+#define REFUSAL_C_TIME       uint64_t /* milliseconds since 1970 */
+#define REFUSAL_C_DURATION   uint64_t /* milliseconds */
+#define X(upper, name, type) REFUSAL_C_##type name;
+    REFUSAL_DETAILS(X)
+#undef X
+};
+
+#define REFUSAL_TEXT_BYTES    64u  /* longest text in the details, cut to whole characters */
+#define REFUSAL_DETAILS_BYTES 400u /* longest packed details, with at most five texts */
+
+/* A refusal with its details as a MessagePack map. */
+struct refusal {
+    enum refusal_reason reason;
+    uint32_t size;
+    uint8_t details[REFUSAL_DETAILS_BYTES];
+};
+
+enum conclave_code refusal_code(enum refusal_reason reason);
+const char *refusal_name(enum refusal_reason reason);
+
+/* Returns the refusal with this stable name, or REFUSAL_NONE. */
+enum refusal_reason refusal_from_name(struct slice name);
+
+/* Sets `refusal`. Omits details that the reason's row does not name, and cuts long texts. */
+void refusal_pack(struct refusal *refusal, enum refusal_reason reason,
+                  const struct refusal_details *details);
+
+/* Reads a map of details. Missing details are 0 or empty. Returns BAD_REQUEST for an invalid
+ * map. */
+enum conclave_code refusal_unpack(const msgpack_object *map, struct refusal_details *details)
+    MUST_USE;
+
+/* How times and durations are written. */
+enum refusal_style {
+    REFUSAL_FOR_PEOPLE,  /* "2026-09-21 14:13:20Z", "2 h" */
+    REFUSAL_MILLISECONDS /* "1790000000000", "7200000" */
+};
+
+/* Writes `sentence` with the values of its details, cut to whole characters. */
+void refusal_write(char *text, size_t size, const char *sentence,
+                   const struct refusal_details *details, enum refusal_style style);
+
+/* Writes the sentence of a refusal for people. */
+#define REFUSAL_SENTENCE_BYTES 512u
+void refusal_write_sentence(char *text, size_t size, enum refusal_reason reason,
+                            const struct refusal_details *details);
+
+#endif

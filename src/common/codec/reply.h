@@ -1,0 +1,25 @@
+/* Replies to commands, as nodes send them (docs/PROTOCOL.md, "Reply").
+ *
+ * From state machine version 4 on, the replicated state stores a refusal without its sentence. A
+ * node that answers a client adds the sentence as `message`. A client that has a stored reply can
+ * do the same.
+ */
+#ifndef CODEC_REPLY_H
+#define CODEC_REPLY_H
+
+#include "common/base/buffer.h"
+#include "common/codec/reader.h"
+
+/* Writes the sentence of a reply: its `message`, or the sentence that follows from its reason and
+ * details. The sentence is empty if the command was accepted. */
+void reply_sentence(const msgpack_object *reply, char text[REFUSAL_SENTENCE_BYTES]);
+
+/* Returns true if a reply refuses a command for the present only. Such a refusal is not stored and
+ * uses up no nonce, so the same command can still take effect later. */
+bool reply_is_provisional(struct slice reply);
+
+/* Appends a stored reply. Adds `message` as the last pair if it is missing. Returns the reply's
+ * code, or INTERNAL if this release does not know the code. The buffer's status has any failure. */
+enum conclave_code reply_write_answer(struct buffer *answer, struct slice reply);
+
+#endif

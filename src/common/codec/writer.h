@@ -1,0 +1,41 @@
+/* Writes MessagePack into a buffer, always in the shortest format.
+ *
+ * The buffer's status records failures (no memory, or over the buffer's limit). So the caller
+ * writes everything, and then checks `buffer->status` once. A value that failed leaves no bytes
+ * behind.
+ */
+#ifndef CODEC_WRITER_H
+#define CODEC_WRITER_H
+
+#include "common/base/buffer.h"
+
+void codec_write_nil(struct buffer *buffer);
+void codec_write_bool(struct buffer *buffer, bool value);
+void codec_write_u64(struct buffer *buffer, uint64_t value);
+void codec_write_i64(struct buffer *buffer, int64_t value);
+void codec_write_string(struct buffer *buffer, struct slice text); /* str */
+void codec_write_bytes(struct buffer *buffer, struct slice bytes); /* bin */
+void codec_write_array(struct buffer *buffer, uint32_t count);     /* then `count` values */
+void codec_write_map(struct buffer *buffer, uint32_t count);      /* then `count` keys and values */
+void codec_write_raw(struct buffer *buffer, struct slice packed); /* already MessagePack */
+
+#define CODEC_SHORT_TEXT_BYTES 31u /* longest text whose head is one byte */
+
+/* Writes a NUL-terminated text as str. Most are field names, whose size the compiler knows, so that
+ * it copies them with a few instructions. */
+static inline void codec_write_text(struct buffer *buffer, const char *text)
+{
+    size_t size = strlen(text);
+    if (__builtin_constant_p(size) && size <= CODEC_SHORT_TEXT_BYTES &&
+        size < buffer->capacity - buffer->size && size < buffer->limit - buffer->size &&
+        buffer->status == CONCLAVE_OK) {
+        uint8_t *at = buffer->data + buffer->size;
+        at[0] = (uint8_t)(0xa0 | size);
+        memcpy(at + 1, text, size);
+        buffer->size += 1 + size;
+    } else {
+        codec_write_string(buffer, slice_of(text, size));
+    }
+}
+
+#endif

@@ -1,0 +1,12 @@
+/* Decodes base64url without padding (RFC 4648, section 5), for public data in bulk. libsodium's
+ * decoder is for secrets: it takes constant time, and is much slower. */
+#ifndef JSON_BASE64URL_H
+#define JSON_BASE64URL_H
+
+#include "common/base/buffer.h"
+
+/* Appends the decoded bytes. Accepts only the one text that an encoder writes for them. Returns
+ * false for another text, or with bytes->status set. */
+bool base64url_decode(struct slice text, struct buffer *bytes) MUST_USE;
+
+#endif

@@ -1,0 +1,54 @@
+/* Counts the depth, values and bytes of JSON text, to refuse it before a parser builds its tree.
+ *
+ * This is no parser: it follows only strings, brackets and commas, and accepts invalid JSON. It
+ * takes the text in pieces of any size, and needs no memory. Readers of YAML count with
+ * bounds_value, bounds_open and bounds_close, so that both formats have the same limits and
+ * messages. */
+#ifndef JSON_BOUNDS_H
+#define JSON_BOUNDS_H
+
+#include "common/base/assert.h"
+#include "common/base/slice.h"
+
+#define BOUNDS_DEPTH         64u /* of lists and maps in each other */
+#define BOUNDS_PROBLEM_BYTES 160u
+
+struct bounds_limits {
+    size_t value_bytes; /* of a single text or number */
+    size_t items;       /* of a single list or map */
+    size_t values;      /* of the whole text; the keys of maps do not count */
+};
+
+enum bounds_fault {
+    BOUNDS_KEPT,
+    BOUNDS_TOO_DEEP,
+    BOUNDS_TOO_LONG,
+    BOUNDS_TOO_MANY_ITEMS,
+    BOUNDS_TOO_MANY_VALUES
+};
+
+struct bounds {
+    struct bounds_limits limits;
+    enum bounds_fault fault; /* the first one; nothing is counted after it */
+    uint32_t line;           /* from 1: the current line, or that of the fault */
+    size_t depth, values;
+    size_t items[BOUNDS_DEPTH + 1]; /* of the open lists and maps, by depth */
+    /* The state of bounds_take_json. */
+    size_t value_bytes;
+    bool in_string, escaped, in_item;
+};
+
+void bounds_init(struct bounds *bounds, const struct bounds_limits *limits);
+
+/* Counts the next piece of JSON. Returns false if the text is past a limit. */
+bool bounds_take_json(struct bounds *bounds, struct slice piece) MUST_USE;
+
+/* Count a value of any kind, and the begin and end of the items of a list or map. */
+void bounds_value(struct bounds *bounds);
+void bounds_open(struct bounds *bounds);
+void bounds_close(struct bounds *bounds);
+
+/* Writes the fault with its limit, and returns `text`. */
+const char *bounds_problem(const struct bounds *bounds, char text[BOUNDS_PROBLEM_BYTES]);
+
+#endif

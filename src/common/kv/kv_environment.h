@@ -1,0 +1,43 @@
+/* The LMDB environment of a store: opening, growth of the map, and error codes. */
+#ifndef KV_KV_ENVIRONMENT_H
+#define KV_KV_ENVIRONMENT_H
+
+#include <conclave/codes.h>
+#include <lmdb.h>
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "common/base/file_space.h"
+
+struct kv_environment {
+    MDB_env *env;
+    MDB_dbi database; /* the unnamed database */
+    size_t page_bytes;
+    bool map_lost;          /* growth has failed and left no map: LMDB must not be used any more */
+    struct file_space room; /* reserved disk space of the data file */
+};
+
+/* Opens or creates a directory. Errors are those of kv_lmdb_open. */
+enum conclave_code kv_environment_open(struct kv_environment *environment, const char *directory,
+                                       size_t map_bytes) MUST_USE;
+void kv_environment_close(struct kv_environment *environment);
+
+/* Doubles the map if more than six tenths of it are in use, or in any case if `full` is set. No
+ * transaction may be open. If the map cannot grow, the result is still OK, and the write that needs
+ * the space fails. Returns NO_MEMORY if no map is left. */
+enum conclave_code kv_environment_grow(struct kv_environment *environment, bool full) MUST_USE;
+
+/* kv_environment_end returns the number of bytes in use. kv_environment_reserve_space reserves disk
+ * space for `bytes` more. Errors: DISK_FULL, IO. */
+uint64_t kv_environment_end(const struct kv_environment *environment);
+enum conclave_code kv_environment_reserve_space(struct kv_environment *environment, uint64_t bytes)
+    MUST_USE;
+
+/* Returns true if the disk is full, after a commit has failed with EIO. If the disk becomes full
+ * during a write, the write is truncated, which LMDB reports as EIO. */
+bool kv_environment_is_full(struct kv_environment *environment);
+
+/* Returns the code for an error of LMDB. */
+enum conclave_code kv_environment_code(int error);
+
+#endif

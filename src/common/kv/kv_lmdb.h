@@ -1,0 +1,22 @@
+/* The LMDB backend of kv.h: one environment in a directory, with the unnamed database.
+ *
+ * It is opened without fsync (MDB_NOSYNC). Committed data survives the end of the process, because
+ * the page cache keeps it. It survives a crash of the machine only after kv_sync. The caller
+ * decides whether the contents can be trusted (daemon/state_trust.h). The map grows before it is
+ * full. On a full disk the result is DISK_FULL.
+ */
+#ifndef KV_KV_LMDB_H
+#define KV_KV_LMDB_H
+
+#include "common/kv/kv.h"
+
+/* Opens or creates `directory` (mode 0750). `map_bytes` is the initial size of the map, or 0 for
+ * the default. Removes stale readers. Errors: IO, NO_MEMORY, DISK_FULL, CORRUPT (not an LMDB
+ * environment of this version). kv_close closes the store. */
+enum conclave_code kv_lmdb_open(const char *directory, size_t map_bytes, struct kv **kv) MUST_USE;
+
+/* Deletes the files of a closed store, so that the next opening creates an empty one. Returns OK if
+ * there are none. Errors: IO. */
+enum conclave_code kv_lmdb_erase(const char *directory) MUST_USE;
+
+#endif

@@ -1,0 +1,41 @@
+/* Parses and writes addresses such as "127.0.0.1:7101" and "[::1]:7101". Host names are not
+ * allowed, because a node must not wait for a name server. */
+#ifndef NET_ADDRESS_H
+#define NET_ADDRESS_H
+
+#include <conclave/codes.h>
+#include <conclave/limits.h>
+#include <netinet/in.h>
+#include <stdbool.h>
+#include <sys/socket.h>
+
+#include "common/base/assert.h"
+#include "common/codec/reader.h"
+
+union net_address {
+    struct sockaddr any;
+    struct sockaddr_in v4;
+    struct sockaddr_in6 v6;
+};
+
+/* Parses an address. Returns BAD_VALUE with `error` set, which suggests what was probably meant.
+ * Port 0 (any free port, for tests) is allowed only if `port_zero` is set. */
+enum conclave_code net_address_parse(const char *text, bool port_zero, union net_address *address,
+                                     struct codec_error *error) MUST_USE;
+
+/* Writes the address in the form that net_address_parse reads. */
+void net_address_text(const union net_address *address, char text[LIMIT_ADDRESS_BYTES + 1]);
+
+/* Returns a text for users that explains why listening on the address failed with the errno
+ * `error`. */
+const char *net_address_why(const union net_address *address, int error);
+
+/* Returns true for 127.0.0.0/8 and ::1. */
+bool net_address_is_loopback(const union net_address *address);
+
+/* Checks that an address may be used without TLS. Returns BAD_VALUE with `error` set unless it is a
+ * loopback address, because unencrypted data must not leave the machine. */
+enum conclave_code net_address_check_allowed(const union net_address *address, const char *text,
+                                             struct codec_error *error) MUST_USE;
+
+#endif

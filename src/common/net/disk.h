@@ -1,0 +1,83 @@
+/* Identifies the disk of a node, to detect a disk that is not the one that the node used before.
+ *
+ * A node's votes are stored on its disk. A wiped disk has lost them, a restored backup has lost
+ * some, and two copies of a disk can make contradictory promises. None of these may take part as
+ * the original node. So a disk has a random id. Each start increments its generation and draws a
+ * random start number. Both are synced before the node sends any message. When a node connects, it
+ * shows all of them, with the start numbers of its last DISK_STARTS starts. The receiver stores the
+ * id, the last generation and its start number for each node, synced before it accepts the
+ * connection.
+ *
+ * A different id means a different disk. A lower generation means an older copy. A different start
+ * number at the stored generation means a copy that was started separately since then. A later
+ * start whose log ends before an entry that this node had stored, or is in an earlier term, means
+ * that the disk was restored from a snapshot taken during the same start.
+ *
+ * A new disk replaces the known one only if the node has reported a lost log and the cluster's
+ * state names the new disk (consensus/membership/lost_log.h). A node that was offline does not have
+ * that in its state yet. So the new disk also shows the last committed entry at the time of its
+ * creation, and a node whose state has applied less accepts it.
+ *
+ * One case cannot be detected: after more than DISK_STARTS starts without contact, a disk cannot be
+ * told from its copy. It is accepted.
+ */
+#ifndef NET_DISK_H
+#define NET_DISK_H
+
+#include <stdint.h>
+#include <stddef.h>
+
+#include "common/base/assert.h"
+
+#define DISK_ID_BYTES    16u
+#define DISK_START_BYTES 8u
+#define DISK_STARTS      16u
+
+/* What a node shows when it connects. */
+struct disk_shown {
+    uint8_t id[DISK_ID_BYTES];
+    uint64_t generation; /* of this start; the first is 1 */
+    /* The numbers of the last starts, oldest first, ending with this one. Their count is the
+     * generation, but at most DISK_STARTS. */
+    unsigned start_count;
+    uint8_t starts[DISK_STARTS][DISK_START_BYTES];
+    /* The log at this start: its term (that of the vote) and last entry. Term 0: not reported. */
+    uint64_t log_term, log_index;
+    /* For a disk that replaces a lost one: the last entry committed at that time. The node does not
+     * vote before its log has this entry. 0: any other disk, or not reported. */
+    uint64_t votes_after;
+};
+
+/* What is stored about a node's disk. */
+struct disk_known {
+    uint8_t id[DISK_ID_BYTES];
+    uint64_t generation;
+    uint8_t start[DISK_START_BYTES]; /* start number of that generation */
+    /* The node was in this term and had this entry when the entry was committed. Its log must never
+     * have less. 0: unknown. */
+    uint64_t log_term, log_index;
+};
+
+enum disk_verdict {
+    DISK_SAME,  /* nothing new to store */
+    DISK_NEWER, /* the same disk, started again */
+    DISK_OTHER,
+    DISK_OLDER,
+    DISK_COPY,
+    DISK_FORGOT /* the log has less than it had before */
+};
+
+enum disk_verdict disk_judge(const struct disk_known *known, const struct disk_shown *shown);
+
+/* Stores the shown disk. Does not store the shown log position, because entries that are not
+ * committed may be replaced. */
+void disk_remember(const struct disk_shown *shown, struct disk_known *known);
+
+/* Records a known log position. Never lowers the previous one. */
+void disk_learn_log(struct disk_known *known, uint64_t term, uint64_t index);
+
+/* Explains why the disk is refused and what to do, for OTHER, OLDER, COPY and FORGOT. */
+void disk_sentence(enum disk_verdict verdict, uint64_t node_id, const struct disk_known *known,
+                   const struct disk_shown *shown, char *text, size_t size);
+
+#endif

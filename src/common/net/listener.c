@@ -1,0 +1,315 @@
+/* Listens on a port, and performs the TLS handshakes of accepted connections. The owner gets a
+ * connection only after its handshake.
+ *
+ * The happy path is: the port is readable -> accept -> TLS handshake -> the owner gets the
+ * connection. The failure modes of accept are: no free descriptor (the listener pauses and tries
+ * again, while connections wait in the kernel's queue), and no memory (the connection is closed).
+ * Neither ends the listener.
+ *
+ * uv_listen is not used for that reason: without a free descriptor libuv (1.44, uv__server_io)
+ * retries accept in a busy loop. It also stops accepting after a connection that its user did not
+ * take.
+ */
+#include <errno.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "common/base/log_repeat.h"
+#include "common/base/memory.h"
+#include "common/net/net_internal.h"
+
+/* A thousand clients may connect at once, and one beyond the backlog waits a second. The kernel
+ * reduces the value to its own limit. */
+#define LISTENER_BACKLOG 4096
+#define LISTENER_AT_ONCE 256u /* connections accepted before the event loop continues */
+#define LISTENER_REST_MS 100u /* pause after a failed accept */
+
+static void on_listener_closed(uv_handle_t *handle)
+{
+    struct net_listener *listener = handle->data;
+    struct net *net = listener->net;
+    if (--listener->handles > 0) {
+        return;
+    }
+    struct net_listener **at = &net->listeners;
+    while (*at != listener) {
+        at = &(*at)->next;
+    }
+    *at = listener->next;
+    memory_free(listener);
+    net_check_closed(net);
+}
+
+void listener_remove_half_open(struct net_connection *connection)
+{
+    struct net_listener *listener = connection->listener;
+    if (listener == NULL) {
+        return;
+    }
+    ASSERT(listener->half_open_count > 0);
+    if (connection->half_open_previous != NULL) {
+        connection->half_open_previous->half_open_next = connection->half_open_next;
+    } else {
+        listener->half_open = connection->half_open_next;
+    }
+    if (connection->half_open_next != NULL) {
+        connection->half_open_next->half_open_previous = connection->half_open_previous;
+    } else {
+        listener->half_open_last = connection->half_open_previous;
+    }
+    listener->half_open_count--;
+    connection->listener = NULL;
+    connection->half_open_next = connection->half_open_previous = NULL;
+}
+
+static void tell_turned_away(struct net_listener *listener)
+{
+    listener->turned_away++;
+    LOG_REPEATING(LOGGER_WARN, 0, "too many TLS handshakes: some were closed",
+                  FIELD_U64("under_way", listener->half_open_count),
+                  FIELD_U64("cut_off", listener->turned_away));
+}
+
+static void make_room(struct net_listener *listener)
+{
+    net_connection_close(listener->half_open, NET_BUSY);
+    tell_turned_away(listener);
+}
+
+/* Limits the rate of handshakes. Each costs a signature and a key exchange, so a flood of them
+ * would leave no time for other work. */
+static bool may_shake_hands(struct net_listener *listener)
+{
+    static const struct rate_limit limit = {LIMIT_HANDSHAKES_A_SECOND,
+                                            2 * LIMIT_HANDSHAKES_A_SECOND};
+    if (rate_take(&listener->handshakes, &limit, 1000 * uv_now(listener->net->loop))) {
+        return true;
+    }
+    tell_turned_away(listener);
+    return false;
+}
+
+void listener_add_half_open(struct net_listener *listener, struct net_connection *connection)
+{
+    ASSERT(listener != NULL && connection->listener == NULL);
+    if (listener->half_open_count >= listener->net->half_open_most) {
+        make_room(listener);
+    }
+    connection->listener = listener;
+    connection->half_open_previous = listener->half_open_last;
+    if (listener->half_open_last != NULL) {
+        listener->half_open_last->half_open_next = connection;
+    } else {
+        listener->half_open = connection;
+    }
+    listener->half_open_last = connection;
+    listener->half_open_count++;
+}
+
+static void tell_failed(const char *error)
+{
+    LOG_REPEATING(LOGGER_WARN, log_repeat_subject(0, error), "a connection could not be accepted",
+                  FIELD_TEXT("error", error));
+}
+
+/* Creates a connection for an accepted socket. Closes the socket if there is no memory. */
+static struct net_connection *adopt(struct net_listener *listener, int file)
+{
+    struct net_connection *connection =
+        connection_create(listener->net, listener->output_limit_bytes);
+    if (connection == NULL) {
+        tell_failed("out of memory");
+        (void)close(file);
+        return NULL;
+    }
+    connection->state = CONNECTION_OFFERED;
+    int rv = uv_tcp_open(&connection->tcp, file);
+    if (rv != 0) {
+        tell_failed(uv_strerror(rv));
+        (void)close(file);
+        net_connection_close(connection, NET_CLOSED);
+        return NULL;
+    }
+    return connection;
+}
+
+static void take(struct net_listener *listener, int file)
+{
+    struct net_connection *connection = adopt(listener, file);
+    if (connection == NULL) {
+        return;
+    }
+    connection->stalled_ms = listener->stalled_ms;
+    connection->total_bytes = listener->total_bytes;
+    if (listener->net->tls != NULL) {
+        if (!may_shake_hands(listener)) {
+            net_connection_close(connection, NET_BUSY);
+            return;
+        }
+        connection_secure(connection, listener);
+        return;
+    }
+    listener->accepted(listener->context, connection);
+    ASSERT(connection->state != CONNECTION_OFFERED);
+}
+
+static void start_polling(struct net_listener *listener);
+
+static void on_rested(uv_timer_t *timer)
+{
+    start_polling(timer->data);
+}
+
+/* Pauses accepting. Polling would report the port as readable all the time, and keep the event loop
+ * busy with failures. */
+static void rest(struct net_listener *listener)
+{
+    int rv = uv_poll_stop(&listener->poll);
+    ASSERT(rv == 0);
+    rv = uv_timer_start(&listener->rest, on_rested, LISTENER_REST_MS, 0);
+    ASSERT(rv == 0);
+}
+
+static void on_readable(uv_poll_t *poll, int status, int events)
+{
+    struct net_listener *listener = poll->data;
+    (void)events;
+    if (status < 0) {
+        tell_failed(uv_strerror(status));
+        rest(listener);
+        return;
+    }
+    /* The owner may close the listener within this loop. */
+    for (unsigned i = 0; i < LISTENER_AT_ONCE && !uv_is_closing((uv_handle_t *)poll); i++) {
+        int file = accept4(listener->file, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        if (file >= 0) {
+            take(listener, file);
+        } else if (errno == EAGAIN || errno == EWOULDBLOCK) {
+            return;
+        } else if (errno != EINTR && errno != ECONNABORTED) {
+            tell_failed(uv_strerror(uv_translate_sys_error(errno)));
+            rest(listener);
+            return;
+        }
+    }
+}
+
+static void start_polling(struct net_listener *listener)
+{
+    int rv = uv_poll_start(&listener->poll, UV_READABLE, on_readable);
+    ASSERT(rv == 0);
+}
+
+/* Returns the code for `why`, the errno of listening on `address`, and sets `error`. */
+static enum conclave_code listen_error(const union net_address *parsed, int why,
+                                       const char *address, struct codec_error *error)
+{
+    if (why == EADDRINUSE) {
+        codec_error_set(error, "%s is in use", address);
+        return CONCLAVE_BUSY;
+    }
+    codec_error_set(error, "cannot listen on %s: %s", address, net_address_why(parsed, why));
+    return why == EACCES ? CONCLAVE_UNAUTHORISED : CONCLAVE_IO;
+}
+
+/* Opens a listening socket. Returns 0 or an errno. */
+static int open_port(const union net_address *address, int *file)
+{
+    const int on = 1;
+    socklen_t size = address->any.sa_family == AF_INET ? sizeof address->v4 : sizeof address->v6;
+    int made = socket(address->any.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (made < 0) {
+        return errno;
+    }
+    if (setsockopt(made, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+        bind(made, &address->any, size) != 0 || listen(made, LISTENER_BACKLOG) != 0) {
+        int rv = errno;
+        (void)close(made);
+        return rv;
+    }
+    *file = made;
+    return 0;
+}
+
+enum conclave_code net_listen(struct net *net, const char *address, size_t output_limit_bytes,
+                              net_accepted accepted, void *context, struct net_listener **listener,
+                              struct codec_error *error)
+{
+    ASSERT(net != NULL && !net->closing && accepted != NULL && listener != NULL);
+    union net_address parsed;
+    enum conclave_code code = net_address_parse(address, true, &parsed, error);
+    if (code == CONCLAVE_OK && net->tls == NULL) {
+        code = net_address_check_allowed(&parsed, address, error);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    int file = -1;
+    int rv = open_port(&parsed, &file);
+    if (rv != 0) {
+        return listen_error(&parsed, rv, address, error);
+    }
+    struct net_listener *made = memory_allocate_zeroed(1, sizeof *made);
+    if (made == NULL) {
+        (void)close(file);
+        codec_error_set(error, "out of memory");
+        return CONCLAVE_NO_MEMORY;
+    }
+    *made = (struct net_listener){.net = net,
+                                  .file = file,
+                                  .output_limit_bytes = output_limit_bytes,
+                                  .accepted = accepted,
+                                  .context = context};
+    rv = uv_poll_init(net->loop, &made->poll, file);
+    if (rv != 0) {
+        (void)close(file);
+        memory_free(made);
+        return listen_error(&parsed, -rv, address, error);
+    }
+    made->poll.data = made->rest.data = made;
+    made->handles = 2;
+    rv = uv_timer_init(net->loop, &made->rest);
+    ASSERT(rv == 0);
+    made->next = net->listeners;
+    net->listeners = made;
+    start_polling(made);
+    *listener = made;
+    return CONCLAVE_OK;
+}
+
+void net_listener_require_certificates(struct net_listener *listener, bool required)
+{
+    ASSERT(listener != NULL);
+    listener->certificates_required = required;
+}
+
+void net_listener_limit_readers(struct net_listener *listener, uint64_t stalled_ms,
+                                size_t total_bytes)
+{
+    ASSERT(listener != NULL && stalled_ms > 0 && total_bytes > 0);
+    listener->stalled_ms = stalled_ms;
+    listener->total_bytes = total_bytes;
+}
+
+void net_listener_address(const struct net_listener *listener, char text[LIMIT_ADDRESS_BYTES + 1])
+{
+    ASSERT(listener != NULL);
+    union net_address address;
+    socklen_t size = sizeof address;
+    int rv = getsockname(listener->file, &address.any, &size);
+    ASSERT(rv == 0);
+    net_address_text(&address, text);
+}
+
+void net_listener_close(struct net_listener *listener)
+{
+    ASSERT(listener != NULL);
+    if (!uv_is_closing((uv_handle_t *)&listener->poll)) {
+        while (listener->half_open != NULL) {
+            net_connection_close(listener->half_open, NET_OK);
+        }
+        uv_close((uv_handle_t *)&listener->poll, on_listener_closed);
+        uv_close((uv_handle_t *)&listener->rest, on_listener_closed);
+        (void)close(listener->file); /* the event loop no longer polls it */
+    }
+}

@@ -1,0 +1,74 @@
+/* All descriptions, in the order of the documentation. See schema.h. */
+#ifndef SCHEMA_ALL_H
+#define SCHEMA_ALL_H
+
+#include "common/schema/ballot.h"
+#include "common/schema/cluster.h"
+#include "common/schema/comment.h"
+#include "common/schema/delegation.h"
+#include "common/schema/event.h"
+#include "common/schema/meeting.h"
+#include "common/schema/member.h"
+#include "common/schema/node.h"
+#include "common/schema/policy.h"
+#include "common/schema/poll.h"
+#include "common/schema/proposal.h"
+#include "common/schema/record.h"
+#include "common/schema/session.h"
+#include "common/schema/task.h"
+#include "common/schema/todo.h"
+#include "common/schema/track.h"
+
+#define SCHEMA_COMMANDS(C) \
+    BALLOT_COMMANDS(C) \
+    CLUSTER_COMMANDS(C) \
+    COMMENT_COMMANDS(C) \
+    DELEGATION_COMMANDS(C) \
+    MEETING_COMMANDS(C) \
+    MEMBER_COMMANDS(C) \
+    NODE_COMMANDS(C) \
+    POLICY_COMMANDS(C) \
+    POLL_COMMANDS(C) \
+    PROPOSAL_COMMANDS(C) \
+    TASK_COMMANDS(C) \
+    TRACK_COMMANDS(C)
+
+/* All queries except SESSION_METHODS. */
+#define SCHEMA_QUERIES(Q) \
+    BALLOT_QUERIES(Q) \
+    CLUSTER_QUERIES(Q) \
+    COMMENT_QUERIES(Q) \
+    DELEGATION_QUERIES(Q) \
+    EVENT_QUERIES(Q) \
+    MEETING_QUERIES(Q) \
+    MEMBER_QUERIES(Q) \
+    NODE_QUERIES(Q) \
+    POLICY_QUERIES(Q) \
+    POLL_QUERIES(Q) \
+    PROPOSAL_QUERIES(Q) \
+    RECORD_QUERIES(Q) \
+    TASK_QUERIES(Q) \
+    TODO_QUERIES(Q) \
+    TRACK_QUERIES(Q)
+
+#define SCHEMA_ITEMS(I) \
+    COMMENT_ITEMS(I) \
+    POLL_ITEMS(I) \
+    TODO_ITEMS(I) \
+    TRACK_ITEMS(I)
+
+#define SCHEMA_EVENTS(E) \
+    BALLOT_EVENTS(E) \
+    CLUSTER_EVENTS(E) \
+    COMMENT_EVENTS(E) \
+    DELEGATION_EVENTS(E) \
+    MEETING_EVENTS(E) \
+    MEMBER_EVENTS(E) \
+    NODE_EVENTS(E) \
+    POLICY_EVENTS(E) \
+    POLL_EVENTS(E) \
+    PROPOSAL_EVENTS(E) \
+    TASK_EVENTS(E) \
+    TRACK_EVENTS(E)
+
+#endif

@@ -1,0 +1,54 @@
+/* Ballots: commands, queries and events. See schema.h. */
+#ifndef SCHEMA_BALLOT_H
+#define SCHEMA_BALLOT_H
+
+#include "common/schema/schema.h"
+
+#define BALLOT_CAST(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(answers, LIST, REQUIRED, 0, 0, "[answer]") \
+    F(claimed_at, TIME, OPTIONAL, 0, UINT64_MAX, "The time of the vote on the voter's clock") \
+    F(imported, MAP, OPTIONAL, 0, 0, "{file: str, sha256: bin 32, bytes: bin, timestamp?: str}") \
+    F(by, MAP, OPTIONAL, 0, 0, "{model: str, version?: str, prompt: bin 32, question: bin 32}")
+
+#define BALLOT_COMMANDS(C) \
+    C(ballot_cast, BALLOT_CAST, "ballot.cast", STATE_VERSION_2, VOTERS, \
+      .summary = "Cast a ballot", \
+      .details = "Members on the poll's roll may vote, even if they have been suspended or " \
+                 "retired since. `sha256` must be the hash of `bytes`.", \
+      .result = "{ballot: number of this member's ballot in the poll, from 1, answered: " \
+                "questions answered}", \
+      .example = "{'poll': 'lunch', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'Because'}]}")
+
+#define BALLOT_GET(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(member, ID, REQUIRED, 0, 0, "The voter")
+
+#define BALLOT_LIST(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(brief, FLAG, OPTIONAL, 0, 0, "Leave out the rationales, and where each ballot came from")
+
+#define BALLOT_QUERIES(Q) \
+    Q(ballot_get, BALLOT_GET, "ballot.get", .path = "polls/{poll}/ballots/{member}", \
+      .result = "ballot", .example = "{'poll': 'lunch', 'member': 'bob'}") \
+    Q(ballot_list, BALLOT_LIST, "ballot.list", .path = "polls/{poll}/ballots", \
+      .result = "{items: [ballot], more}", \
+      .details = "In the order in which the voters were admitted. With `brief`, the node " \
+                 "does not read the log, so `why`, `imported` and `by` are nil.", \
+      .example = "{'poll': 'lunch', 'limit': 1}")
+
+#define BALLOT_IN(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(member, ID, REQUIRED, 0, 0, "The voter") \
+    F(ballot, NUMBER, REQUIRED, 0, 0, "Its number among the member's ballots") \
+    F(ballots, NUMBER, REQUIRED, 0, 0, "Voters with a ballot in the poll")
+
+#define BALLOT_EVENTS(E) E(ballot_in, BALLOT_IN, "ballot.in", "a ballot was accepted")
+
+BALLOT_COMMANDS(SCHEMA_BODY)
+BALLOT_QUERIES(SCHEMA_PARAMS)
+BALLOT_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,142 @@
+/* Members: commands, queries and events. See schema.h. */
+#ifndef SCHEMA_MEMBER_H
+#define SCHEMA_MEMBER_H
+
+#include "common/schema/schema.h"
+
+#define MEMBER_ADMIT(F) \
+    F(id, NEW_ID, REQUIRED, 0, 0, "The member's id") \
+    F(key, BYTES, REQUIRED, 32, 32, "The member's public key (Ed25519)") \
+    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "Name for people") \
+    F(kind, WORD, OPTIONAL, 0, 0, "model, person or service") \
+    F(weight, NUMBER, OPTIONAL, 1, LIMIT_WEIGHT, "The weight of the member's vote") \
+    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The member's classes") \
+    F(roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "The member's roles") \
+    F(status, WORD, OPTIONAL, 0, 0, "active, applicant, suspended, retired or historic") \
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is")
+
+#define MEMBER_ADD_KEY(F) \
+    F(key, BYTES, REQUIRED, 32, 32, "The new public key (Ed25519)") \
+    F(proof, BYTES, REQUIRED, 64, 64, "The new key's signature over the statement for new keys") \
+    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "The key's name, such as laptop")
+
+#define MEMBER_REMOVE_KEY(F) \
+    F(key, BYTES, REQUIRED, 32, 32, "The public key to remove") \
+    F(id, ID, OPTIONAL, 0, 0, "The key's owner; by default the author") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, stored in the log")
+
+#define MEMBER_REVOKE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The member") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, stored in the log")
+
+#define MEMBER_ROTATE_KEY(F) \
+    F(key, BYTES, REQUIRED, 32, 32, "The new public key") \
+    F(proof, BYTES, REQUIRED, 64, 64, "The new key's signature over the rotation statement")
+
+#define MEMBER_UPDATE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The member") \
+    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "Name for people") \
+    F(weight, NUMBER, OPTIONAL, 1, LIMIT_WEIGHT, "The weight of the member's vote") \
+    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "All classes of the member") \
+    F(roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "All roles of the member") \
+    F(status, WORD, OPTIONAL, 0, 0, "active, applicant, suspended, retired or historic") \
+    F(add_classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Classes to add") \
+    F(remove_classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Classes to remove") \
+    F(add_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to add") \
+    F(remove_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to remove") \
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is")
+
+#define MEMBER_COMMANDS(C) \
+    C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
+      .summary = "Add a key of your own, for another device", \
+      .details = "Any key in force signs the command, and `proof` is the new key's signature " \
+                 "over the statement for new keys. A member can have at most 16 keys at a time " \
+                 "and 256 in all, and a key can be used only once in a cluster.", \
+      .example = "{'key': 'hex:00', 'proof': 'hex:00', 'name': 'laptop'}") \
+    C(member_admit, MEMBER_ADMIT, "member.admit", STATE_VERSION_2, CHAIRS, \
+      .summary = "Admit a member", \
+      .details = "By default `kind` is model, `weight` 1 and `status` active. `status` is known " \
+                 "from version 4 on. An applicant cannot have the role `chair`.", \
+      .result = "{number}", \
+      .example = "{'id': 'dora', 'key': " \
+                 "'hex:646f72610000000000000000000000000000000000000000000000000000000a', " \
+                 "'classes': ['general'], 'roles': ['expert:technical'], 'weight': 3}") \
+    C(member_remove_key, MEMBER_REMOVE_KEY, "member.remove-key", STATE_VERSION_4, KEY_HOLDERS, \
+      .summary = "Remove one of a member's keys permanently", \
+      .details = "Members remove their own keys, also the one that signs the command. Chairs " \
+                 "remove those of others. Earlier commands with this key stay valid. The last " \
+                 "key of a member can only be revoked (`member.revoke`).", \
+      .example = "{'key': 'hex:00', 'reason': 'phone sold'}") \
+    C(member_revoke, MEMBER_REVOKE, "member.revoke", STATE_VERSION_2, CHAIRS, \
+      .summary = "Revoke all keys of a member permanently", \
+      .details = "For members whose only key is lost or stolen, or who are to leave for good. " \
+                 "Earlier commands with these keys stay valid. " \
+                 "Later ones are refused, including ballots in open polls. The owner can return " \
+                 "only as a new member.", \
+      .example = "{'id': 'bob', 'reason': 'laptop stolen'}", \
+      .done = "revoked the keys of {id} permanently") \
+    C(member_rotate_key, MEMBER_ROTATE_KEY, "member.rotate-key", STATE_VERSION_2, KEY_HOLDERS, \
+      .summary = "Replace your own key", \
+      .details = "The old key signs the command, and `proof` is the new key's signature over the " \
+                 "rotation statement. The new key keeps the name of the old one, and other keys " \
+                 "of the member stay. A member can have at most 256 keys in all (64 before " \
+                 "version 4), and a key can be used only once in a cluster.", \
+      .result = "{keys}", .example = "{'key': 'hex:00', 'proof': 'hex:00'}") \
+    C(member_update, MEMBER_UPDATE, "member.update", STATE_VERSION_2, CHAIRS, \
+      .summary = "Change a member", \
+      .details = "Replaces the given fields. The statuses `applicant` and `historic` exist from " \
+                 "version 4 on. From then on, single classes and roles can be " \
+                 "added and removed, so that two chairs do not undo each other's changes. " \
+                 "`bad_value` if the command also replaces the same set, adds and removes the " \
+                 "same label, or removes a label that the member does not have.", \
+      .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
+
+#define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")
+
+#define MEMBER_LIST(F) \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission") \
+    F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case")
+
+#define MEMBER_QUERIES(Q) \
+    Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", \
+      .result = "member with `keys: [{key: bin 32, from: index, until: index or nil, until_time, " \
+                "ended: nil, \"replaced\", \"removed\" or \"revoked\", reason: str or nil, " \
+                "name: str or nil}]`, in order", \
+      .details = "A key is in force while `until` is nil. `key` is the oldest one in force.", \
+      .example = "{'id': 'bob'}") \
+    Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
+      .result = "{items: [member], more: bool}", \
+      .details = "Ordered by id. With `applicants`, only applicants, in the order of admission. " \
+                 "With `spelled`, at most 8 members whose ids equal it if letter case is " \
+                 "ignored; the other params have no effect then. Older nodes ignore `spelled`.", \
+      .example = "{'limit': 2, 'after': 'ann'}")
+
+#define MEMBER_CHANGED(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(status, WORD, REQUIRED, 0, 0, "active, applicant, suspended, retired, historic or revoked")
+
+#define MEMBER_KEY_ADDED(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(key, BYTES, REQUIRED, 32, 32, "The public key") \
+    F(name, TEXT, REQUIRED, 0, LIMIT_NAME_BYTES, "The key's name; may be empty")
+
+#define MEMBER_KEY_REMOVED(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(key, BYTES, REQUIRED, 32, 32, "The public key") \
+    F(name, TEXT, REQUIRED, 0, LIMIT_NAME_BYTES, "The key's name; may be empty") \
+    F(ended, WORD, REQUIRED, 0, 0, "removed or replaced")
+
+#define MEMBER_EVENTS(E) \
+    E(member_changed, MEMBER_CHANGED, "member.changed", "a member was admitted or changed") \
+    E(member_key_added, MEMBER_KEY_ADDED, "member.key-added", \
+      "a member has another key, also instead of a replaced one") \
+    E(member_key_removed, MEMBER_KEY_REMOVED, "member.key-removed", \
+      "a key of a member was removed or replaced")
+
+MEMBER_COMMANDS(SCHEMA_BODY)
+MEMBER_QUERIES(SCHEMA_PARAMS)
+MEMBER_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,173 @@
+/* See parts.h. docs/PROTOCOL.md explains the fields. */
+#include "common/schema/parts.h"
+
+/* clang-format off */
+#define FIELD(name_, type_, needed_, min_, max_, help_) \
+    {(name_), SCHEMA_##type_, SCHEMA_##needed_, 0, (min_), (max_), (help_)}
+#define MUST(name_, type_, min_, max_) FIELD(name_, type_, REQUIRED, min_, max_, NULL)
+#define MAY(name_, type_, min_, max_)  FIELD(name_, type_, OPTIONAL, min_, max_, NULL)
+#define MUST_WORD(name_, words_)       FIELD(name_, WORD, REQUIRED, 0, 0, words_)
+#define MAY_WORD(name_, words_)        FIELD(name_, WORD, OPTIONAL, 0, 0, words_)
+
+#define PART(name_, form_, min_, max_, ...) \
+    {(name_), SCHEMA_FORM_##form_, (min_), (max_), \
+     (const struct schema_field[]){__VA_ARGS__, {.name = NULL}}}
+#define MAP_OF(name_, ...)               PART(name_, MAP, 0, 0, __VA_ARGS__)
+#define ROW_OF(name_, ...)               PART(name_, ROW, 0, 0, __VA_ARGS__)
+#define VALUE_OF(name_, ...)             PART(name_, VALUE, 0, 0, __VA_ARGS__)
+#define ITEMS_OF(name_, min_, max_, ...) PART(name_, ITEMS, min_, max_, __VA_ARGS__)
+#define PAIRS_OF(name_, min_, max_, ...) PART(name_, PAIRS, min_, max_, __VA_ARGS__)
+
+#define FRACTION \
+    MUST("numerator", NUMBER, 0, LIMIT_FRACTION), MUST("denominator", NUMBER, 1, LIMIT_FRACTION)
+#define EVERY_POLICY \
+    MAY("title", TEXT, 0, LIMIT_TITLE_BYTES), MAY("for", TEXT, 0, LIMIT_TITLE_BYTES), \
+    MAY("quorum", LIST, 0, 0), MAY("rationale", MAP, 0, 0), \
+    MAY_WORD("by", "optional or required"), \
+    MAY_WORD("revote", "final or allowed"), MAY("early_close", MAP, 0, 0)
+#define GATES MAY("veto", MAP, 0, 0), MAY("experts", MAP, 0, 0)
+#define BASE  MAY_WORD("base", "decisive, cast or eligible")
+#define TIE   MAY_WORD("tie", "said or listed")
+#define LATE  MAY_WORD("late", "remind, escalate, return or next")
+#define ZONE_OFFSET MUST("offset", NUMBER, 0, 24 * 3600 - 1) /* can also be negative */
+#define EVERY_QUESTION \
+    MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES), MUST("policy", ID, 0, 0), \
+    MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)
+
+static const struct schema_part parts[] = {
+    /* ballot.cast */
+    ITEMS_OF("answers", 1, LIMIT_QUESTIONS, MUST("answer", MAP, 0, 0)),
+    MAP_OF("answer", MUST("q", ID, 0, 0), MUST("a", MAP, 0, 0),
+           MAY("why", PROSE, 0, LIMIT_RATIONALE_BYTES), MAY("veto", MAP, 0, 0),
+           MAY("review", MAP, 0, 0)),
+    VALUE_OF("a", MUST_WORD("choice", "yes, no or abstain")),
+    VALUE_OF("a", MUST("score", NUMBER, 0, LIMIT_SCORE)),
+    ITEMS_OF("a", 0, LIMIT_OPTIONS, MUST("option", ID, 0, 0)),
+    PAIRS_OF("a", 1, LIMIT_OPTIONS, MUST("option", ID, 0, 0),
+             MUST("score", NUMBER, 0, LIMIT_SCORE)),
+    VALUE_OF("answer veto", MUST("veto", FLAG, 0, 0)),
+    ITEMS_OF("answer veto", 0, LIMIT_OPTIONS, MUST("option", ID, 0, 0)),
+    VALUE_OF("review", MUST_WORD("verdict", "approve or object")),
+    PAIRS_OF("review", 0, LIMIT_OPTIONS, MUST("option", ID, 0, 0),
+             MUST_WORD("verdict", "approve or object")),
+    MAP_OF("ballot.cast imported", MUST("file", TEXT, 1, LIMIT_TITLE_BYTES),
+           MUST("sha256", BYTES, 32, 32), MUST("bytes", BYTES, 0, LIMIT_BALLOT_BYTES),
+           MAY("timestamp", TEXT, 0, 64)),
+    MAP_OF("by", MUST("model", TEXT, 1, LIMIT_MODEL_BYTES),
+           MAY("version", TEXT, 1, LIMIT_MODEL_BYTES),
+           MUST("prompt", BYTES, 32, 32), MUST("question", BYTES, 32, 32)),
+
+    /* cluster.signers and genesis */
+    ITEMS_OF("cluster.signers nodes", 1, LIMIT_NODES, MUST("signer", LIST, 0, 0)),
+    ROW_OF("signer", MUST("id", NODE, 1, UINT32_MAX), MUST("key", BYTES, 32, 32)),
+    ITEMS_OF("genesis nodes", 1, LIMIT_NODES, MUST("founder", LIST, 0, 0)),
+    ROW_OF("founder", MUST("id", NODE, 1, UINT32_MAX), MUST("peer", TEXT, 1, LIMIT_ADDRESS_BYTES),
+           MUST("client", TEXT, 1, LIMIT_ADDRESS_BYTES), MUST("key", BYTES, 32, 32)),
+    MAP_OF("chair", MUST("id", NEW_ID, 0, 0), MUST("key", BYTES, 32, 32),
+           MAY("name", TEXT, 1, LIMIT_NAME_BYTES)),
+
+    /* meeting.call and meeting.update */
+    ITEMS_OF("agenda", 0, LIMIT_AGENDA, MUST("topic", TEXT, 1, LIMIT_TITLE_BYTES)),
+    MAP_OF("zone", MUST("name", TEXT, 1, LIMIT_ZONE_NAME_BYTES), ZONE_OFFSET,
+           MAY("changes", LIST, 0, 0)),
+    ITEMS_OF("zone changes", 0, LIMIT_ZONE_CHANGES, MUST("offset_change", LIST, 0, 0)),
+    ROW_OF("offset_change", MUST("from", TIME, 1, UINT64_MAX), ZONE_OFFSET),
+
+    /* policy.put */
+    MAP_OF("policy", MUST_WORD("method", "yesno"), MUST("pass", LIST, 0, 0), BASE, GATES,
+           EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "score"), MUST("min", NUMBER, 0, LIMIT_SCORE),
+           MUST("max", NUMBER, 1, LIMIT_SCORE), MUST("pass", LIST, 0, 0), TIE, GATES, EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "approval"), MAY("most", NUMBER, 1, LIMIT_OPTIONS),
+           MUST("pass", LIST, 0, 0), BASE, TIE, GATES, EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "ranked"), MUST_WORD("unranked", "last or skip"),
+           MAY("none", FLAG, 0, 0), MAY("pass", LIST, 0, 0), TIE, GATES, EVERY_POLICY),
+    MAP_OF("policy", MUST_WORD("method", "stv"), MUST_WORD("tie", "listed"), EVERY_POLICY),
+    ROW_OF("pass", FRACTION, MUST_WORD("comparison", "> or >=")),
+    ROW_OF("quorum", FRACTION, MUST_WORD("of", "heads or weight")),
+    MAP_OF("policy veto", MUST("class", TEXT, 1, LIMIT_LABEL_BYTES), MUST("trigger", LIST, 0, 0),
+           MAY("justification", NUMBER, 0, LIMIT_RATIONALE_BYTES),
+           MUST_WORD("share_of", "roll or answered"), MUST("reject", LIST, 0, 0),
+           MUST("revise", LIST, 0, 0)),
+    VALUE_OF("trigger", MUST_WORD("by", "explicit")),
+    ROW_OF("trigger", MUST_WORD("by", "score"), MUST("score", NUMBER, 0, LIMIT_SCORE)),
+    ROW_OF("reject", FRACTION),
+    ROW_OF("revise", FRACTION),
+    MAP_OF("experts", MUST("domain", TEXT, 1, LIMIT_LABEL_BYTES),
+           MUST("approvals", NUMBER, 0, LIMIT_MEMBERS),
+           MUST("objections", NUMBER, 0, LIMIT_MEMBERS)),
+    MAP_OF("rationale", MUST_WORD("mode", "none, optional or required"),
+           MAY("min", NUMBER, 0, LIMIT_RATIONALE_BYTES),
+           MAY("max", NUMBER, 0, LIMIT_RATIONALE_BYTES),
+           MAY("sections", LIST, 0, 0)),
+    ITEMS_OF("sections", 0, LIMIT_SECTIONS, MUST("section", TEXT, 1, LIMIT_TITLE_BYTES)),
+    MAP_OF("early_close", MUST("min_open_ms", NUMBER, 0, LIMIT_POLL_DURATION_MS)),
+
+    /* poll.open */
+    ITEMS_OF("questions", 1, LIMIT_QUESTIONS, MUST("question", MAP, 0, 0)),
+    MAP_OF("question", EVERY_QUESTION, MAY("proposal", ID, 0, 0)),
+    MAP_OF("question", EVERY_QUESTION, MUST("options", LIST, 0, 0),
+           MAY("winners", NUMBER, 1, LIMIT_OPTIONS), MAY("none", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY_WORD("order", "shuffled or fixed")),
+    ITEMS_OF("options", 1, LIMIT_OPTIONS, MUST("option", MAP, 0, 0)),
+    MAP_OF("option", MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY("proposal", ID, 0, 0)),
+    MAP_OF("poll.open imported", MUST("source", TEXT, 1, LIMIT_TITLE_BYTES),
+           MUST("sha256", BYTES, 32, 32)),
+    MAP_OF("delegation", MAY("steps", NUMBER, 1, LIMIT_DELEGATION_STEPS),
+           MAY("quorum", FLAG, 0, 0)),
+
+    /* proposal.submit and proposal.revise */
+    ITEMS_OF("replaces", 0, LIMIT_REPLACES, MUST("proposal", ID, 0, 0)),
+
+    /* track.put */
+    MAP_OF("track", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY("for", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY("categories", LIST, 0, 0), MAY("admits", FLAG, 0, 0), MUST("steps", LIST, 0, 0)),
+    ITEMS_OF("categories", 0, LIMIT_TRACK_CATEGORIES, MUST("category", TEXT, 1, LIMIT_NAME_BYTES)),
+    ITEMS_OF("steps", 1, LIMIT_STEPS, MUST("step", MAP, 0, 0)),
+    MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "review"),
+           MUST("by", TEXT, 1, LIMIT_LABEL_BYTES), MUST("approvals", NUMBER, 1, LIMIT_APPROVALS),
+           MAY("objections", NUMBER, 0, LIMIT_APPROVALS), MUST("within", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("keep_reviews", FLAG, 0, 0), LATE),
+    MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "discussion"),
+           MUST("at_least", NUMBER, 0, LIMIT_STEP_MS),
+           MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), LATE),
+    MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "vote"), MUST("policy", ID, 0, 0),
+           MAY("policies", MAP, 0, 0), MUST("open_for", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("classes", LABELS, 0, LIMIT_CLASSES), MAY("delegation", MAP, 0, 0)),
+    MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "work"),
+           MUST("within", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("report_every", NUMBER, LIMIT_REPORT_LEAST_MS, LIMIT_STEP_MS), LATE),
+    PAIRS_OF("policies", 0, LIMIT_STEP_POLICIES, MUST("category", TEXT, 1, LIMIT_NAME_BYTES),
+             MUST("policy", ID, 0, 0)),
+};
+/* clang-format on */
+
+#define PART_COUNT (sizeof parts / sizeof parts[0])
+
+const struct schema_part *schema_parts(size_t *count)
+{
+    *count = PART_COUNT;
+    return parts;
+}
+
+static bool describes(const struct schema_part *part, const char *owner, const char *field)
+{
+    size_t size = strlen(owner);
+    bool has_owner = strncmp(part->name, owner, size) == 0 && part->name[size] == ' ';
+    return strcmp(has_owner ? part->name + size + 1 : part->name, field) == 0;
+}
+
+const struct schema_part *schema_find_parts(const char *owner, const char *field, size_t *count)
+{
+    size_t first = 0;
+    while (first < PART_COUNT && !describes(&parts[first], owner, field)) {
+        first++;
+    }
+    *count = 0;
+    while (first + *count < PART_COUNT && describes(&parts[first + *count], owner, field)) {
+        ++*count;
+    }
+    return *count == 0 ? NULL : &parts[first];
+}

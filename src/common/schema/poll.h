@@ -1,0 +1,139 @@
+/* Polls, their tallies and decisions: commands, queries and events. See schema.h. */
+#ifndef SCHEMA_POLL_H
+#define SCHEMA_POLL_H
+
+#include "common/schema/schema.h"
+
+#define POLL_CANCEL(F) \
+    F(id, ID, REQUIRED, 0, 0, "The poll") \
+    F(reason, PROSE, REQUIRED, 1, LIMIT_RATIONALE_BYTES, "The reason, stored in the log")
+
+#define POLL_CLOSE(F) F(id, ID, REQUIRED, 0, 0, "The poll")
+
+#define POLL_OPEN(F) \
+    F(id, NEW_ID, REQUIRED, 0, 0, "The poll's id") \
+    F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The poll's title") \
+    F(questions, LIST, REQUIRED, 0, 0, "[question]") \
+    F(closes_at, TIME, OPTIONAL, 0, UINT64_MAX, "The last moment for ballots") \
+    F(open_for_ms, NUMBER, OPTIONAL, 0, 0, "How long the poll is open") \
+    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The classes whose members may vote") \
+    F(imported, MAP, OPTIONAL, 0, 0, "{source: str, sha256: bin 32}") \
+    F(category, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The category, for delegations") \
+    F(delegation, MAP, OPTIONAL, 0, 0, "{steps: 1 to 5 (1), quorum: bool (false)}")
+
+#define POLL_COMMANDS(C) \
+    C(poll_cancel, POLL_CANCEL, "poll.cancel", STATE_VERSION_2, CHAIRS, \
+      .summary = "Cancel a poll without a decision", \
+      .details = "Every question has the outcome `cancelled`.", \
+      .example = "{'id': 'lunch', 'reason': 'the kitchen is closed'}", .done = "cancelled {id}") \
+    C(poll_close, POLL_CLOSE, "poll.close", STATE_VERSION_2, CHAIRS, \
+      .summary = "Close a poll now and decide it", \
+      .result = "{decisions: [[question id, outcome], ...]}", .example = "{'id': 'lunch'}") \
+    C(poll_open, POLL_OPEN, "poll.open", STATE_VERSION_2, CHAIRS, .summary = "Open a poll", \
+      .details = \
+          "Either `closes_at` or `open_for_ms` is needed. The electorate consists of the active " \
+          "members with one of the `classes` (default: all active members). From version 4 on, " \
+          "the electorate of an `imported` poll with `classes` has members of any status.", \
+      .result = "{roll: heads, weight, closes_at}", \
+      .example = "{'id': 'dinner', 'title': 'Dinner', 'open_for_ms': 1000, 'questions': [{'id': " \
+                 "'soup', 'title': 'Soup?', 'policy': 'simple-majority'}]}")
+
+#define POLL_GET(F) F(id, ID, REQUIRED, 0, 0, "The poll")
+
+#define POLL_LIST(F) \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this poll") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(state, WORD, OPTIONAL, 0, 0, "open, closed or cancelled") \
+    F(member, ID, OPTIONAL, 0, 0, "Only polls that have this member on their roll") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended at this time or later") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended before this time") \
+    F(newest, FLAG, OPTIONAL, 0, 0, \
+      "The polls that opened last first, instead of the order of ids") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last")
+
+#define POLL_ROLL(F) \
+    F(id, ID, REQUIRED, 0, 0, "The poll") \
+    F(member, ID, OPTIONAL, 0, 0, "Only this member") \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define POLL_WAITING(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this poll") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define POLL_WAITING_ITEM(F) \
+    F(id, ID, REQUIRED, 0, 0, "The poll") \
+    F(title, TEXT, REQUIRED, 0, 0, "Its title") \
+    F(closes_at, TIME, REQUIRED, 0, 0, "When it closes")
+
+#define DECISION_GET(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, REQUIRED, 0, 0, "Its question")
+
+#define DECISION_LIST(F) \
+    F(after, TEXT, OPTIONAL, 0, 0, "Start after this decision: poll/question") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(poll, ID, OPTIONAL, 0, 0, "Only decisions of this poll") \
+    F(in_force, FLAG, OPTIONAL, 0, 0, "Only decisions that hold today") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only decisions from this time on") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only decisions before this time") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "The newest first; ignored with `poll` or `in_force`")
+
+#define TALLY(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, OPTIONAL, 0, 0, "Only this question")
+
+#define POLL_QUERIES(Q) \
+    Q(decision_get, DECISION_GET, "decision.get", .path = "decisions/{poll}/{question}", \
+      .result = "decision", .example = "{'poll': 'lunch', 'question': 'pizza'}") \
+    Q(decision_list, DECISION_LIST, "decision.list", .path = "decisions", \
+      .result = "{items: [decision], more}", \
+      .details = "`after` is `poll/question`. With `in_force`, only decisions that passed and " \
+                 "were not superseded, the newest first. The answer can have `next`, as that of " \
+                 "poll.list.", \
+      .example = "{'limit': 4}") \
+    Q(poll_get, POLL_GET, "poll.get", .path = "polls/{id}", \
+      .result = "poll with its questions and running or final tallies", \
+      .example = "{'id': 'lunch'}") \
+    Q(poll_list, POLL_LIST, "poll.list", .path = "polls", \
+      .result = "{items: [poll without questions], more}", \
+      .details = "With `since` or `member`, a page can end after many polls that do not match, " \
+                 "even if it is empty. It then has `next`: the `after` of the next page.", \
+      .example = "{'state': 'open', 'limit': 2}") \
+    Q(poll_roll, POLL_ROLL, "poll.roll", .path = "polls/{id}/roll", \
+      .result = "{items: [{member, weight, classes, elector: bool, domains: [expert domains], " \
+                "voted: bool, carried_by: id or nil, not_carried: reason or nil}], more}", \
+      .details = "In the order in which the members were admitted.", \
+      .example = "{'id': 'lunch', 'limit': 3}") \
+    Q(poll_waiting, POLL_WAITING, "poll.waiting", .path = "polls/waiting", \
+      .summary = "List the open polls in which a member has not voted yet", \
+      .details = "Shows only open polls that have the member on their roll, and no ballot of the " \
+                 "member. Imported polls are left out.", \
+      .items = fields_of_poll_waiting_item, .example = "{'member': 'bob'}") \
+    Q(tally, TALLY, "tally", .path = "polls/{poll}/tally", \
+      .result = "{poll, state, closed_early, questions: [tally]}", \
+      .example = "{'poll': 'lunch', 'question': 'pizza'}")
+
+#define POLL_ITEMS(I) I(poll_waiting, POLL_WAITING_ITEM)
+
+#define POLL_CLOSED(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(by, WORD, REQUIRED, 0, 0, "deadline, settled, chair or cancelled") \
+    F(decisions, LIST, REQUIRED, 0, 0, "[[question, outcome], ...]")
+
+#define POLL_OPENED(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(title, TEXT, REQUIRED, 0, 0, "Its title") \
+    F(closes_at, TIME, REQUIRED, 0, 0, "When it closes")
+
+#define POLL_EVENTS(E) \
+    E(poll_closed, POLL_CLOSED, "poll.closed", "a poll was closed or cancelled") \
+    E(poll_opened, POLL_OPENED, "poll.opened", "a poll was opened")
+
+POLL_COMMANDS(SCHEMA_BODY)
+POLL_QUERIES(SCHEMA_PARAMS)
+POLL_ITEMS(SCHEMA_ITEM)
+POLL_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,109 @@
+/* Proposals: commands, queries and events. See schema.h. */
+#ifndef SCHEMA_PROPOSAL_H
+#define SCHEMA_PROPOSAL_H
+
+#include "common/schema/schema.h"
+
+#define PROPOSAL_REVISE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
+    F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The new category") \
+    F(body, PROSE, OPTIONAL, 0, LIMIT_PROPOSAL_BODY_BYTES, "The new text") \
+    F(replaces, LIST, OPTIONAL, 0, 0, "[id]")
+
+#define PROPOSAL_SUBMIT(F) \
+    F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
+    F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The title") \
+    F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The category") \
+    F(body, PROSE, REQUIRED, 0, LIMIT_PROPOSAL_BODY_BYTES, "The text") \
+    F(replaces, LIST, OPTIONAL, 0, 0, "[id]") \
+    F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)")
+
+#define PROPOSAL_TRANSFER(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(to, ID, REQUIRED, 0, 0, "The member who becomes its author")
+
+#define PROPOSAL_WITHDRAW(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(reason, PROSE, OPTIONAL, 0, LIMIT_RATIONALE_BYTES, "The reason")
+
+#define PROPOSAL_COMMANDS(C) \
+    C(proposal_revise, PROPOSAL_REVISE, "proposal.revise", STATE_VERSION_2, EDITORS, \
+      .summary = "Revise a proposal", \
+      .details = \
+          "At least one field is needed. Possible only in the stages `submitted` and `revision`. " \
+          "From version 4 on, `replaces` is the new list; `[]` replaces nothing.", \
+      .result = "{revision, sha256}", .example = "{'id': 'P-001', 'body': 'More text'}") \
+    C(proposal_submit, PROPOSAL_SUBMIT, "proposal.submit", STATE_VERSION_2, CONTRIBUTORS, \
+      .summary = "Submit a proposal", \
+      .details = "`replaces` and `track` exist from version 4 on. `replaces` names up to 8 " \
+                 "proposals in force, which this one supersedes if it is accepted. On a track " \
+                 "with `admits` only applicants submit, one open proposal each.", \
+      .result = "{revision: 1, sha256: bin 32}", \
+      .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
+    C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
+      .summary = "Give a proposal to another author", \
+      .details = "The new author, who must be an active member, may revise and withdraw the " \
+                 "proposal. The former one may not do this any more. Possible only in the stages " \
+                 "`submitted` and `revision`, and not on a track with `admits`. Neither author " \
+                 "may review the proposal.", \
+      .example = "{'id': 'P-001', 'to': 'bob'}", .done = "{to} is now the author of {id}") \
+    C(proposal_withdraw, PROPOSAL_WITHDRAW, "proposal.withdraw", STATE_VERSION_2, EDITORS, \
+      .summary = "Withdraw a proposal", \
+      .details = "Possible only in the stages `submitted` and `revision`.", \
+      .example = "{'id': 'P-001', 'reason': 'P-002 says it better'}", .done = "withdrew {id}")
+
+#define PROPOSAL_GET(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(revision, NUMBER, OPTIONAL, 0, 0, "An earlier revision (default: the newest)") \
+    F(brief, FLAG, OPTIONAL, 0, 0, "Leave out the text: `body` is nil")
+
+#define PROPOSAL_LIST(F) \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this proposal") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
+    F(stage, WORD, OPTIONAL, 0, 0, "submitted, voting, accepted, rejected, revision or withdrawn") \
+    F(search, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, \
+      "Only proposals with this in their id, title, category or author") \
+    F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out") \
+    F(since, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted at this time or later") \
+    F(until, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted before this time") \
+    F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first")
+
+#define PROPOSAL_QUERIES(Q) \
+    Q(proposal_get, PROPOSAL_GET, "proposal.get", .path = "proposals/{id}", \
+      .result = "proposal with `body` and `history: [{revision, title, category, sha256, author, " \
+                "index, time}]`", \
+      .example = "{'id': 'P-001', 'revision': 1}") \
+    Q(proposal_list, PROPOSAL_LIST, "proposal.list", .path = "proposals", \
+      .result = "{items: [proposal without body and history], more}", \
+      .details = "With `search` or `underway`, a page can end after many proposals that do not " \
+                 "match, also without items. `next` is then where to start after. `search` finds " \
+                 "letters from A to Z in either case.", \
+      .example = "{'stage': 'submitted', 'limit': 5}")
+
+#define PROPOSAL_CHANGED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(stage, WORD, REQUIRED, 0, 0, "submitted, voting, accepted, rejected, revision or withdrawn") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "Its newest revision")
+
+#define PROPOSAL_REPLACED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal that is no longer in force") \
+    F(by, ID, REQUIRED, 0, 0, "The proposal that replaces it")
+
+#define PROPOSAL_TRANSFERRED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(from, ID, REQUIRED, 0, 0, "Its former author") \
+    F(to, ID, REQUIRED, 0, 0, "Its author from now on")
+
+#define PROPOSAL_EVENTS(E) \
+    E(proposal_changed, PROPOSAL_CHANGED, "proposal.changed", "a proposal or its stage changed") \
+    E(proposal_replaced, PROPOSAL_REPLACED, "proposal.replaced", \
+      "an accepted proposal was replaced by another one") \
+    E(proposal_transferred, PROPOSAL_TRANSFERRED, "proposal.transferred", \
+      "a proposal has another author")
+
+PROPOSAL_COMMANDS(SCHEMA_BODY)
+PROPOSAL_QUERIES(SCHEMA_PARAMS)
+PROPOSAL_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,186 @@
+/* Tracks, and the steps and reviews of proposals: commands, queries and events. See schema.h.
+ *
+ * A track map has 1 to 12 steps. All times are in milliseconds:
+ *
+ *     {title?, for?: str, categories?: [str], admits?: bool, steps: [step]}
+ *     {name: id, kind: "review", by: label, approvals, objections? (0), within, late?,
+ *      keep_reviews?: bool}
+ *     {name: id, kind: "discussion", at_least, at_most, late?}
+ *     {name: id, kind: "vote", policy: id, policies?: {category: policy id}, open_for,
+ *      classes?: [label], delegation?: {steps? (1), quorum?: bool (false)}}
+ *     {name: id, kind: "work", within, report_every?, late?}
+ *
+ * With `admits`, only applicants submit proposals on the track, and a proposal that passes its vote
+ * makes its author an active member. `by` is a class or a role, such as "chair" or
+ * "expert:technical". `late` is remind (default), escalate, return or next. track.get and
+ * track.list answer {id, version, author, index, time, track}, with the defaults filled in. The
+ * preset `direct` has no steps.
+ *
+ * The answers of proposal.get and proposal.list have `track`, the track's id, and `step`, which is
+ * nil on the track `direct`, and otherwise:
+ *
+ *     {version, name, kind, number, of, state, stuck, since, due, late: bool, by, approvals,
+ *      needed, objections, allowed, concerns, tasks, poll, report_due}
+ *
+ * `number` and `of` mean "step 2 of 6". `state` is active; returned (waits for a revision); done,
+ * rejected or withdrawn (the track has ended). `stuck` says why the proposal waits for a chair, or
+ * is nil. Times and counts that the kind of step does not have are 0, texts are nil.
+ */
+#ifndef SCHEMA_TRACK_H
+#define SCHEMA_TRACK_H
+
+#include "common/schema/schema.h"
+
+#define TRACK_PUT(F) \
+    F(id, NEW_ID, REQUIRED, 0, 0, "The track's id") \
+    F(track, MAP, REQUIRED, 0, 0, "track map")
+
+#define PROPOSAL_MOVE(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(to, ID, REQUIRED, 0, 0, "A step of its track, or done") \
+    F(why, PROSE, REQUIRED, 1, LIMIT_RATIONALE_BYTES, "The reason, stored in the log")
+
+#define PROPOSAL_REVIEW(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
+    F(reason, PROSE, OPTIONAL, 0, LIMIT_RATIONALE_BYTES, "The reason; an objection needs one") \
+    F(revision, NUMBER, OPTIONAL, 1, LIMIT_REVISIONS, "The revision that you have read")
+
+#define TRACK_COMMANDS(C) \
+    C(proposal_move, PROPOSAL_MOVE, "proposal.move", STATE_VERSION_4, CHAIRS, \
+      .summary = "Move a proposal to a step of its track", \
+      .details = \
+          "The step begins anew, even if the proposal is already in it. A vote opens a new poll. " \
+          "`done` ends the track. Impossible while a poll about the proposal is open.", \
+      .example = "{'id': 'P-003', 'to': 'vote', 'why': 'Everybody agrees'}", \
+      .done = "moved {id} to {to}") \
+    C(proposal_review, PROPOSAL_REVIEW, "proposal.review", STATE_VERSION_4, MEMBERS, \
+      .summary = "Approve a proposal in review, or object to it", \
+      .details = "For the members whom the step names, except the proposal's authors. A later " \
+                 "review replaces your earlier one. If `revision` is given and the proposal has " \
+                 "been revised since, the review is refused.", \
+      .result = "{approvals, needed, objections, allowed, step: str or nil}", \
+      .example = "{'id': 'P-003', 'verdict': 'approve'}") \
+    C(track_put, TRACK_PUT, "track.put", STATE_VERSION_4, CHAIRS, \
+      .summary = "Make a track, or the next version of one", \
+      .details = "Proposals that are already on the track keep the version that they have.", \
+      .result = "{version}", \
+      .example = "{'id': 'quick', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': " \
+                 "'chair', 'approvals': 1, 'within': 86400000}]}}")
+
+#define PROPOSAL_REVIEWS(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(after, TEXT, OPTIONAL, 0, 0, "Start after this review: round/member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define PROPOSAL_REVIEWS_ITEM(F) \
+    F(id, TEXT, REQUIRED, 0, 0, "round/member; a round is the number of a step in proposal.steps") \
+    F(member, ID, REQUIRED, 0, 0, "The reviewer") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "The revision that was reviewed") \
+    F(outdated, FLAG, REQUIRED, 0, 0, "Whether the proposal has been revised since") \
+    F(time, TIME, REQUIRED, 0, 0, "When it was given") \
+    F(reason, TEXT, REQUIRED, 0, 0, "The reason, or empty")
+
+#define PROPOSAL_STEPS(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(after, TEXT, OPTIONAL, 0, 0, "Start after the step with this number") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define PROPOSAL_STEPS_ITEM(F) \
+    F(id, TEXT, REQUIRED, 0, 0, "The number of the step in this history, from 1") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote or work") \
+    F(since, TIME, REQUIRED, 0, 0, "When it began") \
+    F(until, TIME, REQUIRED, 0, 0, "When it ended, or 0") \
+    F(end, TEXT, REQUIRED, 0, 0, \
+      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or " \
+      "empty") \
+    F(by, ID, REQUIRED, 0, 0, "The chair who moved the proposal, or empty") \
+    F(why, TEXT, REQUIRED, 0, 0, "The chair's reason, or empty")
+
+#define TRACK_GET(F) \
+    F(id, ID, REQUIRED, 0, 0, "The track") \
+    F(version, NUMBER, OPTIONAL, 0, 0, "An earlier version (default: the newest)")
+
+#define TRACK_LIST(F) \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this track") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define TRACK_QUERIES(Q) \
+    Q(proposal_reviews, PROPOSAL_REVIEWS, "proposal.reviews", .path = "proposals/{id}/reviews", \
+      .summary = "List the reviews of a proposal", .details = "The oldest round comes first.", \
+      .items = fields_of_proposal_reviews_item, .example = "{'id': 'P-003'}") \
+    Q(proposal_steps, PROPOSAL_STEPS, "proposal.steps", .path = "proposals/{id}/steps", \
+      .summary = "List the steps that a proposal has taken on its track", \
+      .details = "The last one is the present step, unless the track has ended.", \
+      .items = fields_of_proposal_steps_item, .example = "{'id': 'P-003'}") \
+    Q(track_get, TRACK_GET, "track.get", .path = "tracks/{id}", .result = "track", \
+      .example = "{'id': 'charter', 'version': 1}") \
+    Q(track_list, TRACK_LIST, "track.list", .path = "tracks", .result = "{items: [track], more}", \
+      .details = "The newest versions, by id.", .example = "{'limit': 1}")
+
+#define TRACK_ITEMS(I) \
+    I(proposal_reviews, PROPOSAL_REVIEWS_ITEM) \
+    I(proposal_steps, PROPOSAL_STEPS_ITEM)
+
+#define PROPOSAL_LATE(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote or work") \
+    F(due, TIME, REQUIRED, 0, 0, "When the step should have ended") \
+    F(late, WORD, REQUIRED, 0, 0, "remind, escalate, return or next")
+
+#define PROPOSAL_REPORT_DUE(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(next, TIME, REQUIRED, 0, 0, "When the next report is due")
+
+#define PROPOSAL_REVIEWED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(member, ID, REQUIRED, 0, 0, "The reviewer") \
+    F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "The revision that was reviewed") \
+    F(approvals, NUMBER, REQUIRED, 0, 0, "Approvals in this round") \
+    F(objections, NUMBER, REQUIRED, 0, 0, "Objections in this round")
+
+#define PROPOSAL_STEP(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(track, ID, REQUIRED, 0, 0, "Its track") \
+    F(from, ID, REQUIRED, 0, 0, "The step that ended, or empty") \
+    F(end, TEXT, REQUIRED, 0, 0, \
+      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or " \
+      "empty") \
+    F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
+    F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work; or empty") \
+    F(by, TEXT, REQUIRED, 0, 0, "The class or role that reviews, or empty") \
+    F(due, TIME, REQUIRED, 0, 0, "When it should end, or 0")
+
+#define PROPOSAL_STUCK(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(step, ID, REQUIRED, 0, 0, "The step") \
+    F(why, WORD, REQUIRED, 0, 0, "no_reviewers, objections, no_poll, no_quorum, cancelled or late")
+
+#define TRACK_CHANGED(F) \
+    F(track, ID, REQUIRED, 0, 0, "The track") \
+    F(version, NUMBER, REQUIRED, 0, 0, "Its newest version")
+
+#define TRACK_EVENTS(E) \
+    E(proposal_late, PROPOSAL_LATE, "proposal.late", "the time of a proposal's step is over") \
+    E(proposal_report_due, PROPOSAL_REPORT_DUE, "proposal.report_due", \
+      "the author of a proposal should report on the work") \
+    E(proposal_reviewed, PROPOSAL_REVIEWED, "proposal.reviewed", "a proposal was reviewed") \
+    E(proposal_step, PROPOSAL_STEP, "proposal.step", \
+      "a proposal began a step of its track, or ended one") \
+    E(proposal_stuck, PROPOSAL_STUCK, "proposal.stuck", \
+      "a proposal cannot go forward without a chair") \
+    E(track_changed, TRACK_CHANGED, "track.changed", "a track has a new version")
+
+TRACK_COMMANDS(SCHEMA_BODY)
+TRACK_QUERIES(SCHEMA_PARAMS)
+TRACK_ITEMS(SCHEMA_ITEM)
+TRACK_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,29 @@
+/* Reads and publishes the resource usage of this process and its disk. */
+#ifndef SERVICE_PROCESS_H
+#define SERVICE_PROCESS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "common/service/exposition.h"
+
+struct process_usage {
+    uint64_t cpu_us; /* user and system time */
+    uint64_t resident_bytes;
+    uint64_t virtual_bytes;
+    /* The lower of the control group's limit and the machine's memory. */
+    uint64_t memory_limit_bytes;
+    uint64_t open_files, max_files;
+    uint64_t start_ms;                    /* since 1970 */
+    uint64_t cpus;                        /* available to the process */
+    uint64_t disk_bytes, disk_free_bytes; /* of the disk with `directory`, available to this user */
+};
+
+/* Reads the values. Those that cannot be read are 0. */
+void process_read(const char *directory, struct process_usage *usage);
+
+/* Writes the metrics that Prometheus expects of every process: process_cpu_seconds_total and
+ * others. */
+void process_write(struct exposition *exposition, const struct process_usage *usage);
+
+#endif

@@ -1,0 +1,30 @@
+/* Functions with OpenSSL's types, shared within this module only. */
+#ifndef TLS_INTERNAL_H
+#define TLS_INTERNAL_H
+
+#include <openssl/evp.h>
+#include <openssl/x509.h>
+
+#include "common/tls/certificate.h"
+
+/* Reads the contents of a certificate. */
+void certificate_of(X509 *x509, struct certificate *certificate);
+
+/* Reads the certificates of a PEM file. Returns CONFIG like certificate_read. The caller frees the
+ * stack and its certificates. */
+enum conclave_code certificate_load(const char *path, STACK_OF(X509) * *certificates,
+                                    struct tls_error *error) MUST_USE;
+
+/* Reads a private key. Returns CONFIG if the file is missing, is not PEM, has a passphrase, or can
+ * be read by users other than its owner. */
+enum conclave_code certificate_load_key(const char *path, EVP_PKEY **key, struct tls_error *error)
+    MUST_USE;
+
+/* Returns the reason for a failed verification, as a sentence about "the certificate of the other
+ * side". */
+const char *certificate_refusal(int verify_result);
+
+/* Returns the last OpenSSL error of this thread as text, and clears all errors. */
+const char *certificate_openssl_reason(void);
+
+#endif
