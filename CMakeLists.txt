@@ -37,15 +37,15 @@ endif()
 
 conclave_layer(common/service DEPENDS conclave_base PkgConfig::INIH)
 conclave_layer(common/kv DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
-conclave_layer(tally DEPENDS conclave_base)
-# The same count for elections with more options than a poll has: see src/tally/contest_set.h.
+conclave_layer(governance/tally DEPENDS conclave_base)
+# The same count for elections with more options than a poll has: see src/governance/tally/contest_set.h.
 add_library(conclave_tally_wide STATIC
-    src/tally/contest.c src/tally/contest_decide.c src/tally/contest_text.c
-    src/tally/contest_ties.c src/tally/stv.c)
+    src/governance/tally/contest.c src/governance/tally/contest_decide.c src/governance/tally/contest_text.c
+    src/governance/tally/contest_ties.c src/governance/tally/stv.c)
 target_compile_definitions(conclave_tally_wide PRIVATE CONTEST_WIDE)
 target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
 conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
-conclave_layer(governance
+conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)

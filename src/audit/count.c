@@ -1,4 +1,4 @@
-/* Counts votes independently of src/tally. */
+/* Counts votes independently of src/governance/tally. */
 #include "audit/count.h"
 
 #include "common/base/mutant.h"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 #include "fuzz/harness.h"
-#include "tally/stv.h"
+#include "governance/tally/stv.h"
 
 #define VOTERS_MAX 60u
 

@@ -61,7 +61,7 @@ if [[ $status -ne 0 || -n $output ]]; then
 fi
 
 # One fault of each kind.
-put src/tally/count.c '#include "common/kv/kv.h"'
+put src/governance/tally/count.c '#include "common/kv/kv.h"'
 put src/governance/store.c '#include "common/kv/kv_lmdb.h"'
 put src/common/base/upward.c '' '  #  include "governance/model.h"'
 put include/conclave/client.h '#include "common/base/slice.h"'
@@ -88,7 +88,7 @@ printf 'int x;\n' >"$tree/src/common/base/silent.c"
 mkdir -p "$tree/tests/client"
 printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client/package-lock.json"
 run
-expect 'layer to a layer not in its row' '^src/tally/count\.c:2: .*common/kv/kv\.h.*it may include base'
+expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include base'
 expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
 expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*nothing of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'

@@ -1,5 +1,6 @@
-/* Compares the auditor's count of ranked and stv questions with that of src/tally on random
- * elections with many options and voters, where paths are long, and values are rounded often. */
+/* Compares the auditor's count of ranked and stv questions with that of src/governance/tally on
+ * random elections with many options and voters, where paths are long, and values are rounded
+ * often. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +9,8 @@
 #include <cmocka.h>
 
 #include "audit/contest.h"
-#include "tally/contest.h"
-#include "tally/stv.h"
+#include "governance/tally/contest.h"
+#include "governance/tally/stv.h"
 #include "unit/support/random_rule.h"
 
 #define VOTERS    400u

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 #include "unit/support/tally_notation.h"
 #include "unit/support/tally_rules.h"
 

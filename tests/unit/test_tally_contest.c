@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "tally/contest.h"
-#include "tally/stv.h"
+#include "governance/tally/contest.h"
+#include "governance/tally/stv.h"
 #include "unit/support/random_rule.h"
 
 #define SEED        UINT64_C(20)

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "tally/stv.h"
+#include "governance/tally/stv.h"
 
 static const struct tally_roll roll = {.heads = 12, .weight = 12};
 

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 #include "unit/support/tally_rules.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

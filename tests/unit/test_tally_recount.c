@@ -1,4 +1,4 @@
-/* Compares random polls with a second implementation that shares no code with src/tally.
+/* Compares random polls with a second implementation that shares no code with src/governance/tally.
  *
  * The recount keeps every voter's last ballot in an array and counts in simple loops with 128-bit
  * integers, as docs/SEMANTICS.md says. The first test compares every figure of the verdict after
@@ -209,7 +209,7 @@ static uint32_t options_of(const struct tally_rule *rule, const struct person *p
     return count;
 }
 
-/* --- The same poll for src/tally --- */
+/* --- The same poll for src/governance/tally --- */
 
 static struct tally_voter voter_of(const struct person *person)
 {

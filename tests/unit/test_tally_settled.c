@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 #include "unit/support/tally_notation.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

@@ -7,7 +7,7 @@
 #define GOVERNANCE_POLICY_H
 
 #include "governance/state/context.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 enum rationale_mode {
     RATIONALE_NONE = 1,

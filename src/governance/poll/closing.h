@@ -7,7 +7,7 @@
 #define GOVERNANCE_CLOSING_H
 
 #include "governance/poll/poll.h"
-#include "tally/stv.h"
+#include "governance/tally/stv.h"
 
 /* A member of the electorate. */
 struct closing_voter {

@@ -3,7 +3,7 @@
 #define GOVERNANCE_CONTEST_RECORD_H
 
 #include "governance/state/encoding.h"
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 /* Encode and decode a result without its verdict and leaders. Set these before decoding. Decoding
  * fails if the result names options that the contest does not have. */

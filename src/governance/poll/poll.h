@@ -10,8 +10,8 @@
 
 #include "governance/policy/policy.h"
 #include "governance/state/labels.h"
-#include "tally/carry.h"
-#include "tally/contest.h"
+#include "governance/tally/carry.h"
+#include "governance/tally/contest.h"
 
 _Static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests");
 
@@ -50,7 +50,8 @@ struct poll_question {
     struct slice policy_id;
     uint32_t policy_version;
     struct slice supersedes; /* "poll/question", or empty */
-    /* A question with several options (tally/contest.h). Otherwise all of these are zeros. */
+    /* A question with several options (governance/tally/contest.h). Otherwise all of these are
+     * zeros. */
     uint32_t option_count;
     uint32_t first_option; /* index into poll.options */
     uint32_t seats;

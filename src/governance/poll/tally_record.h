@@ -3,7 +3,7 @@
 #define GOVERNANCE_TALLY_RECORD_H
 
 #include "governance/state/encoding.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 void tally_encode(struct buffer *buffer, const struct tally *tally);
 void tally_decode(struct decoder *decoder, struct tally *tally);

@@ -3,7 +3,7 @@
 #define GOVERNANCE_PROPOSAL_H
 
 #include "governance/state/context.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #define PROPOSAL_SHA256_BYTES 32u
 

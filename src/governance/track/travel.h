@@ -11,7 +11,7 @@
 #define GOVERNANCE_TRAVEL_H
 
 #include "governance/state/context.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 struct proposal;
 

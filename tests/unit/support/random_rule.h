@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_SUPPORT_RANDOM_RULE_H
 #define TESTS_UNIT_SUPPORT_RANDOM_RULE_H
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 void random_seed(uint64_t seed);
 uint64_t random_next(void);

@@ -20,7 +20,7 @@
 #ifndef TESTS_UNIT_SUPPORT_TALLY_NOTATION_H
 #define TESTS_UNIT_SUPPORT_TALLY_NOTATION_H
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 struct notation {
     struct tally_roll roll;

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_TALLY_RULES_H
 #define TESTS_UNIT_SUPPORT_TALLY_RULES_H
 
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #define HALF_OF_HEADS .quorum = TALLY_QUORUM_HEADS, .quorum_share = {1, 2}
 #define YESNO(base_, numerator_, denominator_, comparison_)                   \

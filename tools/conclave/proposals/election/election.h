@@ -23,7 +23,7 @@
 
 #include "frame/problems.h"
 #include "proposals/election/bag.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #define ELECTION_CANDIDATES_MAX 1000u /* in a file, with those who are left out of the count */
 #define ELECTION_RANKS_MAX      1000u

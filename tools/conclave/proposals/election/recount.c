@@ -2,7 +2,7 @@
 #include "proposals/election/recount.h"
 
 #include "common/base/memory.h"
-#include "tally/stv.h"
+#include "governance/tally/stv.h"
 
 /* Adds up the papers, and collects them for a transferable vote. */
 static enum conclave_code add_papers(const struct recount *recount, struct recount_result *counted,

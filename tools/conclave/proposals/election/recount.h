@@ -9,7 +9,7 @@
 #define CONTEST_WIDE
 
 #include "proposals/election/election.h"
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 /* How a rank with several candidates is read. */
 enum recount_overvotes {

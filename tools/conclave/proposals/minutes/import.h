@@ -15,7 +15,7 @@
 
 #include "frame/session.h"
 #include "proposals/minutes/minutes.h"
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #define IMPORT_VETO_SCORE    2u
 #define IMPORT_VETO_REJECT   80u /* hundredths of the veto class */

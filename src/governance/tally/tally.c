@@ -1,5 +1,5 @@
 /* Adds up answers, and decides by the rule. */
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #include <conclave/limits.h>
 

@@ -9,7 +9,7 @@
 
 #include <conclave/codes.h>
 
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 #define STV_UNITS 100000u
 

@@ -1,6 +1,6 @@
 /* Tells the ties that may have decided a seat from those that cannot have. See contest.h. */
-#include "tally/contest_decide.h"
-#include "tally/stv.h"
+#include "governance/tally/contest_decide.h"
+#include "governance/tally/stv.h"
 
 /* The state of an stv count when it met a tie. */
 struct moment {

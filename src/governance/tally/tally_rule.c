@@ -1,5 +1,5 @@
 /* Checks rules from outside. Each refusal says what is wrong. */
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #include <conclave/limits.h>
 

@@ -2,7 +2,7 @@
 #ifndef TALLY_CONTEST_DECIDE_H
 #define TALLY_CONTEST_DECIDE_H
 
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 /* The totals with which the votes of one option are compared. */
 struct contest_base {

@@ -3,7 +3,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 /* A list of options is truncated when the text reaches LISTS_BYTES. The list of winners always has
  * space for WINNERS_BYTES, so that it names at least the first winner. */

@@ -1,5 +1,5 @@
 /* Adds up the answers to a question with several options. */
-#include "tally/contest.h"
+#include "governance/tally/contest.h"
 
 #include "common/base/mutant.h"
 

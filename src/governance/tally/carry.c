@@ -1,5 +1,5 @@
 /* See carry.h. */
-#include "tally/carry.h"
+#include "governance/tally/carry.h"
 
 #include <conclave/limits.h>
 

@@ -1,5 +1,5 @@
 /* Writes outcomes and their calculation as text. */
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Decides questions with several options. See contest.h. */
-#include "tally/contest_decide.h"
+#include "governance/tally/contest_decide.h"
 
 #include "common/base/mutant.h"
 

@@ -9,7 +9,7 @@
  * - ranked: an option that beats every other option by more than `rest` does so in every
  *   completion. Schulze's method always elects such an option, because no link leads to it. */
 #include "common/base/mutant.h"
-#include "tally/contest_decide.h"
+#include "governance/tally/contest_decide.h"
 
 /* --- Quorum, vetoes and reviews --- */
 

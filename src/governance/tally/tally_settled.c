@@ -23,7 +23,7 @@
  *   passes, and the experts' rule has the same result in both cases.
  *
  * The converse holds because the three are completions themselves. */
-#include "tally/tally.h"
+#include "governance/tally/tally.h"
 
 #include "common/base/mutant.h"
 

@@ -1,9 +1,9 @@
 /* See stv.h. */
-#include "tally/stv.h"
+#include "governance/tally/stv.h"
 
 #include "common/base/memory.h"
 #include "common/base/mutant.h"
-#include "tally/contest_decide.h"
+#include "governance/tally/contest_decide.h"
 
 #define PAPERS_FIRST_CAPACITY 1024u
 #define NO_PAPER              UINT32_MAX

@@ -12,8 +12,8 @@
 #define TALLY_CONTEST_H
 
 #include "common/base/slice.h"
-#include "tally/contest_set.h"
-#include "tally/tally.h"
+#include "governance/tally/contest_set.h"
+#include "governance/tally/tally.h"
 
 #define CONTEST_PLACES   (CONTEST_OPTIONS_MAX + 1u) /* the options, and `none` */
 #define CONTEST_TIES_MAX (2u * CONTEST_OPTIONS_MAX)
