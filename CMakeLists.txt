@@ -48,8 +48,8 @@ conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
             PkgConfig::SODIUM)
-conclave_layer(record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
-conclave_layer(audit
+conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
+conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
@@ -63,7 +63,7 @@ conclave_layer(view DEPENDS conclave_json conclave_client conclave_codec conclav
 conclave_layer(report
     DEPENDS conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
-conclave_layer(backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
+conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
 conclave_layer(consensus # includes net.h for its vtable; the caller brings the network
     DEPENDS conclave_log conclave_kv conclave_governance conclave_record conclave_auth conclave_codec

@@ -186,10 +186,10 @@ endforeach()
 # number | file | text | what the bug is
 set(GENERATOR_MUTANTS
     "200|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read"
-    "201|audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight"
-    "202|audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time"
-    "203|audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over"
-    "204|audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category"
+    "201|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight"
+    "202|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time"
+    "203|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over"
+    "204|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
     string(REPLACE "|" ";" MUTANT "${MUTANT}")

@@ -136,7 +136,7 @@ file(GLOB_RECURSE DAEMON_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/*.
 set(RULES_SOURCES "")
 foreach(SOURCE IN LISTS DAEMON_SOURCES)
     file(STRINGS "${SOURCE}" RULES_LINES REGEX "STATE_VERSION_MAX" LIMIT_COUNT 1)
-    if(RULES_LINES AND NOT SOURCE MATCHES "/src/audit/")
+    if(RULES_LINES AND NOT SOURCE MATCHES "/src/proof/audit/")
         list(APPEND RULES_SOURCES "${SOURCE}")
     endif()
 endforeach()
@@ -150,7 +150,7 @@ target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)
 
 # The command line with the seeded bug 227 in its auditor, which forgets added keys and counts each answer twice. For test_disputed.sh.
-add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/audit/people.c" "${PROJECT_SOURCE_DIR}/src/audit/count.c")
+add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/proof/audit/people.c" "${PROJECT_SOURCE_DIR}/src/proof/audit/count.c")
 target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=227)
 target_include_directories(conclave-wrong-auditor PRIVATE "${PROJECT_SOURCE_DIR}/src")
 set_target_properties(conclave-wrong-auditor PROPERTIES EXPORT_COMPILE_COMMANDS OFF)

@@ -33,7 +33,7 @@
 #include "consensus/signature/signatures.h"
 #include "consensus/state.h"
 #include "governance/model.h"
-#include "record/tree.h"
+#include "proof/record/tree.h"
 
 /* The forwarded attempts of a peer that have arrived: a sliding window over their numbers. It
  * ensures that an attempt answered with `busy` is never accepted later (RFC 4303, section

@@ -33,7 +33,7 @@
 #include "common/kv/kv_lmdb.h"
 #include "log/log_archive.h"
 #include "log/log_journal.h"
-#include "record/tree.h"
+#include "proof/record/tree.h"
 #include "common/service/settings_file.h"
 
 #define KEPT_BYTES_MAX ((size_t)1024 * 1024)

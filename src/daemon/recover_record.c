@@ -15,7 +15,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "backup/backup_write.h"
+#include "proof/backup/backup_write.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
@@ -23,7 +23,7 @@
 #include "consensus/checkpoint/signer_set.h"
 #include "daemon/recover_amend.h"
 #include "governance/model.h"
-#include "record/tree.h"
+#include "proof/record/tree.h"
 
 #define LINE_BYTES_MAX (4u * LIMIT_FRAME_BYTES)
 

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "audit/replay.h"
+#include "proof/audit/replay.h"
 #include "daemon/recover_survivor.h"
 
 #define RECOVER_KINDS      48u

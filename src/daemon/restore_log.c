@@ -16,7 +16,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backup/backup_read.h"
+#include "proof/backup/backup_read.h"
 #include "log/log_journal.h"
 
 #define MARK "RESTORING"

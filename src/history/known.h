@@ -9,7 +9,7 @@
 
 #include <limits.h>
 
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 
 #define KNOWN_RECEIPT_SUFFIX ".tlog-proof"
 

@@ -1,9 +1,9 @@
 /* The load for bench/record, which measures how long a node needs for a receipt if the transparency
  * log has many leaves.
  *
- * The cluster has one node, with its state in LMDB. Before the node starts, src/record/tree.h grows
- * the tree in the state to the wanted number of leaves, with the wanted number of commands in each
- * entry. These entries are in no log. Then the node starts, ballots are cast, and a final
+ * The cluster has one node, with its state in LMDB. Before the node starts, src/proof/record/tree.h
+ * grows the tree in the state to the wanted number of leaves, with the wanted number of commands in
+ * each entry. These entries are in no log. Then the node starts, ballots are cast, and a final
  * checkpoint covers all leaves. The program asks for receipts of the ballots and for proofs of
  * random leaves with replica_query, as the api does. The first requests find none of the file's
  * pages in memory, and the later ones find all of them.
@@ -19,8 +19,8 @@
 #include "consensus/replica.h"
 #include "common/kv/kv_lmdb.h"
 #include "log/log_memory.h"
-#include "record/receipt.h"
-#include "record/tree.h"
+#include "proof/record/receipt.h"
+#include "proof/record/tree.h"
 #include "support/actors.h"
 
 #define VOTERS             1000u

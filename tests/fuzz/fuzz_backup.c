@@ -1,4 +1,4 @@
-/* Fuzzes src/backup: the recognition of backups, and their entries.
+/* Fuzzes src/proof/backup: the recognition of backups, and their entries.
  *
  * A file passes for a backup only if its last line is the checksum of everything before it. The
  * harness computes the checksum with libsodium's one-shot hash. It also adds a valid checksum to
@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "backup/backup_read.h"
+#include "proof/backup/backup_read.h"
 #include "fuzz/harness.h"
 
 #define HEAD       "{\"schema\":\"conclave.backup.v1\"}\n"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "fuzz/harness.h"
 
 #define ENTRY     "\n{\"schema\":\"conclave.entry.v1\""

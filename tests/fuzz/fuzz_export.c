@@ -1,5 +1,5 @@
-/* Fuzzes tools/conclave/proof/verify_export.c and src/audit: a whole export, as lines of JSON, is
- * verified or refused with one message.
+/* Fuzzes tools/conclave/proof/verify_export.c and src/proof/audit: a whole export, as lines of
+ * JSON, is verified or refused with one message.
  *
  * In the input, the lines are MessagePack. The harness converts them to JSON, so that the mutator
  * also reaches deeply nested values.

@@ -1,9 +1,9 @@
-/* Fuzzes src/record/leaf.h: a leaf has exactly one encoding, and the decoder accepts no other. The
- * parts of a command that a leaf contains can be found in any bytes.
+/* Fuzzes src/proof/record/leaf.h: a leaf has exactly one encoding, and the decoder accepts no
+ * other. The parts of a command that a leaf contains can be found in any bytes.
  *
  * fuzz: -max_len=600
  */
-#include "record/leaf.h"
+#include "proof/record/leaf.h"
 
 #include <conclave/limits.h>
 #include <sodium.h>

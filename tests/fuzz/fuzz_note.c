@@ -1,16 +1,17 @@
-/* Fuzzes src/record/note.h and checkpoint.h: signed notes, checkpoints, verifier keys, base64 and
- * numbers. Each has exactly one text: a value that is read and written again gives the same bytes.
+/* Fuzzes src/proof/record/note.h and checkpoint.h: signed notes, checkpoints, verifier keys, base64
+ * and numbers. Each has exactly one text: a value that is read and written again gives the same
+ * bytes.
  *
  * fuzz: -max_len=900
  */
-#include "record/note.h"
+#include "proof/record/note.h"
 
 #include <sodium.h>
 #include <stdlib.h>
 
 #include "common/codec/utf8.h"
 #include "fuzz/harness.h"
-#include "record/checkpoint.h"
+#include "proof/record/checkpoint.h"
 
 static struct buffer written;
 static struct note note;

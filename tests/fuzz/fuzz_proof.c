@@ -1,13 +1,13 @@
-/* Fuzzes the verification of proofs in src/record/merkle.h. For every tree of up to 24 leaves, the
- * true proof is accepted. A proof with one changed hash, length, leaf or size is refused. No value
- * fails an assertion.
+/* Fuzzes the verification of proofs in src/proof/record/merkle.h. For every tree of up to 24
+ * leaves, the true proof is accepted. A proof with one changed hash, length, leaf or size is
+ * refused. No value fails an assertion.
  *
  * fuzz: -max_len=400
  */
 #include <sodium.h>
 
 #include "fuzz/harness.h"
-#include "record/merkle.h"
+#include "proof/record/merkle.h"
 
 #define LEAVES 24u
 

@@ -1,9 +1,9 @@
-/* Fuzzes src/record/receipt.h and src/audit/receipt.h: a receipt that is written again is read as
- * the same receipt, and an altered receipt proves nothing.
+/* Fuzzes src/proof/record/receipt.h and src/proof/audit/receipt.h: a receipt that is written again
+ * is read as the same receipt, and an altered receipt proves nothing.
  *
  * fuzz: -max_len=2048
  */
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 
 #include <sodium.h>
 #include <stdlib.h>

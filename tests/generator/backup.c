@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "common/auth/key_file.h"
-#include "backup/backup_write.h"
+#include "proof/backup/backup_write.h"
 #include "common/codec/writer.h"
 #include "daemon/genesis_file.h"
 #include "daemon/restore_log.h"

@@ -13,8 +13,8 @@
 
 #include <stdio.h>
 
-#include "audit/replay.h"
-#include "audit/value.h"
+#include "proof/audit/replay.h"
+#include "proof/audit/value.h"
 #include "generator/counts.h"
 #include "generator/names.h"
 #include "generator/people.h"

@@ -1,7 +1,7 @@
 /* See names.h. */
 #include "generator/names.h"
 
-#include "audit/value.h"
+#include "proof/audit/value.h"
 
 static uint32_t place_of(const struct names *names, const char *topic)
 {

@@ -77,7 +77,7 @@ put src/common/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(
 put src/newlayer/a.c
 put src/common/schema/schema.h
 put src/governance/command.h '#include "common/schema/schema.h"'
-put src/audit/count.c '#include "governance/command.h"'
+put src/proof/audit/count.c '#include "governance/command.h"'
 put tests/sim/sim_model.c '#include "common/schema/schema.h"'
 put src/common/base/wide.c "$(printf 'x%.0s' {1..101})"
 put src/common/base/tab.c $'\tint x;'
@@ -106,7 +106,7 @@ expect 'strtok' '^src/common/auth/calls\.c:4: strtok\(\) is forbidden'
 expect 'alloca' '^src/common/auth/calls\.c:5: alloca\(\) is forbidden'
 expect 'folder without a row' '^src/newlayer/a\.c:1: .*no row'
 expect 'an independent check on a description' '^tests/sim/sim_model\.c:2: .*brings in src/common/schema'
-expect 'the same through another header' '^src/audit/count\.c:2: .*governance/command\.h. brings in src/common/schema'
+expect 'the same through another header' '^src/proof/audit/count\.c:2: .*governance/command\.h. brings in src/common/schema'
 expect 'line length' '^src/common/base/wide\.c:2: the line has 101 columns'
 expect 'tab' '^src/common/base/tab\.c:2: a tab'
 expect 'promise' '^src/common/base/later\.c:2: the word TO''DO'

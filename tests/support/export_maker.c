@@ -1,8 +1,8 @@
 /* See export_maker.h. */
 #include "support/export_maker.h"
 
-#include "audit/value.h"
-#include "backup/backup_write.h"
+#include "proof/audit/value.h"
+#include "proof/backup/backup_write.h"
 #include "common/codec/writer.h"
 
 #define VALID_FOR_MS 3600000u

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "audit/replay.h"
+#include "proof/audit/replay.h"
 #include "support/actors.h"
 
 #define EXPORT_MAKER_START_MS UINT64_C(1767225600000)

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "support/actors.h"

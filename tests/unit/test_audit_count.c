@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "audit/count.h"
+#include "proof/audit/count.h"
 
 #define VOTERS_MAX 12u
 

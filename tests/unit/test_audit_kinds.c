@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "audit/kinds.h"
+#include "proof/audit/kinds.h"
 #include "common/schema/schema.h"
 
 static enum audit_senders senders_of(role_set allowed)
@@ -36,12 +36,13 @@ static void the_auditor_knows_every_command(void **state)
         const struct role_rule *rule = &commands[i].rule;
         enum audit_senders known = audit_senders_of(slice_of_text(rule->name));
         if (known == AUDIT_SENDERS_UNKNOWN && rule->allowed != ROLES_NONE) {
-            fail_msg("the auditor does not know %s: add it to src/audit/kinds.c, and check its "
-                     "rules in src/audit/rights.c",
-                     rule->name);
+            fail_msg(
+                "the auditor does not know %s: add it to src/proof/audit/kinds.c, and check its "
+                "rules in src/proof/audit/rights.c",
+                rule->name);
         }
         if (known != senders_of(rule->allowed)) {
-            fail_msg("src/audit/kinds.c and src/common/schema differ on who may send %s",
+            fail_msg("src/proof/audit/kinds.c and src/common/schema differ on who may send %s",
                      rule->name);
         }
     }

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "audit/contest.h"
+#include "proof/audit/contest.h"
 #include "governance/tally/contest.h"
 #include "governance/tally/stv.h"
 #include "unit/support/random_rule.h"

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-#include "audit/links.h"
-#include "audit/roll.h"
+#include "proof/audit/links.h"
+#include "proof/audit/roll.h"
 #include "common/codec/writer.h"
 
 #define VOTERS 4u

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "audit/figures.h"
-#include "audit/roll.h"
+#include "proof/audit/figures.h"
+#include "proof/audit/roll.h"
 #include "common/kv/kv_memory.h"
 #include "unit/support/model_json.h"
 

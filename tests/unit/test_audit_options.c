@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "audit/core.h"
+#include "proof/audit/core.h"
 #include "unit/support/model_audit.h"
 #include "unit/support/random_rule.h"
 

@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-#include "audit/people.h"
+#include "proof/audit/people.h"
 #include "common/codec/writer.h"
 
 static void write_labels(struct buffer *packed, const char *labels)

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "audit/poll.h"
+#include "proof/audit/poll.h"
 #include "unit/support/model_audit.h"
 #include "unit/support/random_rule.h"
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 #include "common/base/memory.h"
 #include "common/codec/writer.h"
 #include "support/actors.h"

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 #include "support/actors.h"
 #include "unit/support/model_json.h"
 

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "audit/rights.h"
+#include "proof/audit/rights.h"
 #include "common/kv/kv_memory.h"
 #include "common/codec/writer.h"
 #include "unit/support/model_json.h"

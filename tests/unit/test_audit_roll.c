@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "audit/core.h"
-#include "audit/roll.h"
+#include "proof/audit/core.h"
+#include "proof/audit/roll.h"
 #include "unit/support/model_audit.h"
 
 #define MEMBERS 520u

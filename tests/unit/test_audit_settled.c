@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "audit/contest.h"
+#include "proof/audit/contest.h"
 #include "unit/support/random_rule.h"
 
 #define VOTERS      6u

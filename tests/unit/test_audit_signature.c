@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "audit/core.h"
+#include "proof/audit/core.h"
 #include "support/actors.h"
 
 /* The author's keys by the auditor's record. It does not know the last one. */

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "audit/times.h"
+#include "proof/audit/times.h"
 
 #define HOUR_MS UINT64_C(3600000)
 

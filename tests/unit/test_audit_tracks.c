@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "audit/tracks.h"
+#include "proof/audit/tracks.h"
 #include "unit/support/model_fixture.h"
 
 #define DAY_MS UINT64_C(86400000)

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "audit/core.h"
-#include "audit/travel.h"
+#include "proof/audit/core.h"
+#include "proof/audit/travel.h"
 #include "unit/support/model_audit.h"
 #include "unit/support/random_rule.h"
 #include "unit/support/tracks.h"

@@ -15,7 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "backup/backup_read.h"
+#include "proof/backup/backup_read.h"
 
 #define LINES \
     "{\"schema\":\"conclave.backup.v1\",\"cluster\":\"00\"}\n{\"schema\":\"conclave.end.v1\"}\n"

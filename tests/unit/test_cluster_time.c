@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 #include "common/codec/writer.h"
 #include "governance/model.h"
 #include "support/packed.h"

@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "common/base/memory.h"
-#include "record/note.h"
+#include "proof/record/note.h"
 
 /* From the documentation of Go's package note. The seed is its secret key without the first
  * byte. */

@@ -1,6 +1,7 @@
 /* Tests the transparency log of a virtual cluster: checkpoints become final despite failures, and a
- * node with another Merkle tree is detected. The notes are verified by the verifier of src/record,
- * which is tested against published vectors (test_record_note.c, test_record_merkle.c).
+ * node with another Merkle tree is detected. The notes are verified by the verifier of
+ * src/proof/record, which is tested against published vectors (test_record_note.c,
+ * test_record_merkle.c).
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -13,8 +14,8 @@
 #include "common/auth/genesis.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_memory.h"
-#include "record/checkpoint.h"
-#include "record/tree.h"
+#include "proof/record/checkpoint.h"
+#include "proof/record/tree.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 10000u

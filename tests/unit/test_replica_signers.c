@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "unit/support/nodes_fixture.h"

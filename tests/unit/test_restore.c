@@ -12,7 +12,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "consensus/replica.h"

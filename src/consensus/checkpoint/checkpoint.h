@@ -27,7 +27,7 @@
 #include "consensus/checkpoint/checkpoint_pace.h"
 #include "consensus/raft/message.h"
 #include "consensus/replica.h"
-#include "record/checkpoint.h"
+#include "proof/record/checkpoint.h"
 
 /* A tree size and the root claimed for it. Size 0: none. */
 struct checkpoint_claim {

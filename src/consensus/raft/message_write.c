@@ -3,7 +3,7 @@
 
 #include "common/codec/writer.h"
 #include "consensus/raft/message.h"
-#include "record/checkpoint.h"
+#include "proof/record/checkpoint.h"
 
 static void write_head(struct buffer *buffer, enum message_type type, uint32_t body_count)
 {

@@ -14,7 +14,7 @@
 #include "consensus/raft/configuration.h"
 #include "governance/cluster/signers.h"
 #include "governance/model.h"
-#include "record/receipt.h"
+#include "proof/record/receipt.h"
 
 #define LEAVES_DEFAULT  100u
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "audit/audit.h"
-#include "audit/value.h"
+#include "proof/audit/audit.h"
+#include "proof/audit/value.h"
 #include "common/codec/writer.h"
 #include "unit/support/model_json.h"
 

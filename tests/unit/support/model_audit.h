@@ -3,7 +3,7 @@
 #ifndef TESTS_UNIT_SUPPORT_MODEL_AUDIT_H
 #define TESTS_UNIT_SUPPORT_MODEL_AUDIT_H
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 #include "unit/support/model_fixture.h"
 
 /* Open a fixture with an auditor, which model_close frees. The auditor verifies signatures, so

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "frame/commands.h"
 #include "frame/out_file.h"
 #include "frame/progress.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
 #include "frame/repeats.h"
 #include "common/json/convert.h"

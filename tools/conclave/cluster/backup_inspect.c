@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "common/base/temporary_file.h"

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_BACKUP_NEXT_H
 #define CONCLAVE_BACKUP_NEXT_H
 
-#include "backup/backup_parts.h"
+#include "proof/backup/backup_parts.h"
 #include "frame/cli.h"
 
 struct backup_next {

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"

@@ -8,7 +8,7 @@
 #ifndef CONCLAVE_OUT_STREAM_H
 #define CONCLAVE_OUT_STREAM_H
 
-#include "backup/backup_file.h"
+#include "proof/backup/backup_file.h"
 #include "common/base/whole_file.h"
 #include "frame/cli.h"
 

@@ -8,7 +8,7 @@
 
 #include <jansson.h>
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 
 #define READABLE_WHERE_BYTES 96u
 #define READABLE_VALUE_BYTES 64u

@@ -1,11 +1,11 @@
 /* conclave audit: checks that a running cluster still has everything that the user's receipts
  * prove.
  *
- * Each receipt is first verified by itself (audit/receipt.h). Then the cluster must prove that the
- * tree signed at that time is the beginning of the tree signed now (consistency), and that the
- * command's leaf is in the current tree (inclusion). A ballot must also still count, unless a newer
- * one has replaced it. A cluster whose log was rewritten cannot prove this, not even with the keys
- * of all nodes. */
+ * Each receipt is first verified by itself (proof/audit/receipt.h). Then the cluster must prove
+ * that the tree signed at that time is the beginning of the tree signed now (consistency), and that
+ * the command's leaf is in the current tree (inclusion). A ballot must also still count, unless a
+ * newer one has replaced it. A cluster whose log was rewritten cannot prove this, not even with the
+ * keys of all nodes. */
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>

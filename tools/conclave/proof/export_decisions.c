@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "backup/backup_parts.h"
-#include "backup/backup_write.h"
+#include "proof/backup/backup_parts.h"
+#include "proof/backup/backup_write.h"
 #include "common/json/convert.h"
 
 /* --- Polls --- */

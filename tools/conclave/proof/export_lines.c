@@ -8,12 +8,12 @@
 #include <stdio_ext.h>
 #include <string.h>
 
-#include "backup/backup_write.h"
+#include "proof/backup/backup_write.h"
 #include "common/base/clock.h"
 #include "frame/progress.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
-#include "record/leaf.h"
+#include "proof/record/leaf.h"
 
 #define COVER_WAIT_MS 5000u
 #define COVER_LOOK_MS 50

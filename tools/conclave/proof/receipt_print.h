@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_RECEIPT_PRINT_H
 #define CONCLAVE_RECEIPT_PRINT_H
 
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 #include "frame/cli.h"
 
 struct receipt_shown {

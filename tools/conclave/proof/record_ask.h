@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_RECORD_ASK_H
 #define CONCLAVE_RECORD_ASK_H
 
-#include "audit/receipt.h"
+#include "proof/audit/receipt.h"
 #include "frame/body.h"
 #include "frame/session.h"
 

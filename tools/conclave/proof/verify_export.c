@@ -1,5 +1,5 @@
-/* Reads an export line by line and passes its contents to the auditor (src/audit), which finds the
- * first fault.
+/* Reads an export line by line and passes its contents to the auditor (src/proof/audit), which
+ * finds the first fault.
  *
  * The happy path is: head line -> checkpoint line (optional) -> entry lines in order -> decision
  * lines -> end line. A backup also has a proof line (optional) before the end line, and a checksum
@@ -20,8 +20,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "audit/receipt.h"
-#include "audit/replay.h"
+#include "proof/audit/receipt.h"
+#include "proof/audit/replay.h"
 #include "common/base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/readable.h"

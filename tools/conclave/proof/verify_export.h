@@ -4,12 +4,13 @@
 
 #include "frame/cli.h"
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 
 /* The exit status if nothing is wrong, but not everything is proven. */
 #define VERIFY_IN_PART 8
 
-/* The exit status if the proof holds, but the auditor's second opinion differs (audit/audit.h). */
+/* The exit status if the proof holds, but the auditor's second opinion differs
+ * (proof/audit/audit.h). */
 #define VERIFY_DISPUTED 9
 
 /* A reason not to accept a file. */

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_VERIFY_INPUT_H
 #define CONCLAVE_VERIFY_INPUT_H
 
-#include "backup/backup_source.h"
+#include "proof/backup/backup_source.h"
 #include "common/base/buffer.h"
 
 /* Several times the longest line that an export can have. */

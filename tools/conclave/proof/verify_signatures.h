@@ -6,7 +6,7 @@
 #ifndef CONCLAVE_VERIFY_SIGNATURES_H
 #define CONCLAVE_VERIFY_SIGNATURES_H
 
-#include "audit/audit.h"
+#include "proof/audit/audit.h"
 
 struct verify_signatures;
 

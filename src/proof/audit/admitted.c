@@ -1,0 +1,104 @@
+/* Checks which members are active: those whom a chair admitted as such, and applicants whose
+ * application has passed its vote (docs/TRACKS.md, "The preset membership"). */
+#include "proof/audit/core.h"
+#include "common/codec/writer.h"
+
+/* Updates the proposal of a question, or of one of its options, after a vote. */
+static enum conclave_code settle_proposal(struct audit *audit, const struct audit_matter *matter,
+                                          const char *outcome)
+{
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, slice_of_text(matter->proposal));
+    if (proposal == NULL) {
+        return CONCLAVE_OK;
+    }
+    if (matter->passed && proposal->admits) {
+        audit_people_vote_in(audit->people.all[proposal->author]);
+        proposal->admits = false;
+    }
+    return audit_journey_vote(audit, proposal, matter, outcome);
+}
+
+enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll)
+{
+    enum conclave_code code = audit_links_settle(&audit->links, poll);
+    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        const struct audit_question *question = &poll->questions[q];
+        const struct audit_matter *matter =
+            audit_links_find(&audit->links, slice_of_text(poll->id), slice_of_text(question->id));
+        ASSERT(matter != NULL); /* it was added when the poll opened */
+        code = settle_proposal(audit, matter, question->outcome);
+        for (matter = matter->next_option; code == CONCLAVE_OK && matter != NULL;
+             matter = matter->next_option) {
+            code = settle_proposal(audit, matter, audit_links_outcome(question, matter->option));
+        }
+    }
+    return code;
+}
+
+static const char *status_of(const struct audit_person *person)
+{
+    return person->active ? "active" : person->applies ? "applicant" : "not active";
+}
+
+/* Compares the status of one member in the replayed state, an item of member.list, with the
+ * auditor's own record. */
+static enum conclave_code check_member(struct audit *audit, const msgpack_object *item)
+{
+    struct slice id = value_bytes(value_get(item, "id"));
+    const msgpack_object *status = value_get(item, "status");
+    const struct audit_person *person = audit_people_find(&audit->people, id);
+    if (person != NULL && person->active == value_is(status, "active") &&
+        person->applies == value_is(status, "applicant")) {
+        return CONCLAVE_OK;
+    }
+    struct slice found = value_bytes(status);
+    return audit_fault_at(audit, 0,
+                          "member \"%.*s\" is %.*s at the end of the log, and should be %s",
+                          (int)id.size, (const char *)id.data, (int)found.size,
+                          (const char *)found.data, person == NULL ? "unknown" : status_of(person));
+}
+
+/* Reads one page of member.list. `after` is the last id on the page before, or empty. */
+static enum conclave_code list_members(const struct audit *audit, const char *after,
+                                       struct buffer *answer)
+{
+    struct buffer params;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, after[0] == '\0' ? 0 : 1);
+    if (after[0] != '\0') {
+        codec_write_text(&params, "after");
+        codec_write_text(&params, after);
+    }
+    enum conclave_code code = params.status;
+    if (code == CONCLAVE_OK) {
+        code = audit_query(audit, "member.list", buffer_slice(&params), answer);
+    }
+    buffer_close(&params);
+    return code;
+}
+
+enum conclave_code audit_check_people(struct audit *audit)
+{
+    char after[LIMIT_ID_BYTES + 1] = "";
+    bool more = true;
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && more) {
+        struct buffer answer;
+        struct codec_tree tree = {0};
+        buffer_init(&answer, LIMIT_ANSWER_BYTES);
+        code = list_members(audit, after, &answer);
+        if (code == CONCLAVE_OK) {
+            code = codec_parse(&tree, buffer_slice(&answer));
+        }
+        const msgpack_object *items = code == CONCLAVE_OK ? value_get(&tree.root, "items") : NULL;
+        more = code == CONCLAVE_OK && value_true(value_get(&tree.root, "more"));
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
+            code = check_member(audit, value_item(items, i));
+            (void)value_copy_id(after, value_bytes(value_get(value_item(items, i), "id")));
+        }
+        codec_tree_close(&tree);
+        buffer_close(&answer);
+    }
+    return code;
+}

@@ -1,0 +1,200 @@
+/* The auditor: reads a complete exported log of a cluster, and trusts nothing in it.
+ *
+ * The proof:
+ *   - It verifies the signature of every command with the author's key at that place in the log.
+ *   - It replays the log through the state machine, and compares each decision with the export
+ *     (replay.h), and the tree with what the nodes have signed.
+ *
+ * The second opinion, from code that shares nothing with the nodes' code:
+ *   - It recounts every poll from its ballots (people.h, rule.h, poll.h, roll.h, count.h), and
+ *     compares the result with each published decision.
+ *   - It checks that the author of each accepted command was allowed to send it, and that the
+ *     command was possible at that place in the log (rights.h).
+ *   - It checks that proposals took the steps of their tracks in order (travel.h).
+ *
+ * If a log fails the audit, but passes one with `proof_only`, then it is what the members signed
+ * and the nodes decided, and either the state machine or the auditor has a bug.
+ *
+ * Pass the entries in order (audit_entry), then the published decisions (audit_decision), then call
+ * audit_finish. The first error ends the audit, and the fault has its place and reason. This code
+ * uses neither files nor the network, and starts no threads.
+ */
+#ifndef AUDIT_AUDIT_H
+#define AUDIT_AUDIT_H
+
+#include "proof/audit/count.h"
+#include "proof/audit/expect.h"
+#include "proof/audit/links.h"
+#include "proof/audit/receipt.h"
+#include "common/auth/genesis.h"
+
+struct audit;
+
+#define AUDIT_FAULT_BYTES 320u
+
+/* The first error found. */
+struct audit_fault {
+    bool found;
+    uint64_t index; /* log entry; 0: none */
+    bool has_position;
+    uint32_t position; /* of the command in the entry */
+    char text[AUDIT_FAULT_BYTES];
+};
+
+/* An exported command. `code` is its result according to the export. */
+struct audit_command {
+    struct slice bytes; /* [envelope, signature] */
+    enum conclave_code code;
+};
+
+struct audit_entry {
+    uint64_t index;
+    bool batch; /* false: a barrier or a configuration, which must not contain commands */
+    uint64_t time_ms;
+    const struct slice *closes;
+    uint32_t close_count;
+    const struct audit_command *commands;
+    uint32_t command_count;
+    bool with_internal_commands; /* a batch of version 2 */
+    const struct slice *internal_commands;
+    uint32_t internal_count;
+};
+
+/* A published decision. Only the figures named in figures.h are compared. `outcome` is the
+ * published text. */
+struct audit_published {
+    struct slice poll, question, outcome;
+    uint64_t index;
+    struct audit_figures figures; /* its `outcome` is ignored */
+};
+
+struct audit_summary {
+    uint8_t cluster_id[16]; /* of the current cluster */
+    uint32_t former_count;  /* number of earlier clusters whose log was restored; oldest first */
+    uint8_t former[GENESIS_FORMER_MAX][16];
+    /* The last recovery after the loss of a majority (genesis.h); 0: never. */
+    uint64_t recovered_index, recovered_node, decided_index, signed_leaves;
+    uint64_t entries, commands, refused, signatures, ballots, internal_commands;
+    uint64_t polls, questions, decisions;
+    uint64_t last_index;
+    uint64_t leaves; /* size of the tree computed from the log */
+    /* Leaves covered by the checkpoint that came with the log; 0: no checkpoint. */
+    uint64_t final_size;
+    uint64_t covered_index;   /* last entry whose leaves it covers; 0: none */
+    uint64_t covered_time_ms; /* log time of that entry */
+    uint64_t expected;        /* number of leaves and roots that the log was compared with */
+    uint64_t time_ms;         /* log time at the end of the log */
+    uint64_t entry_ms;        /* log time of the last batch */
+    bool set_back;            /* log time was set back in an earlier batch */
+    uint8_t digest[16];       /* digest of the final state, as nodes report it (cluster.get) */
+    struct merkle_hash root;  /* of the tree */
+};
+
+/* The check of a command's signature. It is valid if one of the keys made it. */
+struct audit_signature {
+    uint64_t index;
+    uint32_t position;
+    uint32_t key_count;
+    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES]; /* the author's at that place */
+    uint8_t signature[AUTH_SIGNATURE_BYTES];
+    struct slice envelope;
+    struct slice kind, author; /* parts of `envelope` */
+};
+
+/* Takes over the checks of signatures, for example to run them on other threads. The auditor
+ * chooses the keys, and continues as if the signature were valid. So no result of the audit holds,
+ * not even a fault, until audit_signature_valid has passed all checks so far. If it has not, the
+ * result is that of audit_signature_fault for the first one that failed. */
+struct audit_checker {
+    void *context;
+    /* `signature` is valid during the call. NULL: the auditor checks each signature at once. */
+    void (*defer)(void *context, const struct audit_signature *signature);
+};
+
+void audit_set_checker(struct audit *audit, struct audit_checker checker);
+
+/* Runs a deferred check. Any thread may call this. */
+bool audit_signature_valid(const struct audit_signature *signature) MUST_USE;
+
+/* Makes a failed check the fault of the audit, in place of any later one. Returns NOT_PROVEN. */
+enum conclave_code audit_signature_fault(struct audit *audit,
+                                         const struct audit_signature *signature);
+
+struct audit_options {
+    const uint8_t *cluster_id; /* as for audit_open */
+    /* An empty store for the replayed state and the auditor's notes. The caller closes it after the
+     * audit. NULL: memory. */
+    struct kv *store;
+    struct paged *heap; /* for its records of members, polls and the like; NULL: memory */
+    bool proof_only;    /* give no second opinion, and take the keys from the replayed state */
+};
+
+/* Starts an audit. `cluster_id` (16 bytes) is the expected cluster, or NULL to accept the one in
+ * genesis. Errors: NO_MEMORY. */
+enum conclave_code audit_open(const uint8_t *cluster_id, struct audit **audit) MUST_USE;
+enum conclave_code audit_open_with(const struct audit_options *options, struct audit **audit)
+    MUST_USE;
+void audit_close(struct audit *audit);
+
+/* Set what the tree of the log must agree with. Call them before the first entry. audit_expect_note
+ * takes a final checkpoint that came with the log; its signatures are verified with the keys in
+ * genesis. audit_expect_proven takes leaves and roots proven by receipts. Errors: NO_MEMORY,
+ * TOO_LARGE, LIMIT_REACHED. */
+enum conclave_code audit_expect_note(struct audit *audit, struct slice note) MUST_USE;
+enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_expected *expected)
+    MUST_USE;
+
+/* Adds a link that came with a checkpoint (common/auth/signers.h). Before the first entry, it means
+ * that the checkpoint is signed by a later signer set, which the log itself will name. Before
+ * audit_covered, the link may be later than the end of the log. Errors are those below. */
+enum conclave_code audit_expect_link(struct audit *audit, struct slice link) MUST_USE;
+
+/* Check an entry or a decision. After NOT_PROVEN, audit_fault returns the fault. Other errors:
+ * NO_MEMORY, and DISK_FULL and IO of the store. After any error, only call audit_close. */
+enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry) MUST_USE;
+enum conclave_code audit_decision(struct audit *audit, const struct audit_published *published)
+    MUST_USE;
+
+/* Checks a final checkpoint of a longer log, and the proof that this log is its beginning. Call it
+ * after the last entry. */
+enum conclave_code audit_covered(struct audit *audit, struct slice note,
+                                 const struct merkle_proof *proof) MUST_USE;
+
+/* Checks that the member may sign as a chair at the end of the log, with this key. Errors:
+ * UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a different key). */
+enum conclave_code audit_chair(struct audit *audit, struct slice id,
+                               const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
+
+/* Checks that every decided question was published exactly once. */
+enum conclave_code audit_finish(struct audit *audit) MUST_USE;
+
+/* --- Reading the result, after the last entry --- */
+
+/* Queries the final state of the log like a node (docs/PROTOCOL.md, "Methods"). `params` is a
+ * packed map. Appends the packed answer. Returns NOT_FOUND and other errors of the method. */
+enum conclave_code audit_query(const struct audit *audit, const char *method, struct slice params,
+                               struct buffer *answer) MUST_USE;
+
+/* Returns the auditor's own record of a poll (poll.h), or NULL. With `proof_only` there is none. */
+const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
+
+/* Returns the auditor's record of a question with its links to others (links.h), or NULL. */
+const struct audit_matter *audit_matter(const struct audit *audit, struct slice poll,
+                                        struct slice question);
+
+/* Verify a checkpoint by the cluster's id and the links beside it, without the log. audit_founders
+ * starts with the nodes of genesis, audit_follow applies one link, and audit_signed verifies the
+ * note with the resulting keys. Errors: NOT_PROVEN with the fault set; NO_MEMORY. */
+void audit_founders(const struct audit *audit, struct audit_signers *signers);
+enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signers,
+                                struct slice link) MUST_USE;
+enum conclave_code audit_signed(struct audit *audit, const struct audit_signers *signers,
+                                struct slice note, uint64_t *size) MUST_USE;
+
+const struct audit_fault *audit_fault(const struct audit *audit);
+void audit_summary(const struct audit *audit, struct audit_summary *summary);
+
+/* Does the same without computing the root, so that it is cheap enough for each entry. */
+void audit_totals(const struct audit *audit, struct audit_summary *summary);
+
+#endif

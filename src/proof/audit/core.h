@@ -1,0 +1,174 @@
+/* Shared by the files of the auditor. */
+#ifndef AUDIT_CORE_H
+#define AUDIT_CORE_H
+
+#include "proof/audit/audit.h"
+#include "proof/audit/rights.h"
+#include "proof/audit/people.h"
+#include "proof/audit/poll.h"
+#include "proof/audit/receipt.h"
+#include "proof/audit/replay.h"
+#include "proof/audit/times.h"
+#include "proof/audit/tracks.h"
+
+/* Stands in for the auditor's own records in an audit without a second opinion (replayed.c). */
+struct audit_replayed {
+    struct audit_person member; /* the result of the last audit_member */
+    struct buffer keys;         /* its keys */
+    bool within_entry;          /* the commands of the last replayed entry are being checked */
+    struct buffer new_keys;     /* the keys that the accepted ones have named so far */
+    char chair_role[1][LIMIT_LABEL_BYTES + 1];
+};
+
+struct audit {
+    bool proof_only;
+    struct audit_replayed replayed;
+    bool has_cluster; /* genesis was read */
+    bool wants_cluster;
+    uint8_t wanted_id[AUTH_CLUSTER_ID_BYTES];
+    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    struct audit_checker checker;
+    uint64_t founded_index; /* last entry that founded or restored a cluster */
+    uint64_t batch_index;   /* last batch */
+    struct audit_people people;
+    struct audit_policies policies;
+    struct audit_polls polls;
+    struct audit_tracks tracks;
+    struct audit_links links;
+    struct audit_rights rights;
+    struct audit_times times;
+    struct audit_replay replay;
+    struct audit_signers founders; /* signer set at the start of the current cluster */
+    struct audit_signers signers;  /* signer set at the current entry */
+    bool note_linked;              /* the checkpoint is signed by a later signer set */
+    bool note_proven;              /* that signer set was found in the log */
+    bool note_waits;               /* the checkpoint belongs to a later cluster */
+    struct codec_error no_note;    /* why the checkpoint could not be verified */
+    struct codec_error no_nodes;   /* why there is no valid signer set */
+    struct buffer note;            /* checkpoint that came with the log; empty: none */
+    struct buffer batch;           /* temporary buffer */
+    struct slice *items;           /* temporary array of LIMIT_BATCH_COMMANDS */
+    struct audit_key_check key_checks[LIMIT_BATCH_COMMANDS]; /* of the present entry */
+    struct audit_summary summary;
+    struct audit_fault fault;
+};
+
+/* The command being processed. */
+struct audit_case {
+    struct audit *audit;
+    uint64_t index;
+    uint32_t position;
+    struct slice bytes;
+    enum conclave_code code; /* as exported and as replayed */
+    const struct envelope *envelope;
+    struct audit_person *author;
+    struct audit_key *signer; /* the key that signed a member.rotate-key */
+    struct codec_error error;
+};
+
+/* Record the first error. Return NOT_PROVEN. */
+enum conclave_code audit_fault_of(const struct audit_case *command, const char *text);
+enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* The second opinion (opinion.c). The functions are called at the beginning of a replayed batch,
+ * before each command, for a member's command that is no repeated copy, and at the batch's end. */
+enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
+    MUST_USE;
+enum conclave_code audit_opinion_before(const struct audit_case *command) MUST_USE;
+enum conclave_code audit_opinion_command(struct audit_case *command) MUST_USE;
+enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry) MUST_USE;
+
+/* Finds a member as they are at the present place in the log. Sets `person` to NULL if there is no
+ * such member. Without a second opinion, the record comes from the replayed state, has only keys,
+ * status and the role of chair, and is valid until the next call. */
+enum conclave_code audit_member(struct audit *audit, struct slice id, struct audit_person **person)
+    MUST_USE;
+
+void audit_replayed_open(struct audit_replayed *replayed);
+void audit_replayed_close(struct audit_replayed *replayed);
+
+/* Notes the effects of a command on which the proof depends, if there is no second opinion. */
+enum conclave_code audit_replayed_take(const struct audit_case *command) MUST_USE;
+
+/* Counts the decisions in the replayed state. */
+enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
+
+/* Checks that a key of the person signed the command at this position of the present entry, or
+ * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the
+ * state machine has left its check to the auditor, the key must also be one of those it named. If
+ * `signer` is not NULL, checks at once and returns the key there. Of a command that was refused as
+ * a forgery it checks that no key signed it. */
+enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
+                                         const struct envelope *envelope,
+                                         const struct audit_person *person, bool ended,
+                                         struct audit_key **signer) MUST_USE;
+
+/* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint
+ * to verify. */
+enum conclave_code audit_take_nodes(struct audit *audit, uint64_t index, struct slice genesis)
+    MUST_USE;
+
+/* Reads the signer set from the command that restored the cluster. From then on the nodes of the
+ * new cluster sign. */
+enum conclave_code audit_take_restored(struct audit *audit, uint64_t index, struct slice command)
+    MUST_USE;
+
+/* Handles an applied internal command or an accepted cluster.signers, either of which may change
+ * the signer set. */
+enum conclave_code audit_take_link(struct audit *audit, struct slice link, bool by_chair) MUST_USE;
+
+/* Adds polls that the cluster itself opened in the last entry: those opened before the command at
+ * `position`, and by that command (requested.c). */
+enum conclave_code audit_take_requested(struct audit *audit, uint64_t index, uint32_t position)
+    MUST_USE;
+
+/* Sets the hash of a new poll's questions. `body` is the body of its poll.open. */
+enum conclave_code audit_take_asked(struct audit *audit, const msgpack_object *body) MUST_USE;
+
+/* Query one object of the replayed state by its id. audit_ask_after continues the object's list
+ * after item `after`. The caller closes `tree` and `answer`, also after an error. */
+enum conclave_code audit_ask(const struct audit *audit, const char *method, struct slice id,
+                             struct buffer *answer, struct codec_tree *tree) MUST_USE;
+enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
+                                   uint64_t after, struct buffer *answer, struct codec_tree *tree)
+    MUST_USE;
+
+/* Check proposals on tracks (travel.c): an accepted proposal.submit, which may be an application;
+ * and at the end of the log the steps of all proposals. */
+enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,
+                                     const struct envelope *envelope, struct codec_error *error)
+    MUST_USE;
+enum conclave_code audit_check_travel(struct audit *audit) MUST_USE;
+
+/* Checks and counts an accepted proposal.review, or removes the review of the new author after a
+ * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_take does. */
+enum conclave_code audit_reviews_take(struct audit_case *command) MUST_USE;
+
+/* Check the steps of proposals that an entry ended or began (journey.c). A step can end by a vote
+ * about the proposal, by a deadline, for which the leader proposes an internal command, or by an
+ * accepted command of the kind `kind`. audit_journey_finish fails if a step of the entry had none
+ * of these causes. */
+enum conclave_code audit_journey_vote(struct audit *audit, struct audit_authorship *proposal,
+                                      const struct audit_matter *matter, const char *outcome)
+    MUST_USE;
+enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command,
+                                        uint32_t *timers) MUST_USE;
+enum conclave_code audit_journey_command(struct audit *audit, struct slice kind, uint32_t position)
+    MUST_USE;
+enum conclave_code audit_journey_finish(struct audit *audit) MUST_USE;
+
+/* Check the members whom votes admit (admitted.c). audit_settle updates the auditor's records after
+ * a poll has ended. audit_check_people compares the statuses of all members with the replayed state
+ * at the end of the log. */
+enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll) MUST_USE;
+enum conclave_code audit_check_people(struct audit *audit) MUST_USE;
+
+/* Updates how far the checkpoint covers the log. Called after each batch. */
+void audit_note_covered(struct audit *audit, uint64_t index);
+
+/* Compare the tree with what nodes have signed, after an entry and at the end of the log. */
+enum conclave_code audit_check_tree(struct audit *audit, uint64_t index) MUST_USE;
+enum conclave_code audit_check_tree_end(struct audit *audit) MUST_USE;
+
+#endif

@@ -1,0 +1,106 @@
+/* Compares the auditor's count with the answer to decision.get. */
+#include <stdio.h>
+
+#include "proof/audit/figures.h"
+
+/* Writes a number, a text or the kind of another value. */
+static void describe(const msgpack_object *value, char text[64])
+{
+    struct slice bytes = value_bytes(value);
+    if (value == NULL) {
+        (void)snprintf(text, 64, "nothing");
+    } else if (value->type == MSGPACK_OBJECT_POSITIVE_INTEGER) {
+        (void)snprintf(text, 64, "%llu", (unsigned long long)value->via.u64);
+    } else if (value->type == MSGPACK_OBJECT_STR) {
+        (void)snprintf(text, 64, "\"%.*s\"", bytes.size < 56 ? (int)bytes.size : 56,
+                       (const char *)bytes.data);
+    } else if (value->type == MSGPACK_OBJECT_ARRAY || value->type == MSGPACK_OBJECT_MAP) {
+        (void)snprintf(text, 64, "%u items",
+                       value->type == MSGPACK_OBJECT_ARRAY ? value->via.array.size
+                                                           : value->via.map.size);
+    } else {
+        (void)snprintf(text, 64, "%s", value_true(value) ? "true" : "false or nil");
+    }
+}
+
+static bool same(const msgpack_object *said, const msgpack_object *is,
+                 struct audit_mismatch *mismatch);
+
+static bool same_map(const msgpack_object *said, const msgpack_object *is,
+                     struct audit_mismatch *mismatch)
+{
+    for (uint32_t i = 0; i < is->via.map.size; i++) {
+        struct slice key = value_bytes(&is->via.map.ptr[i].key);
+        char name[LIMIT_ID_BYTES + 1];
+        size_t size = strlen(mismatch->path);
+        if (!value_copy_id(name, key)) {
+            return false;
+        }
+        (void)snprintf(mismatch->path + size, sizeof mismatch->path - size, "%s%s",
+                       size == 0 ? "" : ".", name);
+        if (!same(value_get(said, name), &is->via.map.ptr[i].val, mismatch)) {
+            return false;
+        }
+        mismatch->path[size] = '\0';
+    }
+    return true;
+}
+
+static bool same_array(const msgpack_object *said, const msgpack_object *is,
+                       struct audit_mismatch *mismatch)
+{
+    for (uint32_t i = 0; i < is->via.array.size; i++) {
+        size_t size = strlen(mismatch->path);
+        (void)snprintf(mismatch->path + size, sizeof mismatch->path - size, ".%u", i);
+        if (!same(&said->via.array.ptr[i], &is->via.array.ptr[i], mismatch)) {
+            return false;
+        }
+        mismatch->path[size] = '\0';
+    }
+    return true;
+}
+
+/* Returns true if both values are equal. Maps may have their keys in any order. Otherwise,
+ * `mismatch` has the first difference. */
+static bool same(const msgpack_object *said, const msgpack_object *is,
+                 struct audit_mismatch *mismatch)
+{
+    bool alike = said != NULL && said->type == is->type;
+    if (alike && is->type == MSGPACK_OBJECT_MAP && said->via.map.size == is->via.map.size) {
+        return same_map(said, is, mismatch);
+    }
+    if (alike && is->type == MSGPACK_OBJECT_ARRAY && said->via.array.size == is->via.array.size) {
+        return same_array(said, is, mismatch);
+    }
+    if (alike && is->type != MSGPACK_OBJECT_MAP && is->type != MSGPACK_OBJECT_ARRAY &&
+        msgpack_object_equal(*said, *is)) {
+        return true;
+    }
+    describe(said, mismatch->said);
+    describe(is, mismatch->is);
+    return false;
+}
+
+enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,
+                                         struct audit_mismatch *mismatch)
+{
+    struct codec_tree tree;
+    const msgpack_object *tally = value_get(decision, "tally");
+    *mismatch = (struct audit_mismatch){.path = ""};
+    enum conclave_code code = codec_parse(&tree, written);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < tree.root.via.map.size; i++) {
+        const msgpack_object_kv *pair = &tree.root.via.map.ptr[i];
+        bool of_poll = value_is(&pair->key, "delegation");
+        char name[LIMIT_ID_BYTES + 1];
+        ASSERT(value_copy_id(name, value_bytes(&pair->key)));
+        (void)snprintf(mismatch->path, sizeof mismatch->path, "%s", name);
+        if (!same(value_get(of_poll ? decision : tally, name), &pair->val, mismatch)) {
+            break;
+        }
+        mismatch->path[0] = '\0';
+    }
+    if (code == CONCLAVE_OK) {
+        codec_tree_close(&tree);
+    }
+    return code;
+}

@@ -1,0 +1,28 @@
+/* Compares figures of a decision in the replayed state with the auditor's own count: the result of
+ * a question with several options, and the votes that delegates carried. */
+#ifndef AUDIT_FIGURES_H
+#define AUDIT_FIGURES_H
+
+#include "proof/audit/poll.h"
+#include "common/base/buffer.h"
+
+#define AUDIT_PATH_BYTES 192u
+
+/* Writes the count as a map. It has the key `result` if the question has options, and the keys
+ * `carried` and `delegation` if delegations counted. Errors: NO_MEMORY, TOO_LARGE. */
+enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit_people *people,
+                                       const struct audit_poll *poll, const struct audit_roll *roll,
+                                       unsigned question, const struct audit_result *result)
+    MUST_USE;
+
+/* The first difference between the auditor's count and the replayed state. */
+struct audit_mismatch {
+    char path[AUDIT_PATH_BYTES]; /* such as "result.pairs.a.b"; "": no difference */
+    char said[64], is[64];       /* the values there, as text */
+};
+
+/* Compares the written count with the answer to decision.get. Errors: NO_MEMORY. */
+enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,
+                                         struct audit_mismatch *mismatch) MUST_USE;
+
+#endif

@@ -1,0 +1,61 @@
+/* See kinds.h. */
+#include "proof/audit/kinds.h"
+
+static const struct {
+    const char *kind;
+    enum audit_senders senders;
+} kinds[] = {
+    {"ballot.cast", AUDIT_SENDERS_ROLL},
+    {"cluster.archive", AUDIT_SENDERS_CHAIRS},
+    {"cluster.set", AUDIT_SENDERS_CHAIRS},
+    {"cluster.set-aside", AUDIT_SENDERS_CHAIRS},
+    {"cluster.signers", AUDIT_SENDERS_CHAIRS},
+    {"cluster.time", AUDIT_SENDERS_CHAIRS},
+    {"cluster.upgrade", AUDIT_SENDERS_CHAIRS},
+    {"comment.acknowledge", AUDIT_SENDERS_CONTRIBUTORS},
+    {"comment.add", AUDIT_SENDERS_CONTRIBUTORS},
+    {"comment.edit", AUDIT_SENDERS_CONTRIBUTORS},
+    {"comment.hide", AUDIT_SENDERS_CHAIRS},
+    {"comment.reopen", AUDIT_SENDERS_CONTRIBUTORS},
+    {"comment.resolve", AUDIT_SENDERS_CONTRIBUTORS},
+    {"comment.unhide", AUDIT_SENDERS_CHAIRS},
+    {"delegation.end", AUDIT_SENDERS_MEMBERS},
+    {"delegation.set", AUDIT_SENDERS_MEMBERS},
+    {"meeting.call", AUDIT_SENDERS_CHAIRS},
+    {"meeting.cancel", AUDIT_SENDERS_CHAIRS},
+    {"meeting.set-occurrence", AUDIT_SENDERS_CHAIRS},
+    {"meeting.update", AUDIT_SENDERS_CHAIRS},
+    {"member.add-key", AUDIT_SENDERS_KEY_HOLDERS},
+    {"member.admit", AUDIT_SENDERS_CHAIRS},
+    {"member.remove-key", AUDIT_SENDERS_KEY_HOLDERS},
+    {"member.revoke", AUDIT_SENDERS_CHAIRS},
+    {"member.rotate-key", AUDIT_SENDERS_KEY_HOLDERS},
+    {"member.update", AUDIT_SENDERS_CHAIRS},
+    {"node.add", AUDIT_SENDERS_CHAIRS},
+    {"node.lead", AUDIT_SENDERS_CHAIRS},
+    {"node.remove", AUDIT_SENDERS_CHAIRS},
+    {"node.update", AUDIT_SENDERS_CHAIRS},
+    {"policy.put", AUDIT_SENDERS_CHAIRS},
+    {"poll.cancel", AUDIT_SENDERS_CHAIRS},
+    {"poll.close", AUDIT_SENDERS_CHAIRS},
+    {"poll.open", AUDIT_SENDERS_CHAIRS},
+    {"proposal.move", AUDIT_SENDERS_CHAIRS},
+    {"proposal.review", AUDIT_SENDERS_MEMBERS},
+    {"proposal.revise", AUDIT_SENDERS_CONTRIBUTORS},
+    {"proposal.submit", AUDIT_SENDERS_CONTRIBUTORS},
+    {"proposal.transfer", AUDIT_SENDERS_CONTRIBUTORS},
+    {"proposal.withdraw", AUDIT_SENDERS_CONTRIBUTORS},
+    {"task.add", AUDIT_SENDERS_MEMBERS},
+    {"task.update", AUDIT_SENDERS_CONTRIBUTORS},
+    {"track.put", AUDIT_SENDERS_CHAIRS},
+};
+
+enum audit_senders audit_senders_of(struct slice kind)
+{
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        if (slice_is_text(kind, kinds[i].kind)) {
+            return kinds[i].senders;
+        }
+    }
+    return AUDIT_SENDERS_UNKNOWN;
+}

@@ -1,0 +1,98 @@
+/* Tracks which decision superseded which, independently of the state machine (docs/PROTOCOL.md,
+ * "decision").
+ *
+ * A question may name a decision to supersede. The outcome of the question decides whether it does:
+ *
+ * - "cancelled", "tied" and "no_quorum" never supersede the decision.
+ * - In state machine versions 2 and 3, each other outcome supersedes it.
+ * - From version 4 on, "passed" supersedes it, and the others uphold it.
+ * - In imported minutes, each other outcome supersedes it, because they correct earlier minutes.
+ * - If the decision is not in force, each other outcome supersedes it. Only polls that were opened
+ *   under an earlier version can name such a decision. */
+#ifndef AUDIT_LINKS_H
+#define AUDIT_LINKS_H
+
+#include "proof/audit/poll.h"
+#include "common/codec/envelope.h"
+
+#define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
+#define AUDIT_UPHELD_MAX    100u                       /* the oldest ones are kept */
+
+/* The numbers of tasks on a decision or proposal. */
+struct audit_work {
+    uint64_t tasks, unfinished;
+};
+
+/* A question, and how later questions affected its decision. If an option has a proposal, a
+ * separate record is about this proposal alone. */
+struct audit_matter {
+    char id[AUDIT_LINK_ID_BYTES];
+    char proposal[LIMIT_ID_BYTES + 1]; /* "": none */
+    bool imported;                     /* its poll is imported: it supersedes without passing */
+    bool decided;                      /* its poll was closed or cancelled */
+    bool passed;
+    /* Whether a decision is in force on the question's proposal: before its poll opened, and now.
+     * Without a proposal: whether the question itself is such a decision. */
+    bool was_in_force, in_force;
+    bool as_option; /* the decision in force rejected the proposal as one of several options */
+    struct audit_matter *supersedes; /* the decision that it names, or NULL */
+    const struct audit_matter *superseded_by;
+    const char *replaced_by; /* the proposal of superseded_by, if it replaced this one; or NULL */
+    const struct audit_matter **upheld_by; /* owned; the oldest first */
+    uint32_t upheld_count;
+    struct audit_work work;
+    /* For an option, the record of its question. For a question, this record itself. */
+    struct audit_matter *question;
+    uint32_t option;                  /* place of the option in its question */
+    struct audit_matter *next_option; /* the question's options with proposals, in order */
+    bool has_free_winner;             /* an option without a proposal won */
+    struct audit_matter *next;        /* in the order of opening */
+};
+
+struct audit_links {
+    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct audit_index by_id;
+    struct audit_index by_proposal; /* the latest question on each proposal */
+    struct audit_matter *first;
+    struct audit_index proposals; /* replaced.h */
+    struct audit_proposal *first_proposal;
+    uint64_t rules; /* current state machine version */
+};
+
+/* Returns false if the next vote on the question begins anew: after "no_quorum", "cancelled" and
+ * "tied". */
+bool audit_links_decides(const char *outcome);
+
+/* Returns the outcome for the proposal of one option. If another option was chosen, this is "tied":
+ * the proposal returns to its earlier stage. */
+const char *audit_links_outcome(const struct audit_question *question, uint32_t option);
+
+/* Frees the links. A struct of zeros has none. */
+void audit_links_close(struct audit_links *links);
+
+/* Updates the state machine version from an accepted genesis or cluster.upgrade. Ignores other
+ * commands. */
+void audit_links_take(struct audit_links *links, const struct envelope *envelope);
+
+/* Adds the questions of an accepted poll.open. Errors: BAD_REQUEST if a question supersedes one
+ * that does not exist; NO_MEMORY. */
+enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_object *body)
+    MUST_USE;
+
+/* Updates the links after a poll was closed or cancelled. Errors: NO_MEMORY. */
+enum conclave_code audit_links_settle(struct audit_links *links, const struct audit_poll *poll)
+    MUST_USE;
+
+/* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */
+enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter,
+                                      const struct audit_matter *by) MUST_USE;
+
+/* Returns the question "poll/question", or NULL. */
+struct audit_matter *audit_links_find(const struct audit_links *links, struct slice poll,
+                                      struct slice question);
+
+/* Returns the latest question on a proposal, or NULL. */
+const struct audit_matter *audit_links_latest(const struct audit_links *links,
+                                              struct slice proposal);
+
+#endif

@@ -1,0 +1,221 @@
+/* The second opinion: passes entries and commands to the auditor's own records of members, rights,
+ * polls and steps, which object if the state machine has decided otherwise. */
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+
+#define RULES_EARLY_END 4u /* first state machine version that records early closing */
+
+/* --- Commands --- */
+
+enum conclave_code audit_take_asked(struct audit *audit, const msgpack_object *body)
+{
+    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
+    ASSERT(poll != NULL);
+    return audit_rights_hash_asked(
+        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
+}
+
+static enum conclave_code open_poll(struct audit_case *command, struct audit_moment moment)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *body = command->envelope->body;
+    enum conclave_code code =
+        audit_polls_begin(&audit->polls, &audit->policies, moment, body, &command->error);
+    if (code == CONCLAVE_OK) {
+        code = audit_take_asked(audit, body);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    codec_error_set(&command->error, "a question supersedes a decision that is not there");
+    return audit_links_begin(&audit->links, body);
+}
+
+static enum conclave_code close_poll(struct audit_case *command, struct audit_moment moment,
+                                     bool cancel)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *body = command->envelope->body;
+    bool shown = audit->links.rules >= RULES_EARLY_END;
+    enum conclave_code code = audit_polls_end(&audit->polls, moment, body, cancel,
+                                              shown ? command->envelope->author : slice_of("", 0),
+                                              &command->error);
+    return code == CONCLAVE_OK
+               ? audit_settle(audit,
+                              audit_polls_find(&audit->polls, value_bytes(value_get(body, "id"))))
+               : code;
+}
+
+static enum conclave_code revoke(struct audit *audit, const msgpack_object *body)
+{
+    const struct audit_person *person =
+        audit_people_find(&audit->people, value_bytes(value_get(body, "id")));
+    if (person != NULL) {
+        audit_delegations_revoke(&audit->polls.delegations, person->number);
+    }
+    return audit_people_revoke(&audit->people, body);
+}
+
+/* Updates the auditor's records after an accepted command. */
+static enum conclave_code take_effect(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
+    struct audit_person *person;
+    if (slice_is_text(envelope->kind, "ballot.cast")) {
+        audit->summary.ballots++;
+        return audit_polls_cast(&audit->polls, command->author, moment, envelope->body,
+                                &command->error);
+    }
+    if (slice_is_text(envelope->kind, "poll.open")) {
+        return open_poll(command, moment);
+    }
+    bool cancel = slice_is_text(envelope->kind, "poll.cancel");
+    if (cancel || slice_is_text(envelope->kind, "poll.close")) {
+        return close_poll(command, moment, cancel);
+    }
+    codec_error_set(&command->error, "an accepted %.*s does not fit what was before it",
+                    SHOWN(envelope->kind));
+    if (slice_is_text(envelope->kind, "policy.put")) {
+        return audit_policies_put(&audit->policies, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.admit")) {
+        return audit_people_admit(&audit->people, envelope->body, &person);
+    }
+    if (slice_is_text(envelope->kind, "member.update")) {
+        return audit_people_update(&audit->people, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.rotate-key")) {
+        return audit_people_rotate(&audit->people, command->author, command->signer,
+                                   envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.add-key")) {
+        return audit_people_add_key(&audit->people, command->author, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.remove-key")) {
+        return audit_people_remove_key(&audit->people, command->author, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.revoke")) {
+        return revoke(audit, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "delegation.set")) {
+        return audit_delegations_set(&audit->polls.delegations, &audit->people,
+                                     command->author->number, moment.time_ms, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "delegation.end")) {
+        return audit_delegations_end(&audit->polls.delegations, command->author->number,
+                                     envelope->body);
+    }
+    audit_times_take(&audit->times, envelope, audit->links.rules);
+    audit_links_take(&audit->links, envelope);
+    if (slice_is_text(envelope->kind, "cluster.upgrade")) {
+        return audit_policies_upgrade(&audit->policies, audit->links.rules);
+    }
+    if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
+        return audit_take_link(audit, command->bytes, true);
+    }
+    enum conclave_code code = audit_replaced_take(&audit->links, envelope);
+    return code == CONCLAVE_OK ? audit_tracks_take(&audit->tracks, envelope) : code;
+}
+
+/* Handles an accepted command that is no repeated copy. */
+static enum conclave_code take_accepted(struct audit_case *command)
+{
+    const char *objection = audit_times_object(&command->audit->times, command->envelope);
+    if (objection != NULL) {
+        return audit_fault_of(command, objection);
+    }
+    enum conclave_code code = audit_rights_take(&command->audit->rights, command->author,
+                                                command->audit->times.now_ms, command->envelope,
+                                                &command->error);
+    if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.submit")) {
+        code =
+            audit_take_submit(command->audit, command->author, command->envelope, &command->error);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_reviews_take(command);
+    }
+    if (code == CONCLAVE_OK) {
+        code = take_effect(command);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_journey_command(command->audit, command->envelope->kind, command->position);
+    }
+    if (audit_is_failure(code) || code == CONCLAVE_OK || command->audit->fault.found) {
+        return code;
+    }
+    return audit_fault_of(command, command->error.text);
+}
+
+static enum conclave_code take_refused(struct audit_case *command)
+{
+    enum conclave_code code = audit_rights_refuse(&command->audit->rights, command->author,
+                                                  command->audit->times.now_ms, command->envelope,
+                                                  command->code, &command->error);
+    return code == CONCLAVE_BAD_REQUEST ? audit_fault_of(command, command->error.text) : code;
+}
+
+enum conclave_code audit_opinion_command(struct audit_case *command)
+{
+    return command->code == CONCLAVE_OK ? take_accepted(command) : take_refused(command);
+}
+
+/* Adds the polls that the cluster opened before the command. A command about a proposal can open a
+ * poll itself. Such a poll is added before the next command, or at the end of the entry. */
+enum conclave_code audit_opinion_before(const struct audit_case *command)
+{
+    struct slice kind = command->envelope->kind;
+    bool opens = kind.size > 9 && memcmp(kind.data, "proposal.", 9) == 0;
+    return opens && command->position == 0
+               ? CONCLAVE_OK
+               : audit_take_requested(command->audit, command->index,
+                                      command->position - (opens ? 1 : 0));
+}
+
+/* --- Entries --- */
+
+static enum conclave_code close_due(struct audit *audit, struct audit_moment moment,
+                                    uint32_t number, struct slice id)
+{
+    struct audit_poll *poll = audit_polls_find(&audit->polls, id);
+    if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
+        return CONCLAVE_OK;
+    }
+    poll->waits |= parts_is_aside(&audit->replay.parts, (struct part){PART_CLOSING, number});
+    if (poll->waits) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = audit_polls_close_due(&audit->polls, moment, id);
+    return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
+}
+
+enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    audit_times_enter(&audit->times, entry->time_ms);
+    struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
+        code = close_due(audit, moment, i, entry->closes[i]);
+    }
+    uint32_t timers = 0;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
+        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
+            code = audit_journey_timers(audit, entry->internal_commands[i], &timers);
+        }
+    }
+    return code;
+}
+
+enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry)
+{
+    enum conclave_code code = audit_take_requested(audit, entry->index, entry->command_count);
+    if (code == CONCLAVE_OK) {
+        code = audit_journey_finish(audit);
+    }
+    if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
+        return audit_fault_at(audit, entry->index,
+                              "log time by the entries' stamps is not the state's");
+    }
+    return code;
+}

@@ -1,0 +1,362 @@
+/* The register of members: an index by id, and an array by number. */
+#include "proof/audit/people.h"
+
+#include "common/auth/auth.h"
+#include "common/base/mutant.h"
+
+#define PEOPLE_FIRST_CAPACITY 64u
+
+static const char CHAIR[] = "chair";
+
+static void person_free(struct paged *heap, struct audit_person *person)
+{
+    paged_free(heap, person->keys);
+    paged_free(heap, person->classes.items);
+    paged_free(heap, person->roles.items);
+    paged_free(heap, person->model);
+    paged_free(heap, person);
+}
+
+void audit_people_close(struct audit_people *people)
+{
+    audit_index_close(&people->by_id, people->heap);
+    for (size_t i = 0; i < people->count; i++) {
+        person_free(people->heap, people->all[i]);
+    }
+    paged_free(people->heap, people->all);
+    *people = (struct audit_people){0};
+}
+
+struct audit_person *audit_people_find(const struct audit_people *people, struct slice id)
+{
+    return audit_index_find(&people->by_id, id);
+}
+
+static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels,
+                                     const msgpack_object *array)
+{
+    if (array == NULL) {
+        return CONCLAVE_OK;
+    }
+    uint32_t count = value_count(array);
+    char(*items)[LIMIT_LABEL_BYTES + 1] = NULL;
+    if (count > 0) {
+        items = paged_allocate(heap, count, sizeof *items);
+        if (items == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        struct slice text = value_bytes(value_item(array, i));
+        if (text.size > LIMIT_LABEL_BYTES) {
+            paged_free(heap, items);
+            return CONCLAVE_BAD_REQUEST;
+        }
+        memcpy(items[i], text.data, text.size);
+    }
+    paged_free(heap, labels->items);
+    labels->items = items;
+    labels->count = count;
+    return CONCLAVE_OK;
+}
+
+static bool array_has(const msgpack_object *array, const char *label)
+{
+    for (uint32_t i = 0; i < value_count(array); i++) {
+        if (slice_is_text(value_bytes(value_item(array, i)), label)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Removes the labels in `removed`, and appends missing labels of `added`. */
+static enum conclave_code change_labels(struct paged *heap, struct audit_labels *labels,
+                                        const msgpack_object *added, const msgpack_object *removed)
+{
+    if (added == NULL && removed == NULL) {
+        return CONCLAVE_OK;
+    }
+    uint32_t room = labels->count + value_count(added);
+    char(*items)[LIMIT_LABEL_BYTES + 1] = paged_allocate(heap, room + 1u, sizeof *items);
+    if (items == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < labels->count; i++) {
+        if (!array_has(removed, labels->items[i])) {
+            memcpy(items[count++], labels->items[i], sizeof *items);
+        }
+    }
+    for (uint32_t i = 0; i < value_count(added); i++) {
+        struct slice text = value_bytes(value_item(added, i));
+        if (text.size > LIMIT_LABEL_BYTES) {
+            paged_free(heap, items);
+            return CONCLAVE_BAD_REQUEST;
+        }
+        const struct audit_labels kept = {.items = items, .count = count};
+        if (!audit_labels_have(&kept, "", text)) {
+            memcpy(items[count++], text.data, text.size);
+        }
+    }
+    paged_free(heap, labels->items);
+    labels->items = items;
+    labels->count = count;
+    return CONCLAVE_OK;
+}
+
+/* Replaces the name of the model, if the command has one. */
+static enum conclave_code set_model(struct paged *heap, struct audit_person *person,
+                                    const msgpack_object *value)
+{
+    struct slice name = value_bytes(value);
+    if (value == NULL) {
+        return CONCLAVE_OK;
+    }
+    char *model = paged_allocate(heap, 1, name.size + 1);
+    if (model == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(model, name.data, name.size);
+    paged_free(heap, person->model);
+    person->model = model;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code change(struct paged *heap, struct audit_person *person,
+                                 const msgpack_object *body)
+{
+    const msgpack_object *kind = value_get(body, "kind");
+    person->is_model = kind == NULL ? person->is_model : value_is(kind, "model");
+    person->weight = value_u64(value_get(body, "weight"), person->weight);
+    const msgpack_object *status = value_get(body, "status");
+    if (status != NULL) {
+        person->active = value_is(status, "active");
+        person->applies = value_is(status, "applicant");
+        person->historic = value_is(status, "historic");
+    }
+    enum conclave_code code = set_model(heap, person, value_get(body, "model"));
+    if (code == CONCLAVE_OK) {
+        code = set_labels(heap, &person->classes, value_get(body, "classes"));
+    }
+    if (code == CONCLAVE_OK) {
+        code = set_labels(heap, &person->roles, value_get(body, "roles"));
+    }
+    if (code == CONCLAVE_OK) {
+        code = change_labels(heap, &person->classes, value_get(body, "add_classes"),
+                             value_get(body, "remove_classes"));
+    }
+    return code == CONCLAVE_OK ? change_labels(heap, &person->roles, value_get(body, "add_roles"),
+                                               value_get(body, "remove_roles"))
+                               : code;
+}
+
+static enum conclave_code grow(struct audit_people *people)
+{
+    if (people->count < people->capacity) {
+        return CONCLAVE_OK;
+    }
+    size_t capacity = people->capacity == 0 ? PEOPLE_FIRST_CAPACITY : 2 * people->capacity;
+    struct audit_person **all = paged_resize(people->heap, people->all, capacity * sizeof *all);
+    if (all == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    people->all = all;
+    people->capacity = capacity;
+    return CONCLAVE_OK;
+}
+
+/* Adds `person` to the register, which takes ownership. */
+static enum conclave_code insert(struct audit_people *people, struct audit_person *person)
+{
+    enum conclave_code code = grow(people);
+    if (code == CONCLAVE_OK) {
+        code = audit_index_put(&people->by_id, people->heap, person, slice_of_text(person->id));
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    person->number = (uint32_t)people->count;
+    people->all[people->count++] = person;
+    return CONCLAVE_OK;
+}
+
+/* Appends a key in force. */
+static enum conclave_code append_key(struct paged *heap, struct audit_person *person,
+                                     struct slice key)
+{
+    if (key.size != AUDIT_KEY_BYTES) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    size_t size = (person->key_count + 1u) * sizeof *person->keys;
+    void *grown = paged_resize(heap, person->keys, size);
+    if (grown == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    person->keys = grown;
+    struct audit_key *added = &person->keys[person->key_count++];
+    memcpy(added->bytes, key.data, AUDIT_KEY_BYTES);
+    added->ended = false;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_people_admit(struct audit_people *people, const msgpack_object *body,
+                                      struct audit_person **person)
+{
+    struct slice id = value_bytes(value_get(body, "id"));
+    if (audit_people_find(people, id) != NULL) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_person *made = paged_allocate(people->heap, 1, sizeof *made);
+    if (made == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    made->weight = 1;
+    made->active = true;
+    enum conclave_code code = append_key(people->heap, made, value_bytes(value_get(body, "key")));
+    if (code == CONCLAVE_OK) {
+        code = value_copy_id(made->id, id) ? change(people->heap, made, body)
+                                           : CONCLAVE_BAD_REQUEST;
+    }
+    if (code == CONCLAVE_OK) {
+        code = insert(people, made);
+    }
+    if (code != CONCLAVE_OK) {
+        person_free(people->heap, made);
+        return code;
+    }
+    *person = made;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
+{
+    struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
+    return person == NULL ? CONCLAVE_NOT_FOUND : change(people->heap, person, body);
+}
+
+struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
+                                      const uint8_t *signature, bool ended)
+{
+    ASSERT(person != NULL && signature != NULL);
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        struct audit_key *key = &person->keys[i];
+        if ((ended || !key->ended) && auth_verify(key->bytes, bytes, signature)) {
+            return key;
+        }
+    }
+    return NULL;
+}
+
+static struct audit_key *find_key(const struct audit_person *person, struct slice key)
+{
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        if (!person->keys[i].ended &&
+            slice_equal(key, slice_of(person->keys[i].bytes, AUDIT_KEY_BYTES))) {
+            return &person->keys[i];
+        }
+    }
+    return NULL;
+}
+
+bool audit_people_has_key(const struct audit_person *person, const uint8_t key[AUDIT_KEY_BYTES])
+{
+    return find_key(person, slice_of(key, AUDIT_KEY_BYTES)) != NULL;
+}
+
+static uint32_t count_in_force(const struct audit_person *person)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        count += !person->keys[i].ended;
+    }
+    return count;
+}
+
+enum conclave_code audit_people_rotate(const struct audit_people *people,
+                                       struct audit_person *person, struct audit_key *signer,
+                                       const msgpack_object *body)
+{
+    ASSERT(person != NULL && signer != NULL && !signer->ended);
+    size_t place = (size_t)(signer - person->keys);
+    enum conclave_code code = append_key(people->heap, person, value_bytes(value_get(body, "key")));
+    if (code == CONCLAVE_OK) {
+        person->keys[place].ended = true;
+    }
+    return code;
+}
+
+enum conclave_code audit_people_add_key(const struct audit_people *people,
+                                        struct audit_person *person, const msgpack_object *body)
+{
+    ASSERT(person != NULL);
+    if (MUTANT(227)) {
+        return CONCLAVE_OK;
+    }
+    return count_in_force(person) < LIMIT_KEYS_IN_FORCE
+               ? append_key(people->heap, person, value_bytes(value_get(body, "key")))
+               : CONCLAVE_BAD_REQUEST;
+}
+
+enum conclave_code audit_people_remove_key(const struct audit_people *people,
+                                           const struct audit_person *author,
+                                           const msgpack_object *body)
+{
+    const msgpack_object *id = value_get(body, "id");
+    const struct audit_person *owner = id == NULL ? author
+                                                  : audit_people_find(people, value_bytes(id));
+    struct audit_key *key = owner == NULL ? NULL
+                                          : find_key(owner, value_bytes(value_get(body, "key")));
+    if (key == NULL || count_in_force(owner) < 2) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    key->ended = true;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_people_revoke(struct audit_people *people, const msgpack_object *body)
+{
+    struct audit_person *person = audit_people_find(people, value_bytes(value_get(body, "id")));
+    if (person == NULL) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        person->keys[i].ended = true;
+    }
+    person->revoked = true;
+    person->active = false;
+    person->applies = false;
+    return CONCLAVE_OK;
+}
+
+void audit_people_vote_in(struct audit_person *person)
+{
+    ASSERT(person != NULL);
+    person->active = person->active || person->applies;
+    person->applies = false;
+}
+
+enum conclave_code audit_people_make_chair(const struct audit_people *people,
+                                           struct audit_person *person)
+{
+    ASSERT(person->roles.items == NULL);
+    person->roles.items = paged_allocate(people->heap, 1, sizeof *person->roles.items);
+    if (person->roles.items == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(person->roles.items[0], CHAIR, sizeof CHAIR);
+    person->roles.count = 1;
+    return CONCLAVE_OK;
+}
+
+bool audit_labels_have(const struct audit_labels *labels, const char *prefix, struct slice label)
+{
+    size_t size = strlen(prefix);
+    for (uint32_t i = 0; i < labels->count; i++) {
+        const char *item = labels->items[i];
+        if (strncmp(item, prefix, size) == 0 && slice_is_text(label, item + size)) {
+            return true;
+        }
+    }
+    return false;
+}

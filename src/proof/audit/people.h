@@ -1,0 +1,100 @@
+/* The auditor's own register of members: keys, weights, classes and roles, from the accepted
+ * commands in log order. It shares no code with src/governance. */
+#ifndef AUDIT_PEOPLE_H
+#define AUDIT_PEOPLE_H
+
+#include <conclave/limits.h>
+
+#include "proof/audit/index.h"
+#include "proof/audit/value.h"
+
+#define AUDIT_KEY_BYTES 32u
+
+struct audit_labels {
+    char (*items)[LIMIT_LABEL_BYTES + 1];
+    uint32_t count;
+};
+
+struct audit_key {
+    uint8_t bytes[AUDIT_KEY_BYTES];
+    bool ended; /* replaced, removed or revoked */
+};
+
+struct audit_person {
+    char id[LIMIT_ID_BYTES + 1];
+    uint32_t number;        /* in the order of admission, from 0 */
+    struct audit_key *keys; /* in the order in which the member got them */
+    uint32_t key_count;
+    bool revoked;
+    uint64_t weight;
+    bool active;
+    bool applies;  /* an applicant */
+    bool historic; /* can only vote in imported polls */
+    bool is_model;
+    char *model; /* owned; the name of the model, or NULL */
+    struct audit_labels classes, roles;
+};
+
+struct audit_people {
+    struct paged *heap;        /* has the records; NULL: ordinary memory */
+    struct audit_person **all; /* indexed by number */
+    size_t count, capacity;
+    struct audit_index by_id;
+};
+
+void audit_people_close(struct audit_people *people);
+
+struct audit_person *audit_people_find(const struct audit_people *people, struct slice id);
+
+/* Admits a member, from the body of member.admit or the chair in genesis. Errors: BAD_REQUEST if
+ * the id is invalid or in use, or the key is invalid; NO_MEMORY. */
+enum conclave_code audit_people_admit(struct audit_people *people, const msgpack_object *body,
+                                      struct audit_person **person) MUST_USE;
+
+/* Applies the body of member.update: replaces the given fields, and adds and removes single labels.
+ * Errors: NOT_FOUND, BAD_REQUEST, NO_MEMORY. */
+enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
+    MUST_USE;
+
+/* Returns the person's key that signed these bytes, or NULL. Tries keys that have ended only if
+ * `ended` is set. */
+struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
+                                      const uint8_t *signature, bool ended);
+
+/* Returns true if the key is in force. */
+bool audit_people_has_key(const struct audit_person *person, const uint8_t key[AUDIT_KEY_BYTES]);
+
+/* Applies the body of member.rotate-key, which replaces the key that signed it. Errors: BAD_REQUEST
+ * for an invalid key; NO_MEMORY. */
+enum conclave_code audit_people_rotate(const struct audit_people *people,
+                                       struct audit_person *person, struct audit_key *signer,
+                                       const msgpack_object *body) MUST_USE;
+
+/* Applies the body of member.add-key. Errors: BAD_REQUEST if the key is invalid or the member has
+ * too many keys; NO_MEMORY. */
+enum conclave_code audit_people_add_key(const struct audit_people *people,
+                                        struct audit_person *person, const msgpack_object *body)
+    MUST_USE;
+
+/* Applies the body of member.remove-key. Errors: BAD_REQUEST if the member does not have the key,
+ * or has only this key. */
+enum conclave_code audit_people_remove_key(const struct audit_people *people,
+                                           const struct audit_person *author,
+                                           const msgpack_object *body) MUST_USE;
+
+/* Applies the body of member.revoke. Errors: NOT_FOUND. */
+enum conclave_code audit_people_revoke(struct audit_people *people, const msgpack_object *body)
+    MUST_USE;
+
+/* Makes an applicant an active member, because their application has passed its vote. Does nothing
+ * for other members. */
+void audit_people_vote_in(struct audit_person *person);
+
+/* Gives the role of chair to the member in genesis. Errors: NO_MEMORY. */
+enum conclave_code audit_people_make_chair(const struct audit_people *people,
+                                           struct audit_person *person) MUST_USE;
+
+/* Returns true if the labels contain `prefix` followed by `label`. */
+bool audit_labels_have(const struct audit_labels *labels, const char *prefix, struct slice label);
+
+#endif

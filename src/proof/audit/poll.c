@@ -1,0 +1,302 @@
+/* The auditor's polls: opening, ballots and closing. */
+#include "proof/audit/poll.h"
+
+#include "proof/audit/figures.h"
+#include "proof/audit/notes.h"
+#include "proof/audit/roll.h"
+
+#define SHEET_BYTES (16u * 1024u * 1024u)
+
+static void poll_free(struct paged *heap, struct audit_poll *poll)
+{
+    for (unsigned q = 0; poll->questions != NULL && q < poll->question_count; q++) {
+        paged_free(heap, poll->questions[q].options);
+    }
+    paged_free(heap, poll->questions);
+    paged_free(heap, poll);
+}
+
+void audit_polls_open(struct audit_polls *polls, struct kv *store,
+                      const struct audit_people *people)
+{
+    *polls = (struct audit_polls){.store = store,
+                                  .heap = people->heap,
+                                  .delegations = {.heap = people->heap},
+                                  .people = people,
+                                  .sheet_bytes = SHEET_BYTES};
+    polls->last = &polls->first;
+}
+
+void audit_polls_close(struct audit_polls *polls)
+{
+    audit_index_close(&polls->by_id, polls->heap);
+    for (struct audit_poll *poll = polls->first; poll != NULL;) {
+        struct audit_poll *next = poll->next;
+        poll_free(polls->heap, poll);
+        poll = next;
+    }
+    audit_delegations_close(&polls->delegations);
+    *polls = (struct audit_polls){0};
+}
+
+struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slice id)
+{
+    return audit_index_find(&polls->by_id, id);
+}
+
+/* --- Opening --- */
+
+/* Returns false if the question's policy does not allow these options and seats. */
+static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t seats)
+{
+    bool gates = rule->veto || rule->experts;
+    uint32_t most = rule->method == AUDIT_METHOD_STV ? options - 1 : options;
+    return rule->method != AUDIT_METHOD_YESNO && options >= 1 && options <= LIMIT_OPTIONS &&
+           seats >= 1 && seats <= most && (seats == 1 || !gates);
+}
+
+/* Reads the options and the seats of a question. */
+static enum conclave_code read_options(struct paged *heap, struct audit_poll *poll,
+                                       struct audit_question *question, const msgpack_object *map)
+{
+    const msgpack_object *options = value_get(map, "options");
+    uint32_t count = value_count(options);
+    uint64_t seats = value_u64(value_get(map, "winners"), 1);
+    if (options == NULL) {
+        return question->rule.method > AUDIT_METHOD_SCORE ? CONCLAVE_BAD_REQUEST : CONCLAVE_OK;
+    }
+    if (!fits_rule(&question->rule, count, seats)) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    question->options = paged_allocate(heap, count, sizeof *question->options);
+    if (question->options == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    question->contest = (struct audit_contest){
+        .options = count, .seats = (uint32_t)seats, .number = poll->contest_count++};
+    for (uint32_t i = 0; i < count; i++) {
+        struct audit_option *option = &question->options[i];
+        struct slice proposal = value_bytes(value_get(value_item(options, i), "proposal"));
+        if (!value_copy_id(option->id, value_bytes(value_get(value_item(options, i), "id"))) ||
+            (proposal.size > 0 && !value_copy_id(option->proposal, proposal))) {
+            return CONCLAVE_BAD_REQUEST;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_questions(struct paged *heap, struct audit_poll *poll,
+                                         const struct audit_policies *policies,
+                                         const msgpack_object *questions, struct codec_error *error)
+{
+    poll->question_count = value_count(questions);
+    if (poll->question_count == 0 || poll->question_count > LIMIT_QUESTIONS) {
+        codec_error_set(error, "the poll has %u questions", poll->question_count);
+        return CONCLAVE_BAD_REQUEST;
+    }
+    poll->questions = paged_allocate(heap, poll->question_count, sizeof *poll->questions);
+    if (poll->questions == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (unsigned i = 0; i < poll->question_count; i++) {
+        const msgpack_object *map = value_item(questions, i);
+        struct audit_question *question = &poll->questions[i];
+        struct slice id = value_bytes(value_get(map, "policy"));
+        const struct audit_policy *policy = audit_policies_find(policies, id);
+        if (policy == NULL || !value_copy_id(question->id, value_bytes(value_get(map, "id")))) {
+            codec_error_set(error, "a question has no id, or its policy \"%.*s\" does not exist",
+                            SHOWN(id));
+            return CONCLAVE_BAD_REQUEST;
+        }
+        memcpy(question->policy, policy->id, sizeof question->policy);
+        question->policy_version = policy->version;
+        question->rule = policy->rule;
+        enum conclave_code code = read_options(heap, poll, question, map);
+        if (code != CONCLAVE_OK) {
+            codec_error_set(error, "the options of question \"%s\" do not fit its policy",
+                            question->id);
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Reads how delegations count. Returns false if the poll's category is too long. */
+static bool read_delegation(struct audit_poll *poll, const msgpack_object *body)
+{
+    const msgpack_object *delegation = value_get(body, "delegation");
+    struct slice category = value_bytes(value_get(body, "category"));
+    if (category.size > LIMIT_LABEL_BYTES) {
+        return false;
+    }
+    memcpy(poll->category, category.data, category.size);
+    if (delegation != NULL) {
+        poll->delegation_steps = value_u64(value_get(delegation, "steps"), 1);
+        poll->carried_in_quorum = value_true(value_get(delegation, "quorum"));
+    }
+    return poll->delegation_steps <= LIMIT_DELEGATION_STEPS;
+}
+
+static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll,
+                                    const struct audit_policies *policies,
+                                    struct audit_moment moment, const msgpack_object *body,
+                                    struct codec_error *error)
+{
+    uint64_t open_for_ms = value_u64(value_get(body, "open_for_ms"), 0);
+    poll->opened_ms = moment.time_ms;
+    poll->imported = value_get(body, "imported") != NULL;
+    poll->closes_ms = value_u64(value_get(body, "closes_at"), moment.time_ms + open_for_ms);
+    if (!value_copy_id(poll->id, value_bytes(value_get(body, "id")))) {
+        codec_error_set(error, "the poll has no id");
+        return CONCLAVE_BAD_REQUEST;
+    }
+    if (!read_delegation(poll, body)) {
+        codec_error_set(error, "the poll has no valid category or delegation");
+        return CONCLAVE_BAD_REQUEST;
+    }
+    return read_questions(heap, poll, policies, value_get(body, "questions"), error);
+}
+
+enum conclave_code audit_polls_begin(struct audit_polls *polls,
+                                     const struct audit_policies *policies,
+                                     struct audit_moment moment, const msgpack_object *body,
+                                     struct codec_error *error)
+{
+    struct slice id = value_bytes(value_get(body, "id"));
+    if (audit_polls_find(polls, id) != NULL) {
+        codec_error_set(error, "poll \"%.*s\" is opened a second time", SHOWN(id));
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_poll *poll = paged_allocate(polls->heap, 1, sizeof *poll);
+    if (poll == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    poll->number = (uint32_t)polls->count;
+    enum conclave_code code = read_poll(polls->heap, poll, policies, moment, body, error);
+    if (code == CONCLAVE_OK) {
+        code = audit_roll_freeze(polls, poll, body, moment.rules);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_index_put(&polls->by_id, polls->heap, poll, slice_of_text(poll->id));
+    }
+    if (code != CONCLAVE_OK) {
+        poll_free(polls->heap, poll);
+        return code;
+    }
+    *polls->last = poll;
+    polls->last = &poll->next;
+    polls->count++;
+    polls->open_count++;
+    return CONCLAVE_OK;
+}
+
+/* --- Closing --- */
+
+/* Counts a question, and stores the count until its published decision is compared. */
+static enum conclave_code decide(const struct audit_polls *polls, const struct audit_poll *poll,
+                                 const struct audit_sheet *sheet, unsigned q)
+{
+    struct audit_question *question = &poll->questions[q];
+    struct audit_result result = {.leader_count = 0};
+    struct buffer note;
+    audit_sheet_count(sheet, poll, q, &result);
+    question->outcome = result.figures.outcome;
+    for (uint32_t i = 0; i < result.leader_count; i++) {
+        question->winners |= 1u << result.leaders[i];
+    }
+    buffer_init(&note, KV_VALUE_BYTES);
+    buffer_append(&note, &result.figures, sizeof result.figures);
+    enum conclave_code code =
+        audit_figures_write(&note, polls->people, poll, &sheet->roll, q, &result);
+    if (code == CONCLAVE_OK) {
+        code = audit_note_write(polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, q),
+                                buffer_slice(&note));
+    }
+    buffer_close(&note);
+    return code;
+}
+
+enum conclave_code audit_polls_counted(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, unsigned question,
+                                       struct audit_figures *figures, struct buffer *written)
+{
+    ASSERT(poll->state != AUDIT_POLL_OPEN && question < poll->question_count);
+    ASSERT(written->size == 0);
+    enum conclave_code code = audit_note_read(
+        polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, question), written);
+    if (code == CONCLAVE_OK) {
+        ASSERT(written->size > sizeof *figures);
+        memcpy(figures, written->data, sizeof *figures);
+        buffer_consume(written, sizeof *figures);
+    }
+    return code;
+}
+
+static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll,
+                              struct audit_moment moment, enum audit_poll_state state)
+{
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    poll->state = state;
+    poll->closed_index = moment.index;
+    poll->closed_ms = moment.time_ms;
+    polls->open_count--;
+    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        code = audit_sheet_turn_to(&sheet, polls, poll, q);
+        code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;
+    }
+    audit_sheet_close(&sheet);
+    return code;
+}
+
+enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
+                                   const msgpack_object *body, bool cancel, struct slice author,
+                                   struct codec_error *error)
+{
+    struct slice id = value_bytes(value_get(body, "id"));
+    struct audit_poll *poll = audit_polls_find(polls, id);
+    if (poll == NULL || poll->state != AUDIT_POLL_OPEN ||
+        (cancel && moment.time_ms > poll->closes_ms && !poll->waits)) {
+        codec_error_set(error, "poll \"%.*s\" was closed or cancelled, but is not open", SHOWN(id));
+        return CONCLAVE_BAD_REQUEST;
+    }
+    if (!poll->imported && moment.time_ms <= poll->closes_ms && author.size > 0 &&
+        !value_copy_id(poll->ended_by, author)) {
+        codec_error_set(error, "the author of the end of poll \"%.*s\" has no id", SHOWN(id));
+        return CONCLAVE_BAD_REQUEST;
+    }
+    return end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
+}
+
+/* Finds out whether the outcome is settled. The poll is only due once log time has reached the time
+ * of the last ballot again, because it may have been set back. */
+static enum conclave_code find_settled(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, uint64_t time_ms,
+                                       bool *settled)
+{
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    *settled = time_ms >= poll->cast_ms;
+    for (unsigned q = 0; *settled && q < poll->question_count; q++) {
+        const struct audit_rule *rule = &poll->questions[q].rule;
+        *settled = rule->early && rule->final && time_ms >= poll->opened_ms + rule->min_open_ms;
+        if (*settled) {
+            code = audit_sheet_turn_to(&sheet, polls, poll, q);
+            *settled = code == CONCLAVE_OK && audit_sheet_settled(&sheet, poll, q);
+        }
+    }
+    audit_sheet_close(&sheet);
+    return code;
+}
+
+enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment,
+                                         struct slice id)
+{
+    struct audit_poll *poll = audit_polls_find(polls, id);
+    if (poll == NULL || poll->state != AUDIT_POLL_OPEN) {
+        return CONCLAVE_OK;
+    }
+    bool due = moment.time_ms > poll->closes_ms;
+    enum conclave_code code = due ? CONCLAVE_OK : find_settled(polls, poll, moment.time_ms, &due);
+    return due ? end(polls, poll, moment, AUDIT_POLL_CLOSED) : code;
+}

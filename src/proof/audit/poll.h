@@ -1,0 +1,121 @@
+/* The auditor's own record of polls. It freezes rolls from its own register of members, takes
+ * ballots from the accepted commands, and counts each question itself.
+ *
+ * If a node accepted something that the rules do not allow (such as a ballot after closing, by a
+ * member who is not on the roll, or with a score out of range), the result is BAD_REQUEST, and
+ * `error` names the rule. Functions that return a code can also return NO_MEMORY and the errors of
+ * the store. */
+#ifndef AUDIT_POLL_H
+#define AUDIT_POLL_H
+
+#include "proof/audit/carry.h"
+#include "proof/audit/contest.h"
+#include "proof/audit/people.h"
+#include "common/base/buffer.h"
+#include "common/kv/kv.h"
+
+/* The first 80 bytes of a text, for "%.*s". */
+#define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
+
+struct audit_option {
+    char id[LIMIT_ID_BYTES + 1];
+    char proposal[LIMIT_ID_BYTES + 1]; /* "": none */
+};
+
+struct audit_question {
+    char id[LIMIT_ID_BYTES + 1];
+    char policy[LIMIT_ID_BYTES + 1];
+    uint64_t policy_version;
+    struct audit_rule rule;
+    struct audit_contest contest;
+    struct audit_option *options; /* owned, in the listed order; NULL: the question has none */
+    const char *outcome;          /* static text, set when the poll is no longer open */
+    uint32_t winners;             /* the options that won by the count alone */
+    bool published;               /* its decision was compared */
+};
+
+enum audit_poll_state {
+    AUDIT_POLL_OPEN,
+    AUDIT_POLL_CLOSED,
+    AUDIT_POLL_CANCELLED
+};
+
+struct audit_poll {
+    char id[LIMIT_ID_BYTES + 1];
+    uint32_t number; /* in the order of opening, from 0 */
+    enum audit_poll_state state;
+    uint64_t opened_ms, closes_ms;
+    uint64_t cast_ms;                 /* log time of the last ballot */
+    uint64_t closed_index, closed_ms; /* set when the poll is no longer open */
+    bool waits;                       /* its closing was set aside, so only a chair can end it */
+    bool imported;
+    /* The chair who closed or cancelled the poll early. Empty if nobody did, and if the state
+     * machine version does not record it. */
+    char ended_by[LIMIT_ID_BYTES + 1];
+    struct audit_question *questions;
+    unsigned question_count;
+    unsigned contest_count; /* number of questions with options */
+    char category[LIMIT_LABEL_BYTES + 1];
+    uint64_t delegation_steps; /* 0: delegations do not count */
+    bool carried_in_quorum;    /* votes carried by delegates count for the quorum */
+    uint32_t roll;             /* number of its roll (roll.h) */
+    size_t voter_count;        /* on the roll */
+    uint64_t cast_count;       /* ballots, including those that were replaced */
+    uint8_t asked[32];         /* hash of the questions; set by audit_take_asked */
+    struct audit_poll *next;   /* in the order of opening */
+};
+
+struct audit_polls {
+    struct kv *store;   /* has rolls, ballots and counts (notes.h) */
+    struct paged *heap; /* has the polls; the same as the members' */
+    const struct audit_people *people;
+    size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
+    struct audit_index by_id;
+    struct audit_poll *first, **last;
+    size_t count, open_count;
+    struct audit_delegations delegations;
+};
+
+void audit_polls_open(struct audit_polls *polls, struct kv *store,
+                      const struct audit_people *people);
+void audit_polls_close(struct audit_polls *polls);
+
+struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slice id);
+
+/* Where and when a command was decided. */
+struct audit_moment {
+    uint64_t index;
+    uint64_t time_ms;
+    uint64_t rules; /* state machine version */
+};
+
+/* Opens a poll from a poll.open, and freezes its roll. */
+enum conclave_code audit_polls_begin(struct audit_polls *polls,
+                                     const struct audit_policies *policies,
+                                     struct audit_moment moment, const msgpack_object *body,
+                                     struct codec_error *error) MUST_USE;
+
+/* Applies a ballot.cast. */
+enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audit_person *author,
+                                    struct audit_moment moment, const msgpack_object *body,
+                                    struct codec_error *error) MUST_USE;
+
+/* Ends a poll by poll.close or poll.cancel. `author` is the chair, or empty if the state machine
+ * version does not record early closing. */
+enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
+                                   const msgpack_object *body, bool cancel, struct slice author,
+                                   struct codec_error *error) MUST_USE;
+
+/* Reads the count of a question of a poll that is no longer open: its figures, and the map of
+ * audit_figures_write, which is written to the empty buffer `written`. */
+enum conclave_code audit_polls_counted(const struct audit_polls *polls,
+                                       const struct audit_poll *poll, unsigned question,
+                                       struct audit_figures *figures, struct buffer *written)
+    MUST_USE;
+
+/* Closes a poll that the leader has found due. As on the nodes, this has an effect only if the poll
+ * is open, and is past its deadline or settled. */
+enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit_moment moment,
+                                         struct slice id) MUST_USE;
+
+#endif

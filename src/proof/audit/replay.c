@@ -1,0 +1,304 @@
+/* Replays the log through src/governance. */
+#include "proof/audit/replay.h"
+
+#include "proof/audit/value.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "governance/model.h"
+#include "common/kv/kv_memory.h"
+
+/* A batch being applied. */
+struct replaying {
+    struct audit_replay *replay;
+    uint64_t index, time_ms;
+    const struct batch *batch;
+    uint32_t decided; /* commands so far */
+    enum conclave_code failure;
+};
+
+void audit_replay_open_in(struct audit_replay *replay, struct kv *store)
+{
+    *replay = (struct audit_replay){.kv = store};
+    buffer_init(&replay->leaf, LEAF_BYTES_MAX);
+    tree_append_open(&replay->append);
+}
+
+enum conclave_code audit_replay_open(struct audit_replay *replay)
+{
+    audit_replay_open_in(replay, NULL);
+    enum conclave_code code = kv_memory_open(&replay->own);
+    replay->kv = replay->own;
+    return code;
+}
+
+void audit_replay_close(struct audit_replay *replay)
+{
+    kv_close(replay->own);
+    replay->own = NULL;
+    replay->kv = NULL;
+    audit_expect_close(&replay->expect);
+    buffer_close(&replay->leaf);
+    memory_free(replay->opened.polls);
+    memory_free(replay->travels.steps);
+    tree_append_close(&replay->append);
+}
+
+/* --- Leaves --- */
+
+/* Appends the leaf in replay->leaf. `command` has its fields, or is NULL if it has no command. */
+static void append_leaf(struct replaying *replaying, const struct leaf *command)
+{
+    struct audit_replay *replay = replaying->replay;
+    struct merkle_hash nodes[MERKLE_LEVELS];
+    struct merkle_hash hash;
+    if (replay->leaf.status != CONCLAVE_OK) {
+        replaying->failure = replay->leaf.status;
+        return;
+    }
+    merkle_hash_leaf(buffer_slice(&replay->leaf), &hash);
+    (void)merkle_append(&replay->tree, &hash, nodes);
+    if (command != NULL) {
+        tree_append_hashed_command(&replay->append, command, &hash);
+    }
+    if (replay->broken == NULL) {
+        replay->broken = audit_expect_check(&replay->expect, &replay->tree, &hash);
+        replay->broken_at = replay->tree.size - 1;
+        replay->broken_position = command == NULL ? UINT32_MAX : command->position;
+    }
+}
+
+static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
+{
+    struct replaying *replaying = context;
+    replaying->time_ms = time_ms;
+    replaying->batch = batch;
+    struct audit_replay *replay = replaying->replay;
+    replay->entry_ms = time_ms;
+    tree_append_begin(&replay->append, &replay->kept, replaying->index, time_ms);
+    if (batch->close_count > 0) {
+        struct buffer *leaf = &replay->leaf;
+        tree_append_closing(&replay->append, batch->closes, batch->close_count);
+        buffer_clear(leaf);
+        leaf_write_closing(leaf, replaying->index, time_ms, batch->closes, batch->close_count);
+        append_leaf(replaying, NULL);
+    }
+    if (batch->internal_count > 0) {
+        struct buffer *leaf = &replay->leaf;
+        tree_append_internal_commands(&replay->append, batch->internal_commands,
+                                      batch->internal_count);
+        buffer_clear(leaf);
+        leaf_write_internal_commands(leaf, replaying->index, time_ms, batch->internal_commands,
+                                     batch->internal_count);
+        append_leaf(replaying, NULL);
+    }
+}
+
+/* Appends the leaf of a command. docs/RECORD.md, "Leaves", has the format. */
+static void on_reply(void *context, const struct model_decided *decided)
+{
+    struct replaying *replaying = context;
+    replaying->decided++;
+    if (replaying->replay->key_checks != NULL) {
+        replaying->replay->key_checks[decided->position].repeated = decided->repeated;
+        replaying->replay->key_checks[decided->position].forged = decided->forged;
+    }
+    struct buffer *buffer = &replaying->replay->leaf;
+    uint8_t envelope[LEAF_DIGEST_BYTES];
+    uint8_t reply[AUTH_SHA256_BYTES];
+    struct slice command;
+    struct leaf leaf = {
+        .kind = decided->repeated ? LEAF_COPY : LEAF_COMMAND,
+        .index = replaying->index,
+        .time_ms = replaying->time_ms,
+        .position = decided->position,
+        .code = slice_of_text(conclave_code_name(decided->code)),
+        .envelope = slice_of(envelope, sizeof envelope),
+        .reply = slice_of(reply, sizeof reply),
+    };
+    enum conclave_code code =
+        codec_get_bytes(&replaying->batch->commands[decided->position], &command);
+    if (code == CONCLAVE_OK) {
+        code = leaf_bind(command, envelope, &leaf.signature);
+    }
+    if (code != CONCLAVE_OK) {
+        replaying->failure = code;
+        return;
+    }
+    auth_sha256(decided->reply, reply);
+    buffer_clear(buffer);
+    leaf_write(buffer, &leaf);
+    append_leaf(replaying, &leaf);
+}
+
+static enum conclave_code note_opened(struct audit_opened *opened, uint32_t position,
+                                      struct slice id)
+{
+    ASSERT(id.size > 0 && id.size <= LIMIT_ID_BYTES);
+    if (opened->count == opened->capacity) {
+        size_t capacity = opened->capacity == 0 ? 16 : 2 * opened->capacity;
+        struct audit_opened_poll *polls =
+            memory_resize(opened->polls, capacity * sizeof *opened->polls);
+        if (polls == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        opened->polls = polls;
+        opened->capacity = capacity;
+    }
+    struct audit_opened_poll *poll = &opened->polls[opened->count++];
+    *poll = (struct audit_opened_poll){.position = position};
+    memcpy(poll->id, id.data, id.size);
+    return CONCLAVE_OK;
+}
+
+static void copy_text(char *text, size_t size, const msgpack_object *value)
+{
+    struct slice from = value_bytes(value);
+    ASSERT(from.size < size);
+    memcpy(text, from.data, from.size);
+    text[from.size] = '\0';
+}
+
+static enum conclave_code note_travelled(struct audit_travels *travels, uint32_t position,
+                                         const msgpack_object *event)
+{
+    if (travels->count == travels->capacity) {
+        size_t capacity = travels->capacity == 0 ? 16 : 2 * travels->capacity;
+        struct audit_travelled *steps =
+            memory_resize(travels->steps, capacity * sizeof *travels->steps);
+        if (steps == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        travels->steps = steps;
+        travels->capacity = capacity;
+    }
+    struct audit_travelled *step = &travels->steps[travels->count++];
+    step->position = position;
+    copy_text(step->proposal, sizeof step->proposal, value_get(event, "proposal"));
+    copy_text(step->end, sizeof step->end, value_get(event, "end"));
+    copy_text(step->step, sizeof step->step, value_get(event, "step"));
+    return CONCLAVE_OK;
+}
+
+/* Returns true if the packed event begins with `start`, the pair that has its type. */
+static bool begins_with(struct slice event, const char *start)
+{
+    size_t size = strlen(start);
+    return event.size > size && memcmp(event.data + 1, start, size) == 0;
+}
+
+/* Records which polls were opened, and which steps of proposals ended or began. Does not decode
+ * other events. */
+static void on_event(void *context, struct slice event)
+{
+    struct replaying *replaying = context;
+    struct codec_tree tree;
+    bool opened = begins_with(event, "\xa4type\xabpoll.opened");
+    if (!opened && !begins_with(event, "\xa4type\xadproposal.step")) {
+        return;
+    }
+    enum conclave_code code = codec_parse(&tree, event);
+    if (code == CONCLAVE_OK) {
+        code = opened ? note_opened(&replaying->replay->opened, replaying->decided,
+                                    value_bytes(value_get(&tree.root, "poll")))
+                      : note_travelled(&replaying->replay->travels, replaying->decided, &tree.root);
+        codec_tree_close(&tree);
+    }
+    replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
+}
+
+/* --- Entries --- */
+
+/* Takes over the checks that must pass if the export is right (struct audit_key_check). */
+static bool vouch(void *context, const struct model_signature *signature)
+{
+    const struct replaying *replaying = context;
+    if (replaying->replay->key_checks == NULL) {
+        return false;
+    }
+    struct audit_key_check *check = &replaying->replay->key_checks[signature->position];
+    if (!signature->in_force) {
+        return !check->disputed;
+    }
+    if (check->accepted) {
+        struct slice keys = signature->keys;
+        ASSERT(keys.size > 0 && keys.size <= sizeof check->keys);
+        memcpy(check->keys, keys.data, keys.size);
+        check->key_count = (uint32_t)(keys.size / sizeof check->keys[0]);
+    }
+    return check->accepted;
+}
+
+static enum conclave_code apply(struct audit_replay *replay, struct kv_transaction *transaction,
+                                uint64_t index, struct slice batch)
+{
+    struct replaying replaying = {.replay = replay, .index = index};
+    const struct model_sink sink = {.context = &replaying,
+                                    .begin = on_begin,
+                                    .reply = on_reply,
+                                    .event = on_event,
+                                    .parts = &replay->parts,
+                                    .vouch = vouch};
+    struct kv_digest digest;
+    memcpy(replay->digest_before, replay->digest, sizeof replay->digest);
+    replay->tree_before = replay->tree;
+    replay->parts = (struct parts){0};
+    replay->opened.count = 0;
+    replay->opened.taken = 0;
+    replay->travels.count = 0;
+    replay->travels.taken = 0;
+    enum conclave_code code = kv_digest_open(&digest, transaction, replay->digest);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = model_apply(&digest.base, index, batch, &sink);
+    code = code == CONCLAVE_OK ? replaying.failure : code;
+    if (code == CONCLAVE_OK) {
+        code = tree_append_finish(&replay->append, &digest.base);
+    }
+    kv_digest_value(&digest, replay->digest);
+    kv_digest_close(&digest);
+    replay->command_count = 0;
+    if (code == CONCLAVE_OK) {
+        code = model_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
+                           &replay->command_count);
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the batch has no commands */
+    }
+    return code == CONCLAVE_OK ? model_time(transaction, &replay->time_ms) : code;
+}
+
+enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
+                                      struct slice batch)
+{
+    struct kv_transaction *transaction;
+    enum conclave_code code = kv_begin(replay->kv, true, &transaction);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = apply(replay, transaction, index, batch);
+    if (code != CONCLAVE_OK) {
+        kv_abort(transaction);
+        return audit_is_failure(code) || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_BAD_REQUEST;
+    }
+    return kv_commit(transaction);
+}
+
+enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,
+                                      const char *method, struct slice params,
+                                      struct buffer *answer)
+{
+    struct kv_transaction *transaction;
+    struct codec_tree tree;
+    struct codec_error error;
+    enum conclave_code code = codec_parse(&tree, params);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = kv_begin(replay->kv, false, &transaction);
+    if (code == CONCLAVE_OK) {
+        code = model_query(transaction, NULL, slice_of_text(method), &tree.root, index,
+                           slice_of(replay->digest, sizeof replay->digest), answer, &error);
+        kv_abort(transaction);
+    }
+    codec_tree_close(&tree);
+    return code;
+}

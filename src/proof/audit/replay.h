@@ -1,0 +1,112 @@
+/* Replays the log through the nodes' state machine, to compute what every node must have answered.
+ *
+ * This complements the auditor's own count: it finds accepted commands that had to be refused, and
+ * refused ones that had to be accepted. It also computes the transparency log, which is compared
+ * with the expected hashes, and the digest of the state after each entry. */
+#ifndef AUDIT_REPLAY_H
+#define AUDIT_REPLAY_H
+
+#include <conclave/limits.h>
+
+#include "proof/audit/expect.h"
+#include "common/auth/auth.h"
+#include "common/codec/part.h"
+#include "common/kv/kv.h"
+#include "common/kv/kv_digest.h"
+#include "proof/record/leaf.h"
+#include "proof/record/tree.h"
+
+/* A poll that an entry opened. `position` counts the entry's commands that were decided before. */
+struct audit_opened_poll {
+    uint32_t position;
+    char id[LIMIT_ID_BYTES + 1];
+};
+
+/* The polls that the last entry opened, in order. */
+struct audit_opened {
+    struct audit_opened_poll *polls; /* owned */
+    size_t count, capacity;
+    size_t taken; /* number of polls that the auditor has handled */
+};
+
+/* A change that the state machine made to a proposal's step, from the event proposal.step. A step
+ * ended, another one began, or both. */
+struct audit_travelled {
+    uint32_t position; /* as in struct audit_opened_poll */
+    char proposal[LIMIT_ID_BYTES + 1];
+    char end[16];                  /* why a step ended; "": no step ended */
+    char step[LIMIT_ID_BYTES + 1]; /* the step that began; "": no step began */
+};
+
+/* The changes of steps by the last entry, in order. */
+struct audit_travels {
+    struct audit_travelled *steps; /* owned */
+    size_t count, capacity;
+    size_t taken; /* number of changes that the auditor has handled */
+};
+
+/* The auditor checks all signatures itself, and on all processors. So it takes over the checks of
+ * the state machine (governance/member/member_signature.h), which looks for a forgery only where
+ * the export says `bad_signature`. If a key of the author has ended and the export shows the
+ * command as accepted, the state machine only names the keys that it would try. */
+struct audit_key_check {
+    bool accepted;      /* by the export; set before the replay */
+    bool disputed;      /* the export says `bad_signature`; set before the replay */
+    bool forged;        /* by the replay: no key of the author signed the command */
+    bool repeated;      /* by the replay: the command is a copy of an earlier one */
+    uint32_t key_count; /* 0: the state machine has left no check to the auditor */
+    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
+};
+
+struct audit_replay {
+    struct kv *kv;  /* has the state */
+    struct kv *own; /* the same if the replay has opened it, or NULL */
+    /* Not owned; one for each command of the entry. NULL: the state machine runs its checks. */
+    struct audit_key_check *key_checks;
+    /* Results of the last entry. */
+    uint32_t command_count;
+    enum conclave_code codes[LIMIT_BATCH_COMMANDS];
+    uint64_t entry_ms;  /* log time of the entry */
+    uint64_t time_ms;   /* log time after the entry */
+    struct parts parts; /* has those that are set aside, by warrants that the replay has checked */
+    struct audit_opened opened;
+    struct audit_travels travels;
+
+    struct audit_expect expect;
+    struct merkle_tree tree;
+    /* The first expectation that the tree does not meet, and the leaf that broke it. NULL: none. */
+    const struct audit_expected *broken;
+    uint64_t broken_at;
+    /* Position of that leaf's command; UINT32_MAX: the leaf has no command. */
+    uint32_t broken_position;
+    struct buffer leaf;      /* temporary buffer */
+    struct merkle_tree kept; /* the tree again, as the nodes store it in their state */
+    struct tree_append append;
+    uint8_t digest[KV_DIGEST_BYTES];        /* digest of the state after the last entry */
+    uint8_t digest_before[KV_DIGEST_BYTES]; /* the digest and the tree before the last batch */
+    struct merkle_tree tree_before;
+};
+
+/* Returns true if the code is a failure of memory or of the store, which says nothing about the
+ * log. */
+static inline bool audit_is_failure(enum conclave_code code)
+{
+    return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_DISK_FULL || code == CONCLAVE_IO;
+}
+
+/* Start a replay in memory (errors: NO_MEMORY), or in an empty store of the caller. */
+enum conclave_code audit_replay_open(struct audit_replay *replay) MUST_USE;
+void audit_replay_open_in(struct audit_replay *replay, struct kv *store);
+void audit_replay_close(struct audit_replay *replay);
+
+/* Applies a batch. Errors: BAD_REQUEST if it is invalid; BAD_VERSION if it needs a later state
+ * machine version; NO_MEMORY, DISK_FULL, IO. */
+enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
+                                      struct slice batch) MUST_USE;
+
+/* Queries the state after the last entry, `index`. */
+enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,
+                                      const char *method, struct slice params,
+                                      struct buffer *answer) MUST_USE;
+
+#endif

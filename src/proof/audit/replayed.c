@@ -1,0 +1,154 @@
+/* An audit without a second opinion has no records of its own. This file reads what the proof needs
+ * from the replayed state instead: the members' keys, and the decided questions. */
+#include "proof/audit/core.h"
+#include "common/codec/writer.h"
+
+void audit_replayed_open(struct audit_replayed *replayed)
+{
+    *replayed = (struct audit_replayed){.chair_role = {"chair"}};
+    buffer_init(&replayed->keys, LIMIT_ANSWER_BYTES);
+    buffer_init(&replayed->new_keys, LIMIT_BATCH_COMMANDS * AUDIT_KEY_BYTES);
+}
+
+void audit_replayed_close(struct audit_replayed *replayed)
+{
+    buffer_close(&replayed->keys);
+    buffer_close(&replayed->new_keys);
+}
+
+/* --- Members --- */
+
+static bool is_new_key(const struct audit_replayed *replayed, struct slice key)
+{
+    for (size_t at = 0; at < replayed->new_keys.size; at += AUDIT_KEY_BYTES) {
+        if (slice_equal(key, slice_of(replayed->new_keys.data + at, AUDIT_KEY_BYTES))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds a key from the answer to member.get, which shows the state after the whole entry.
+ *
+ * A key that this entry adds is left out until its command has been checked. Otherwise a stranger
+ * could sign the command that adds their key with that key. A key that this entry ends still
+ * counts, because the state machine itself checks the commands after its end. */
+static void add_key(struct audit *audit, const msgpack_object *item)
+{
+    struct audit_replayed *replayed = &audit->replayed;
+    uint64_t index = audit->summary.last_index + (replayed->within_entry ? 0 : 1);
+    struct slice bytes = value_bytes(value_get(item, "key"));
+    struct audit_key key = {.ended = value_u64(value_get(item, "until"), index) < index};
+    ASSERT(bytes.size == sizeof key.bytes);
+    if (value_u64(value_get(item, "from"), index) < index || is_new_key(replayed, bytes)) {
+        memcpy(key.bytes, bytes.data, sizeof key.bytes);
+        buffer_append(&replayed->keys, &key, sizeof key);
+    }
+}
+
+static enum conclave_code read_member(struct audit *audit, const msgpack_object *answer)
+{
+    struct audit_replayed *replayed = &audit->replayed;
+    const msgpack_object *keys = value_get(answer, "keys");
+    const msgpack_object *roles = value_get(answer, "roles");
+    bool chair = false;
+    buffer_clear(&replayed->keys);
+    for (uint32_t i = 0; i < value_count(keys); i++) {
+        add_key(audit, value_item(keys, i));
+    }
+    for (uint32_t i = 0; i < value_count(roles); i++) {
+        chair = chair || value_is(value_item(roles, i), replayed->chair_role[0]);
+    }
+    replayed->member = (struct audit_person){
+        .keys = (struct audit_key *)replayed->keys.data,
+        .key_count = (uint32_t)(replayed->keys.size / sizeof(struct audit_key)),
+        .active = value_is(value_get(answer, "status"), "active"),
+        .roles = {.items = replayed->chair_role, .count = chair ? 1 : 0}};
+    return replayed->keys.status;
+}
+
+enum conclave_code audit_member(struct audit *audit, struct slice id, struct audit_person **person)
+{
+    if (!audit->proof_only) {
+        *person = audit_people_find(&audit->people, id);
+        return CONCLAVE_OK;
+    }
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_ask(audit, "member.get", id, &answer, &tree);
+    if (code == CONCLAVE_OK) {
+        code = read_member(audit, &tree.root);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    /* A member without keys is admitted by a later command of this entry. */
+    bool found = code == CONCLAVE_OK && audit->replayed.member.key_count > 0;
+    *person = found ? &audit->replayed.member : NULL;
+    return audit_is_failure(code) ? code : CONCLAVE_OK;
+}
+
+/* --- Commands --- */
+
+enum conclave_code audit_replayed_take(const struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    if (command->code != CONCLAVE_OK || audit->key_checks[command->position].repeated) {
+        return CONCLAVE_OK;
+    }
+    if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
+        return audit_take_link(audit, command->bytes, true);
+    }
+    audit->summary.ballots += slice_is_text(envelope->kind, "ballot.cast");
+    audit->times.was_set = audit->times.was_set || slice_is_text(envelope->kind, "cluster.time");
+    bool founds = slice_is_text(envelope->kind, GENESIS_KIND);
+    struct slice key =
+        value_bytes(value_get(founds ? value_get(envelope->body, "chair") : envelope->body, "key"));
+    if (key.size == AUDIT_KEY_BYTES) {
+        buffer_append(&audit->replayed.new_keys, key.data, key.size);
+    }
+    return audit->replayed.new_keys.status;
+}
+
+/* --- Decisions --- */
+
+/* Counts the page of decision.list that `params` asks for. Replaces `params` by those of the next
+ * page, or clears them after the last page. */
+static enum conclave_code count_page(const struct audit *audit, struct buffer *params,
+                                     uint64_t *decided)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_query(audit, "decision.list", buffer_slice(params), &answer);
+    if (code == CONCLAVE_OK) {
+        code = codec_parse(&tree, buffer_slice(&answer));
+    }
+    const msgpack_object *items = value_get(&tree.root, "items");
+    *decided += value_count(items);
+    buffer_clear(params);
+    if (value_true(value_get(&tree.root, "more"))) {
+        const msgpack_object *last = value_item(items, value_count(items) - 1);
+        codec_write_map(params, 1);
+        codec_write_text(params, "after");
+        codec_write_string(params, value_bytes(value_get(last, "id")));
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code == CONCLAVE_OK ? params->status : code;
+}
+
+enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided)
+{
+    struct buffer params;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 0);
+    enum conclave_code code = params.status;
+    *decided = 0;
+    while (code == CONCLAVE_OK && params.size > 0) {
+        code = count_page(audit, &params, decided);
+    }
+    buffer_close(&params);
+    return code;
+}

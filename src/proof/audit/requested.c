@@ -1,0 +1,190 @@
+/* Handles polls that the cluster opened itself, such as the vote of a track.
+ *
+ * No command contains such a poll, so the auditor reads it from the replayed state. Then it freezes
+ * its own roll and counts the ballots itself, as after a poll.open. It also checks that the
+ * proposal's track has such a vote, with this policy for the proposal's category. */
+#include <stdio.h>
+
+#include "proof/audit/core.h"
+#include "common/codec/writer.h"
+
+enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
+                                   uint64_t after, struct buffer *answer, struct codec_tree *tree)
+{
+    struct buffer params;
+    char text[24];
+    (void)snprintf(text, sizeof text, "%llu", (unsigned long long)after);
+    buffer_init(&params, 4 * LIMIT_ID_BYTES);
+    codec_write_map(&params, after == 0 ? 1 : 2);
+    codec_write_text(&params, "id");
+    codec_write_string(&params, id);
+    if (after != 0) {
+        codec_write_text(&params, "after");
+        codec_write_text(&params, text);
+    }
+    enum conclave_code code = params.status;
+    if (code == CONCLAVE_OK) {
+        code = audit_query(audit, method, buffer_slice(&params), answer);
+    }
+    buffer_close(&params);
+    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+}
+
+enum conclave_code audit_ask(const struct audit *audit, const char *method, struct slice id,
+                             struct buffer *answer, struct codec_tree *tree)
+{
+    return audit_ask_after(audit, method, id, 0, answer, tree);
+}
+
+static uint64_t open_for_ms(const msgpack_object *poll)
+{
+    return value_u64(value_get(poll, "closes_at"), 0) - value_u64(value_get(poll, "opened_at"), 0);
+}
+
+static enum conclave_code check_asked(struct audit *audit, uint64_t index,
+                                      const msgpack_object *poll)
+{
+    const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
+    struct slice id = value_bytes(value_get(question, "proposal"));
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    bool asked = false;
+    const struct audit_authorship *proposal = audit_authorship_find(&audit->rights, id);
+    struct slice category =
+        proposal == NULL ? slice_of("", 0) : slice_of(proposal->category, proposal->category_size);
+    if (!slice_equal(value_bytes(value_get(poll, "category")),
+                     envelope_label_valid(category) ? category : slice_of("", 0))) {
+        return audit_fault_at(audit, index,
+                              "poll \"%.*s\" does not have the category of proposal \"%.*s\"",
+                              SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id));
+    }
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_ask(audit, "proposal.get", id, &answer, &tree);
+    if (code == CONCLAVE_OK) {
+        const struct audit_asked wanted = {
+            .track = value_bytes(value_get(&tree.root, "track")),
+            .version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0),
+            .category = category,
+            .policy = value_bytes(value_get(question, "policy")),
+            .open_for_ms = open_for_ms(poll),
+            .classes = value_get(poll, "electorate"),
+            .delegation = value_get(poll, "delegation"),
+        };
+        code = audit_tracks_ask(&audit->tracks, &wanted, &asked);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    if (audit_is_failure(code) || asked) {
+        return code;
+    }
+    return audit_fault_at(audit, index,
+                          "poll \"%.*s\" was opened by nobody: the track of proposal \"%.*s\" has "
+                          "no such vote for the category \"%.*s\"",
+                          SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id), SHOWN(category));
+}
+
+/* Writes how delegations count in the poll. */
+static void write_delegation(struct buffer *body, const msgpack_object *delegation)
+{
+    codec_write_text(body, "delegation");
+    codec_write_map(body, 2);
+    codec_write_text(body, "steps");
+    codec_write_u64(body, value_u64(value_get(delegation, "steps"), 0));
+    codec_write_text(body, "quorum");
+    codec_write_bool(body, value_true(value_get(delegation, "quorum")));
+}
+
+/* Writes the poll as the body of a poll.open. */
+static void write_body(struct buffer *body, const msgpack_object *poll)
+{
+    struct slice category = value_bytes(value_get(poll, "category"));
+    const msgpack_object *delegation = value_get(poll, "delegation");
+    bool delegates = value_get(delegation, "steps") != NULL;
+    const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
+    const msgpack_object *classes = value_get(poll, "electorate");
+    codec_write_map(body, 4u + (category.size > 0 ? 1u : 0u) + (delegates ? 1u : 0u));
+    codec_write_text(body, "id");
+    codec_write_string(body, value_bytes(value_get(poll, "id")));
+    if (category.size > 0) {
+        codec_write_text(body, "category");
+        codec_write_string(body, category);
+    }
+    if (delegates) {
+        write_delegation(body, delegation);
+    }
+    codec_write_text(body, "open_for_ms");
+    codec_write_u64(body, open_for_ms(poll));
+    codec_write_text(body, "classes");
+    codec_write_array(body, value_count(classes));
+    for (uint32_t i = 0; i < value_count(classes); i++) {
+        codec_write_string(body, value_bytes(value_item(classes, i)));
+    }
+    codec_write_text(body, "questions");
+    codec_write_array(body, 1);
+    codec_write_map(body, 3);
+    codec_write_text(body, "id");
+    codec_write_string(body, value_bytes(value_get(question, "question")));
+    codec_write_text(body, "proposal");
+    codec_write_string(body, value_bytes(value_get(question, "proposal")));
+    codec_write_text(body, "policy");
+    codec_write_string(body, value_bytes(value_get(question, "policy")));
+}
+
+static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpack_object *poll)
+{
+    struct audit_moment moment = {index, audit->times.now_ms, audit->links.rules};
+    struct codec_tree tree = {0};
+    struct codec_error error = {.text = ""};
+    struct buffer body;
+    buffer_init(&body, LIMIT_COMMAND_BYTES);
+    write_body(&body, poll);
+    enum conclave_code code = body.status;
+    if (code == CONCLAVE_OK) {
+        code = codec_parse(&tree, buffer_slice(&body));
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_polls_begin(&audit->polls, &audit->policies, moment, &tree.root, &error);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_take_asked(audit, &tree.root);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_links_begin(&audit->links, &tree.root);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&body);
+    return code == CONCLAVE_OK || audit_is_failure(code)
+               ? code
+               : audit_fault_at(audit, index, "a poll that the cluster opened is wrong: %s",
+                                error.text);
+}
+
+static enum conclave_code take(struct audit *audit, uint64_t index, struct slice id)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_ask(audit, "poll.get", id, &answer, &tree);
+    if (code != CONCLAVE_OK && !audit_is_failure(code)) {
+        code = audit_fault_at(audit, index, "poll \"%.*s\" was opened and is not there", SHOWN(id));
+    }
+    if (code == CONCLAVE_OK && value_bytes(value_get(&tree.root, "author")).size == 0) {
+        code = check_asked(audit, index, &tree.root);
+        code = code == CONCLAVE_OK ? begin(audit, index, &tree.root) : code;
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
+}
+
+enum conclave_code audit_take_requested(struct audit *audit, uint64_t index, uint32_t position)
+{
+    struct audit_opened *opened = &audit->replay.opened;
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && opened->taken < opened->count &&
+           opened->polls[opened->taken].position <= position) {
+        const struct audit_opened_poll *poll = &opened->polls[opened->taken++];
+        code = take(audit, index, slice_of_text(poll->id));
+    }
+    return code;
+}

@@ -1,0 +1,195 @@
+/* Authorization, checked by the auditor: who may do what, and in which order (docs/PROTOCOL.md,
+ * "Kinds of commands"; docs/DISCUSSION.md; docs/TASKS.md; docs/MEETINGS.md). It keeps a short
+ * record of each proposal, comment, task and meeting from the accepted commands in log order,
+ * without their texts. It shares no code with src/governance.
+ *
+ * Rules about the form of a command (lengths, missing fields) are not repeated here. */
+#ifndef AUDIT_RIGHTS_H
+#define AUDIT_RIGHTS_H
+
+#include "proof/audit/meeting_series.h"
+#include "proof/audit/links.h"
+#include "proof/audit/tracks.h"
+
+/* The reviews that count in a proposal's present step (reviews.c). */
+struct audit_reviews {
+    uint32_t round; /* rises whenever the count begins anew */
+    uint32_t approvals, objections;
+    bool last_objects; /* the latest review is an objection */
+};
+
+enum audit_journey_state {
+    AUDIT_JOURNEY_NONE, /* the proposal is on the track `direct` */
+    AUDIT_JOURNEY_ACTIVE,
+    AUDIT_JOURNEY_RETURNED,
+    AUDIT_JOURNEY_REJECTED,
+    AUDIT_JOURNEY_OVER /* done or withdrawn */
+};
+
+/* The way of a proposal along its track (journey.c). */
+struct audit_journey {
+    enum audit_journey_state state;
+    char track[LIMIT_ID_BYTES + 1];
+    uint64_t version;
+    struct audit_step step; /* the present step, or the last one */
+    uint32_t place;         /* index of the step in its track */
+    uint32_t vote;          /* index of the track's vote; UINT32_MAX: the track has none */
+    struct audit_reviews reviews;
+    bool late; /* the deadline of the step has passed, and this was handled */
+    uint64_t since_ms;
+    uint64_t report_ms; /* when the next report on the work is due; 0: never */
+    uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
+    bool listed;        /* in the list of journeys with a deadline */
+    struct audit_authorship *next_listed;
+};
+
+/* A proposal, with its author, its reviews and its journey. */
+struct audit_authorship {
+    char id[LIMIT_ID_BYTES + 1];
+    uint32_t author;  /* number of the member */
+    uint32_t *former; /* owned; member numbers of its former authors */
+    uint32_t former_count;
+    char *title;        /* owned; of the newest revision */
+    uint8_t sha256[32]; /* of its text */
+    uint8_t category[LIMIT_NAME_BYTES];
+    size_t category_size;
+    bool withdrawn;
+    bool admits; /* an application that has not passed a vote */
+    struct audit_authorship *next_application;
+    uint64_t moves; /* how often chairs moved it */
+    struct audit_journey journey;
+    uint64_t concerns;                      /* number of open concerns about the proposal */
+    struct audit_work work;                 /* tasks on the proposal itself */
+    const struct audit_matter *accepted_by; /* the decision that accepted it, or NULL */
+    uint32_t number;                        /* number in the order of submission */
+    struct audit_authorship *next;
+};
+
+enum audit_comment_state {
+    AUDIT_COMMENT_PLAIN, /* neither a question nor a concern */
+    AUDIT_COMMENT_OPEN,
+    AUDIT_COMMENT_RESOLVED
+};
+
+struct audit_comment {
+    const void *subject;                /* the same pointer for all comments on a subject */
+    struct audit_authorship *concerned; /* the proposal, if this is a concern about one; or NULL */
+    uint32_t author;
+    uint8_t state;
+    uint8_t texts; /* number of versions */
+    bool hidden;
+};
+
+struct audit_task {
+    struct audit_authorship *proposal;   /* whose author manages the task, or NULL */
+    const struct audit_matter *decision; /* only if the task is on a decision */
+    struct audit_work *work;             /* counts of all tasks on the same subject, or NULL */
+    uint32_t owner;
+    bool finished; /* done or dropped */
+};
+
+struct audit_meeting {
+    char id[LIMIT_ID_BYTES + 1];
+    struct audit_series series;
+    bool cancelled;
+    struct audit_meeting *next;
+};
+
+struct audit_rights {
+    /* Other records of the auditor, which the checks read. */
+    const struct audit_people *people;
+    const struct audit_polls *polls;
+    const struct audit_links *links;
+    struct paged *heap; /* has the records below; the same as the members' */
+    struct audit_index proposals;
+    struct audit_authorship *first_proposal;
+    struct audit_authorship *first_application;
+    uint32_t proposal_count;
+    struct audit_authorship *first_listed; /* journeys that may have a deadline */
+    /* The proposal whose concern was resolved, whose task was finished, or whose reviews were
+     * changed by the last command; or NULL. */
+    struct audit_authorship *relieved;
+    /* The decision on which the last command finished a task, or NULL. */
+    const struct audit_matter *carried_out;
+    struct audit_comment *comments;
+    size_t comment_count, comment_capacity;
+    struct audit_task *tasks;
+    size_t task_count, task_capacity;
+    struct audit_index meetings;
+    struct audit_meeting *first_meeting;
+};
+
+void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
+                       const struct audit_polls *polls, const struct audit_links *links);
+void audit_rights_close(struct audit_rights *rights);
+
+/* Checks an accepted command against everything before it, and then records it. Call it before the
+ * other records change. Errors: BAD_REQUEST with the reason in `error`; NO_MEMORY; those of the
+ * store. */
+enum conclave_code audit_rights_take(struct audit_rights *rights, const struct audit_person *author,
+                                     uint64_t time_ms, const struct envelope *envelope,
+                                     struct codec_error *error) MUST_USE;
+
+/* Checks a refused command. If `code` says that the author was not allowed to send it, this must be
+ * true. Fails as audit_rights_take does. After an error, the caller may only close `rights`. */
+enum conclave_code audit_rights_refuse(struct audit_rights *rights,
+                                       const struct audit_person *author, uint64_t time_ms,
+                                       const struct envelope *envelope, enum conclave_code code,
+                                       struct codec_error *error) MUST_USE;
+
+/* --- Shared by the files that check one kind of object --- */
+
+/* An accepted command. */
+struct audit_action {
+    struct audit_rights *rights;
+    const struct audit_person *author;
+    uint64_t time_ms; /* log time */
+    struct slice kind;
+    const msgpack_object *body;
+    struct codec_error *error;
+};
+
+/* What a comment or a task is about. */
+struct audit_subject {
+    const void *identity;              /* NULL: there is no such subject */
+    struct audit_authorship *proposal; /* the proposal, or that of the decision, or NULL */
+    const struct audit_poll *poll;     /* only if the subject is a poll */
+    struct audit_matter *decision;     /* only if the subject is a decision */
+};
+
+/* Writes to action->error why the command should have been refused. Returns BAD_REQUEST. */
+enum conclave_code audit_action_wrong(const struct audit_action *action, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+bool audit_action_is(const struct audit_action *action, const char *kind);
+bool audit_action_by_chair(const struct audit_action *action);
+
+/* Returns true if the person may own tasks, submit proposals and comment. */
+bool audit_contributes(const struct audit_person *person);
+
+/* Records that an accepted proposal.submit is an application, because of its track. Fails as
+ * audit_rights_take does if the author was not an applicant, or had another open application. */
+enum conclave_code audit_rights_apply(struct audit_rights *rights,
+                                      const struct audit_person *author,
+                                      const struct envelope *envelope, struct codec_error *error)
+    MUST_USE;
+
+/* Returns the hash of a poll's questions, which ballots have in `by.question`. `body` is the body
+ * of an accepted poll.open, and `cluster` the id of the cluster. Errors: BAD_REQUEST, NO_MEMORY. */
+enum conclave_code audit_rights_hash_asked(const struct audit_rights *rights, struct slice cluster,
+                                           const msgpack_object *body, uint8_t sha256[32]) MUST_USE;
+
+struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id);
+struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id);
+struct audit_subject audit_subject_find(const struct audit_rights *rights, struct slice reference);
+
+/* Checks a delegation.set (docs/SEMANTICS.md, "Delegation"). */
+enum conclave_code audit_delegation_take(const struct audit_action *action) MUST_USE;
+
+/* Check and record a command about proposals, comments, tasks or meetings. */
+enum conclave_code audit_proposal_take(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_comment_take(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_task_take(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_meeting_take(const struct audit_action *action) MUST_USE;
+
+#endif

@@ -1,0 +1,306 @@
+/* Checks commands about meetings. meeting_series.h calculates their times. */
+#include "proof/audit/rights.h"
+
+/* Later times count as this one, so that no calculation overflows. */
+#define TIME_MAX_MS (INT64_C(1) << 62)
+#define RULES_ZONES 5u /* first state machine version with zones and single occurrences */
+
+struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id)
+{
+    return audit_index_find(&rights->meetings, id);
+}
+
+static int64_t time_of(uint64_t time_ms)
+{
+    return time_ms > TIME_MAX_MS ? TIME_MAX_MS : (int64_t)time_ms;
+}
+
+/* Returns a time of the command, or 0 if it has none. */
+static int64_t time_in(const struct audit_action *action, const char *field)
+{
+    return time_of(value_u64(value_get(action->body, field), 0));
+}
+
+static bool can_begin(const struct audit_action *action, int64_t at_ms)
+{
+    int64_t now_ms = time_of(action->time_ms);
+    return at_ms > now_ms && (uint64_t)(at_ms - now_ms) <= LIMIT_MEETING_AHEAD_MS;
+}
+
+/* --- Whole meetings --- */
+
+/* Checks that all references on the agenda name something that existed. */
+static enum conclave_code check_agenda(const struct audit_action *action)
+{
+    static const char *const kinds[] = {"proposal/", "poll/", "decision/", "meeting/"};
+    const msgpack_object *agenda = value_get(action->body, "agenda");
+    for (uint32_t i = 0; i < value_count(agenda); i++) {
+        struct slice topic = value_bytes(value_item(agenda, i));
+        bool refers = false;
+        for (size_t j = 0; j < sizeof kinds / sizeof kinds[0]; j++) {
+            size_t size = strlen(kinds[j]);
+            refers = refers || (topic.size >= size && memcmp(topic.data, kinds[j], size) == 0);
+        }
+        if (refers && audit_subject_find(action->rights, topic).identity == NULL) {
+            return audit_action_wrong(action, "a topic of its agenda did not exist");
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static bool take_offset(const msgpack_object *seconds, int32_t *offset_ms)
+{
+    bool valid = seconds != NULL && (seconds->type == MSGPACK_OBJECT_NEGATIVE_INTEGER
+                                         ? seconds->via.i64 > -AUDIT_DAY_MS / 1000
+                                         : value_u64(seconds, UINT64_MAX) < AUDIT_DAY_MS / 1000);
+    *offset_ms = valid ? (int32_t)seconds->via.i64 * 1000 : 0;
+    return valid;
+}
+
+static bool take_zone(const msgpack_object *map, struct audit_zone *zone)
+{
+    struct slice name = value_bytes(value_get(map, "name"));
+    const msgpack_object *changes = value_get(map, "changes");
+    *zone = (struct audit_zone){.change_count = value_count(changes)};
+    if (name.size == 0 || name.size > LIMIT_ZONE_NAME_BYTES ||
+        zone->change_count > LIMIT_ZONE_CHANGES) {
+        return false;
+    }
+    memcpy(zone->name, name.data, name.size);
+    bool valid = take_offset(value_get(map, "offset"), &zone->offsets_ms[0]);
+    for (uint32_t i = 0; valid && i < zone->change_count; i++) {
+        const msgpack_object *change = value_item(changes, i);
+        zone->changes_ms[i] = time_of(value_u64(value_item(change, 0), 0));
+        valid = take_offset(value_item(change, 1), &zone->offsets_ms[i + 1]) &&
+                zone->changes_ms[i] - (i == 0 ? 0 : zone->changes_ms[i - 1]) >= 2 * AUDIT_DAY_MS;
+    }
+    return valid;
+}
+
+/* Sets the first occurrence of `series` after a change without `at`. Sets `day` to the regular day
+ * that this occurrence had. */
+static enum conclave_code go_on(const struct audit_action *action, const struct audit_series *was,
+                                struct audit_series *series, int64_t *day)
+{
+    int64_t now_ms = time_of(action->time_ms);
+    bool same_zone = strcmp(series->zone.name, was->zone.name) == 0;
+    bool is_last = series->repeat == AUDIT_MEETING_ONCE;
+    *day = was->local_ms / AUDIT_DAY_MS;
+    if (was->repeat != AUDIT_MEETING_ONCE && (series->repeat != was->repeat || !same_zone)) {
+        int64_t next_ms = audit_series_next(was, now_ms, day);
+        *day = series->repeat == was->repeat ? audit_series_first_open(was, now_ms) : *day;
+        series->at_ms = is_last ? next_ms : audit_series_regular(was, *day);
+        series->local_ms = is_last ? audit_zone_local(&was->zone, next_ms)
+                                   : audit_series_local(was, *day);
+    }
+    int64_t planned_ms = series->at_ms;
+    if (same_zone && audit_zone_utc(&was->zone, series->local_ms) == series->at_ms) {
+        series->at_ms = audit_zone_utc(&series->zone, series->local_ms);
+    } else {
+        series->local_ms = audit_zone_local(&series->zone, series->at_ms);
+    }
+    return is_last && planned_ms > now_ms && series->at_ms != planned_ms &&
+                   !can_begin(action, series->at_ms)
+               ? audit_action_wrong(action, "it could not begin when the renewed rules said")
+               : CONCLAVE_OK;
+}
+
+/* Gives `series` the exceptions of `was` that it has days for. `old_day` is its first day in the
+ * zone of `was`. */
+static enum conclave_code carry_exceptions(const struct audit_action *action,
+                                           const struct audit_series *was, int64_t old_day,
+                                           struct audit_series *series)
+{
+    bool has_at = time_in(action, "at") != 0;
+    int64_t first = series->local_ms / AUDIT_DAY_MS;
+    int64_t shift = strcmp(series->zone.name, was->zone.name) == 0 ? 0 : first - old_day;
+    series->exception_count = 0;
+    for (uint32_t i = 0; i < was->exception_count && series->repeat != AUDIT_MEETING_ONCE; i++) {
+        struct audit_exception exception = was->exceptions[i];
+        exception.day += has_at && audit_series_has_day(series, exception.day) ? 0 : shift;
+        if (!audit_series_has_day(series, exception.day)) {
+            if (audit_series_is_pending(was, &exception, time_of(action->time_ms))) {
+                return audit_action_wrong(action, "it would have dropped a moved occurrence");
+            }
+        } else if (!has_at || exception.day != first) {
+            series->exceptions[series->exception_count++] = exception;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Changes the times of the meeting as the command says. */
+static enum conclave_code take_times(const struct audit_action *action, struct audit_series *series)
+{
+    const struct audit_series was = *series;
+    const msgpack_object *repeat = value_get(action->body, "repeat");
+    const msgpack_object *zone = value_get(action->body, "zone");
+    int64_t at_ms = time_in(action, "at");
+    int64_t local_ms = time_in(action, "local");
+    if (repeat != NULL) {
+        series->repeat = value_is(repeat, "weekly")    ? AUDIT_MEETING_WEEKLY
+                         : value_is(repeat, "monthly") ? AUDIT_MEETING_MONTHLY
+                                                       : AUDIT_MEETING_ONCE;
+    }
+    series->for_ms = value_u64(value_get(action->body, "for_ms"), series->for_ms);
+    if (zone != NULL && !take_zone(zone, &series->zone)) {
+        return audit_action_wrong(action, "its time zone was not valid");
+    }
+    if (value_get(action->body, "local") != NULL && (at_ms == 0 || series->zone.name[0] == '\0')) {
+        return audit_action_wrong(action, "it had a local time without a beginning or a zone");
+    }
+    int64_t old_day = audit_zone_local(&was.zone, at_ms) / AUDIT_DAY_MS;
+    if (at_ms == 0) {
+        enum conclave_code code = go_on(action, &was, series, &old_day);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    } else if (!can_begin(action, at_ms)) {
+        return audit_action_wrong(action, "it would have begun in the past, or too far ahead");
+    } else {
+        series->at_ms = at_ms;
+        series->local_ms = local_ms == 0 ? audit_zone_local(&series->zone, at_ms) : local_ms;
+    }
+    if ((series->repeat != AUDIT_MEETING_ONCE || local_ms != 0) &&
+        audit_zone_utc(&series->zone, series->local_ms) != series->at_ms) {
+        return audit_action_wrong(action, "its local time did not mean its beginning");
+    }
+    int64_t day = series->local_ms / AUDIT_DAY_MS;
+    if (series->repeat == AUDIT_MEETING_MONTHLY && audit_day_of_month(day) > 28) {
+        return audit_action_wrong(action, "some months do not have its day");
+    }
+    return carry_exceptions(action, &was, old_day, series);
+}
+
+static enum conclave_code call(const struct audit_action *action)
+{
+    struct audit_rights *rights = action->rights;
+    struct slice id = value_bytes(value_get(action->body, "id"));
+    struct audit_meeting draft = {.series = {.for_ms = UINT64_MAX, .repeat = AUDIT_MEETING_ONCE}};
+    if (audit_meeting_find(rights, id) != NULL) {
+        return audit_action_wrong(action, "there was such a meeting already");
+    }
+    if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
+        return audit_action_wrong(action, "the meeting has no valid id");
+    }
+    memcpy(draft.id, id.data, id.size);
+    enum conclave_code code = take_times(action, &draft.series);
+    if (code == CONCLAVE_OK) {
+        code = check_agenda(action);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct audit_meeting *meeting = paged_allocate(rights->heap, 1, sizeof *meeting);
+    if (meeting == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *meeting = draft;
+    if (audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id)) !=
+        CONCLAVE_OK) {
+        paged_free(rights->heap, meeting);
+        return CONCLAVE_NO_MEMORY;
+    }
+    meeting->next = rights->first_meeting;
+    rights->first_meeting = meeting;
+    return CONCLAVE_OK;
+}
+
+/* --- Single occurrences --- */
+
+/* Returns the place of the oldest exception whose times have both ended, or `exception_count`. */
+static uint32_t find_oldest(const struct audit_series *series, int64_t now_ms)
+{
+    uint32_t oldest = series->exception_count;
+    for (uint32_t i = 0; i < series->exception_count; i++) {
+        const struct audit_exception *exception = &series->exceptions[i];
+        if (audit_series_ended(series, audit_series_regular(series, exception->day), now_ms) &&
+            audit_series_ended(series, exception->moved_ms, now_ms) &&
+            (oldest == series->exception_count ||
+             exception->day < series->exceptions[oldest].day)) {
+            oldest = i;
+        }
+    }
+    return oldest;
+}
+
+static enum conclave_code set_occurrence(const struct audit_action *action,
+                                         struct audit_series *series)
+{
+    const msgpack_object *status = value_get(action->body, "status");
+    const struct audit_exception wanted = {
+        .day = audit_day_parse(value_bytes(value_get(action->body, "day"))),
+        .moved_ms = time_in(action, "at")};
+    int64_t now_ms = time_of(action->time_ms);
+    if (!value_is(status, "cancelled") && !value_is(status, "moved") &&
+        !value_is(status, "regular")) {
+        return audit_action_wrong(action, "there is no such status of an occurrence");
+    }
+    if (!audit_series_has_day(series, wanted.day)) {
+        return audit_action_wrong(action, "the meeting had no occurrence on that day");
+    }
+    uint32_t place = audit_series_find(series, wanted.day);
+    int64_t regular_ms = audit_series_regular(series, wanted.day);
+    int64_t moved_ms = place < series->exception_count ? series->exceptions[place].moved_ms : 0;
+    if (audit_series_ended(series, moved_ms == 0 ? regular_ms : moved_ms, now_ms)) {
+        return audit_action_wrong(action, "the occurrence was over");
+    }
+    if (value_is(status, "moved") ? !can_begin(action, wanted.moved_ms) : wanted.moved_ms != 0) {
+        return audit_action_wrong(action, "the occurrence could not be moved to that time");
+    }
+    if (value_is(status, "regular")) {
+        if (place < series->exception_count) {
+            series->exceptions[place] = series->exceptions[--series->exception_count];
+        }
+        return audit_series_ended(series, regular_ms, now_ms)
+                   ? audit_action_wrong(action, "the regular time of the occurrence was over")
+                   : CONCLAVE_OK;
+    }
+    place = place == LIMIT_MEETING_EXCEPTIONS ? find_oldest(series, now_ms) : place;
+    if (place == LIMIT_MEETING_EXCEPTIONS) {
+        return audit_action_wrong(action, "the meeting had too many exceptions");
+    }
+    series->exceptions[place] = wanted;
+    series->exception_count += place == series->exception_count;
+    return CONCLAVE_OK;
+}
+
+/* --- Commands --- */
+
+enum conclave_code audit_meeting_take(const struct audit_action *action)
+{
+    if (action->rights->links->rules < RULES_ZONES &&
+        (audit_action_is(action, "meeting.set-occurrence") ||
+         value_get(action->body, "zone") != NULL)) {
+        return audit_action_wrong(action, "its state machine version had no zones or exceptions");
+    }
+    if (audit_action_is(action, "meeting.call")) {
+        return call(action);
+    }
+    struct audit_meeting *meeting =
+        audit_meeting_find(action->rights, value_bytes(value_get(action->body, "id")));
+    if (meeting == NULL) {
+        return audit_action_wrong(action, "there was no such meeting");
+    }
+    const struct audit_series *series = &meeting->series;
+    if (meeting->cancelled ||
+        (series->repeat == AUDIT_MEETING_ONCE &&
+         audit_series_ended(series, series->at_ms, time_of(action->time_ms)))) {
+        return audit_action_wrong(action, "the meeting was over or cancelled");
+    }
+    if (audit_action_is(action, "meeting.cancel")) {
+        meeting->cancelled = true;
+        return CONCLAVE_OK;
+    }
+    struct audit_meeting changed = *meeting;
+    enum conclave_code code = audit_action_is(action, "meeting.set-occurrence")
+                                  ? set_occurrence(action, &changed.series)
+                                  : take_times(action, &changed.series);
+    if (code == CONCLAVE_OK) {
+        code = check_agenda(action);
+    }
+    if (code == CONCLAVE_OK) {
+        *meeting = changed;
+    }
+    return code;
+}

@@ -1,0 +1,261 @@
+/* Checks commands about proposals, and finds the subjects of comments and tasks. */
+
+#include "proof/audit/rights.h"
+#include "common/auth/auth.h"
+
+struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id)
+{
+    return audit_index_find(&rights->proposals, id);
+}
+
+/* --- Subjects --- */
+
+/* Removes `prefix` from the front of the text. Returns false if the text does not begin with it. */
+static bool skip(struct slice *text, const char *prefix)
+{
+    size_t size = strlen(prefix);
+    if (text->size < size || memcmp(text->data, prefix, size) != 0) {
+        return false;
+    }
+    *text = slice_of(text->data + size, text->size - size);
+    return true;
+}
+
+static struct audit_matter *find_decision(const struct audit_links *links, struct slice id)
+{
+    const uint8_t *slash = memchr(id.data, '/', id.size);
+    if (slash == NULL) {
+        return NULL;
+    }
+    size_t size = (size_t)(slash - id.data);
+    struct audit_matter *matter =
+        audit_links_find(links, slice_of(id.data, size), slice_of(slash + 1, id.size - size - 1));
+    return matter != NULL && matter->decided ? matter : NULL;
+}
+
+struct audit_subject audit_subject_find(const struct audit_rights *rights, struct slice reference)
+{
+    struct audit_subject subject = {0};
+    if (skip(&reference, "proposal/")) {
+        subject.proposal = audit_authorship_find(rights, reference);
+        subject.identity = subject.proposal;
+    } else if (skip(&reference, "poll/")) {
+        subject.poll = audit_polls_find(rights->polls, reference);
+        subject.identity = subject.poll;
+    } else if (skip(&reference, "decision/")) {
+        struct audit_matter *matter = find_decision(rights->links, reference);
+        subject.decision = matter;
+        subject.identity = matter;
+        subject.proposal =
+            matter == NULL ? NULL : audit_authorship_find(rights, slice_of_text(matter->proposal));
+    } else if (skip(&reference, "meeting/")) {
+        subject.identity = audit_meeting_find(rights, reference);
+    }
+    return subject;
+}
+
+/* --- Commands --- */
+
+/* Records the title, the category and the hash of the text, if the command has them. */
+static enum conclave_code note_text(const struct audit_action *action,
+                                    struct audit_authorship *proposal)
+{
+    const msgpack_object *title = value_get(action->body, "title");
+    const msgpack_object *text = value_get(action->body, "body");
+    const msgpack_object *category = value_get(action->body, "category");
+    if (value_bytes(category).size > sizeof proposal->category) {
+        return audit_action_wrong(action, "the category is too long");
+    }
+    if (category != NULL) {
+        proposal->category_size = value_bytes(category).size;
+        memcpy(proposal->category, value_bytes(category).data, proposal->category_size);
+    }
+    if (text != NULL) {
+        auth_sha256(value_bytes(text), proposal->sha256);
+    }
+    if (title == NULL) {
+        return CONCLAVE_OK;
+    }
+    struct slice from = value_bytes(title);
+    char *copy = paged_allocate(action->rights->heap, 1, from.size + 1);
+    if (copy == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(copy, from.data, from.size);
+    paged_free(action->rights->heap, proposal->title);
+    proposal->title = copy;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code submit(const struct audit_action *action)
+{
+    struct audit_rights *rights = action->rights;
+    struct slice id = value_bytes(value_get(action->body, "id"));
+    if (audit_authorship_find(rights, id) != NULL) {
+        return audit_action_wrong(action, "there was such a proposal already");
+    }
+    if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
+        return audit_action_wrong(action, "the proposal has no valid id");
+    }
+    struct audit_authorship *proposal = paged_allocate(rights->heap, 1, sizeof *proposal);
+    if (proposal == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(proposal->id, id.data, id.size);
+    proposal->author = action->author->number;
+    proposal->number = ++rights->proposal_count;
+    if (audit_index_put(&rights->proposals, rights->heap, proposal, slice_of_text(proposal->id)) !=
+        CONCLAVE_OK) {
+        paged_free(rights->heap, proposal);
+        return CONCLAVE_NO_MEMORY;
+    }
+    proposal->next = rights->first_proposal;
+    rights->first_proposal = proposal;
+    return note_text(action, proposal);
+}
+
+enum conclave_code audit_rights_apply(struct audit_rights *rights,
+                                      const struct audit_person *author,
+                                      const struct envelope *envelope, struct codec_error *error)
+{
+    const struct audit_action action = {.rights = rights,
+                                        .author = author,
+                                        .kind = envelope->kind,
+                                        .body = envelope->body,
+                                        .error = error};
+    struct audit_authorship *proposal =
+        audit_authorship_find(rights, value_bytes(value_get(envelope->body, "id")));
+    ASSERT(proposal != NULL && !proposal->admits); /* audit_rights_take has added it */
+    if (!author->applies) {
+        return audit_action_wrong(&action, "its track is for applicants");
+    }
+    const struct audit_authorship *other = rights->first_application;
+    for (; other != NULL; other = other->next_application) {
+        paged_keep_limit(rights->heap);
+        if (other->author == author->number && !other->withdrawn && other->moves == 0 &&
+            audit_links_latest(rights->links, slice_of_text(other->id)) == NULL) {
+            return audit_action_wrong(&action, "application \"%s\" had not ended", other->id);
+        }
+    }
+    proposal->admits = true;
+    proposal->next_application = rights->first_application;
+    rights->first_application = proposal;
+    return CONCLAVE_OK;
+}
+
+/* Checks that a proposal can be put to the vote, by a question or one of its options. */
+static enum conclave_code ask(const struct audit_action *action, struct slice id, bool supersedes)
+{
+    const struct audit_authorship *proposal = audit_authorship_find(action->rights, id);
+    const struct audit_matter *latest = audit_links_latest(action->rights->links, id);
+    if (id.size == 0) {
+        return CONCLAVE_OK;
+    }
+    if (proposal == NULL) {
+        return audit_action_wrong(action, "there was no such proposal");
+    }
+    if (proposal->withdrawn) {
+        return audit_action_wrong(action, "proposal \"%s\" had been withdrawn", proposal->id);
+    }
+    if (latest != NULL && !latest->decided) {
+        return audit_action_wrong(action, "proposal \"%s\" was in another open poll", proposal->id);
+    }
+    /* A proposal that was rejected as one of several options can be voted on again. */
+    if (latest != NULL && latest->in_force && !supersedes && !latest->as_option) {
+        return audit_action_wrong(action, "proposal \"%s\" was decided already", proposal->id);
+    }
+    return CONCLAVE_OK;
+}
+
+/* Checks that each proposal in a new poll can be put to the vote. */
+static enum conclave_code open_poll(const struct audit_action *action)
+{
+    const msgpack_object *questions = value_get(action->body, "questions");
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(questions); i++) {
+        const msgpack_object *question = value_item(questions, i);
+        const msgpack_object *options = value_get(question, "options");
+        code = ask(action, value_bytes(value_get(question, "proposal")),
+                   value_get(question, "supersedes") != NULL);
+        for (uint32_t j = 0; code == CONCLAVE_OK && j < value_count(options); j++) {
+            code = ask(action, value_bytes(value_get(value_item(options, j), "proposal")), false);
+        }
+    }
+    return code;
+}
+
+static enum conclave_code review(const struct audit_action *action,
+                                 const struct audit_authorship *proposal)
+{
+    bool own = proposal->author == action->author->number;
+    for (uint32_t i = 0; i < proposal->former_count; i++) {
+        own = own || proposal->former[i] == action->author->number;
+    }
+    return own ? audit_action_wrong(action, "the proposal is or was the author's own")
+               : CONCLAVE_OK;
+}
+
+/* Transfers the proposal to the member in the field `to`. */
+static enum conclave_code transfer(const struct audit_action *action,
+                                   struct audit_authorship *proposal)
+{
+    const struct audit_person *to =
+        audit_people_find(action->rights->people, value_bytes(value_get(action->body, "to")));
+    if (to == NULL || !to->active) {
+        return audit_action_wrong(action, "the new author was not an active member");
+    }
+    if (proposal->admits) {
+        return audit_action_wrong(action, "proposal \"%s\" was an application", proposal->id);
+    }
+    if (to->number == proposal->author) {
+        return CONCLAVE_OK;
+    }
+    uint32_t *former = paged_resize(action->rights->heap, proposal->former,
+                                    (proposal->former_count + 1u) * sizeof *proposal->former);
+    if (former == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    former[proposal->former_count++] = proposal->author;
+    proposal->former = former;
+    proposal->author = to->number;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_proposal_take(const struct audit_action *action)
+{
+    if (audit_action_is(action, "poll.open")) {
+        return open_poll(action);
+    }
+    if (audit_action_is(action, "proposal.submit")) {
+        return submit(action);
+    }
+    struct slice id = value_bytes(value_get(action->body, "id"));
+    struct audit_authorship *proposal = audit_authorship_find(action->rights, id);
+    if (proposal == NULL) {
+        return audit_action_wrong(action, "there was no such proposal");
+    }
+    if (audit_action_is(action, "proposal.review")) {
+        return review(action, proposal);
+    }
+    proposal->moves += audit_action_is(action, "proposal.move");
+    bool withdraws = audit_action_is(action, "proposal.withdraw");
+    bool transfers = audit_action_is(action, "proposal.transfer");
+    if (!withdraws && !transfers && !audit_action_is(action, "proposal.revise")) {
+        return CONCLAVE_OK;
+    }
+    if (proposal->author != action->author->number && !audit_action_by_chair(action)) {
+        return audit_action_wrong(action, "proposal \"%s\" was somebody else's", proposal->id);
+    }
+    /* The proposal's stage must be `submitted` or `revision`. */
+    const struct audit_matter *latest = audit_links_latest(action->rights->links, id);
+    if (proposal->withdrawn || (latest != NULL && (!latest->decided || latest->in_force))) {
+        return audit_action_wrong(action, "proposal \"%s\" was %s", proposal->id,
+                                  proposal->withdrawn ? "withdrawn"
+                                  : latest->decided   ? "decided"
+                                                      : "under vote");
+    }
+    proposal->withdrawn = withdraws;
+    return transfers   ? transfer(action, proposal)
+           : withdraws ? CONCLAVE_OK
+                       : note_text(action, proposal);
+}

@@ -1,0 +1,144 @@
+/* Checks commands about tasks. */
+#include "proof/audit/rights.h"
+
+/* Returns true if the author of the command manages the tasks of the proposal: a chair, or the
+ * proposal's author unless they are an applicant. */
+static bool manages(const struct audit_action *action, const struct audit_authorship *proposal)
+{
+    return audit_action_by_chair(action) || (proposal != NULL && action->author->active &&
+                                             proposal->author == action->author->number);
+}
+
+/* Returns the proposal whose author manages the tasks of the subject, or NULL. For a decision on
+ * several options this is the proposal that won, if there is only one. */
+static struct audit_authorship *managed_proposal(const struct audit_rights *rights,
+                                                 const struct audit_subject *subject)
+{
+    const struct audit_matter *winner = NULL;
+    if (subject->decision == NULL || subject->decision->next_option == NULL) {
+        return subject->proposal;
+    }
+    for (const struct audit_matter *option = subject->decision->next_option; option != NULL;
+         option = option->next_option) {
+        if (option->passed && winner != NULL) {
+            return NULL;
+        }
+        winner = option->passed ? option : winner;
+    }
+    return winner == NULL ? NULL : audit_authorship_find(rights, slice_of_text(winner->proposal));
+}
+
+static enum conclave_code append(struct audit_rights *rights, const struct audit_task *task)
+{
+    if (rights->task_count == rights->task_capacity) {
+        size_t capacity = rights->task_capacity == 0 ? 64 : 2 * rights->task_capacity;
+        struct audit_task *tasks =
+            paged_resize(rights->heap, rights->tasks, capacity * sizeof *tasks);
+        if (tasks == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        rights->tasks = tasks;
+        rights->task_capacity = capacity;
+    }
+    rights->tasks[rights->task_count++] = *task;
+    return CONCLAVE_OK;
+}
+
+/* Returns true if the command sets a deadline that has passed. 0 means no deadline. */
+static bool is_past(const struct audit_action *action)
+{
+    uint64_t due_ms = value_u64(value_get(action->body, "due"), 0);
+    return due_ms != 0 && due_ms <= action->time_ms;
+}
+
+static enum conclave_code add(const struct audit_action *action)
+{
+    struct audit_rights *rights = action->rights;
+    const struct audit_person *owner =
+        audit_people_find(rights->people, value_bytes(value_get(action->body, "owner")));
+    struct audit_subject subject =
+        audit_subject_find(rights, value_bytes(value_get(action->body, "on")));
+    if (subject.identity == NULL || subject.poll != NULL) {
+        return audit_action_wrong(action, "there was no such decision or proposal");
+    }
+    struct audit_authorship *proposal = managed_proposal(rights, &subject);
+    if (subject.decision != NULL && !subject.decision->passed) {
+        return audit_action_wrong(action, "the decision had not passed");
+    }
+    if (owner == NULL || !audit_contributes(owner)) {
+        return audit_action_wrong(action, "its owner was not an active member");
+    }
+    if (owner != action->author && !manages(action, proposal)) {
+        return audit_action_wrong(action, "the author could not give tasks to others");
+    }
+    if (is_past(action)) {
+        return audit_action_wrong(action, "its deadline had passed");
+    }
+    struct audit_work *work = subject.decision != NULL               ? &subject.decision->work
+                              : subject.identity == subject.proposal ? &subject.proposal->work
+                                                                     : NULL;
+    const struct audit_task task = {
+        .proposal = proposal, .decision = subject.decision, .work = work, .owner = owner->number};
+    if (work != NULL) {
+        work->tasks++;
+        work->unfinished++;
+    }
+    return append(rights, &task);
+}
+
+/* Updates the counts after a task was finished or opened again. */
+static void finish(struct audit_rights *rights, const struct audit_task *task)
+{
+    if (task->work != NULL) {
+        task->work->unfinished += task->finished ? UINT64_MAX : 1; /* UINT64_MAX subtracts 1 */
+    }
+    if (task->finished) {
+        rights->relieved = task->proposal;
+        rights->carried_out = task->decision;
+    }
+}
+
+static enum conclave_code update(const struct audit_action *action, struct audit_task *task)
+{
+    const msgpack_object *status = value_get(action->body, "status");
+    const msgpack_object *owner = value_get(action->body, "owner");
+    bool opens = value_is(status, "open") || value_is(status, "doing");
+    const struct audit_person *to =
+        owner == NULL ? NULL : audit_people_find(action->rights->people, value_bytes(owner));
+    bool moves = owner != NULL && (to == NULL || to->number != task->owner);
+    if (task->owner != action->author->number && !manages(action, task->proposal)) {
+        return audit_action_wrong(action, "the task was somebody else's");
+    }
+    if (task->finished && !opens) {
+        return audit_action_wrong(action, "the task was finished");
+    }
+    /* The owner must pass this check even if the command names the present owner again. */
+    if (owner != NULL && (to == NULL || !audit_contributes(to))) {
+        return audit_action_wrong(action, "its new owner was not an active member");
+    }
+    if (moves && !manages(action, task->proposal)) {
+        return audit_action_wrong(action, "the author could not give tasks to others");
+    }
+    if (is_past(action)) {
+        return audit_action_wrong(action, "its deadline had passed");
+    }
+    task->owner = moves ? to->number : task->owner;
+    if (status != NULL && task->finished == opens) {
+        task->finished = !opens;
+        finish(action->rights, task);
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_task_take(const struct audit_action *action)
+{
+    if (audit_action_is(action, "task.add")) {
+        return add(action);
+    }
+    uint64_t at = value_u64(value_get(action->body, "task"), 0);
+    if (at == 0 || at > action->rights->task_count) {
+        return audit_action_wrong(action, "there was no such task");
+    }
+    return audit_action_is(action, "task.update") ? update(action, &action->rights->tasks[at - 1])
+                                                  : CONCLAVE_OK;
+}

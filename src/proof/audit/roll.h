@@ -1,0 +1,63 @@
+/* The rolls and ballots of the auditor's polls. They are notes (notes.h), and are loaded onto a
+ * sheet while a poll is counted. All functions can return NO_MEMORY and the errors of the store. */
+#ifndef AUDIT_ROLL_H
+#define AUDIT_ROLL_H
+
+#include "proof/audit/poll.h"
+
+/* Freezes the roll of a new poll from the present members. `body` is that of its poll.open, and
+ * `rules` the state machine version. Polls with equal rolls share one. */
+enum conclave_code audit_roll_freeze(const struct audit_polls *polls, struct audit_poll *poll,
+                                     const msgpack_object *body, uint64_t rules) MUST_USE;
+
+/* Reads a member's place on the roll, without the ballot. Returns NOT_FOUND if the member is not on
+ * the roll. */
+enum conclave_code audit_roll_voter(const struct audit_polls *polls, const struct audit_poll *poll,
+                                    uint32_t member, struct audit_voter *voter) MUST_USE;
+
+/* --- Ballots --- */
+
+struct audit_ballot {
+    struct audit_answer answers[LIMIT_QUESTIONS];
+    struct audit_marks marks[LIMIT_QUESTIONS]; /* one for each question with options */
+};
+
+/* Stores a member's ballot, in place of an earlier one. */
+enum conclave_code audit_roll_put_ballot(const struct audit_polls *polls, struct audit_poll *poll,
+                                         uint32_t member, const struct audit_ballot *ballot)
+    MUST_USE;
+
+/* Reads the answers in a member's ballot. Returns NOT_FOUND if the member has cast none. */
+enum conclave_code audit_roll_answers(const struct audit_polls *polls,
+                                      const struct audit_poll *poll, uint32_t member,
+                                      struct audit_answer answers[LIMIT_QUESTIONS]) MUST_USE;
+
+/* --- Counting --- */
+
+/* A roll as an array, with the answers to the questions from `first` up to `end`. On the sheet,
+ * these questions and their marks are numbered from 0. The sheet of a large roll is in polls->heap.
+ * A struct of zeros is an empty sheet. */
+struct audit_sheet {
+    struct audit_roll roll;
+    unsigned first, end;
+    unsigned first_contest; /* number of questions with options before `first` */
+    struct audit_answer *answers;
+    struct audit_marks *marks;
+};
+
+/* Loads a sheet that has this question, unless `sheet` has it. It also gets as many of the next
+ * questions as fit into polls->sheet_bytes. If the poll is closed, follows the delegations as they
+ * are now. The caller closes the sheet, also after an error. */
+enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct audit_polls *polls,
+                                       const struct audit_poll *poll, unsigned question) MUST_USE;
+void audit_sheet_close(struct audit_sheet *sheet);
+
+/* Counts a question on the sheet. Without options, only result->figures is set. */
+void audit_sheet_count(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                       unsigned question, struct audit_result *result);
+
+/* Returns true if no further ballot can change the outcome of a question on the sheet. */
+bool audit_sheet_settled(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                         unsigned question);
+
+#endif

@@ -1,0 +1,223 @@
+/* Reads the policies from the log. */
+#include "proof/audit/rule.h"
+
+#define POLICIES_FIRST_CAPACITY 32u
+
+#define HALF_OF_HEADS .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}
+#define RULES_OPTIONS 4u /* first state machine version with questions with several options */
+
+/* The presets of docs/SEMANTICS.md, "Presets". */
+static const struct audit_policy presets[] = {
+    {"expert-review",
+     1,
+     {.pass = {1, 2},
+      .quorum = AUDIT_QUORUM_HEADS,
+      .quorum_share = {1, 2},
+      .experts = true,
+      .domain = "technical",
+      .approvals = 2,
+      .objections = 0}},
+    {"simple-majority", 1, {.pass = {1, 2}, .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}}},
+    {"super-majority-80",
+     1,
+     {.pass = {80, 100}, .at_least = true, .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}}},
+    {"unanimous",
+     1,
+     {.pass = {1, 1}, .at_least = true, .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 1}}},
+};
+
+/* The presets for questions with several options. */
+static const struct audit_policy options_presets[] = {
+    {"approval", 1, {.method = AUDIT_METHOD_APPROVAL, .pass = {1, 2}, HALF_OF_HEADS}},
+    {"ranked", 1, {.method = AUDIT_METHOD_RANKED, .none = true, .pass = {1, 2}, HALF_OF_HEADS}},
+    {"ranked-election", 1, {.method = AUDIT_METHOD_RANKED, .skips_unranked = true, HALF_OF_HEADS}},
+    {"seats", 1, {.method = AUDIT_METHOD_STV, .listed = true, HALF_OF_HEADS}},
+};
+
+enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
+{
+    *policies = (struct audit_policies){
+        .heap = heap,
+        .all = paged_allocate(heap, POLICIES_FIRST_CAPACITY, sizeof *policies->all),
+        .capacity = POLICIES_FIRST_CAPACITY,
+        .count = sizeof presets / sizeof presets[0]};
+    if (policies->all == NULL) {
+        *policies = (struct audit_policies){0};
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(policies->all, presets, sizeof presets);
+    return CONCLAVE_OK;
+}
+
+void audit_policies_close(struct audit_policies *policies)
+{
+    paged_free(policies->heap, policies->all);
+    *policies = (struct audit_policies){0};
+}
+
+static struct audit_policy *find(const struct audit_policies *policies, struct slice id)
+{
+    for (size_t i = 0; i < policies->count; i++) {
+        paged_keep_limit(policies->heap);
+        if (slice_is_text(id, policies->all[i].id)) {
+            return &policies->all[i];
+        }
+    }
+    return NULL;
+}
+
+const struct audit_policy *audit_policies_find(const struct audit_policies *policies,
+                                               struct slice id)
+{
+    return find(policies, id);
+}
+
+static struct audit_share share_of(const msgpack_object *array)
+{
+    return (struct audit_share){value_u64(value_item(array, 0), 0),
+                                value_u64(value_item(array, 1), 1)};
+}
+
+/* Copies a label. Returns false if it is too long. */
+static bool copy_label(char label[LIMIT_LABEL_BYTES + 1], const msgpack_object *value)
+{
+    struct slice text = value_bytes(value);
+    if (text.size > LIMIT_LABEL_BYTES) {
+        return false;
+    }
+    memset(label, 0, LIMIT_LABEL_BYTES + 1);
+    memcpy(label, text.data, text.size);
+    return true;
+}
+
+static bool read_veto(struct audit_rule *rule, const msgpack_object *veto)
+{
+    if (veto == NULL) {
+        return true;
+    }
+    const msgpack_object *trigger = value_get(veto, "trigger");
+    rule->veto = true;
+    rule->veto_explicit = value_is(trigger, "explicit");
+    rule->veto_score = value_u64(value_item(trigger, 1), 0);
+    rule->justification_bytes = value_u64(value_get(veto, "justification"), 0);
+    rule->veto_of_roll = value_is(value_get(veto, "share_of"), "roll");
+    rule->reject = share_of(value_get(veto, "reject"));
+    rule->revise = share_of(value_get(veto, "revise"));
+    return copy_label(rule->veto_class, value_get(veto, "class"));
+}
+
+static bool read_experts(struct audit_rule *rule, const msgpack_object *experts)
+{
+    if (experts == NULL) {
+        return true;
+    }
+    rule->experts = true;
+    rule->approvals = value_u64(value_get(experts, "approvals"), 0);
+    rule->objections = value_u64(value_get(experts, "objections"), 0);
+    return copy_label(rule->domain, value_get(experts, "domain"));
+}
+
+static enum audit_method read_method(const msgpack_object *name)
+{
+    static const char *const names[] = {"yesno", "score", "approval", "ranked", "stv"};
+    unsigned method = AUDIT_METHOD_STV;
+    while (method > AUDIT_METHOD_YESNO && !value_is(name, names[method])) {
+        method--;
+    }
+    return (enum audit_method)method;
+}
+
+/* Reads the fields of a policy that only questions with several options have. */
+static void read_options_rule(struct audit_rule *rule, const msgpack_object *map)
+{
+    const msgpack_object *none = value_get(map, "none");
+    rule->most = value_u64(value_get(map, "most"), 0);
+    rule->skips_unranked = value_is(value_get(map, "unranked"), "skip");
+    rule->none = rule->method == AUDIT_METHOD_RANKED && (none == NULL || value_true(none));
+    rule->listed = value_is(value_get(map, "tie"), "listed");
+    if (rule->none && value_get(map, "pass") == NULL) {
+        rule->pass = (struct audit_share){1, 2};
+    }
+}
+
+static bool read_rule(struct audit_rule *rule, const msgpack_object *map)
+{
+    *rule = (struct audit_rule){.method = read_method(value_get(map, "method")),
+                                .min = value_u64(value_get(map, "min"), 0),
+                                .max = value_u64(value_get(map, "max"), 0),
+                                .pass = share_of(value_get(map, "pass")),
+                                .at_least = value_is(value_item(value_get(map, "pass"), 2), ">="),
+                                .wants_provenance = value_is(value_get(map, "by"), "required"),
+                                .final = value_is(value_get(map, "revote"), "final")};
+    read_options_rule(rule, map);
+    const msgpack_object *base = value_get(map, "base");
+    if (value_is(base, "cast")) {
+        rule->base = AUDIT_BASE_CAST;
+    } else if (value_is(base, "eligible")) {
+        rule->base = AUDIT_BASE_ELIGIBLE;
+    }
+    const msgpack_object *quorum = value_get(map, "quorum");
+    if (quorum != NULL) {
+        rule->quorum = value_is(value_item(quorum, 2), "weight") ? AUDIT_QUORUM_WEIGHT
+                                                                 : AUDIT_QUORUM_HEADS;
+        rule->quorum_share = share_of(quorum);
+    }
+    const msgpack_object *early = value_get(map, "early_close");
+    rule->early = early != NULL;
+    rule->min_open_ms = value_u64(value_get(early, "min_open_ms"), 0);
+    return read_veto(rule, value_get(map, "veto")) && read_experts(rule, value_get(map, "experts"));
+}
+
+static enum conclave_code grow(struct audit_policies *policies)
+{
+    if (policies->count < policies->capacity) {
+        return CONCLAVE_OK;
+    }
+    struct audit_policy *all =
+        paged_resize(policies->heap, policies->all, 2 * policies->capacity * sizeof *policies->all);
+    if (all == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    policies->all = all;
+    policies->capacity *= 2;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_policies_put(struct audit_policies *policies, const msgpack_object *body)
+{
+    struct slice id = value_bytes(value_get(body, "id"));
+    struct audit_rule rule;
+    if (id.size == 0 || id.size > LIMIT_ID_BYTES || !read_rule(&rule, value_get(body, "policy"))) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_policy *policy = find(policies, id);
+    if (policy == NULL) {
+        enum conclave_code code = grow(policies);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        policy = &policies->all[policies->count++];
+        *policy = (struct audit_policy){0};
+        memcpy(policy->id, id.data, id.size);
+    }
+    policy->version++;
+    policy->rule = rule;
+    return CONCLAVE_OK;
+}
+
+/* If a chair has put a policy with the id of a new preset, keeps the chair's policy. */
+enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint64_t rules)
+{
+    size_t count = rules >= RULES_OPTIONS ? sizeof options_presets / sizeof options_presets[0] : 0;
+    for (size_t i = 0; i < count; i++) {
+        if (find(policies, slice_of_text(options_presets[i].id)) != NULL) {
+            continue;
+        }
+        enum conclave_code code = grow(policies);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        policies->all[policies->count++] = options_presets[i];
+    }
+    return CONCLAVE_OK;
+}

@@ -1,0 +1,91 @@
+/* The auditor's own policies, read from the log (docs/PROTOCOL.md, "policy map"), and the presets
+ * of docs/SEMANTICS.md. It shares no code with src/governance or src/governance/tally. */
+#ifndef AUDIT_RULE_H
+#define AUDIT_RULE_H
+
+#include <conclave/limits.h>
+
+#include "proof/audit/value.h"
+#include "common/base/paged.h"
+
+struct audit_share {
+    uint64_t numerator, denominator;
+};
+
+enum audit_base {
+    AUDIT_BASE_DECISIVE,
+    AUDIT_BASE_CAST,
+    AUDIT_BASE_ELIGIBLE
+};
+
+enum audit_quorum {
+    AUDIT_QUORUM_NONE,
+    AUDIT_QUORUM_HEADS,
+    AUDIT_QUORUM_WEIGHT
+};
+
+enum audit_method {
+    AUDIT_METHOD_YESNO,
+    AUDIT_METHOD_SCORE,
+    /* Only for questions with several options: */
+    AUDIT_METHOD_APPROVAL,
+    AUDIT_METHOD_RANKED,
+    AUDIT_METHOD_STV
+};
+
+struct audit_rule {
+    enum audit_method method;
+    uint64_t min, max; /* range of scores */
+    enum audit_base base;
+    uint64_t most;         /* approval: the most options on one ballot; 0: all of them */
+    bool skips_unranked;   /* ranked: unranked options are not compared; false: they are last */
+    bool none;             /* ranked: "none of these" can be ranked */
+    bool listed;           /* the listed order resolves ties */
+    bool wants_provenance; /* models must say in `by` how they came to their vote */
+    struct audit_share pass;
+    bool at_least; /* the share must be at least `pass`; false: greater */
+    enum audit_quorum quorum;
+    struct audit_share quorum_share;
+    bool veto, veto_explicit, veto_of_roll;
+    char veto_class[LIMIT_LABEL_BYTES + 1];
+    uint64_t veto_score, justification_bytes;
+    struct audit_share reject, revise;
+    bool experts;
+    char domain[LIMIT_LABEL_BYTES + 1];
+    uint64_t approvals, objections;
+    bool final; /* revotes are not allowed */
+    bool early; /* the poll closes when it is settled */
+    uint64_t min_open_ms;
+};
+
+struct audit_policy {
+    char id[LIMIT_ID_BYTES + 1];
+    uint64_t version;
+    struct audit_rule rule;
+};
+
+/* The newest version of each policy. */
+struct audit_policies {
+    struct paged *heap; /* has `all`; NULL: ordinary memory */
+    struct audit_policy *all;
+    size_t count, capacity;
+};
+
+/* Starts with the presets. Errors: NO_MEMORY. */
+enum conclave_code audit_policies_open(struct audit_policies *policies, struct paged *heap)
+    MUST_USE;
+void audit_policies_close(struct audit_policies *policies);
+
+/* Adds the presets that this state machine version has and earlier ones do not. Errors: NO_MEMORY.
+ */
+enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint64_t rules) MUST_USE;
+
+const struct audit_policy *audit_policies_find(const struct audit_policies *policies,
+                                               struct slice id);
+
+/* Applies the body of policy.put: a new policy, or the next version of one. Errors: BAD_REQUEST,
+ * NO_MEMORY. */
+enum conclave_code audit_policies_put(struct audit_policies *policies, const msgpack_object *body)
+    MUST_USE;
+
+#endif

@@ -1,0 +1,102 @@
+/* Checks the signatures of commands, at once or by the caller's checker. */
+#include "proof/audit/core.h"
+
+void audit_set_checker(struct audit *audit, struct audit_checker checker)
+{
+    audit->checker = checker;
+}
+
+bool audit_signature_valid(const struct audit_signature *signature)
+{
+    for (uint32_t i = 0; i < signature->key_count; i++) {
+        if (auth_verify(signature->keys[i], signature->envelope, signature->signature)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum conclave_code audit_signature_fault(struct audit *audit,
+                                         const struct audit_signature *signature)
+{
+    audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
+    return audit_fault_at(
+        audit, signature->index,
+        "the signature of this %.*s is not by the key of its author \"%.*s\": "
+        "the command was altered, made by somebody else, or signed with a key that had ended",
+        SHOWN(signature->kind), SHOWN(signature->author));
+}
+
+/* Returns true if the state machine would accept a signature by this key. */
+static bool passes_check(const struct audit_key_check *check, const struct audit_key *key)
+{
+    bool named = false;
+    for (uint32_t i = 0; i < check->key_count; i++) {
+        named = named || memcmp(check->keys[i], key->bytes, AUDIT_KEY_BYTES) == 0;
+    }
+    return named || check->key_count == 0;
+}
+
+/* Copies the keys that may have signed. Returns false if they are too many, which needs keys that
+ * have ended. */
+static bool copy_keys(struct audit_signature *signature, const struct audit_person *person,
+                      bool ended, const struct audit_key_check *check)
+{
+    for (uint32_t i = 0; i < person->key_count; i++) {
+        if ((person->keys[i].ended && !ended) || !passes_check(check, &person->keys[i])) {
+            continue;
+        }
+        if (signature->key_count == LIMIT_KEYS_IN_FORCE) {
+            return false;
+        }
+        memcpy(signature->keys[signature->key_count++], person->keys[i].bytes, AUDIT_KEY_BYTES);
+    }
+    return true;
+}
+
+/* Confirms a refusal as a forgery: no key that the author has or had may have signed. */
+static enum conclave_code confirm_forgery(struct audit *audit,
+                                          const struct audit_signature *signature,
+                                          const struct audit_person *person)
+{
+    if (audit_people_signer(person, signature->envelope, signature->signature, true) == NULL) {
+        return CONCLAVE_OK;
+    }
+    audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
+    return audit_fault_at(audit, signature->index,
+                          "this %.*s was refused as a forgery, but its author \"%.*s\" signed it",
+                          SHOWN(signature->kind), SHOWN(signature->author));
+}
+
+enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
+                                         const struct envelope *envelope,
+                                         const struct audit_person *person, bool ended,
+                                         struct audit_key **signer)
+{
+    ASSERT(envelope->signature.size == AUTH_SIGNATURE_BYTES);
+    struct audit_signature signature = {.index = audit->summary.last_index,
+                                        .position = position,
+                                        .envelope = envelope->bytes,
+                                        .kind = envelope->kind,
+                                        .author = envelope->author};
+    memcpy(signature.signature, envelope->signature.data, AUTH_SIGNATURE_BYTES);
+    audit->summary.signatures++;
+    struct audit_key_check *check = &audit->key_checks[position];
+    if (check->forged) {
+        return confirm_forgery(audit, &signature, person);
+    }
+    bool valid = true;
+    if (audit->checker.defer != NULL && signer == NULL &&
+        copy_keys(&signature, person, ended, check)) {
+        audit->checker.defer(audit->checker.context, &signature);
+    } else {
+        struct audit_key *key =
+            audit_people_signer(person, envelope->bytes, signature.signature, ended);
+        valid = key != NULL && passes_check(check, key);
+        if (signer != NULL) {
+            *signer = key;
+        }
+    }
+    check->key_count = 0;
+    return valid ? CONCLAVE_OK : audit_signature_fault(audit, &signature);
+}

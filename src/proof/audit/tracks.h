@@ -1,0 +1,81 @@
+/* The auditor's own record of the tracks: those in the log (src/common/schema/track.h describes the
+ * map), and the presets `charter` and `membership`. With it the auditor checks the steps of
+ * proposals, and the polls that the cluster opened itself. Shares no code with src/governance. */
+#ifndef AUDIT_TRACKS_H
+#define AUDIT_TRACKS_H
+
+#include <conclave/limits.h>
+
+#include "proof/audit/index.h"
+#include "proof/audit/value.h"
+#include "common/codec/envelope.h"
+
+/* The known tracks. A struct of zeros has only the presets. */
+struct audit_tracks {
+    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct audit_index by_id;
+    struct audit_track *first;
+};
+
+void audit_tracks_close(struct audit_tracks *tracks);
+
+/* Adds the next version of a track from an accepted track.put. Ignores other commands. Errors:
+ * BAD_REQUEST, NO_MEMORY. */
+enum conclave_code audit_tracks_take(struct audit_tracks *tracks, const struct envelope *envelope)
+    MUST_USE;
+
+enum audit_step_kind {
+    AUDIT_STEP_REVIEW,
+    AUDIT_STEP_DISCUSSION,
+    AUDIT_STEP_VOTE,
+    AUDIT_STEP_WORK
+};
+
+/* What happens to a proposal whose step is late. */
+enum audit_late {
+    AUDIT_LATE_STAYS, /* `remind` and `escalate` */
+    AUDIT_LATE_RETURNS,
+    AUDIT_LATE_GOES_ON /* `next` */
+};
+
+struct audit_step {
+    char name[LIMIT_ID_BYTES + 1];
+    enum audit_step_kind kind;
+    uint64_t at_least_ms; /* 0 except for a discussion */
+    uint64_t within_ms;   /* `within`, or `at_most` of a discussion; 0 for a vote */
+    uint64_t report_ms;   /* time between reports on the work; 0: none */
+    enum audit_late late;
+    char by[LIMIT_LABEL_BYTES + 1]; /* the class or role that reviews; "": the step is no review */
+    uint64_t approvals;             /* needed */
+    uint64_t objections;            /* allowed */
+    bool keeps_reviews;
+};
+
+struct audit_track_steps {
+    struct audit_step all[LIMIT_STEPS];
+    uint32_t count;
+    bool admits; /* a proposal that passes the vote makes its author an active member */
+};
+
+/* Reads the steps of a version of a track. There are none if the track is unknown. Errors:
+ * BAD_REQUEST, NO_MEMORY. */
+enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct slice id,
+                                      uint64_t version, struct audit_track_steps *steps) MUST_USE;
+
+/* A poll that no member opened. */
+struct audit_asked {
+    struct slice track; /* of its proposal */
+    uint64_t version;
+    struct slice category; /* of its proposal; empty: none */
+    struct slice policy;
+    uint64_t open_for_ms;
+    const msgpack_object *classes;    /* array of its electorate */
+    const msgpack_object *delegation; /* {steps, quorum}; NULL or nil: delegations do not count */
+};
+
+/* Sets `asked` to whether this version of the track has a vote with this time, electorate and
+ * delegation, and this policy for the category. Errors: NO_MEMORY. */
+enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
+                                    const struct audit_asked *poll, bool *asked) MUST_USE;
+
+#endif

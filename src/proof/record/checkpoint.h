@@ -1,0 +1,87 @@
+/* Checkpoints (C2SP tlog-checkpoint): the text that nodes sign, and the signatures that it needs.
+ *
+ *   conclave/<cluster id, 32 hex digits>     the origin
+ *   <size>
+ *   <root, base64>
+ *
+ * The leader signs as the log: plain Ed25519, with the origin as key name. Every node with the same
+ * root, including the leader, adds a cosignature with the key name origin/<node id>. Both use the
+ * node's key in the genesis command. A checkpoint is final when the log has signed it and a
+ * majority of the genesis nodes have cosigned it. docs/RECORD.md, "Checkpoints", is the
+ * contract.
+ */
+#ifndef RECORD_CHECKPOINT_H
+#define RECORD_CHECKPOINT_H
+
+#include <conclave/limits.h>
+
+#include "common/codec/reader.h"
+#include "proof/record/merkle.h"
+#include "proof/record/note.h"
+
+#define CHECKPOINT_CLUSTER_BYTES   16u
+#define CHECKPOINT_ORIGIN_BYTES    (9u + 32u + 1u)                 /* with its NUL */
+#define CHECKPOINT_NODE_NAME_BYTES (CHECKPOINT_ORIGIN_BYTES + 21u) /* with its NUL */
+#define CHECKPOINT_TEXT_BYTES_MAX  4096u
+#define CHECKPOINT_NOTE_BYTES_MAX  (16u * 1024u) /* far above the size of the nodes' own notes */
+
+struct checkpoint {
+    uint64_t size;
+    struct merkle_hash root;
+    struct slice origin;     /* set by decoding; points into the text */
+    struct slice extensions; /* further lines, with their newlines; nodes write none */
+};
+
+void checkpoint_origin(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
+                       char origin[CHECKPOINT_ORIGIN_BYTES]);
+void checkpoint_node_name(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES], uint64_t node_id,
+                          char name[CHECKPOINT_NODE_NAME_BYTES]);
+
+/* Appends the three lines. */
+void checkpoint_write(struct buffer *buffer, const char *origin, uint64_t size,
+                      const struct merkle_hash *root);
+
+/* Decodes a note's text. Errors: BAD_REQUEST. */
+enum conclave_code checkpoint_decode(struct checkpoint *checkpoint, struct slice text) MUST_USE;
+
+/* The nodes in the genesis command of a cluster. */
+struct checkpoint_node {
+    uint64_t id;
+    uint8_t public_key[NOTE_PUBLIC_KEY_BYTES];
+};
+struct checkpoint_nodes {
+    uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES];
+    unsigned count;
+    struct checkpoint_node nodes[LIMIT_NODES];
+};
+
+/* Returns the number of nodes that are a majority. */
+static inline unsigned checkpoint_majority(const struct checkpoint_nodes *nodes)
+{
+    return nodes->count / 2 + 1;
+}
+
+/* Get the two note keys of a node, which sign as the log and as the node. */
+void checkpoint_log_key(struct note_key *key, const struct checkpoint_nodes *nodes,
+                        unsigned position);
+void checkpoint_cosigner_key(struct note_key *key, const struct checkpoint_nodes *nodes,
+                             unsigned position);
+
+/* The result of verifying a note. */
+struct checkpoint_verdict {
+    struct checkpoint checkpoint;
+    uint64_t issuer; /* node that signed as the log; 0: none */
+    unsigned cosigner_count;
+    uint64_t cosigners[LIMIT_NODES];  /* node ids, in the order of `nodes` */
+    uint64_t cosigned_s[LIMIT_NODES]; /* times of the cosignatures, by the nodes' clocks */
+    bool final;                       /* signed as the log, and cosigned by a majority */
+};
+
+/* Verifies a note. Ignores signatures by other keys. Errors, with `error` set: BAD_REQUEST if it is
+ * not a checkpoint, or has a different origin; BAD_SIGNATURE if a node's signature is invalid, or a
+ * signature in the name of the log or a node is by an unknown key; NO_MEMORY. */
+enum conclave_code checkpoint_verify(struct checkpoint_verdict *verdict, const struct note *note,
+                                     const struct checkpoint_nodes *nodes,
+                                     struct codec_error *error) MUST_USE;
+
+#endif
