@@ -64,20 +64,20 @@ conclave_layer(report
     DEPENDS conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
 conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
-conclave_layer(log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
-conclave_layer(consensus # includes net.h for its vtable; the caller brings the network
+conclave_layer(node/log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)
+conclave_layer(node/consensus # includes net.h for its vtable; the caller brings the network
     DEPENDS conclave_log conclave_kv conclave_governance conclave_record conclave_auth conclave_codec
             conclave_base PkgConfig::RAFT PkgConfig::SODIUM)
 conclave_layer(common/net DEPENDS conclave_tls conclave_auth conclave_codec conclave_base PkgConfig::UV
                PkgConfig::URING)
-conclave_layer(api
+conclave_layer(node/rpc
     DEPENDS conclave_consensus conclave_governance conclave_schema conclave_record conclave_auth
             conclave_codec conclave_base)
-conclave_layer(http
-    DEPENDS conclave_service conclave_api conclave_consensus conclave_governance conclave_log conclave_kv conclave_base
+conclave_layer(node/monitoring
+    DEPENDS conclave_service conclave_rpc conclave_consensus conclave_governance conclave_log conclave_kv conclave_base
             PkgConfig::MICROHTTPD)
-conclave_layer(daemon EXCEPT main.c
-    DEPENDS conclave_audit conclave_backup conclave_http conclave_service conclave_api conclave_net conclave_tls conclave_consensus conclave_log conclave_kv conclave_governance
+conclave_layer(node/daemon EXCEPT main.c
+    DEPENDS conclave_audit conclave_backup conclave_monitoring conclave_service conclave_rpc conclave_net conclave_tls conclave_consensus conclave_log conclave_kv conclave_governance
             conclave_record conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::UV
             PkgConfig::RAFT PkgConfig::LMDB PkgConfig::SODIUM)
 

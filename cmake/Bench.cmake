@@ -36,15 +36,15 @@ if(BUILD_TESTING)
     # conclave-verify-cost: the speed of libsodium, and large exports, for bench/verify.
     add_executable(conclave-verify-cost "${PROJECT_SOURCE_DIR}/tests/budget/verify_cost.c")
     target_link_libraries(conclave-verify-cost PRIVATE conclave_test_support)
-    add_executable(conclaved-without-record EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/src/daemon/main.c"
-        "${PROJECT_SOURCE_DIR}/src/consensus/apply.c") # linked before the library that has it too
+    add_executable(conclaved-without-record EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c"
+        "${PROJECT_SOURCE_DIR}/src/node/consensus/apply.c") # linked before the library that has it too
     target_compile_definitions(conclaved-without-record PRIVATE CONCLAVE_WITHOUT_RECORD)
     target_include_directories(conclaved-without-record PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-record PRIVATE conclave_daemon)
     # conclaved-without-signatures: a node that takes every command's signature for valid. It is the liar of test_lying_node.sh, and tells
     # bench/compare what the rest costs. Never installed.
-    add_executable(conclaved-without-signatures "${PROJECT_SOURCE_DIR}/src/daemon/main.c"
-        "${PROJECT_SOURCE_DIR}/src/daemon/verifier.c")
+    add_executable(conclaved-without-signatures "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c"
+        "${PROJECT_SOURCE_DIR}/src/node/daemon/verifier.c")
     target_compile_definitions(conclaved-without-signatures PRIVATE CONCLAVE_WITHOUT_SIGNATURES)
     target_include_directories(conclaved-without-signatures PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-signatures PRIVATE conclave_daemon)

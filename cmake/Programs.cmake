@@ -1,6 +1,6 @@
 # Builds the node (conclaved) and the command line (conclave).
 
-file(GLOB DAEMON_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/daemon/main.c")
+file(GLOB DAEMON_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c")
 if(DAEMON_MAIN)
     add_executable(conclaved ${DAEMON_MAIN})
     target_link_libraries(conclaved PRIVATE conclave_daemon)

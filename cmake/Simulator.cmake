@@ -4,7 +4,7 @@ list(FILTER SIM_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
 add_library(conclave_sim STATIC ${SIM_SOURCES} "${PROJECT_SOURCE_DIR}/tests/support/actors.c")
 target_include_directories(conclave_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(conclave_sim PUBLIC
-    conclave_api conclave_net conclave_consensus conclave_log conclave_kv conclave_governance
+    conclave_rpc conclave_net conclave_consensus conclave_log conclave_kv conclave_governance
     conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::MSGPACK PkgConfig::XXHASH PkgConfig::SODIUM PkgConfig::UV)
 # tests/sim/sim_sign.c takes the place of Ed25519.
 foreach(FUNCTION IN ITEMS crypto_sign_detached crypto_sign_verify_detached)

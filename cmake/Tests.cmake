@@ -66,12 +66,12 @@ include(Simulator)
 # Seeded faults (src/common/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
 # which also contain these files of src/. Never installed.
 add_library(conclave_seeded_faults OBJECT "${TEST_DIR}/faults/seeded.c"
-    "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/consensus/read/query.c"
+    "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/node/consensus/read/query.c"
     "${PROJECT_SOURCE_DIR}/src/governance/poll/poll_hold.c")
 target_compile_definitions(conclave_seeded_faults PRIVATE CONCLAVE_SEEDED_FAULTS)
 target_include_directories(conclave_seeded_faults PRIVATE "${TEST_DIR}")
 target_link_libraries(conclave_seeded_faults PRIVATE conclave_daemon PkgConfig::RAFT)
-add_executable(conclaved-with-faults "${PROJECT_SOURCE_DIR}/src/daemon/main.c")
+add_executable(conclaved-with-faults "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c")
 target_link_libraries(conclaved-with-faults PRIVATE conclave_seeded_faults conclave_daemon)
 
 file(GLOB TEST_SOURCES CONFIGURE_DEPENDS
@@ -86,7 +86,7 @@ set(TEST_LINKER "$<$<BOOL:${CONCLAVE_HAS_LLD}>:-fuse-ld=lld>")
 foreach(SOURCE IN LISTS TEST_SOURCES)
     cmake_path(GET SOURCE STEM NAME)
     add_executable(${NAME} ${SOURCE})
-    if(NAME MATCHES "^test_web") # link conclave_web first, because conclave_http has functions with the same names
+    if(NAME MATCHES "^test_web") # link conclave_web first, because conclave_monitoring has functions with the same names
         target_link_libraries(${NAME} PRIVATE conclave_web)
     endif()
     target_link_libraries(${NAME} PRIVATE conclave_test_support)
@@ -140,7 +140,7 @@ foreach(SOURCE IN LISTS DAEMON_SOURCES)
         list(APPEND RULES_SOURCES "${SOURCE}")
     endif()
 endforeach()
-add_executable(conclaved-rules-2 "${PROJECT_SOURCE_DIR}/src/daemon/main.c" ${RULES_SOURCES})
+add_executable(conclaved-rules-2 "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c" ${RULES_SOURCES})
 target_compile_definitions(conclaved-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2)
 target_include_directories(conclaved-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclaved-rules-2 PRIVATE conclave_daemon)
@@ -191,7 +191,7 @@ include(Generator)
 if(CONCLAVE_FUZZ)
     # Do not trace comparisons of integers, because this takes up to half of the time. In these layers, they hardly help libFuzzer to find new inputs.
     # It still sees comparisons of strings, because it intercepts memcmp and strcmp.
-    foreach(LAYER codec kv governance audit consensus api daemon cli)
+    foreach(LAYER codec kv governance audit consensus rpc daemon cli)
         target_compile_options(conclave_${LAYER} PRIVATE -fno-sanitize-coverage=trace-cmp)
     endforeach()
 

@@ -95,7 +95,7 @@ struct model_sink {
  * the batch or the state needs a later state machine version than the sink's state_version_max; a
  * newer program can continue from there. Every other code is a failure of the store or the log
  * (NO_MEMORY, IO, DISK_FULL, CORRUPT), or a bug (CORRUPT, INTERNAL). After an error the caller
- * aborts the transaction, and stops or halts the node (consensus/halt/halt.h). */
+ * aborts the transaction, and stops or halts the node (node/consensus/halt/halt.h). */
 enum conclave_code model_apply(struct kv_transaction *transaction, uint64_t index,
                                struct slice batch, const struct model_sink *sink) MUST_USE;
 

@@ -1,8 +1,9 @@
 /* The internal command "timers": timers are due (state/timer.h).
  *
  * The leader proposes it when log time is past the next timer. It has the largest number of timers
- * to run, so that the leader limits the work of an entry (consensus/propose/work.h). Every node
- * finds the timers in its own state. If none is due, the command is outdated and has no effect.
+ * to run, so that the leader limits the work of an entry (node/consensus/propose/work.h). Every
+ * node finds the timers in its own state. If none is due, the command is outdated and has no
+ * effect.
  */
 #ifndef GOVERNANCE_TIMER_COMMAND_H
 #define GOVERNANCE_TIMER_COMMAND_H

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/api.h"
+#include "node/rpc/api.h"
 #include "common/base/state_version.h"
 #include "budget/count.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_lmdb.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "unit/support/model_json.h"
 
 #define NODES      2u

@@ -16,9 +16,9 @@
 #include <unistd.h>
 
 #include "common/codec/writer.h"
-#include "consensus/replica.h"
+#include "node/consensus/replica.h"
 #include "common/kv/kv_lmdb.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "proof/record/receipt.h"
 #include "proof/record/tree.h"
 #include "support/actors.h"

@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "daemon/settings.h"
+#include "node/daemon/settings.h"
 #include "fuzz/harness.h"
 
 static struct fuzz_file file;

@@ -1,4 +1,4 @@
-/* Fuzzes src/common/auth/genesis.h and src/daemon/genesis_file.h: the two readers of a genesis
+/* Fuzzes src/common/auth/genesis.h and src/node/daemon/genesis_file.h: the two readers of a genesis
  * accept the same ones, and read the same cluster from them.
  *
  * One mutation in eight signs the command again, with the key of the chair in the seeds.
@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "daemon/genesis_file.h"
+#include "node/daemon/genesis_file.h"
 #include "fuzz/mutate.h"
 #include "support/actors.h"
 

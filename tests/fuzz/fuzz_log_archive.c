@@ -1,11 +1,12 @@
-/* Fuzzes src/log/log_archive.h: an entry is read only as it was stored, whatever the file contains.
+/* Fuzzes src/node/log/log_archive.h: an entry is read only as it was stored, whatever the file
+ * contains.
  *
  * The input is an archive file of entries 3 to 7. In half of the runs, the harness corrects the
  * checksum of the file's head, so that the fuzzer gets past it.
  *
  * fuzz: -max_len=1024
  */
-#include "log/log_archive.h"
+#include "node/log/log_archive.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,8 +15,8 @@
 
 #include "common/base/memory.h"
 #include "fuzz/harness.h"
-#include "log/log_memory.h"
-#include "log/log_record.h"
+#include "node/log/log_memory.h"
+#include "node/log/log_record.h"
 
 #define FIRST        3u
 #define LAST         7u

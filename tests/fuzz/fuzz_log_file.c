@@ -1,9 +1,9 @@
-/* Fuzzes src/log/log_file.h: the meta pages of an LMDB file are accepted only if they agree with
- * each other and with the file.
+/* Fuzzes src/node/log/log_file.h: the meta pages of an LMDB file are accepted only if they agree
+ * with each other and with the file.
  *
  * fuzz: -max_len=320
  */
-#include "log/log_file.h"
+#include "node/log/log_file.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

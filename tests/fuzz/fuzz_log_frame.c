@@ -1,12 +1,12 @@
-/* Fuzzes src/log/log_frame.h: any content of a journal file is recognised without a read past its
- * end, and a complete frame gives the records that were written.
+/* Fuzzes src/node/log/log_frame.h: any content of a journal file is recognised without a read past
+ * its end, and a complete frame gives the records that were written.
  *
  * The input describes the sectors of two blocks. The harness gives them valid checksums, so that
  * the fuzzer gets past those.
  *
  * fuzz: -max_len=512
  */
-#include "log/log_frame.h"
+#include "node/log/log_frame.h"
 
 #include <stdlib.h>
 #include <xxhash.h>

@@ -1,12 +1,12 @@
-/* Fuzzes src/log/log_record.h: a stored record is accepted only as it was written, and only at its
- * own index.
+/* Fuzzes src/node/log/log_record.h: a stored record is accepted only as it was written, and only at
+ * its own index.
  *
  * In three of four mutations, the mutator corrects the checksums, so that the fuzzer gets past
  * them.
  *
  * fuzz: -max_len=256
  */
-#include "log/log_record.h"
+#include "node/log/log_record.h"
 
 #include <stdlib.h>
 #include <xxhash.h>

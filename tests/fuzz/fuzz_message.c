@@ -1,9 +1,9 @@
-/* Fuzzes src/consensus/raft/message.h: a decoded message that is written again is decoded as the
- * same message.
+/* Fuzzes src/node/consensus/raft/message.h: a decoded message that is written again is decoded as
+ * the same message.
  *
  * fuzz: -max_len=256
  */
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 
 #include <conclave/limits.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
-/* Fuzzes src/consensus: a replica in a cluster of one or three gets arbitrary messages from its
- * peers.
+/* Fuzzes src/node/consensus: a replica in a cluster of one or three gets arbitrary messages from
+ * its peers.
  *
  * Its term, commit index and applied index must never decrease. Committed entries must not change,
  * and the commit index must not exceed the log. Every token must be answered once, and every
@@ -12,11 +12,11 @@
 
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "consensus/raft/message.h"
-#include "consensus/replica.h"
+#include "node/consensus/raft/message.h"
+#include "node/consensus/replica.h"
 #include "fuzz/mutate.h"
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "support/actors.h"
 
 #define EVENTS_MAX    24u

@@ -1,4 +1,4 @@
-/* Fuzzes src/api: whole sessions of a client, with a state that has every kind of object and a
+/* Fuzzes src/node/rpc: whole sessions of a client, with a state that has every kind of object and a
  * replica that answers at once. The stream is cut at arbitrary places.
  *
  * Every response must be well formed. The cuts must not change the responses. After the connection
@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
-#include "api/api.h"
+#include "node/rpc/api.h"
 #include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"

@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "common/auth/key_file.h"
-#include "daemon/genesis_file.h"
+#include "node/daemon/genesis_file.h"
 #include "common/json/convert.h"
 #include "proof/record/note.h"
 #include "support/scratch.h"

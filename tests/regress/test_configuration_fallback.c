@@ -13,7 +13,7 @@
 #include <raft.h>
 
 #include "common/base/logger.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "support/changes.h"
 
 #define ALL       0xfeu

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/data_dir.h"
+#include "node/daemon/data_dir.h"
 #include "support/disk_faults.h"
 #include "support/scratch.h"
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "common/base/logger.h"
-#include "log/log_journal.h"
+#include "node/log/log_journal.h"
 #include "support/journal_files.h"
 #include "support/scratch.h"
 

@@ -16,7 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "daemon/signing_store.h"
+#include "node/daemon/signing_store.h"
 #include "support/scratch.h"
 
 static bool ends_at_write;

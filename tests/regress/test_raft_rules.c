@@ -10,7 +10,7 @@
 #include <raft.h>
 
 #include "common/base/logger.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "support/world.h"
 
 #define BOOTSTRAP REPLICA_BOOTSTRAP_ENTRIES

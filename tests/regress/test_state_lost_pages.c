@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "daemon/state_trust.h"
+#include "node/daemon/state_trust.h"
 #include "common/kv/kv_lmdb.h"
 #include "support/scratch.h"
 

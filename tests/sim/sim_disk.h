@@ -10,7 +10,7 @@
 #define TESTS_SIM_DISK_H
 
 #include "common/kv/kv.h"
-#include "log/log.h"
+#include "node/log/log.h"
 #include "sim/sim_log.h"
 
 struct sim_disk;

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "api/api.h"
+#include "node/rpc/api.h"
 #include "common/net/frame.h"
 #include "common/net/peers.h"
 #include "sim/sim_disk.h"

@@ -6,7 +6,7 @@
 #ifndef TESTS_SIM_LOG_H
 #define TESTS_SIM_LOG_H
 
-#include "log/log.h"
+#include "node/log/log.h"
 #include "sim/sim.h"
 
 #define SIM_ROLE_ABSENT  (-1)

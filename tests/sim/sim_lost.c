@@ -6,7 +6,7 @@
 
 #include "common/auth/auth.h"
 #include "common/auth/join.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "sim/sim_clients.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_door.h"

@@ -1,6 +1,6 @@
 /* Lost logs, and how their nodes return automatically: the node's side of
- * consensus/membership/lost_log.h, as in daemon/lost_log.c. Only in runs whose configuration
- * changes by signed commands.
+ * node/consensus/membership/lost_log.h, as in node/daemon/lost_log.c. Only in runs whose
+ * configuration changes by signed commands.
  *
  *   a node makes a new log only after a committed configuration was without the node
  *   a node with a new log votes only after it has all entries committed when that log was made
@@ -9,7 +9,7 @@
 #ifndef TESTS_SIM_LOST_H
 #define TESTS_SIM_LOST_H
 
-#include "log/log.h"
+#include "node/log/log.h"
 #include "sim/sim.h"
 
 void sim_lost_open(struct sim *sim);

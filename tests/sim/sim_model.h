@@ -9,7 +9,7 @@
 
 #include <msgpack.h>
 
-#include "log/log.h"
+#include "node/log/log.h"
 #include "sim/sim.h"
 
 #define SIM_MEMBERS   40u

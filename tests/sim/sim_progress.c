@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "sim/sim_unpack.h"
 
 /* A node after its last event. */

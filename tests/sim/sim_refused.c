@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "sim/sim_queue.h"
 #include "sim/sim_unpack.h"
 

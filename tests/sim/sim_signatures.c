@@ -6,7 +6,7 @@
 
 #include "common/auth/verification.h"
 #include "common/codec/writer.h"
-#include "consensus/signature/blame.h"
+#include "node/consensus/signature/blame.h"
 #include "governance/model.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_host.h"

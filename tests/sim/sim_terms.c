@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_unpack.h"
 

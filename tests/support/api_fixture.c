@@ -1,4 +1,4 @@
-/* A host and a client for tests of src/api. */
+/* A host and a client for tests of src/node/rpc. */
 #include "support/api_fixture.h"
 
 #include <setjmp.h>

@@ -8,7 +8,7 @@
 
 #include <msgpack.h>
 
-#include "api/api.h"
+#include "node/rpc/api.h"
 #include "support/fake_replica.h"
 
 #define FIXTURE_CONNECTIONS 5000u /* connection ids begin at 1 */

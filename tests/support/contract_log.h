@@ -5,7 +5,7 @@
 #ifndef TESTS_SUPPORT_CONTRACT_LOG_H
 #define TESTS_SUPPORT_CONTRACT_LOG_H
 
-#include "log/log.h"
+#include "node/log/log.h"
 
 struct contract_log {
     struct log *log;                           /* empty at first */

@@ -7,7 +7,7 @@
 #ifndef TESTS_SUPPORT_FAKE_REPLICA_H
 #define TESTS_SUPPORT_FAKE_REPLICA_H
 
-#include "api/operations.h"
+#include "node/rpc/operations.h"
 #include "governance/model.h"
 
 #define FAKE_AUTHORS 4u

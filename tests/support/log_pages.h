@@ -3,7 +3,7 @@
 #ifndef SUPPORT_LOG_PAGES_H
 #define SUPPORT_LOG_PAGES_H
 
-#include "log/log.h"
+#include "node/log/log.h"
 
 #define LOG_PAGES_BYTES 4000u
 

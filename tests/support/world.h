@@ -14,9 +14,9 @@
 #ifndef TESTS_SUPPORT_WORLD_H
 #define TESTS_SUPPORT_WORLD_H
 
-#include "consensus/replica.h"
+#include "node/consensus/replica.h"
 #include "common/kv/kv.h"
-#include "log/log.h"
+#include "node/log/log.h"
 #include "support/actors.h"
 
 #define WORLD_NODES LIMIT_NODES

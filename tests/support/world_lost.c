@@ -2,8 +2,8 @@
 #include "support/world_lost.h"
 
 #include "common/auth/join.h"
-#include "consensus/raft/message.h"
-#include "log/log_memory.h"
+#include "node/consensus/raft/message.h"
+#include "node/log/log_memory.h"
 
 #define SAY_MS 300u
 

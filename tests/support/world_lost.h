@@ -1,7 +1,7 @@
 /* Nodes of a virtual world that lose their logs, and the part that their processes play without a
- * replica (daemon/lost_log.c). Such a node reports the loss, waits until it is removed from the
- * configuration, and returns with an empty log. Fewer than half of the nodes are without a log at a
- * time. A returning node counts as one of them until it votes.
+ * replica (node/daemon/lost_log.c). Such a node reports the loss, waits until it is removed from
+ * the configuration, and returns with an empty log. Fewer than half of the nodes are without a log
+ * at a time. A returning node counts as one of them until it votes.
  */
 #ifndef TESTS_SUPPORT_WORLD_LOST_H
 #define TESTS_SUPPORT_WORLD_LOST_H

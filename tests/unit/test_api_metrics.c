@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "api/api_metrics.h"
+#include "node/rpc/api_metrics.h"
 #include "support/api_fixture.h"
 
 /* {"code": "ok", "index": 7}, {"code": "ballot_final", "index": 7}, and bytes that are not a

@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "support/api_fixture.h"
 
 struct node {

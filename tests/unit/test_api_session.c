@@ -5,7 +5,7 @@
 
 #include <cmocka.h>
 
-#include "api/rpc_message.h"
+#include "node/rpc/rpc_message.h"
 #include "support/api_fixture.h"
 
 static int setup(void **state)

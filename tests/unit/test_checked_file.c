@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/auth/auth.h"
-#include "daemon/checked_file.h"
+#include "node/daemon/checked_file.h"
 #include "support/scratch.h"
 
 static uint64_t saved_index(const char *directory, const struct replica_identity *identity)

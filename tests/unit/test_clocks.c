@@ -1,5 +1,5 @@
-/* Tests the cluster's time (consensus/propose/clocks.h): estimates against figures counted by hand,
- * and virtual clusters in which some clocks are wrong. */
+/* Tests the cluster's time (node/consensus/propose/clocks.h): estimates against figures counted by
+ * hand, and virtual clusters in which some clocks are wrong. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "consensus/propose/clocks.h"
-#include "consensus/replica_metrics.h"
+#include "node/consensus/propose/clocks.h"
+#include "node/consensus/replica_metrics.h"
 #include "support/packed.h"
 #include "support/world.h"
 

@@ -13,7 +13,7 @@
 
 #include <conclave/limits.h>
 
-#include "daemon/config.h"
+#include "node/daemon/config.h"
 #include "common/service/suggest.h"
 
 struct fixture {

@@ -9,8 +9,8 @@
 
 #include <conclave/limits.h>
 
-#include "consensus/raft/configuration.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/configuration.h"
+#include "node/consensus/raft/message.h"
 
 #define BYTES(text) slice_of(text, sizeof(text) - 1)
 

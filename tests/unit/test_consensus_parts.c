@@ -9,9 +9,9 @@
 #include <cmocka.h>
 
 #include "common/codec/writer.h"
-#include "consensus/core.h"
-#include "consensus/propose/pending.h"
-#include "consensus/state.h"
+#include "node/consensus/core.h"
+#include "node/consensus/propose/pending.h"
+#include "node/consensus/state.h"
 #include "common/kv/kv_memory.h"
 #include "support/world.h"
 

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "common/base/logger.h"
-#include "daemon/clients.h"
+#include "node/daemon/clients.h"
 #include "support/fake_replica.h"
 #include "support/loop.h"
 

@@ -15,8 +15,8 @@
 #include <unistd.h>
 
 #include "common/base/file_owner.h"
-#include "daemon/data_dir.h"
-#include "daemon/data_dir_files.h"
+#include "node/daemon/data_dir.h"
+#include "node/daemon/data_dir_files.h"
 #include "support/scratch.h"
 
 #define SERVICE 54321u /* a user without a name */

@@ -9,7 +9,7 @@
 #include <sys/resource.h>
 
 #include "common/base/logger.h"
-#include "daemon/descriptors.h"
+#include "node/daemon/descriptors.h"
 
 /* The node itself needs about 45 descriptors for its files, 14 for its peers and 32 for probes. */
 #define NODE_NEEDS 100u

@@ -10,7 +10,7 @@
 #include "common/auth/set_aside.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "faults/seeded.h"
 #include "governance/cluster/set_aside.h"
 #include "support/packed.h"

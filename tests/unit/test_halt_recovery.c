@@ -1,6 +1,6 @@
 /* Tests that a halt ends for every node, despite floods, restarts and crashes (docs/CONSENSUS.md,
  * "Halting"). */
-#include "consensus/core.h"
+#include "node/consensus/core.h"
 #include "unit/support/halt_fixture.h"
 
 static void a_members_flood_does_not_delay_the_chair(void **state)

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/core.h"
+#include "node/consensus/core.h"
 #include "faults/seeded.h"
 #include "unit/support/halt_world.h"
 

@@ -15,9 +15,9 @@
 #include <unistd.h>
 
 #include "governance/model.h"
-#include "http/http.h"
+#include "node/monitoring/http.h"
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "common/net/address.h"
 #include "support/loop.h"
 

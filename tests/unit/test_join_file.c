@@ -9,7 +9,7 @@
 #include <errno.h>
 #include <stdio.h>
 
-#include "daemon/join_file.h"
+#include "node/daemon/join_file.h"
 #include "support/disk_faults.h"
 #include "support/scratch.h"
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "common/auth/auth.h"
-#include "daemon/known_disks.h"
+#include "node/daemon/known_disks.h"
 #include "support/loop.h"
 #include "support/scratch.h"
 

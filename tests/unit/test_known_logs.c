@@ -15,8 +15,8 @@
 
 #include "common/auth/auth.h"
 #include "common/base/logger.h"
-#include "daemon/copy_check.h"
-#include "daemon/known_logs.h"
+#include "node/daemon/copy_check.h"
+#include "node/daemon/known_logs.h"
 #include "support/loop.h"
 #include "support/scratch.h"
 

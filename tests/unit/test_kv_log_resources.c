@@ -19,7 +19,7 @@
 #include "common/codec/reader.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_lmdb.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_lmdb.h"
 #include "support/scratch.h"
 
 #define ROUNDS_MAX 5000u

@@ -15,10 +15,10 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "log/log_archive.h"
-#include "log/log_journal.h"
-#include "log/log_lmdb.h"
-#include "log/log_memory.h"
+#include "node/log/log_archive.h"
+#include "node/log/log_journal.h"
+#include "node/log/log_lmdb.h"
+#include "node/log/log_memory.h"
 #include "support/disk_faults.h"
 #include "support/log_pages.h"
 #include "support/scratch.h"

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "log/log_frame.h"
+#include "node/log/log_frame.h"
 
 #define FILE_BLOCKS 6u
 #define FILE_BYTES  (FILE_BLOCKS * LOG_FRAME_BLOCK_BYTES)

@@ -16,8 +16,8 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "log/log_journal.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_journal.h"
+#include "node/log/log_lmdb.h"
 #include "support/contract_log.h"
 #include "support/disk_faults.h"
 #include "support/journal_files.h"

@@ -17,7 +17,7 @@
 #include <cmocka.h>
 
 #include "common/base/logger.h"
-#include "log/log_journal.h"
+#include "node/log/log_journal.h"
 #include "support/contract_log.h"
 #include "support/disk_faults.h"
 #include "support/journal_files.h"

@@ -17,7 +17,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_lmdb.h"
 #include "support/contract_log.h"
 #include "support/disk_faults.h"
 #include "support/log_pages.h"

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "log/log_record.h"
+#include "node/log/log_record.h"
 
 #define TEXT_BYTES 5u
 

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "consensus/raft/log_scan.h"
-#include "log/log_memory.h"
+#include "node/consensus/raft/log_scan.h"
+#include "node/log/log_memory.h"
 
 #define SELF_ID   1u
 #define VOTE_TERM 1000u

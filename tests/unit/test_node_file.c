@@ -9,11 +9,11 @@
 
 #include <cmocka.h>
 
-#include "consensus/bootstrap.h"
-#include "consensus/replica.h"
-#include "daemon/log_replace.h"
-#include "daemon/node_file.h"
-#include "log/log_memory.h"
+#include "node/consensus/bootstrap.h"
+#include "node/consensus/replica.h"
+#include "node/daemon/log_replace.h"
+#include "node/daemon/node_file.h"
+#include "node/log/log_memory.h"
 #include "support/scratch.h"
 
 static struct node_file make_seat(bool has_token)

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "common/auth/auth.h"
-#include "daemon/readdress.h"
-#include "daemon/settings.h"
+#include "node/daemon/readdress.h"
+#include "node/daemon/settings.h"
 #include "support/scratch.h"
 
 static const struct new_addresses all = {

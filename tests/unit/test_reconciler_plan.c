@@ -24,7 +24,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/membership/reconciler_plan.h"
+#include "node/consensus/membership/reconciler_plan.h"
 
 #define LEADS_SINCE 100u
 

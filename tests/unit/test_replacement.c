@@ -18,7 +18,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/membership/replacement.h"
+#include "node/consensus/membership/replacement.h"
 #include "governance/cluster/node.h"
 
 #define AFTER_MS 30000u

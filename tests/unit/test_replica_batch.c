@@ -1,4 +1,4 @@
-/* Tests when commands become an entry (consensus/propose/batch.h). */
+/* Tests when commands become an entry (node/consensus/propose/batch.h). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "common/codec/envelope.h"
-#include "consensus/membership/membership.h"
-#include "consensus/propose/batch.h"
+#include "node/consensus/membership/membership.h"
+#include "node/consensus/propose/batch.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

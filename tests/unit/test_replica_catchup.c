@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/replica_metrics.h"
+#include "node/consensus/replica_metrics.h"
 #include "support/packed.h"
 #include "support/world.h"
 

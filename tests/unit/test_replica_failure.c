@@ -9,9 +9,9 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"
 

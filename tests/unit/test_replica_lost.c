@@ -1,6 +1,6 @@
 /* Tests a node that has lost its log: it is removed from the configuration before it may create a
  * new one, it returns, and its new disk does not contradict what the lost one did. The test injects
- * what the node's process sends while it has no replica (daemon/lost_log.c).
+ * what the node's process sends while it has no replica (node/daemon/lost_log.c).
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -11,8 +11,8 @@
 #include <cmocka.h>
 
 #include "common/auth/join.h"
-#include "consensus/membership/contact.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/membership/contact.h"
+#include "node/consensus/raft/message.h"
 #include "support/world_lost.h"
 
 #define DAY_MS UINT64_C(86400000)

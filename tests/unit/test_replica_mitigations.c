@@ -12,8 +12,8 @@
 
 #include <cmocka.h>
 
-#include "consensus/core.h"
-#include "consensus/raft/driver.h"
+#include "node/consensus/core.h"
+#include "node/consensus/raft/driver.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

@@ -1,5 +1,5 @@
 /* Tests the phases of a replica: the legal transitions, and what each phase allows. The expected
- * tables are written by hand from consensus/phase.h. */
+ * tables are written by hand from node/consensus/phase.h. */
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/core.h"
+#include "node/consensus/core.h"
 
 #define PHASES 4
 

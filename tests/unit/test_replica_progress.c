@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "consensus/membership/known_progress.h"
+#include "node/consensus/membership/known_progress.h"
 #include "support/world.h"
 
 /* The reports that the hosts of two nodes got about each node. */

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "common/codec/writer.h"
-#include "consensus/raft/message.h"
+#include "node/consensus/raft/message.h"
 #include "support/packed.h"
 #include "support/world.h"
 

@@ -11,8 +11,8 @@
 #include <cmocka.h>
 
 #include "common/codec/writer.h"
-#include "consensus/core.h"
-#include "log/log_memory.h"
+#include "node/consensus/core.h"
+#include "node/log/log_memory.h"
 #include "unit/support/nodes_fixture.h"
 
 static void test_join_and_promote(void **state)

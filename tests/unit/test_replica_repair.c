@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "consensus/raft/message.h"
-#include "log/log_memory.h"
+#include "node/consensus/raft/message.h"
+#include "node/log/log_memory.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

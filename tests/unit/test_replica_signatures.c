@@ -9,7 +9,7 @@
 
 #include "common/base/logger.h"
 #include "common/codec/writer.h"
-#include "consensus/core.h"
+#include "node/consensus/core.h"
 #include "support/packed.h"
 #include "support/world.h"
 

@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "consensus/core.h"
-#include "consensus/propose/batch.h"
-#include "consensus/propose/upgrade.h"
+#include "node/consensus/core.h"
+#include "node/consensus/propose/batch.h"
+#include "node/consensus/propose/upgrade.h"
 #include "support/packed.h"
 #include "support/world.h"
 

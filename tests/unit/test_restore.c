@@ -15,13 +15,13 @@
 #include "proof/audit/audit.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "consensus/replica.h"
-#include "consensus/restore.h"
+#include "node/consensus/replica.h"
+#include "node/consensus/restore.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/restore.h"
 #include "governance/model.h"
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 #include "support/actors.h"
 
 #define CREATED_MS UINT64_C(1000000)

@@ -13,8 +13,8 @@
 
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "consensus/restore.h"
-#include "log/log_memory.h"
+#include "node/consensus/restore.h"
+#include "node/log/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"
 

@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "daemon/scrub.h"
+#include "node/daemon/scrub.h"
 #include "common/kv/kv_memory.h"
-#include "log/log_memory.h"
+#include "node/log/log_memory.h"
 
 #define ENTRIES     700u
 #define ENTRY_BYTES 1000u

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/logger.h"
-#include "daemon/signals.h"
+#include "node/daemon/signals.h"
 #include "support/loop.h"
 #include "support/scratch.h"
 

@@ -11,11 +11,11 @@
 
 #include "common/auth/auth.h"
 #include "common/base/logger.h"
-#include "consensus/replica.h"
-#include "daemon/join_file.h"
-#include "daemon/node_file.h"
-#include "daemon/storage.h"
-#include "log/log_journal.h"
+#include "node/consensus/replica.h"
+#include "node/daemon/join_file.h"
+#include "node/daemon/node_file.h"
+#include "node/daemon/storage.h"
+#include "node/log/log_journal.h"
 #include "support/scratch.h"
 
 #define VOTES_AFTER 9u

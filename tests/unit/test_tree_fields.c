@@ -30,7 +30,7 @@
 
 #include "common/base/tree_walk.h"
 #include "common/kv/kv_lmdb.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_lmdb.h"
 #include "support/scratch.h"
 
 #define PAGE    4096u

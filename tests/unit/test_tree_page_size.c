@@ -14,7 +14,7 @@
 #include <cmocka.h>
 
 #include "common/kv/kv_lmdb.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_lmdb.h"
 #include "support/log_pages.h"
 #include "support/scratch.h"
 

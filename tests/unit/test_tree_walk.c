@@ -17,7 +17,7 @@
 #include <cmocka.h>
 
 #include "common/kv/kv_lmdb.h"
-#include "log/log_lmdb.h"
+#include "node/log/log_lmdb.h"
 #include "support/scratch.h"
 
 #define KEYS      30000u

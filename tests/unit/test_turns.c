@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <conclave/limits.h>
 
-#include "daemon/loop_time.h"
+#include "node/daemon/loop_time.h"
 
 #define HELD_MS (LIMIT_TURN_MS + 50u)
 

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <conclave/limits.h>
 
-#include "consensus/propose/work.h"
+#include "node/consensus/propose/work.h"
 
 /* To freeze a roll of 10,000 members takes 3 to 5 ms. These commands can begin the vote of a track,
  * and each of them needs a new roll if members change in between. A thousand of them in one entry

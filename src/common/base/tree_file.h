@@ -11,7 +11,7 @@
  *
  * One kind of damage can remain: a damaged key above the leaves that is still in order among its
  * neighbours, and hides entries. The scrub finds it, because it checks the whole file in parts
- * while the store is open (daemon/scrub.h).
+ * while the store is open (node/daemon/scrub.h).
  */
 #ifndef BASE_TREE_FILE_H
 #define BASE_TREE_FILE_H

@@ -2,8 +2,8 @@
  *
  * It is opened without fsync (MDB_NOSYNC). Committed data survives the end of the process, because
  * the page cache keeps it. It survives a crash of the machine only after kv_sync. The caller
- * decides whether the contents can be trusted (daemon/state_trust.h). The map grows before it is
- * full. On a full disk the result is DISK_FULL.
+ * decides whether the contents can be trusted (node/daemon/state_trust.h). The map grows before it
+ * is full. On a full disk the result is DISK_FULL.
  */
 #ifndef KV_KV_LMDB_H
 #define KV_KV_LMDB_H

@@ -14,9 +14,9 @@
  * that the disk was restored from a snapshot taken during the same start.
  *
  * A new disk replaces the known one only if the node has reported a lost log and the cluster's
- * state names the new disk (consensus/membership/lost_log.h). A node that was offline does not have
- * that in its state yet. So the new disk also shows the last committed entry at the time of its
- * creation, and a node whose state has applied less accepts it.
+ * state names the new disk (node/consensus/membership/lost_log.h). A node that was offline does not
+ * have that in its state yet. So the new disk also shows the last committed entry at the time of
+ * its creation, and a node whose state has applied less accepts it.
  *
  * One case cannot be detected: after more than DISK_STARTS starts without contact, a disk cannot be
  * told from its copy. It is accepted.

@@ -1,4 +1,4 @@
-/* Methods with code of their own in src/api. See schema.h.
+/* Methods with code of their own in src/node/rpc. See schema.h.
  *
  * M(name, FIELDS, method, roles, ...): `...` initializes struct schema_query. */
 #ifndef SCHEMA_SESSION_H

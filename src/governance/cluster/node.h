@@ -1,8 +1,8 @@
 /* The wanted nodes of the cluster, which chairs change by signed commands.
  *
  * The state only says what is wanted. The leader changes Raft's configuration accordingly, one node
- * at a time (consensus/membership/reconciler.c). The id of a removed node is never used again, so
- * that its signatures on checkpoints stay attributed to it.
+ * at a time (node/consensus/membership/reconciler.c). The id of a removed node is never used again,
+ * so that its signatures on checkpoints stay attributed to it.
  */
 #ifndef GOVERNANCE_NODE_H
 #define GOVERNANCE_NODE_H

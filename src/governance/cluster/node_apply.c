@@ -287,7 +287,7 @@ enum conclave_code node_apply_remove(struct model_context *context, const struct
     if (code == CONCLAVE_OK) {
         /* With `force`, one remaining voter is enough. Otherwise a wanted voter that never joined
          * could not be removed. An actual voter keeps its vote until another node has one
-         * (consensus/membership/reconciler.c). */
+         * (node/consensus/membership/reconciler.c). */
         bool forced = change.body.force && context->head.state_version >= STATE_VERSION_3;
         code = check_voters(&change, &node, forced ? 1 : VOTERS_LEAST);
     }

@@ -1,5 +1,5 @@
-/* The internal command which reports that a node lost its log (consensus/membership/lost_log.h):
- * [1, node id, SHA-256 of a token: bin 32].
+/* The internal command which reports that a node lost its log
+ * (node/consensus/membership/lost_log.h): [1, node id, SHA-256 of a token: bin 32].
  *
  * The node may then return with an empty disk, if it presents this token. Its wanted role stays the
  * same.

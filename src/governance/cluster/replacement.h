@@ -1,10 +1,10 @@
 /* Automatic replacement of a failed voter by a standby.
  *
  * Chairs set how long a voter must be unreachable (`auto_replace_s` of cluster.set). The leader
- * detects the failed voter (consensus/membership/replacement.h) and writes an internal command,
- * "seat taken". When it is applied, the voter and the standby exchange their wanted roles. So the
- * decision is in the log, and every later leader knows it. The leader then changes Raft's
- * configuration, as after a chair's command (consensus/membership/reconciler.h).
+ * detects the failed voter (node/consensus/membership/replacement.h) and writes an internal
+ * command, "seat taken". When it is applied, the voter and the standby exchange their wanted roles.
+ * So the decision is in the log, and every later leader knows it. The leader then changes Raft's
+ * configuration, as after a chair's command (node/consensus/membership/reconciler.h).
  */
 #ifndef GOVERNANCE_REPLACEMENT_H
 #define GOVERNANCE_REPLACEMENT_H

@@ -5,7 +5,7 @@
  * The happy path: a node that joined after genesis sends its key to the leader, and an internal
  * command stores the key. The wanted set is the wanted voters whose keys are known. If it differs
  * from the set in force, nodes of the set in force sign it, and an internal command with their
- * signatures puts it in force (consensus/checkpoint/signer_set.h).
+ * signatures puts it in force (node/consensus/checkpoint/signer_set.h).
  *
  * The failure mode: a majority of the set in force is lost and cannot sign. Then a chair's command
  * puts the wanted set in force.

@@ -11,7 +11,7 @@ static void write_head(struct buffer *event, const char *type, uint64_t index, u
                        uint32_t pairs)
 {
     codec_write_map(event, COMMON_PAIRS + pairs);
-    codec_write_text(event, "type"); /* the first pair, see api/access.c */
+    codec_write_text(event, "type"); /* the first pair, see node/rpc/access.c */
     codec_write_text(event, type);
     codec_write_text(event, "index");
     codec_write_u64(event, index);

@@ -17,7 +17,7 @@
 
 #include "common/codec/envelope.h"
 #include "common/codec/reader.h"
-#include "log/log_journal.h"
+#include "node/log/log_journal.h"
 
 #define ENTRIES_MAX   4096u
 #define TEXT_MAX      31u

@@ -1,5 +1,5 @@
 // Lists the bytes in use in a node's files, each with its meaning: LMDB 0.9 data files (the structs
-// MDB_meta, MDB_page, MDB_node and MDB_db of its mdb.c), the journal (src/log/log_frame.h), and
+// MDB_meta, MDB_page, MDB_node and MDB_db of its mdb.c), the journal (src/node/log/log_frame.h), and
 // small files. This code is written from the formats and shares none with the programs under test.
 import fs from 'node:fs';
 

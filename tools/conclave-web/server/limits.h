@@ -33,7 +33,7 @@
 #define LIMIT_WEB_CACHE_MS    1000u
 
 /* The gateway queries members and settings again after this time, or earlier if it learns of a
- * change (api/access.h). */
+ * change (node/rpc/access.h). */
 #define LIMIT_WEB_ACCESS_MS 10000u
 /* What a wrong signature costs its client's address, in requests. */
 #define LIMIT_WEB_COST_WRONG 10u

@@ -1,9 +1,0 @@
-/* Answers `status`, this node's own view. docs/PROTOCOL.md, "Shapes", describes it. */
-#ifndef API_STATUS_H
-#define API_STATUS_H
-
-#include "api/state.h"
-
-void status_handle(struct api_request *request);
-
-#endif

@@ -1,0 +1,565 @@
+/* Applies committed entries to the state machine. See the header. */
+#include "node/consensus/apply.h"
+
+#include "common/base/memory.h"
+#include "common/base/mutant.h"
+#include "common/codec/envelope.h"
+#include "node/consensus/catchup/archived.h"
+#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/halt/lookahead.h"
+#include "node/consensus/halt/store_watch.h"
+#include "node/consensus/propose/batch.h"
+#include "node/consensus/propose/forward.h"
+#include "node/consensus/propose/upgrade.h"
+#include "node/consensus/raft/driver.h"
+#include "governance/cluster/signers.h"
+#include "governance/model.h"
+
+/* Limits of one transaction, and of the transactions in one iteration of the event loop. */
+#define TRANSACTION_ENTRIES    64u
+#define TRANSACTION_BYTES      (4u * 1024u * 1024u)
+#define ITERATION_TRANSACTIONS 4u
+/* time limit of one iteration, because other events wait */
+#define ITERATION_US 20000u
+/* size of the entries that a follower collects, some 60 ballots */
+#define COLLECT_BYTES (16u * 1024u)
+#define COLLECT_MS    10u /* longest time that a follower waits for more entries */
+#define EVENT_BYTES   (64u * 1024u * 1024u)
+
+/* The decision of a command that waits here, reported once the transaction is committed. Reporting
+ * it earlier would save a single client 0.1 ms, but need two notions of the applied index. */
+struct decision {
+    struct decision *next;
+    struct pending_record *record;
+    size_t reply_size;
+    uint8_t reply[];
+};
+
+struct applying {
+    struct replica *replica;
+    struct kv_transaction *transaction;
+    struct state state; /* copied to the replica when the transaction is committed */
+    struct merkle_tree tree;
+    size_t bytes;
+    bool configured;            /* the last entry was a configuration */
+    bool has_internal;          /* an entry had internal commands */
+    enum conclave_code failure; /* error of a sink function */
+
+    const struct batch *batch; /* the entry being applied */
+    struct slice data;         /* its bytes, or those of the amended entry */
+    struct buffer amended;
+    struct store_watch watch;
+    struct kv_digest digest;
+    struct parts parts;
+    struct guard_failure assertion;
+    uint64_t warrant_index; /* of its last warrant; 0: none */
+    bool buggy;             /* it has failed, and the store is not the cause */
+    bool emptied;           /* an entry was set aside as a whole */
+    uint64_t term;          /* of that entry */
+
+    struct decision *first;
+    struct decision **last;
+    struct buffer events; /* each event is preceded by its size */
+};
+
+/* Set while this thread runs the state machine, for replica_applying. */
+static _Thread_local const struct applying *volatile running;
+
+/* False only in conclaved-without-record, with which bench/record compares. */
+#ifdef CONCLAVE_WITHOUT_RECORD
+#define KEEPS_RECORD false
+#else
+#define KEEPS_RECORD true
+#endif
+
+static void sink_begin(void *context, uint64_t time_ms, const struct batch *batch)
+{
+    struct applying *applying = context;
+    applying->batch = batch;
+    applying->has_internal |= batch->internal_count > 0;
+    if (!KEEPS_RECORD) {
+        return;
+    }
+    struct tree_append *append = &applying->replica->tree_append;
+    tree_append_begin(append, &applying->tree, applying->state.applied_index + 1, time_ms);
+    if (batch->close_count > 0 && !MUTANT(48)) {
+        tree_append_closing(append, batch->closes, batch->close_count);
+    }
+    if (batch->internal_count > 0) {
+        tree_append_internal_commands(append, batch->internal_commands, batch->internal_count);
+    }
+}
+
+/* Adds the leaf of a command. */
+static enum conclave_code add_leaf(struct applying *applying, const struct model_decided *decided,
+                                   struct slice command)
+{
+    uint8_t digest[LEAF_DIGEST_BYTES];
+    struct leaf leaf = {
+        .kind = decided->repeated && !MUTANT(49) ? LEAF_COPY : LEAF_COMMAND,
+        .code = slice_of_text(conclave_code_name(decided->code)),
+        .envelope = decided->envelope_hash,
+        .signature = decided->signature,
+    };
+    if (decided->envelope_hash.size == 0) { /* the command could not be decoded */
+        enum conclave_code rv = leaf_bind(command, digest, &leaf.signature);
+        if (rv != CONCLAVE_OK) {
+            return rv;
+        }
+        leaf.envelope = slice_of(digest, sizeof digest);
+    }
+    tree_append_command(&applying->replica->tree_append, &leaf, decided->reply);
+    return CONCLAVE_OK;
+}
+
+/* Stores the decision of a command that waits here, until the transaction is committed. */
+static enum conclave_code note_decision(struct applying *applying, struct slice command,
+                                        struct slice reply)
+{
+    struct pending *pending = &applying->replica->pending;
+    if (pending_count(pending) == 0 || command.size == 0) {
+        return CONCLAVE_OK;
+    }
+    struct pending_record *record = pending_find_command(pending, command);
+    if (record == NULL) {
+        return CONCLAVE_OK;
+    }
+    struct decision *decision = memory_allocate(sizeof *decision + reply.size);
+    if (decision == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *decision = (struct decision){.record = record, .reply_size = reply.size};
+    if (reply.size > 0) {
+        memcpy(decision->reply, reply.data, reply.size);
+    }
+    pending_remove(pending, record);
+    *applying->last = decision;
+    applying->last = &decision->next;
+    return CONCLAVE_OK;
+}
+
+static void sink_reply(void *context, const struct model_decided *decided)
+{
+    struct applying *applying = context;
+    ASSERT(decided->position < applying->batch->command_count);
+    struct slice command = slice_of(NULL, 0);
+    if (applying->failure == CONCLAVE_OK) {
+        applying->failure =
+            codec_get_bytes(&applying->batch->commands[decided->position], &command);
+    }
+    if (applying->failure == CONCLAVE_OK && KEEPS_RECORD) {
+        applying->failure = add_leaf(applying, decided, command);
+    }
+    if (applying->failure == CONCLAVE_OK) {
+        applying->failure = note_decision(applying, command, decided->reply);
+    }
+    if (decided->forged) {
+        signatures_forged(applying->replica, applying->state.applied_index + 1, applying->term,
+                          decided);
+    }
+}
+
+static bool sink_vouch(void *context, const struct model_signature *signature)
+{
+    struct applying *applying = context;
+    return signatures_vouch(applying->replica, applying->state.applied_index + 1, signature);
+}
+
+static void sink_event(void *context, struct slice event)
+{
+    struct applying *applying = context;
+    uint64_t size = event.size;
+    if (applying->state.applied_index + 1 < applying->replica->halt.quiet_index) {
+        return;
+    }
+    buffer_append(&applying->events, &size, sizeof size);
+    buffer_append(&applying->events, event.data, event.size);
+}
+
+/* Replaces applying->data by the amended entry, if valid warrants name the entry. */
+static enum conclave_code amend(struct applying *applying, uint64_t index)
+{
+    struct replica *replica = applying->replica;
+    struct kv_transaction *transaction = &applying->watch.base;
+    buffer_clear(&applying->amended);
+    enum conclave_code rv = warrants_amend(&replica->halt.warrants, transaction, index,
+                                           applying->data, &applying->amended);
+    if (rv != CONCLAVE_OK || applying->amended.size == 0) {
+        return rv;
+    }
+    applying->data = buffer_slice(&applying->amended);
+    replica->halt.amended_index = index;
+    replica->halt.warrant_index = applying->warrant_index;
+    checkpoint_amending(replica, applying->tree.size);
+    return amended_save(transaction, index, applying->warrant_index, applying->data);
+}
+
+/* Runs the state machine on the next entry, within a guard. */
+static enum conclave_code run_batch(void *context)
+{
+    struct applying *applying = context;
+    uint64_t index = applying->state.applied_index + 1;
+    const struct model_sink sink = {
+        .context = applying,
+        .begin = sink_begin,
+        .reply = sink_reply,
+        .event = sink_event,
+        .vouch = sink_vouch,
+        .parts = &applying->parts,
+        .state_version_max = applying->replica->config.state_version_max};
+    enum conclave_code rv = applying->warrant_index == 0 ? CONCLAVE_OK : amend(applying, index);
+    if (rv == CONCLAVE_OK) {
+        rv = model_apply(&applying->digest.base, index, applying->data, &sink);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = applying->failure;
+    }
+    if (rv == CONCLAVE_OK && KEEPS_RECORD) {
+        rv = tree_append_finish(&applying->replica->tree_append, &applying->digest.base);
+    }
+    return rv;
+}
+
+static enum conclave_code apply_batch(struct applying *applying, uint64_t index, struct slice data)
+{
+    struct store_watch *watch = &applying->watch;
+    store_watch_open(watch, applying->transaction);
+    enum conclave_code rv = kv_digest_open(&applying->digest, &watch->base, applying->state.digest);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    applying->data = data;
+    applying->parts = (struct parts){0};
+    applying->warrant_index = warrants_last_for(&applying->replica->halt.warrants, index);
+    running = applying;
+    rv = guard_run(run_batch, applying, &applying->assertion);
+    running = NULL;
+    if (rv == CONCLAVE_OK) {
+        kv_digest_value(&applying->digest, applying->state.digest);
+        applying->emptied |= applying->parts.aside_count > 0 &&
+                             parts_is_aside(&applying->parts, (struct part){.kind = PART_ENTRY});
+    } else if (watch->failure != CONCLAVE_OK) {
+        rv = watch->failure;
+    }
+    applying->buggy = rv != CONCLAVE_BAD_VERSION && store_watch_blames_code(watch, rv);
+    kv_digest_close(&applying->digest);
+    return rv;
+}
+
+static struct replica_place place_of(const struct applying *applying)
+{
+    struct replica_place place = {.entry = applying->state.applied_index + 1,
+                                  .warrant_index = applying->warrant_index};
+    if (applying->parts.aside_count < PARTS_ASIDE_MOST) {
+        place.part = applying->parts.current;
+    }
+    return place;
+}
+
+bool replica_applying(struct replica_place *place)
+{
+    const struct applying *applying = running;
+    if (applying == NULL || applying->watch.failure != CONCLAVE_OK) {
+        return false;
+    }
+    *place = place_of(applying);
+    return true;
+}
+
+static enum conclave_code apply_entry(void *context, uint64_t index, const struct log_entry *entry)
+{
+    struct applying *applying = context;
+    struct state *state = &applying->state;
+    ASSERT(index == state->applied_index + 1);
+    enum conclave_code rv = CONCLAVE_OK;
+    applying->term = entry->term;
+    switch (entry->type) {
+    case LOG_ENTRY_COMMAND:
+        rv = apply_batch(applying, index, entry->data);
+        break;
+    case LOG_ENTRY_CONFIGURATION:
+        rv = state_configure(state, index, entry->data);
+        applying->configured = true;
+        break;
+    case LOG_ENTRY_BARRIER:
+        break;
+    default:
+        rv = CONCLAVE_CORRUPT;
+        break;
+    }
+    if (rv == CONCLAVE_OK) {
+        state->applied_index = index;
+        state->applied_term = entry->term;
+        applying->bytes += entry->data.size;
+    }
+    return rv;
+}
+
+/* Applies the next entry, from the cache or the log. */
+static enum conclave_code apply_next(struct applying *applying)
+{
+    struct replica *replica = applying->replica;
+    uint64_t index = applying->state.applied_index + 1;
+    struct cache_entry *entry = cache_get(&replica->cache, index);
+    if (entry != NULL) {
+        struct log_entry view = cache_entry_view(entry);
+        return apply_entry(applying, index, &view);
+    }
+    return log_read(replica->config.log, index, index, apply_entry, applying);
+}
+
+/* Returns true if this iteration of the event loop has used up its time. */
+static bool is_late(const struct replica *replica, uint64_t begun_us)
+{
+    return clock_monotonic_us(replica->config.clock) - begun_us >= ITERATION_US;
+}
+
+/* Applies entries up to `last_index` in one transaction, within the limits. A configuration is
+ * always the last entry of a transaction. */
+static enum conclave_code apply_transaction(struct applying *applying, uint64_t last_index,
+                                            unsigned entries_max, uint64_t begun_us)
+{
+    struct replica *replica = applying->replica;
+    enum conclave_code rv = kv_begin(replica->config.kv, true, &applying->transaction);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    for (unsigned i = 0;
+         i < entries_max && applying->bytes < TRANSACTION_BYTES && !applying->configured &&
+         applying->state.applied_index < last_index && (i == 0 || !is_late(replica, begun_us));
+         i++) {
+        rv = apply_next(applying);
+        if (rv != CONCLAVE_OK) {
+            goto err;
+        }
+    }
+    rv = state_save(applying->transaction, &applying->state);
+    if (rv != CONCLAVE_OK) {
+        goto err;
+    }
+    rv = apply_refresh(replica, applying->transaction);
+    if (rv != CONCLAVE_OK) {
+        goto err;
+    }
+    rv = applying->events.status;
+    if (rv != CONCLAVE_OK) {
+        goto err;
+    }
+    return kv_commit(applying->transaction);
+
+err:
+    ASSERT(rv != CONCLAVE_OK);
+    kv_abort(applying->transaction);
+    return rv;
+}
+
+enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction *transaction)
+{
+    enum conclave_code rv = model_times(transaction, &replica->times);
+    if (rv == CONCLAVE_OK) {
+        rv = model_state_version(transaction, &replica->state_version);
+    }
+    if (rv == CONCLAVE_OK &&
+        replica->state_version > upgrade_runs(replica, replica->config.node_id)) {
+        rv = CONCLAVE_BAD_VERSION;
+    }
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    uint64_t signers;
+    rv = signers_number(transaction, &signers);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    replica->signing.changed |= signers != replica->signing.number;
+    rv = model_next_due(transaction, &replica->next_due_ms);
+    if (rv == CONCLAVE_NOT_FOUND) {
+        replica->next_due_ms = UINT64_MAX;
+        rv = CONCLAVE_OK;
+    }
+    return rv;
+}
+
+static void send_events(struct replica *replica, const struct buffer *events)
+{
+    const struct replica_host *host = replica->config.host;
+    size_t offset = 0;
+    while (offset < events->size) {
+        uint64_t size;
+        memcpy(&size, events->data + offset, sizeof size);
+        offset += sizeof size;
+        host->event(host->context, slice_of(events->data + offset, (size_t)size));
+        offset += (size_t)size;
+    }
+}
+
+/* Reports the decisions if the transaction was `committed`. Otherwise their commands wait on. */
+static void end_decisions(struct applying *applying, bool committed)
+{
+    while (applying->first != NULL) {
+        struct decision *decision = applying->first;
+        applying->first = decision->next;
+        if (committed) {
+            forward_decided(applying->replica, decision->record,
+                            slice_of(decision->reply, decision->reply_size));
+            pending_record_free(decision->record);
+        } else {
+            pending_return(&applying->replica->pending, decision->record);
+        }
+        memory_free(decision);
+    }
+}
+
+static void step_configuration(struct replica *replica)
+{
+    struct raft_event event = {.type = RAFT_CONFIGURATION,
+                               .configuration = {.index = replica->state.configuration_index}};
+    enum conclave_code rv = configuration_decode(
+        slice_of(replica->state.configuration, replica->state.configuration_size),
+        &event.configuration.conf);
+    if (rv != CONCLAVE_OK) {
+        replica_fail(replica, rv, "cannot decode a committed configuration");
+        return;
+    }
+    driver_must_step(replica, &event, "the raft core refused a committed configuration");
+}
+
+/* Handles an error of a store at this entry. */
+static void fail_at(struct replica *replica, enum conclave_code code, uint64_t index)
+{
+    if (code == CONCLAVE_DISK_FULL || (code == CONCLAVE_CORRUPT && repair_take(replica, index))) {
+        return;
+    }
+    if (code == CONCLAVE_ARCHIVED) {
+        archived_log(replica, index);
+    }
+    replica_fail(replica, code, replica_reason(code));
+}
+
+static void apply_some(struct replica *replica, uint64_t last_index, unsigned entries_max,
+                       uint64_t begun_us)
+{
+    struct applying applying = {.replica = replica, .state = replica->state, .tree = replica->tree};
+    uint64_t started_us = clock_monotonic_us(replica->config.clock);
+    applying.last = &applying.first;
+    buffer_init(&applying.events, EVENT_BYTES);
+    buffer_init(&applying.amended, WARRANTS_AMENDED_BYTES);
+    enum conclave_code rv = apply_transaction(&applying, last_index, entries_max, begun_us);
+    if (rv == CONCLAVE_OK) {
+        metric_observe(&replica->metrics.apply_us,
+                       clock_monotonic_us(replica->config.clock) - started_us);
+        replica->state = applying.state;
+        replica->tree = applying.tree;
+        replica->signing.changed |= applying.has_internal;
+        log_note_committed(replica->config.log, replica->state.applied_index);
+        batch_applied(replica);
+        send_events(replica, &applying.events);
+    } else if (applying.buggy) {
+        const struct replica_place place = place_of(&applying);
+        halt_failed(replica, &place, rv, &applying.assertion);
+    } else {
+        fail_at(replica, rv, applying.state.applied_index + 1);
+    }
+    end_decisions(&applying, rv == CONCLAVE_OK);
+    if (replica->halt.at.place.entry != 0) {
+        /* The commands of peers never expire here, and may leave no room for the chair's. */
+        pending_drop_remote(&replica->pending);
+    }
+    if (rv == CONCLAVE_OK && applying.emptied) {
+        /* Its commands would wait for ever. Peers send theirs again while their clients wait. */
+        pending_requeue(&replica->pending);
+        pending_drop_remote(&replica->pending);
+    }
+    if (phase_allows(replica, PHASE_STEPS) && rv != CONCLAVE_CORRUPT && !applying.buggy) {
+        disk_space_applied(replica, rv == CONCLAVE_OK);
+    }
+    buffer_close(&applying.events);
+    buffer_close(&applying.amended);
+    if (rv == CONCLAVE_OK && applying.configured && phase_allows(replica, PHASE_STEPS)) {
+        step_configuration(replica);
+    }
+}
+
+/* Returns true if a follower should wait for more entries. A transaction costs more than the batch
+ * that it applies, and nobody waits for the follower, because the leader answers the clients. It
+ * does not wait if a read needs one of the entries. */
+static bool may_collect(struct replica *replica, uint64_t last_index)
+{
+    if (replica_leads(replica) || replica->reads.indexed.first != NULL) {
+        return false;
+    }
+    size_t bytes = 0;
+    for (uint64_t index = replica->state.applied_index + 1; index <= last_index; index++) {
+        const struct cache_entry *entry = cache_get(&replica->cache, index);
+        if (entry == NULL || entry->type != LOG_ENTRY_COMMAND) {
+            return false;
+        }
+        bytes += entry->size;
+        if (bytes >= COLLECT_BYTES) {
+            return false;
+        }
+    }
+    if (replica->collect_ms == 0) {
+        replica->collect_ms = replica->now_ms + COLLECT_MS;
+    }
+    return replica->now_ms < replica->collect_ms;
+}
+
+uint64_t apply_deadline_ms(const struct replica *replica)
+{
+    return replica->collect_ms == 0 ? UINT64_MAX : replica->collect_ms;
+}
+
+/* Returns the last entry that may be applied, of the committed ones up to `last_index`. None may be
+ * before all of them have been searched for warrants. */
+static uint64_t look_ahead(struct replica *replica, uint64_t last_index)
+{
+    const struct halt *halt = &replica->halt;
+    if (halt->scanned_index < last_index && replica->repair.index == 0) {
+        enum conclave_code rv = lookahead_run(replica, last_index);
+        if (rv != CONCLAVE_OK) {
+            fail_at(replica, rv, halt->scanned_index + 1);
+        }
+        replica->work_pending |= rv == CONCLAVE_OK && halt->scanned_index < last_index;
+    }
+    return halt->scanned_index < last_index || !phase_allows(replica, PHASE_STEPS)
+               ? replica->state.applied_index
+               : halt_limit(replica, last_index);
+}
+
+void apply_run(struct replica *replica)
+{
+    uint64_t begun_us = clock_monotonic_us(replica->config.clock);
+    for (unsigned i = 0; phase_allows(replica, PHASE_STEPS); i++) {
+        /* The commit index may be ahead of the entries stored here. */
+        uint64_t last_index = MUTANT(2) ? replica->raft.last_stored : replica->commit_index;
+        if (last_index > replica->raft.last_stored) {
+            last_index = replica->raft.last_stored;
+        }
+        last_index = look_ahead(replica, last_index);
+        if (last_index > ahead_ready_index(replica)) {
+            last_index = ahead_ready_index(replica);
+        }
+        bool all = replica->state.applied_index >= last_index;
+        if (!all && i == 0 && may_collect(replica, last_index)) {
+            break;
+        }
+        replica->collect_ms = 0;
+        if (all) {
+            break;
+        }
+        unsigned entries_max = disk_space_may_apply(replica, TRANSACTION_ENTRIES);
+        if (entries_max == 0 || replica->repair.index != 0) {
+            break;
+        }
+        if (i >= ITERATION_TRANSACTIONS || (i > 0 && is_late(replica, begun_us))) {
+            replica->work_pending = true;
+            break;
+        }
+        apply_some(replica, last_index, entries_max, begun_us);
+    }
+    if (phase_allows(replica, PHASE_STEPS)) {
+        /* Stored entries can be read from the log if they are needed again. */
+        cache_evict(&replica->cache, replica->raft.last_stored, LIMIT_CACHE_BYTES);
+    }
+}

@@ -1,0 +1,188 @@
+/* Internals of the replica, shared by its parts. Only files of this folder include it.
+ *
+ * Every public function of replica.h that handles an event ends in settle (replica.c), which does
+ * the work that the event has caused. No part calls another one back from within a raft_step.
+ */
+#ifndef CONSENSUS_CORE_H
+#define CONSENSUS_CORE_H
+
+#include <raft.h>
+
+#include "node/consensus/catchup/catchup.h"
+#include "node/consensus/catchup/repair.h"
+#include "node/consensus/checkpoint/checkpoint.h"
+#include "node/consensus/checkpoint/signer_set.h"
+#include "node/consensus/disk_space.h"
+#include "node/consensus/halt/halt.h"
+#include "node/consensus/membership/contact.h"
+#include "node/consensus/membership/lost_log.h"
+#include "node/consensus/membership/members.h"
+#include "node/consensus/membership/reconciler.h"
+#include "node/consensus/membership/replacement.h"
+#include "node/consensus/phase.h"
+#include "node/consensus/propose/clocks.h"
+#include "node/consensus/propose/pending.h"
+#include "node/consensus/raft/cache.h"
+#include "node/consensus/raft/configuration.h"
+#include "node/consensus/raft/election.h"
+#include "node/consensus/raft/message.h"
+#include "node/consensus/raft/writer.h"
+#include "node/consensus/read/read.h"
+#include "node/consensus/replica.h"
+#include "node/consensus/replica_metrics.h"
+#include "node/consensus/signature/signatures.h"
+#include "node/consensus/state.h"
+#include "governance/model.h"
+#include "proof/record/tree.h"
+
+/* The forwarded attempts of a peer that have arrived: a sliding window over their numbers. It
+ * ensures that an attempt answered with `busy` is never accepted later (RFC 4303, section
+ * 3.4.3). */
+struct forward_window {
+    uint64_t node_id; /* 0: free */
+    uint64_t incarnation;
+    uint64_t highest;
+    uint64_t seen; /* bit i: attempt highest - i has arrived */
+};
+
+#define CORE_PROPOSED_ENTRIES (2u * LIMIT_UNCOMMITTED_ENTRIES)
+
+/* When an entry was proposed, to measure how long its replication to a majority takes. */
+struct proposed_entry {
+    uint64_t index, proposed_us;
+};
+
+/* The latest state machine version that a node supports (upgrade.c). */
+struct node_runs {
+    uint64_t node_id; /* 0: free */
+    uint32_t version;
+};
+
+struct replica {
+    struct replica_config config;
+    struct raft raft;
+    uint8_t cluster_id[16];
+    /* index of the cluster.restore command that founded the cluster; 0: genesis founded it */
+    uint64_t founded_index;
+    enum replica_phase phase;
+    bool work_pending; /* there is work that can start at once, so the next tick is due */
+    uint64_t now_ms;   /* monotonic time of the event being handled; never decreases */
+
+    /* --- Timer (driver.c) --- */
+    uint64_t timer_ms;     /* when RAFT_TIMEOUT is due */
+    uint64_t timed_out_ms; /* when RAFT_TIMEOUT was last given to the core; 0: never */
+    bool restarted_late;   /* the last timeout came late, so it restarted the election timer */
+
+    struct election election;
+    struct disk_space disk_space;
+    struct repair repair;
+    /* last entry that a query needed although its archive file is missing */
+    uint64_t archived_index;
+    struct lost_log_report lost_logs[LIMIT_NODES]; /* reports of lost logs (lost_log.c) */
+    uint64_t votes_after; /* this disk does not vote before its log has this entry */
+    struct catchup catchup;
+
+    /* --- The leader, as known to this node (replica.c) --- */
+    uint64_t leader_id;
+    uint64_t leader_term;
+    uint64_t leader_announced_term; /* term of the last leader.changed event */
+
+    uint64_t commit_index;      /* M7: the highest commit index seen so far */
+    uint64_t core_commit_index; /* the commit index that the core last reported */
+    uint64_t ready_index;       /* leader: serves requests once this entry is committed */
+    uint64_t term_index;        /* leader: first entry of its term, existing or next */
+    struct cache cache;
+    struct writer writer;
+
+    /* --- The state machine (apply.c) --- */
+    struct state state;
+    struct merkle_tree tree; /* Merkle tree over the applied entries */
+    struct tree_append tree_append;
+    /* when a follower applies the entries that it has collected; 0: none */
+    uint64_t collect_ms;
+    struct model_times times; /* log time of the last entry */
+    uint32_t state_version;   /* version in force (common/base/state_version.h) */
+    uint64_t next_due_ms;     /* log time of the next poll deadline or timer; UINT64_MAX: none */
+
+    struct halt halt;
+
+    struct pending pending;
+    uint64_t incarnation; /* random number of this process, sent with forwarded commands */
+    uint64_t attempts;    /* number of forwards so far */
+    struct forward_window windows[2 * LIMIT_NODES];
+
+    struct signatures signatures;
+
+    struct reads reads;
+    struct checkpoints checkpoints;
+    struct signing signing;
+
+    struct clocks clocks;
+
+    /* --- Batches of this node as leader (batch.c) --- */
+    uint64_t stamp_ms;                        /* last timestamp given in this leadership */
+    uint64_t due_index;                       /* last batch that closes polls or runs timers */
+    uint64_t internal_index;                  /* last batch with an internal command */
+    uint64_t long_indexes[WORK_LONG_ENTRIES]; /* last batches that take long to apply: a ring */
+    uint32_t long_count;                      /* number of such batches in this leadership */
+    struct buffer internal_command;           /* waits for the next batch; empty: none */
+    /* no batch closes polls or runs timers before this time (monotonic) */
+    uint64_t due_retry_ms;
+    struct buffer batch;       /* scratch */
+    struct slice *batch_items; /* scratch, LIMIT_BATCH_COMMANDS items */
+
+    uint64_t progress_ms; /* when this node next sends its log position (known_progress.c) */
+    struct contact contacts[LIMIT_NODES];
+    struct node_runs runs[LIMIT_NODES]; /* of connected nodes */
+    struct members members;
+    struct reconciler reconciler;
+    struct replacement replacement;
+
+    struct buffer message; /* scratch: one outgoing message */
+    struct buffer entries; /* scratch: its entries */
+
+    uint64_t messages_malformed;
+    uint64_t messages_dropped;
+    uint64_t mitigations[9];
+
+    struct replica_metrics metrics;
+    struct proposed_entry proposed[CORE_PROPOSED_ENTRIES]; /* proposals of this term, by index */
+};
+
+/* Ends the replica: enters PHASE_FAILED and reports the error to the host once. `what` describes
+ * the failure. */
+void replica_fail(struct replica *replica, enum conclave_code code, const char *what);
+
+/* Returns a text for `what` if entries cannot be applied, or a state cannot be read, because of
+ * this error. */
+const char *replica_reason(enum conclave_code code);
+
+/* Quarantines this node, because its Merkle tree differs from the cluster's. */
+void replica_quarantine(struct replica *replica);
+
+/* Reads the clock at the beginning of an event. */
+void replica_advance(struct replica *replica);
+
+static inline bool replica_leads(struct replica *replica)
+{
+    return raft_state(&replica->raft) == RAFT_LEADER;
+}
+
+/* Returns true if this node leads and is not transferring leadership. */
+static inline bool replica_can_propose(struct replica *replica)
+{
+    return replica_leads(replica) && raft_transferee(&replica->raft) == 0;
+}
+
+/* Returns true if this node leads and has committed an entry of its term, or had nothing to
+ * commit. */
+static inline bool replica_leads_ready(struct replica *replica)
+{
+    return replica_leads(replica) && replica->commit_index >= replica->ready_index;
+}
+
+/* Sends the message in `replica->message` to a node. If the message could not be built, the replica
+ * fails. */
+void replica_send(struct replica *replica, uint64_t node_id);
+
+#endif

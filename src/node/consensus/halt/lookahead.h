@@ -1,0 +1,29 @@
+/* Looks for warrants in the committed entries before any of them is applied.
+ *
+ * A running node finds a warrant while it is halted at the named entry, and one that rebuilds its
+ * state reads the log twice. A node with a release that lacks the bug may have applied the named
+ * entry before the warrant arrives. It then rebuilds its state.
+ */
+#ifndef CONSENSUS_LOOKAHEAD_H
+#define CONSENSUS_LOOKAHEAD_H
+
+#include "node/consensus/core.h"
+
+/* Scans some more entries, up to the committed entry `last_index`. Entries may be applied only once
+ * halt.scanned_index has reached it. After an error of the log, the entry after scanned_index is
+ * the one that could not be read. */
+enum conclave_code lookahead_run(struct replica *replica, uint64_t last_index) MUST_USE;
+
+/* Returns true if a valid warrant for this part of the next entry to be applied is committed. */
+bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part part);
+
+/* Returns true if an entry that is not scanned yet has a warrant, or may have one because it was
+ * lost and is not fetched yet. The state may be about to be rebuilt then, so the node must not sign
+ * its tree, nor judge others by it. */
+bool lookahead_expects(struct replica *replica);
+
+/* Returns true if this node leads, and knows that the other node lacks the newest warrant. That
+ * node gets no checkpoints yet, because it would take them for a contradiction. */
+bool lookahead_lacks(struct replica *replica, uint64_t node_id);
+
+#endif

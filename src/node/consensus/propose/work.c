@@ -1,0 +1,93 @@
+/* Estimates the work of commands. See the header. */
+#include "node/consensus/propose/work.h"
+
+#include <conclave/limits.h>
+
+#define SMALL_US       10u
+#define ROLL_CHANGE_US 5u /* records a change of a member in one roll */
+#define OPEN_US        50u
+#define CLOSE_US       400u
+/* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. This one
+ * reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
+#define CALL_US 100u
+/* members of a new roll per microsecond; reading them takes less, but their bytes need disk
+ * space */
+#define MEMBERS_A_US     2u
+#define BALLOTS_A_US     2u   /* ballots and delegations read per microsecond when a poll closes */
+#define TRACK_POLL_BYTES 100u /* size of a poll.open for the vote of a track */
+#define POLICIES_BYTE_US 2u   /* a question of 27 bytes copies a policy of up to 4 KiB */
+
+enum work_kind work_kind(struct slice kind)
+{
+    static const struct {
+        const char *kind;
+        enum work_kind work;
+    } kinds[] = {
+        {"poll.open", WORK_OPENS},         {"poll.close", WORK_CLOSES},
+        {"poll.cancel", WORK_CLOSES},      {"member.update", WORK_MEMBER},
+        {"member.revoke", WORK_MEMBER},    {"proposal.submit", WORK_MOVES},
+        {"proposal.revise", WORK_MOVES},   {"proposal.review", WORK_MOVES},
+        {"proposal.move", WORK_MOVES},     {"task.update", WORK_MOVES},
+        {"comment.resolve", WORK_MOVES},   {"comment.hide", WORK_MOVES},
+        {"proposal.transfer", WORK_MOVES}, {"meeting.call", WORK_CALLS},
+        {"delegation.set", WORK_CALLS},
+    };
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        if (slice_is_text(kind, kinds[i].kind)) {
+            return kinds[i].work;
+        }
+    }
+    return WORK_SMALL;
+}
+
+static uint32_t open_us(size_t bytes, const struct model_times *times)
+{
+    return OPEN_US + times->members / MEMBERS_A_US + (uint32_t)bytes * POLICIES_BYTE_US;
+}
+
+uint32_t work_us(enum work_kind kind, size_t bytes, const struct model_times *times)
+{
+    switch (kind) {
+    case WORK_SMALL:
+        return SMALL_US;
+    case WORK_OPENS:
+        return open_us(bytes, times);
+    case WORK_CALLS:
+        return CALL_US;
+    case WORK_MOVES:
+        return open_us(TRACK_POLL_BYTES, times);
+    case WORK_CLOSES:
+        return work_close_us(times);
+    case WORK_MEMBER:
+        return SMALL_US + times->open_polls * ROLL_CHANGE_US;
+    }
+    UNREACHABLE("kind of work");
+}
+
+uint32_t work_timer_us(const struct model_times *times)
+{
+    return work_us(WORK_MOVES, 0, times);
+}
+
+/* Returns how many actions of `us` microseconds one log entry may cause, at least one. */
+static uint32_t most_in_entry(uint32_t us)
+{
+    return us < LIMIT_ENTRY_WORK_US ? LIMIT_ENTRY_WORK_US / us : 1;
+}
+
+uint32_t work_timers_most(const struct model_times *times)
+{
+    return most_in_entry(work_timer_us(times));
+}
+
+uint32_t work_close_us(const struct model_times *times)
+{
+    uint32_t read = times->members < LIMIT_READ_ROLL ? times->members : LIMIT_READ_ROLL;
+    return CLOSE_US + read / BALLOTS_A_US;
+}
+
+uint32_t work_closes_most(const struct model_times *times)
+{
+    uint32_t most = most_in_entry(work_close_us(times));
+    return most < WORK_CLOSES_MOST ? most : WORK_CLOSES_MOST;
+}

@@ -1,0 +1,318 @@
+/* Performs raft_step and its effects. */
+#include "node/consensus/raft/driver.h"
+
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
+#include "node/consensus/core.h"
+#include "node/consensus/propose/batch.h"
+#include "node/consensus/raft/outbound.h"
+
+/* M6: shortest interval between two timeouts. The core can repeatedly ask for a time that has
+ * passed. */
+#define TIMER_FLOOR_MS 5u
+/* A timeout that is later than this part of the election timeout shows that this node was
+ * delayed. */
+#define LATE_PART 3u
+
+const char replica_contradicted[] =
+    "another node denies entries that were committed here: a disk was put back from a copy";
+
+enum conclave_code driver_code(int error)
+{
+    switch (error) {
+    case 0:
+        return CONCLAVE_OK;
+    case RAFT_NOMEM:
+        return CONCLAVE_NO_MEMORY;
+    case RAFT_NOTLEADER:
+        return CONCLAVE_NOT_LEADER;
+    case RAFT_CANTCHANGE:
+        return CONCLAVE_BUSY;
+    case RAFT_CORRUPT:
+    case RAFT_MALFORMED:
+        return CONCLAVE_CORRUPT;
+    case RAFT_SHUTDOWN: /* another node denies a committed entry: this log has nothing to rebuild */
+    default:
+        return CONCLAVE_INTERNAL;
+    }
+}
+
+void driver_save_vote(struct replica *replica)
+{
+    struct log_vote vote = {.term = raft_current_term(&replica->raft),
+                            .voted_for = MUTANT(4) ? 0 : raft_voted_for(&replica->raft)};
+    enum conclave_code rv = MUTANT(3) ? CONCLAVE_OK : log_save_vote(replica->config.log, vote);
+    if (rv != CONCLAVE_OK && rv != CONCLAVE_DISK_FULL && !MUTANT(38)) {
+        replica_fail(replica, rv, "cannot save term and vote");
+        return;
+    }
+    disk_space_vote_saved(replica, rv == CONCLAVE_OK || MUTANT(38));
+}
+
+/* Adds new entries to the cache, in place of any previous ones from the same index on. The caller
+ * frees the batch. */
+static void take_entries(struct replica *replica, const struct raft_update *update)
+{
+    uint64_t first_index = update->entries.index;
+    const struct raft_entry *entries = update->entries.batch;
+    ASSERT(first_index >= 1 && update->entries.n >= 1);
+    if (first_index <= replica->state.applied_index) {
+        replica_fail(replica, CONCLAVE_INTERNAL, replica_contradicted);
+        return;
+    }
+    cache_truncate(&replica->cache, first_index);
+    for (unsigned i = 0; i < update->entries.n; i++) {
+        struct log_entry entry = {.term = entries[i].term,
+                                  .type = (enum log_entry_type)entries[i].type,
+                                  .data = slice_of(entries[i].buf.base, entries[i].buf.len)};
+        if (cache_push(&replica->cache, &entry) != CONCLAVE_OK) {
+            replica_fail(replica, CONCLAVE_NO_MEMORY, "no memory for new log entries");
+            return;
+        }
+    }
+    writer_entries(&replica->writer, first_index);
+}
+
+/* Handles a change of the Raft state. `appended` is true if the same step also appended
+ * entries. */
+static void note_state(struct replica *replica, bool appended)
+{
+    metric_add(&replica->metrics.candidacies, raft_state(&replica->raft) == RAFT_CANDIDATE);
+    /* The last timestamp may have been lost with its entry, and be ahead of all clocks by now. */
+    replica->stamp_ms = 0;
+    if (raft_state(&replica->raft) != RAFT_LEADER) {
+        return;
+    }
+    /* The core appends a barrier if entries of earlier terms may be uncommitted. Once everything up
+     * to here is committed, this leader knows all entries that were acknowledged before. */
+    replica->ready_index = raft_last_index(&replica->raft);
+    replica->term_index = replica->ready_index + !appended;
+    /* Poll closings and internal commands that this node proposed in an earlier term are either
+     * applied by then or lost. */
+    replica->due_index = 0;
+    replica->long_count = 0;
+    replica->internal_index = replica->ready_index;
+    memset(replica->proposed, 0, sizeof replica->proposed);
+    clocks_lead(replica);
+    metric_add(&replica->metrics.elections_won, 1);
+    LOG_INFO("elected leader", FIELD_U64("term", raft_current_term(&replica->raft)),
+             FIELD_U64("last_index", replica->ready_index));
+}
+
+static void note_commit(struct replica *replica)
+{
+    uint64_t commit_index = raft_commit_index(&replica->raft);
+    replica->mitigations[7] += commit_index < replica->core_commit_index; /* M7 */
+    replica->core_commit_index = commit_index;
+    if (commit_index > replica->commit_index || MUTANT(5)) {
+        if (raft_state(&replica->raft) == RAFT_LEADER) {
+            batch_committed(replica, replica->commit_index + 1, commit_index);
+        }
+        replica->commit_index = commit_index;
+    }
+}
+
+void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
+{
+    const struct raft *raft = &replica->raft;
+    if (raft->state != RAFT_FOLLOWER || raft_current_term(raft) != term) {
+        return;
+    }
+    /* How far this log is known to match that of the leader of this term. */
+    uint64_t match_index = raft->follower_state.match;
+    uint64_t commit_index = index < match_index ? index : match_index;
+    if (commit_index > replica->commit_index || MUTANT(5)) {
+        replica->commit_index = commit_index;
+    }
+}
+
+static void arm_timer(struct replica *replica)
+{
+    uint64_t wanted_ms = raft_timeout(&replica->raft);
+    uint64_t floor_ms = MUTANT(54) ? 0 : replica->timed_out_ms + TIMER_FLOOR_MS;
+    /* M6. The minimum counts from the last timeout and not from now, so that steps in between
+     * cannot postpone the timer for ever. */
+    if (replica->timed_out_ms == replica->now_ms && wanted_ms <= replica->now_ms) {
+        replica->mitigations[6]++;
+    }
+    replica->timer_ms = wanted_ms > floor_ms ? wanted_ms : floor_ms;
+}
+
+/* Returns true if this node must stand for election although its latest configuration gives it no
+ * vote. Until that entry is committed, this log may be the newest one, and the other voters may
+ * need a vote that it cannot give them (Ongaro, section 4.2.2, figure 4.6).
+ *
+ * Its own vote must not count, but the core counts it, and also counts one voter more than there
+ * are. That still takes a majority of the real voters if their number is odd. If it is even, they
+ * do not need this node: a majority of them is also one by the former configuration. */
+static bool stands_without_vote(const struct replica *replica)
+{
+    const struct raft *raft = &replica->raft;
+    return raft->configuration_uncommitted_index > replica->commit_index &&
+           configuration_is_voter(&raft->configuration_committed, replica->config.node_id) &&
+           configuration_voters(&raft->configuration) % 2 == 1;
+}
+
+static bool is_append(const struct raft_event *event)
+{
+    return event->type == RAFT_RECEIVE && event->receive.message->type == RAFT_APPEND_ENTRIES;
+}
+
+/* Performs the step. If Raft requires another part of this node than the core gives it, the
+ * configuration is replaced for this step (R, S). */
+static int step_core(struct replica *replica, struct raft_event *event, struct raft_update *update)
+{
+    struct raft *raft = &replica->raft;
+    const struct raft_server *self = configuration_find(&raft->configuration, raft->id);
+    struct configuration_loan loan;
+    bool times_out = event->type == RAFT_TIMEOUT;
+    if (self != NULL && self->role == RAFT_VOTER) {
+        return raft_step(raft, event, update);
+    }
+    if ((raft->state == RAFT_CANDIDATE && !is_append(event)) ||
+        (raft->state == RAFT_FOLLOWER && times_out && stands_without_vote(replica))) {
+        configuration_lend_vote(raft, &loan);
+    } else if (raft->state == RAFT_LEADER && times_out && self != NULL) {
+        configuration_hide_self(raft, &loan);
+    } else {
+        return raft_step(raft, event, update);
+    }
+    int rv = raft_step(raft, event, update);
+    configuration_take_back(raft, &loan);
+    return rv;
+}
+
+int driver_step(struct replica *replica, struct raft_event *event)
+{
+    ASSERT(phase_allows(replica, PHASE_STEPS));
+    struct raft_update update = {0};
+    uint64_t term = raft_current_term(&replica->raft);
+    event->time = replica->now_ms;
+    event->capacity = 0;
+    int rv = step_core(replica, event, &update);
+    if (rv != 0) {
+        return rv;
+    }
+    /* Fault V of the core (docs/CONSENSUS.md): a follower that learns a later term from a candidate
+     * continues to follow the leader of the earlier term. */
+    if (raft_current_term(&replica->raft) != term && !is_append(event)) {
+        driver_forget_leader(replica);
+    }
+    ASSERT((update.flags & RAFT_UPDATE_SNAPSHOT) == 0); /* M5: snapshots are never received */
+    if ((update.flags & (RAFT_UPDATE_CURRENT_TERM | RAFT_UPDATE_VOTED_FOR)) != 0) {
+        driver_save_vote(replica); /* if this fails, no message leaves any more: replica_send */
+    }
+    if ((update.flags & RAFT_UPDATE_ENTRIES) != 0) {
+        if (phase_allows(replica, PHASE_STEPS)) {
+            take_entries(replica, &update);
+        }
+        raft_free(update.entries.batch[0].batch);
+    }
+    if (!phase_allows(replica, PHASE_STEPS)) {
+        return 0;
+    }
+    if ((update.flags & RAFT_UPDATE_STATE) != 0) {
+        note_state(replica, (update.flags & RAFT_UPDATE_ENTRIES) != 0);
+    }
+    if ((update.flags & RAFT_UPDATE_MESSAGES) != 0) {
+        for (unsigned i = 0; i < update.messages.n && phase_allows(replica, PHASE_STEPS); i++) {
+            outbound_send(replica, &update.messages.batch[i]);
+        }
+    }
+    note_commit(replica);
+    arm_timer(replica);
+    return 0;
+}
+
+void driver_must_step(struct replica *replica, struct raft_event *event, const char *what)
+{
+    int rv = driver_step(replica, event);
+    if (rv != 0) {
+        replica_fail(replica, driver_code(rv), rv == RAFT_SHUTDOWN ? replica_contradicted : what);
+    }
+}
+
+/* Makes a candidate that was not elected begin with a pre-vote again. Fault U of the core
+ * (docs/CONSENSUS.md): such a candidate starts the next term without a pre-vote, and keeps the
+ * permission to disrupt a leader that it may have had. So the terms of an isolated node grow, and
+ * it deposes the leader when it returns. */
+static void force_pre_vote(struct raft *raft, uint64_t now_ms)
+{
+    if (raft->state == RAFT_CANDIDATE && now_ms >= raft_timeout(raft)) {
+        raft->candidate_state.in_pre_vote = true;
+        raft->candidate_state.disrupt_leader = false;
+    }
+}
+
+static void step_timeout(struct replica *replica)
+{
+    replica->timed_out_ms = replica->now_ms;
+    force_pre_vote(&replica->raft, replica->now_ms);
+    struct raft_event event = {.type = RAFT_TIMEOUT};
+    driver_must_step(replica, &event, "the raft core refused a timeout");
+}
+
+void driver_time_out(struct replica *replica)
+{
+    struct raft *raft = &replica->raft;
+    ASSERT(!replica_leads(replica));
+    /* The core's timer expires at the sum of two fields. The core sets both again when the timer
+     * has expired. */
+    raft_time expires_ms = raft_timeout(raft);
+    if (expires_ms > replica->now_ms) {
+        raft_time early_ms = expires_ms - replica->now_ms;
+        if (early_ms > raft->election_timer_start) {
+            return; /* the clock has only just started: the timeout will come by itself */
+        }
+        raft->election_timer_start -= early_ms;
+    }
+    step_timeout(replica);
+}
+
+void driver_set_timer(struct replica *replica, raft_time started_ms)
+{
+    ASSERT(raft_state(&replica->raft) == RAFT_FOLLOWER && started_ms <= replica->now_ms);
+    replica->raft.election_timer_start = started_ms;
+    arm_timer(replica);
+}
+
+/* Restarts the election timer if this timeout comes late. This node was delayed then, and has not
+ * yet read the messages that arrived meanwhile. The core would consider the other nodes silent: a
+ * leader would step down, a follower would start an election. The timer is not restarted twice in a
+ * row, so that a node which is late every time can still start an election. */
+static void restart_late_timer(struct replica *replica)
+{
+    struct raft *raft = &replica->raft;
+    uint64_t late_ms = replica->now_ms - replica->timer_ms;
+    bool judges = replica->now_ms - raft->election_timer_start >= replica->config.election_ms;
+    replica->restarted_late = judges && !replica->restarted_late &&
+                              late_ms > replica->config.election_ms / LATE_PART;
+    if (replica->restarted_late) {
+        raft->election_timer_start = replica->now_ms;
+    }
+}
+
+void driver_forget_leader(struct replica *replica)
+{
+    struct raft *raft = &replica->raft;
+    if (raft->state == RAFT_FOLLOWER && raft->follower_state.current_leader.id != 0) {
+        raft_free(raft->follower_state.current_leader.address);
+        raft->follower_state.current_leader.address = NULL;
+        raft->follower_state.current_leader.id = 0;
+    }
+}
+
+void driver_tick(struct replica *replica)
+{
+    if (replica->now_ms < replica->timer_ms) {
+        return;
+    }
+    restart_late_timer(replica);
+    bool leader_is_silent = replica->now_ms >= raft_timeout(&replica->raft);
+    step_timeout(replica);
+    /* Fault T of the core (docs/CONSENSUS.md): a server without a vote has no election timeout, so
+     * it would follow a dead leader for ever, and its clients would wait. */
+    if (leader_is_silent && phase_allows(replica, PHASE_STEPS)) {
+        driver_forget_leader(replica);
+    }
+}

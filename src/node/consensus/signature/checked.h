@@ -1,0 +1,34 @@
+/* Tracks which entries of its log this node has checked and found free of forgeries, so that a
+ * rebuild of the state need not check them again. The host saves this (replica_checked).
+ *
+ * An entry counts only when a final checkpoint agrees with this node about it. So a node that has
+ * accepted a forgery checks it again, and refuses it, when it is rebuilt with a correct program.
+ * An entry that was altered on disk since then changes the root, which the next checkpoint finds.
+ */
+#ifndef CONSENSUS_SIGNATURE_CHECKED_H
+#define CONSENSUS_SIGNATURE_CHECKED_H
+
+#include "node/consensus/replica.h"
+
+struct signature_checked {
+    struct replica_checked saved;
+    /* An applied entry and the size of the tree after it, which await a final checkpoint. */
+    uint64_t next_index, next_size;
+};
+
+/* Takes over what the host has saved. Call it after the state was loaded. */
+void checked_open(struct replica *replica);
+
+/* Advances to the entries that the final checkpoint covers. */
+void checked_run(struct replica *replica);
+
+/* Records that a rebuild must check these entries again. */
+void checked_except(struct signature_checked *checked, uint64_t first_index, uint64_t last_index);
+
+/* Returns true if an applied entry has a forgery, or if this node no longer knows that. */
+bool checked_suspects(const struct signature_checked *checked, uint64_t index);
+
+/* Returns true if the entry is known to have no forgery. */
+bool checked_covers(const struct signature_checked *checked, uint64_t index);
+
+#endif

@@ -1,0 +1,159 @@
+/* See job.h. */
+#include "node/consensus/signature/job.h"
+
+#include "common/base/memory.h"
+#include "common/base/sha256.h"
+#include "node/consensus/core.h"
+
+/* Ends the job if the last check has decided it. */
+static void take_result(struct replica *replica, struct signature_job *job)
+{
+    metric_add(&replica->metrics.checks_ahead, 1);
+    if (job->verification.valid) {
+        results_add(&replica->signatures.results, job->hash, &job->verification);
+        job->state = JOB_PASSED;
+    } else if (job->keys_tried == job->key_count) {
+        job->state = JOB_FAILED;
+    }
+}
+
+/* Gives the next key to the host, or tries all keys at once if the host has no threads. */
+static void proceed(struct replica *replica, struct signature_job *job)
+{
+    const struct replica_host *host = replica->config.host;
+    struct auth_verification *verification = &job->verification;
+    while (job->state == JOB_RUNNING) {
+        memcpy(verification->public_key, job->keys[job->keys_tried++], AUTH_PUBLIC_KEY_BYTES);
+        if (host->verify != NULL) {
+            host->verify(host->context, verification);
+            return;
+        }
+        verification->valid =
+            auth_verify(verification->public_key, verification->message, verification->signature);
+        take_result(replica, job);
+    }
+}
+
+void replica_verified(struct replica *replica, struct auth_verification *verification)
+{
+    struct signature_job *job = (struct signature_job *)verification;
+    ASSERT(replica != NULL && job != NULL && job->state == JOB_RUNNING);
+    take_result(replica, job);
+    proceed(replica, job);
+    /* The results of one iteration of the event loop are used together. */
+    replica->work_pending = true;
+}
+
+/* Returns a job with a copy of the command and room for its keys, or NULL. */
+static struct signature_job *make(struct slice command, unsigned key_count, enum job_state state)
+{
+    size_t keys_size = (size_t)key_count * AUTH_PUBLIC_KEY_BYTES;
+    struct signature_job *job = memory_allocate(sizeof *job + keys_size + command.size);
+    if (job == NULL) {
+        return NULL;
+    }
+    uint8_t *copy = (uint8_t *)job->keys + keys_size;
+    *job = (struct signature_job){
+        .state = state, .key_count = key_count, .forward.command = slice_of(copy, command.size)};
+    if (command.size > 0) {
+        memcpy(copy, command.data, command.size);
+    }
+    return job;
+}
+
+static enum conclave_code make_ended(struct slice command, enum job_state state,
+                                     struct signature_job **job)
+{
+    *job = make(command, 0, state);
+    return *job == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+}
+
+static bool has_key(const struct model_author *author, const uint8_t *key)
+{
+    bool has = memcmp(author->public_key, key, AUTH_PUBLIC_KEY_BYTES) == 0;
+    for (unsigned i = 0; i < author->more_key_count; i++) {
+        has = has || memcmp(author->more_keys[i], key, AUTH_PUBLIC_KEY_BYTES) == 0;
+    }
+    return has;
+}
+
+static enum conclave_code start_decoded(struct replica *replica, struct kv_transaction *transaction,
+                                        struct slice command, const struct envelope *envelope,
+                                        struct signature_job **job_out)
+{
+    struct model_author author;
+    enum conclave_code rv = model_author(transaction, envelope->author, &author);
+    if (rv != CONCLAVE_OK) {
+        return rv == CONCLAVE_UNKNOWN_AUTHOR ? make_ended(command, JOB_FAILED, job_out) : rv;
+    }
+    uint8_t hash[AUTH_SHA256_BYTES];
+    sha256(envelope->bytes, hash);
+    const uint8_t *known =
+        results_find(&replica->signatures.results, hash, envelope->signature.data);
+    if (known != NULL && has_key(&author, known)) {
+        return make_ended(command, JOB_PASSED, job_out);
+    }
+    struct signature_job *job = make(command, 1 + author.more_key_count, JOB_RUNNING);
+    if (job == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(job->hash, hash, sizeof hash);
+    memcpy(job->keys[0], author.public_key, AUTH_PUBLIC_KEY_BYTES);
+    for (unsigned i = 0; i < author.more_key_count; i++) {
+        memcpy(job->keys[1 + i], author.more_keys[i], AUTH_PUBLIC_KEY_BYTES);
+    }
+    job->verification.message = slice_of(
+        job->forward.command.data + (envelope->bytes.data - command.data), envelope->bytes.size);
+    memcpy(job->verification.signature, envelope->signature.data, AUTH_SIGNATURE_BYTES);
+    proceed(replica, job);
+    *job_out = job;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code job_start(struct replica *replica, struct kv_transaction *transaction,
+                             struct slice command, struct signature_job **job)
+{
+    struct envelope envelope;
+    struct codec_error error;
+    enum conclave_code rv = envelope_decode(&envelope, command, &error);
+    if (rv != CONCLAVE_OK) {
+        /* The state machine refuses the command for its form. */
+        return rv == CONCLAVE_NO_MEMORY ? rv : make_ended(command, JOB_PASSED, job);
+    }
+    rv = start_decoded(replica, transaction, command, &envelope, job);
+    envelope_close(&envelope);
+    return rv;
+}
+
+/* --- Lists --- */
+
+void job_list_add(struct job_list *list, struct signature_job *job)
+{
+    job->next = NULL;
+    *(list->first == NULL ? &list->first : &list->last->next) = job;
+    list->last = job;
+    list->count++;
+    list->bytes += job->forward.command.size;
+}
+
+struct signature_job *job_list_take(struct job_list *list)
+{
+    struct signature_job *job = list->first;
+    if (job == NULL || job->state == JOB_RUNNING) {
+        return NULL;
+    }
+    list->first = job->next;
+    list->count--;
+    list->bytes -= job->forward.command.size;
+    return job;
+}
+
+void job_list_close(struct job_list *list)
+{
+    while (list->first != NULL) {
+        struct signature_job *job = list->first;
+        list->first = job->next;
+        memory_free(job);
+    }
+    *list = (struct job_list){0};
+}

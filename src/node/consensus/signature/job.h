@@ -1,0 +1,49 @@
+/* The check of one command's signature by the host. It tries the keys in force that the author has
+ * in the present state, one after the other, and adds a valid signature to the results. */
+#ifndef CONSENSUS_SIGNATURE_JOB_H
+#define CONSENSUS_SIGNATURE_JOB_H
+
+#include "common/auth/verification.h"
+#include "node/consensus/raft/message.h"
+#include "node/consensus/replica.h"
+
+enum job_state {
+    JOB_RUNNING, /* the host has it, so it must not be freed */
+    JOB_PASSED,  /* the signature is valid, or the state machine will not look at it */
+    JOB_FAILED   /* no key in force made it, or the author is unknown */
+};
+
+struct signature_job {
+    struct auth_verification verification; /* the first member, by which the job is found */
+    struct signature_job *next;
+    enum job_state state;
+    uint64_t
+        index; /* the entry with the command (ahead.h), or the one that it awaits (forwarded.h) */
+    uint64_t node_id, term;         /* forwarded.h: the sender, and the term of the leader */
+    struct message_forward forward; /* its `command` is the job's own copy */
+    uint8_t hash[AUTH_SHA256_BYTES];
+    unsigned key_count, keys_tried;
+    uint8_t keys[][AUTH_PUBLIC_KEY_BYTES]; /* followed by the command */
+};
+
+/* Jobs in the order in which they were added. All zeros is an empty list. */
+struct job_list {
+    struct signature_job *first, *last;
+    size_t count;
+    size_t bytes; /* of the commands */
+};
+
+/* Starts the check of a command, which is copied. The job may have ended on return. The caller
+ * frees it with memory_free when it has ended. Returns NO_MEMORY, or errors of the store. */
+enum conclave_code job_start(struct replica *replica, struct kv_transaction *transaction,
+                             struct slice command, struct signature_job **job) MUST_USE;
+
+void job_list_add(struct job_list *list, struct signature_job *job);
+
+/* Removes the first job and returns it. Returns NULL if there is none, or if it is running. */
+struct signature_job *job_list_take(struct job_list *list);
+
+/* Frees all jobs. The host must not work on any of them. */
+void job_list_close(struct job_list *list);
+
+#endif

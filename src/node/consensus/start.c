@@ -1,0 +1,272 @@
+/* Starts the Raft core from what is on disk. */
+#include "node/consensus/start.h"
+
+#include "common/auth/auth.h"
+#include "common/base/logger.h"
+#include "common/base/mutant.h"
+#include "node/consensus/apply.h"
+#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/raft/driver.h"
+#include "node/consensus/raft/log_scan.h"
+#include "governance/model.h"
+
+static enum conclave_code check_identity(struct replica *replica,
+                                         struct replica_identity *identity_out)
+{
+    struct replica_identity identity;
+    enum conclave_code rv = replica_identity(replica->config.log, &identity);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    *identity_out = identity;
+    if (identity.node_id != replica->config.node_id) {
+        LOG_ERROR("the disk belongs to another node", FIELD_U64("disk_node", identity.node_id),
+                  FIELD_U64("node_id", replica->config.node_id));
+        return CONCLAVE_CONFIG;
+    }
+    memcpy(replica->cluster_id, identity.cluster_id, sizeof replica->cluster_id);
+    replica->founded_index = identity.founded_index;
+    replica->votes_after = identity.votes_after;
+    return CONCLAVE_OK;
+}
+
+/* Checks that the state belongs to this cluster. In a restored cluster a state that lags may still
+ * belong to the former cluster, whose entries this log begins with. A node that joined does not
+ * know where the restored cluster begins, so it reads that from the log. */
+static enum conclave_code check_cluster(const struct replica *replica,
+                                        struct kv_transaction *transaction, bool joined)
+{
+    struct model_founding founding;
+    enum conclave_code rv = model_founding(transaction, &founding);
+    if (rv != CONCLAVE_OK) {
+        return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : rv;
+    }
+    bool same = memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) == 0;
+    bool behind = replica->state.applied_index < replica->founded_index;
+    if (!same && !behind && joined) {
+        uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+        rv = checkpoint_founder(replica, founding.restored ? founding.index : 0, cluster_id);
+        behind = rv == CONCLAVE_OK &&
+                 memcmp(founding.cluster_id, cluster_id, sizeof cluster_id) == 0;
+    }
+    if (rv == CONCLAVE_OK && !same && !behind) {
+        LOG_ERROR("log and state belong to different clusters");
+        rv = CONCLAVE_WRONG_CLUSTER;
+    }
+    return rv;
+}
+
+/* Loads the applied position and the Merkle tree, and checks that the state belongs to this
+ * cluster. */
+static enum conclave_code load_state(struct replica *replica, bool joined)
+{
+    struct kv_transaction *transaction;
+    enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = state_load(transaction, &replica->state);
+    if (rv != CONCLAVE_OK) {
+        goto out;
+    }
+    rv = check_cluster(replica, transaction, joined);
+    if (rv == CONCLAVE_OK) {
+        rv = apply_refresh(replica, transaction);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = tree_load(transaction, &replica->tree);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = halt_open(replica, transaction);
+    }
+
+out:
+    kv_abort(transaction);
+    return rv;
+}
+
+/* Checks that the state is a result of this log. If the state is valid but is not, the log has lost
+ * committed entries: it was truncated, or restored from a copy. The error is INTERNAL, not CORRUPT,
+ * because the state is the only evidence of the loss: a node that rebuilt its state would take part
+ * without those entries. */
+static enum conclave_code check_state(struct replica *replica, uint64_t last_index)
+{
+    const struct state *state = &replica->state;
+    if (state->applied_index == 0) {
+        return CONCLAVE_OK;
+    }
+    if (state->applied_index > last_index) {
+        LOG_ERROR("the log is shorter than the state", FIELD_U64("last_index", last_index),
+                  FIELD_U64("applied_index", state->applied_index));
+        return CONCLAVE_INTERNAL;
+    }
+    uint64_t term;
+    enum log_entry_type type;
+    enum conclave_code rv =
+        log_read_header(replica->config.log, state->applied_index, &term, &type);
+    if (rv != CONCLAVE_OK) {
+        return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
+    }
+    if (state->configuration_index == 0) {
+        return CONCLAVE_CORRUPT;
+    }
+    if (term != state->applied_term) {
+        LOG_ERROR("log and state differ in the term of the last applied entry",
+                  FIELD_U64("applied_index", state->applied_index), FIELD_U64("log_term", term),
+                  FIELD_U64("state_term", state->applied_term));
+        return CONCLAVE_INTERNAL;
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Committed entries --- */
+
+static enum conclave_code pass_configuration(void *context, uint64_t index,
+                                             const struct log_entry *entry)
+{
+    return state_configure(context, index, entry->data);
+}
+
+static enum conclave_code pass_entry(struct log *log, uint64_t index, struct state *committed)
+{
+    enum log_entry_type type;
+    enum conclave_code rv = log_read_header(log, index, &committed->applied_term, &type);
+    if (rv == CONCLAVE_OK && type == LOG_ENTRY_CONFIGURATION) {
+        rv = log_read(log, index, index, pass_configuration, committed);
+    }
+    committed->applied_index = index;
+    return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
+}
+
+/* Finds the last entry that is known to be committed, by the state or by the log. If the log knows
+ * more than the state, only index, term and configuration of `committed` are set correctly. */
+static enum conclave_code find_committed(const struct replica *replica, uint64_t last_index,
+                                         struct state *committed)
+{
+    struct log *log = replica->config.log;
+    uint64_t known_index = log_committed(log);
+    if (known_index > last_index) {
+        LOG_ERROR("the log is shorter than what was committed", FIELD_U64("last_index", last_index),
+                  FIELD_U64("committed_index", known_index));
+        return CONCLAVE_INTERNAL;
+    }
+    enum conclave_code rv = CONCLAVE_OK;
+    *committed = replica->state;
+    while (rv == CONCLAVE_OK && committed->applied_index < known_index) {
+        rv = pass_entry(log, committed->applied_index + 1, committed);
+    }
+    return rv;
+}
+
+/* Gives RAFT_START to the core. The committed entries take the place of a snapshot. */
+static enum conclave_code give_start(struct replica *replica, const struct state *committed,
+                                     struct log_vote vote, struct log_scan *log_scan)
+{
+    struct raft_snapshot_metadata metadata = {
+        .index = committed->applied_index,
+        .term = committed->applied_term,
+        .configuration_index = committed->configuration_index};
+    if (committed->applied_index > 0) {
+        enum conclave_code code =
+            configuration_decode(slice_of(committed->configuration, committed->configuration_size),
+                                 &metadata.configuration);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    struct raft_event event = {
+        .type = RAFT_START,
+        .start = {.term = vote.term,
+                  .voted_for = vote.voted_for,
+                  .metadata = committed->applied_index > 0 ? &metadata : NULL,
+                  .start_index = log_scan->first_index,
+                  .entries = log_scan->entries,
+                  .n_entries = (unsigned)log_scan->entry_count}};
+    int rv = driver_step(replica, &event);
+    if (rv != 0) {
+        log_scan->entries = NULL; /* the library has freed both, and owns the configuration */
+        log_scan->batch = NULL;
+        return driver_code(rv);
+    }
+    enum conclave_code code = log_scan_add_terms(log_scan, &replica->raft);
+    return phase_allows(replica, PHASE_STEPS) ? code : CONCLAVE_IO;
+}
+
+/* Starts a new term if this node is the only voter. The core makes an only voter leader again in
+ * the term that it has. But before a crash the node may have sent entries to its standbys that it
+ * has lost itself. If it then wrote other entries with the same index and term, the standbys would
+ * take them for the ones they have. A new term prevents that. */
+static enum conclave_code renew_term(struct replica *replica, struct slice configuration,
+                                     struct log_vote *vote)
+{
+    bool sole = false;
+    enum conclave_code rv = CONCLAVE_OK;
+    if (configuration.size > 0) {
+        rv = configuration_is_sole_voter(configuration, replica->config.node_id, &sole);
+    }
+    if (rv != CONCLAVE_OK || !sole || MUTANT(52)) {
+        return rv;
+    }
+    if (log_last_index(replica->config.log) < replica->votes_after) {
+        /* The end of this log is old: when the node lost its log, there were other voters. */
+        LOG_ERROR("the log that this node is fetching ends where it was the only voter: fetching "
+                  "it from the beginning");
+        return CONCLAVE_CORRUPT;
+    }
+    *vote = (struct log_vote){.term = vote->term + 1, .voted_for = replica->config.node_id};
+    return log_save_vote(replica->config.log, *vote);
+}
+
+enum conclave_code start_run(struct replica *replica)
+{
+    struct log *log = replica->config.log;
+    struct replica_identity identity;
+    enum conclave_code rv = check_identity(replica, &identity);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = checkpoint_open(replica);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    struct log_vote vote;
+    rv = log_load_vote(log, &vote);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    uint64_t last_index = log_last_index(log);
+    bool fresh = identity.joined && last_index == 0;
+    if ((!fresh && (vote.term == 0 || last_index == 0)) || last_index > UINT32_MAX) {
+        /* an identity without the entries that bootstrap writes before it */
+        return CONCLAVE_CORRUPT;
+    }
+    rv = load_state(replica, identity.joined);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = check_state(replica, last_index);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    struct state committed;
+    rv = find_committed(replica, last_index, &committed);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    struct log_scan log_scan;
+    log_scan_init(&log_scan);
+    if (!fresh) {
+        rv = log_scan_load(&log_scan, log, &committed, vote.term);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = renew_term(replica, log_scan.configuration, &vote);
+    }
+    if (rv == CONCLAVE_OK) {
+        cache_init(&replica->cache, last_index + 1);
+        writer_init(&replica->writer, last_index + 1);
+        replica->commit_index = committed.applied_index;
+        rv = give_start(replica, &committed, vote, &log_scan);
+    }
+    log_scan_close(&log_scan);
+    return rv;
+}

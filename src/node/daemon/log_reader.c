@@ -1,0 +1,26 @@
+/* See the header. */
+#include "node/daemon/log_reader.h"
+
+static void on_thread(uv_work_t *work)
+{
+    const struct log_reader *log_reader = work->data;
+    replica_log_read_run(log_reader->gather);
+}
+
+static void on_loop(uv_work_t *work, int status)
+{
+    struct log_reader *log_reader = work->data;
+    ASSERT(status == 0); /* the work is never cancelled */
+    log_reader->busy = false;
+    log_reader->done(log_reader->context);
+}
+
+void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *gather)
+{
+    ASSERT(log_reader != NULL && gather != NULL && !log_reader->busy);
+    log_reader->busy = true;
+    log_reader->gather = gather;
+    log_reader->work.data = log_reader;
+    int rv = uv_queue_work(log_reader->loop, &log_reader->work, on_thread, on_loop);
+    ASSERT(rv == 0); /* fails only without a function */
+}

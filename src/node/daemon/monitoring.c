@@ -1,0 +1,100 @@
+/* See the header. */
+#include "node/daemon/monitoring.h"
+
+#include "node/daemon/node_internal.h"
+
+#define ASK_MS      500u /* interval between the node's own test reads */
+#define ASK_MOST_MS 1000u
+#define PUBLISH_MS  100u
+
+static void fill_view(struct node *node, struct http_view *view)
+{
+    struct monitoring *monitoring = &node->monitoring;
+    *view = (struct http_view){
+        .phase = node->phase == NODE_PHASE_RUNNING ? HTTP_RUNNING : HTTP_STOPPING,
+        .taken_ms = clock_monotonic_ms(&clock_system),
+        .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
+        .write_since_ms = node->writer == NULL ? 0 : log_writer_since_ms(node->writer),
+        .files_lost = node->files_lost,
+        .read_known = monitoring->read_known,
+        .read_ok_ms = monitoring->read_ok_ms,
+        .connections = api_connection_count(node->api),
+        .connections_limit = node->descriptors.clients,
+        .commands_under_way = api_commands_under_way(node->api),
+        .loop_idle_us = uv_metrics_idle_time(&node->loop) / 1000,
+        .wall_ms = clock_wall_ms(&clock_system),
+    };
+    if (node->tls != NULL) {
+        view->certificate_ends_ms = tls_context_certificate(node->tls)->ends_ms;
+        view->certificate_begins_ms = tls_context_certificate(node->tls)->begins_ms;
+        view->ca_ends_ms = tls_context_ca_expires_ms(node->tls);
+        view->certificates_refused = node->certificates_refused;
+    }
+    view->reads_under_way = api_requests_under_way(node->api) - view->commands_under_way;
+    replica_status(node->replica, &view->replica);
+    view->peer_count = node->api_host.peers(node, view->peers);
+}
+
+static void publish(struct node *node, uint64_t now_ms)
+{
+    struct http_view view;
+    if (node->probes->http != NULL) {
+        fill_view(node, &view);
+        http_publish(node->probes->http, &view);
+    }
+    node->monitoring.published_ms = now_ms;
+}
+
+void monitoring_serve(struct node *node)
+{
+    ASSERT(node->replica != NULL && node->api != NULL);
+    if (node->probes->http != NULL) {
+        http_serve(node->probes->http, replica_metrics(node->replica), api_metrics(node->api));
+    }
+    publish(node, clock_monotonic_ms(&clock_system));
+}
+
+static void ask(struct node *node, uint64_t now_ms)
+{
+    struct monitoring *monitoring = &node->monitoring;
+    monitoring->asked_ms = now_ms;
+    /* The read fails without a leader or under high load. The time of the last answered read then
+     * shows the problem. */
+    monitoring->asking = replica_read(node->replica, MONITORING_TOKEN, ASK_MOST_MS) == CONCLAVE_OK;
+}
+
+void monitoring_update(struct node *node)
+{
+    struct monitoring *monitoring = &node->monitoring;
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    if (!monitoring->asking && now_ms - monitoring->asked_ms >= ASK_MS) {
+        ask(node, now_ms);
+    }
+    if (now_ms - monitoring->published_ms >= PUBLISH_MS) {
+        publish(node, now_ms);
+    }
+}
+
+uint64_t monitoring_deadline_ms(const struct node *node)
+{
+    const struct monitoring *monitoring = &node->monitoring;
+    return monitoring->asking ? UINT64_MAX : monitoring->asked_ms + ASK_MS;
+}
+
+void monitoring_readable(struct node *node, enum conclave_code code)
+{
+    struct monitoring *monitoring = &node->monitoring;
+    ASSERT(monitoring->asking);
+    monitoring->asking = false;
+    if (code == CONCLAVE_OK) {
+        monitoring->read_known = true;
+        monitoring->read_ok_ms = clock_monotonic_ms(&clock_system);
+    }
+}
+
+void monitoring_report(struct node *node, struct health_report *report)
+{
+    struct http_view view;
+    fill_view(node, &view);
+    health_judge(&view, view.taken_ms, report);
+}

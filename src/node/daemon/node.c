@@ -1,0 +1,636 @@
+/* Runs a node on one event loop. Events arrive from the network, signals, finished log writes and
+ * finished signature checks. Once an iteration, before the loop waits, node_iterate processes what
+ * they have collected and sets the timer. Log writes and signature checks run on threads of their
+ * own.
+ *
+ * The happy path is: open storage, replica, api and listeners -> report READY -> run -> shut down
+ * (node_stop.c). The failure modes are: an error at the start (one line and an exit status), and a
+ * replica that cannot continue. The second ends the process immediately, because after a failed
+ * write no request may be answered.
+ */
+#include "node/daemon/crash_note.h"
+#include "node/daemon/node_internal.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "common/base/state_version.h"
+#include "node/daemon/port_holder.h"
+#include "common/service/notify.h"
+
+/* --- Host functions of the replica --- */
+
+static void host_send(void *context, uint64_t node_id, struct slice message)
+{
+    struct node *node = context;
+    if (node->peers != NULL && node->phase < NODE_PHASE_CLOSING && !node->refused) {
+        peers_send(node->peers, node_id, message);
+    }
+}
+
+static void host_persist(void *context, const struct replica_write *write)
+{
+    struct node *node = context;
+    log_writer_write(node->writer, write);
+}
+
+static void host_decided(void *context, uint64_t token, enum conclave_code code, struct slice reply)
+{
+    struct node *node = context;
+    ASSERT(node->api != NULL); /* only the api creates these tokens */
+    api_decided(node->api, token, code, reply);
+}
+
+static void host_readable(void *context, uint64_t token, enum conclave_code code)
+{
+    struct node *node = context;
+    if (token == MONITORING_TOKEN) {
+        monitoring_readable(node, code);
+        return;
+    }
+    ASSERT(node->api != NULL);
+    api_readable(node->api, token, code);
+}
+
+static void host_event(void *context, struct slice event)
+{
+    struct node *node = context;
+    if (node->api != NULL) { /* no watchers exist while the replica opens */
+        api_event(node->api, event);
+    }
+}
+
+static void host_roles_changed(void *context, const struct replica_node_role *roles, unsigned count)
+{
+    struct node *node = context;
+    struct peers_node nodes[LIMIT_NODES] = {0};
+    unsigned voters = 0;
+    bool own = false;
+    for (unsigned i = 0; i < count; i++) {
+        own = own || roles[i].node_id == node->config->node_id;
+        voters += roles[i].voter;
+        nodes[i].node_id = roles[i].node_id;
+        memcpy(nodes[i].address, roles[i].address, sizeof nodes[i].address);
+    }
+    /* Ignore old configurations without this node. A new node reads the log from its beginning, and
+     * these do not say which nodes exist now. */
+    if (own && node->phase < NODE_PHASE_CLOSING) {
+        node_set_peers(node, nodes, count);
+    }
+    if (own) {
+        node_keep_nodes(node, nodes, count);
+    }
+    LOG_INFO("the nodes of the cluster", FIELD_U64("nodes", count), FIELD_U64("voters", voters));
+}
+
+static bool host_reaches(void *context, uint64_t node_id)
+{
+    const struct node *node = context;
+    return peers_reaches(node->peers, node_id);
+}
+
+static void host_gather(void *context, struct replica_log_read *gather)
+{
+    log_reader_begin(&((struct node *)context)->log_reader, gather);
+}
+
+static void on_gathered(void *context)
+{
+    struct node *node = context;
+    if (node->phase < NODE_PHASE_CLOSING) {
+        replica_log_read_done(node->replica);
+    }
+}
+
+/* Ends the process without an ordinary shutdown, so that no buffered reply is sent. */
+static void host_failed(void *context, enum conclave_code code, const char *what)
+{
+    const struct node *node = context;
+    const char *data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR);
+    char reason[2 * SETTINGS_VALUE_BYTES + 1024];
+    node_judge_damage(context, code);
+    if (code == CONCLAVE_BAD_VERSION) { /* the data is valid, but the program is too old for it */
+        (void)snprintf(reason, sizeof reason, "%s", what);
+    } else if (what == replica_contradicted) {
+        (void)snprintf(reason, sizeof reason,
+                       "%s: %s, most likely those of the other nodes, because this node knows of "
+                       "committed entries that they lack. Keep this directory: `conclaved recover "
+                       "--dry-run %s` shows its contents. To continue with the log of the others, "
+                       "discard this one with `conclaved copied running %s`",
+                       data_dir, what, data_dir, data_dir);
+    } else if (code == CONCLAVE_IO) {
+        (void)snprintf(
+            reason, sizeof reason,
+            "%s: the disk with %s failed (the kernel's log says how: `dmesg`), and its contents "
+            "are uncertain: check the disk, and reboot the machine before starting the node",
+            what, data_dir);
+    } else {
+        (void)snprintf(reason, sizeof reason, "%s: %s", what, conclave_code_text(code));
+    }
+    node_complain(context, "the node cannot go on and stops", reason);
+    _exit(code == CONCLAVE_BAD_VERSION ? NODE_CONFIG
+          : code == CONCLAVE_IO        ? NODE_DISK
+                                       : NODE_FAILED);
+}
+
+/* --- Host functions of the api --- */
+
+static void host_client_send(void *context, uint64_t connection_id, struct slice bytes)
+{
+    clients_send(((struct node *)context)->clients, connection_id, bytes);
+}
+
+static void host_client_close(void *context, uint64_t connection_id)
+{
+    clients_hang_up(((struct node *)context)->clients, connection_id);
+}
+
+static size_t host_client_unsent(void *context, uint64_t connection_id)
+{
+    return clients_unsent(((struct node *)context)->clients, connection_id);
+}
+
+static void host_client_pause(void *context, uint64_t connection_id, bool paused)
+{
+    clients_pause(((struct node *)context)->clients, connection_id, paused);
+}
+
+static bool host_channel_binding(void *context, uint64_t connection_id, uint8_t binding[32])
+{
+    return clients_binding(((struct node *)context)->clients, connection_id, binding);
+}
+
+static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
+{
+    (void)context;
+    randombytes_buf(bytes, size);
+}
+
+static unsigned host_peers(void *context, struct api_peer *peers)
+{
+    struct node *node = context;
+    struct peers_status status[LIMIT_NODES];
+    unsigned count = peers_status(node->peers, status);
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    for (unsigned i = 0; i < count; i++) {
+        peers[i] = (struct api_peer){
+            .node_id = status[i].node_id,
+            .connected = status[i].connected,
+            .error = net_error_text(status[i].error),
+            .reason = status[i].reason,
+            .seen = status[i].seen,
+            .last_seen_ms_ago = status[i].seen && now_ms > status[i].last_seen_ms
+                                    ? now_ms - status[i].last_seen_ms
+                                    : 0,
+        };
+        if (replica_peer_repairs(node->replica, status[i].node_id)) {
+            peers[i].error = API_PEER_LOG_LOST;
+            peers[i].reason = "its log was lost: it returns automatically once a majority of the "
+                              "voters has removed it from the configuration";
+        }
+    }
+    return count;
+}
+
+_Static_assert(API_WHY_BYTES >= HEALTH_WHY_BYTES, "room for the reason");
+
+static void host_health(void *context, struct api_health *health)
+{
+    struct node *node = context;
+    struct health_report report;
+    monitoring_report(node, &report);
+    health->state = health_name(report.health);
+    health_reason(&report, health->why);
+    health->http = settings_text(&node->config->settings, SETTING_HTTP_ADDRESS);
+    health->disk_size_bytes = node->disk_space.size_bytes;
+    health->disk_free_bytes = node->disk_space.free_bytes;
+}
+
+/* --- Events of the loop --- */
+
+static void on_written(void *context, enum conclave_code code)
+{
+    struct node *node = context;
+    if (node->phase < NODE_PHASE_CLOSING) {
+        replica_persisted(node->replica, code);
+    }
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct node *node = timer->data;
+    if (node->phase < NODE_PHASE_CLOSING) {
+        replica_tick(node->replica);
+    }
+}
+
+static void set_timer(struct node *node)
+{
+    uint64_t now_ms = clock_monotonic_ms(&clock_system);
+    uint64_t deadline_ms = replica_deadline_ms(node->replica);
+    uint64_t monitoring_ms = monitoring_deadline_ms(node);
+    uint64_t api_ms = api_deadline_ms(node->api);
+    deadline_ms = monitoring_ms < deadline_ms ? monitoring_ms : deadline_ms;
+    deadline_ms = api_ms < deadline_ms ? api_ms : deadline_ms;
+    if (node->phase > NODE_PHASE_RUNNING && node->phase_deadline_ms < deadline_ms) {
+        deadline_ms = node->phase_deadline_ms;
+    }
+    /* The loop's clock stands still during an iteration. A delay of 0 would make the loop spin, so
+     * wait at least 1 ms. */
+    uint64_t delay_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 1;
+    if (api_has_work(node->api)) {
+        delay_ms = 0; /* requests that gave way to other clients continue at once */
+    }
+    int rv = uv_timer_start(&node->timer, on_timer, delay_ms, 0);
+    ASSERT(rv == 0);
+}
+
+/* Processes the collected events. Called once an iteration, before data is sent and the loop
+ * waits. */
+static void node_iterate(void *context)
+{
+    struct node *node = context;
+    if (node->api == NULL || node->phase >= NODE_PHASE_CLOSING) {
+        return;
+    }
+    node_check_refused(node);
+    node_tell_disk(node);
+    disk_space_update(&node->disk_space);
+    node_run_signatures(node);
+    monitoring_update(node);
+    node_keep_logs(node);
+    if (node->phase > NODE_PHASE_RUNNING) {
+        node_stop_update(node);
+    }
+    if (node->phase < NODE_PHASE_CLOSING) {
+        set_timer(node);
+    }
+    loop_time_end_iteration(&node->loop_time);
+}
+
+/* Reopens the log file, which log rotation may have moved, and loads the certificates. */
+static void reload(struct node *node)
+{
+    notify_reloading();
+    signals_reopen_log();
+    node_reload_certificates(node);
+    notify_ready();
+}
+
+static void on_signal(void *context, int number)
+{
+    struct node *node = context;
+    if (number == SIGHUP) {
+        reload(node);
+        return;
+    }
+    if (node->phase != NODE_PHASE_RUNNING) {
+        LOG_WARN("stopped at once, on a second request");
+        _exit(NODE_FAILED);
+    }
+    LOG_INFO("stopping", FIELD_TEXT("signal", number == SIGTERM ? "SIGTERM" : "SIGINT"));
+    notify_stopping();
+    node_stop(node);
+}
+
+/* --- Start --- */
+
+/* Opens the parts that need only the event loop. */
+static enum conclave_code open_base(struct node *node)
+{
+    int rv = uv_timer_init(&node->loop, &node->timer);
+    ASSERT(rv == 0);
+    node->timer.data = node;
+    rv = uv_timer_init(&node->loop, &node->watch);
+    ASSERT(rv == 0);
+    descriptors_open(&node->descriptors);
+    enum conclave_code code = net_open(&node->loop, node_iterate, node, &node->net);
+    if (code == CONCLAVE_OK) {
+        const struct descriptors *descriptors = &node->descriptors;
+        net_limit_half_open(node->net, descriptors->half_open);
+        code = clients_open(node->net, descriptors->clients + descriptors->turned_away,
+                            &node->clients);
+    }
+    if (code == CONCLAVE_OK) {
+        code = log_writer_open(&node->loop, node->storage.log, &node->probes->instruments,
+                               on_written, node, &node->writer);
+    }
+    if (code == CONCLAVE_OK) {
+        code = node_open_signatures(node);
+    }
+    if (code != CONCLAVE_OK) {
+        settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
+        return code;
+    }
+    return node_open_certificates(node);
+}
+
+static void host_keep(void *context, struct slice bytes)
+{
+    signing_store_keep(&((struct node *)context)->signing_store, bytes);
+}
+
+static void on_kept(void *context, enum conclave_code code)
+{
+    struct node *node = context;
+    if (node->replica != NULL && node->phase < NODE_PHASE_CLOSING) {
+        replica_kept(node->replica, code);
+    }
+}
+
+static enum conclave_code open_signing_store(struct node *node)
+{
+    node->signing_store_open = true;
+    enum conclave_code code = signing_store_open(&node->signing_store, &node->loop, node->config,
+                                                 &node->storage, on_kept, node, &node->error);
+    if (code == CONCLAVE_NO_MEMORY) {
+        settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
+    }
+    return code;
+}
+
+static enum conclave_code open_replica(struct node *node)
+{
+    enum conclave_code code = open_signing_store(node);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    node->replica_host = (struct replica_host){
+        .context = node,
+        .send = host_send,
+        .persist = host_persist,
+        .decided = host_decided,
+        .readable = host_readable,
+        .event = host_event,
+        .keep = host_keep,
+        .members_changed = host_roles_changed,
+        .failed = host_failed,
+        .repaired = node_repaired,
+        .read_log = host_gather,
+        .verify = node_verify_for_replica,
+        .reaches = host_reaches,
+        .logged = node_logged,
+    };
+    node->log_reader =
+        (struct log_reader){.loop = &node->loop, .done = on_gathered, .context = node};
+    node->disk_space = (struct disk_space){
+        .loop = &node->loop, .directory = settings_text(&node->config->settings, SETTING_DATA_DIR)};
+    node->api_host = (struct api_host){
+        .context = node,
+        .send = host_client_send,
+        .close = host_client_close,
+        .pause = host_client_pause,
+        .unsent = host_client_unsent,
+        .verify = node_verify_for_api,
+        .random_bytes = host_random_bytes,
+        .channel_binding = host_channel_binding,
+        .peers = host_peers,
+        .health = host_health,
+        .security = node_security,
+    };
+    const struct replica_config replica_config = {
+        .node_id = node->config->node_id,
+        .heartbeat_ms = node->config->heartbeat_ms,
+        .election_ms = node->config->election_ms,
+        .log = node->storage.log,
+        .kv = node->storage.kv,
+        .clock = &clock_system,
+        .random = &random_system,
+        .host = &node->replica_host,
+        .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,
+        .checked = &node->checked_file.saved,
+        .kept = buffer_slice(&node->signing_store.kept),
+        .crashed = crash_note_open(settings_text(&node->config->settings, SETTING_DATA_DIR)),
+        .catchup = {.behind_entries = node->config->catch_up_entries,
+                    .bytes_a_second = node->config->catch_up_bytes_a_second},
+    };
+    code = replica_open(&replica_config, &node->replica);
+    if (code == CONCLAVE_OK) {
+        struct api_limits limits = api_limits_of(node->config->connection_rate,
+                                                 node->config->member_rate, node->config->idle_ms);
+        limits.disk = api_disk_share(node->config->member_mib);
+        limits.connections = node->descriptors.clients;
+        const struct api_config api_config = {
+            .replica = node->replica,
+            .clock = &clock_system,
+            .host = &node->api_host,
+            .version = CONCLAVE_VERSION,
+            .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
+            .limits = limits,
+        };
+        code = api_open(&api_config, &node->api);
+    }
+    if (code == CONCLAVE_BAD_VERSION) {
+        settings_error_set(
+            &node->error,
+            "%s: the cluster uses a later state machine version than %u, the latest that this "
+            "conclaved supports: nothing is damaged. Install a newer conclaved, the release that "
+            "the other nodes run (conclave status), and start the node with it",
+            settings_text(&node->config->settings, SETTING_DATA_DIR), STATE_VERSION_MAX);
+        code = CONCLAVE_CONFIG;
+    } else if (code == CONCLAVE_INTERNAL) {
+        const char *data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR);
+        settings_error_set(
+            &node->error,
+            "%s: the log ends before the last entry that this node had applied, or has other "
+            "entries there: it was restored from a copy, or truncated, and lacks acknowledged "
+            "entries. Restore the newest log. If there is none, discard this one with `conclaved "
+            "copied running %s`, and the node fetches the log from the others",
+            data_dir, data_dir);
+    } else if (code != CONCLAVE_OK) {
+        node_judge_damage(node, code);
+        settings_error_set(&node->error, "%s: %s",
+                           settings_text(&node->config->settings, SETTING_DATA_DIR),
+                           conclave_code_text(code));
+    }
+    return code;
+}
+
+/* Reports why listening failed. For a port in use, adds the process that has it. */
+static enum conclave_code refuse_listen(struct node *node, enum conclave_code code,
+                                        const char *address, const char *why)
+{
+    long pid = code == CONCLAVE_BUSY ? port_holder_find(address) : 0;
+    if (pid != 0) {
+        settings_error_set(&node->error, "%s (by the process with pid %ld)", why, pid);
+    } else {
+        settings_error_set(&node->error, "%s", why);
+    }
+    return code == CONCLAVE_BAD_VALUE || code == CONCLAVE_UNAUTHORISED ? CONCLAVE_CONFIG : code;
+}
+
+static enum conclave_code listen_all(struct node *node)
+{
+    const struct settings *settings = &node->config->settings;
+    const struct storage *storage = &node->storage;
+    const struct genesis_file_node *self =
+        genesis_file_find(&storage->genesis, node->config->node_id);
+    ASSERT(storage->joined || self != NULL);
+    struct codec_error why;
+    const char *peer = settings_text(settings, SETTING_LISTEN_PEER);
+    const char *client = settings_text(settings, SETTING_LISTEN_CLIENT);
+    const struct new_address *moved = new_addresses_find(&node->moved, node->config->node_id);
+    if (moved != NULL) {
+        peer = peer[0] == '\0' ? moved->peer : peer;
+        client = client[0] == '\0' ? moved->client : client;
+    }
+    if (peer[0] == '\0') {
+        peer = storage->joined ? storage->ticket.peer_address : self->peer_address;
+    }
+    if (client[0] == '\0') {
+        client = storage->joined ? storage->ticket.client_address : self->client_address;
+    }
+    enum conclave_code code = peers_listen(node->peers, peer, &why);
+    if (code != CONCLAVE_OK) {
+        return refuse_listen(node, code, peer, why.text);
+    }
+    code = clients_listen(node->clients, client, node->config->client_certificates_required, &why);
+    if (code != CONCLAVE_OK) {
+        return refuse_listen(node, code, client, why.text);
+    }
+    LOG_INFO("listening", FIELD_TEXT("peers", peer), FIELD_TEXT("clients", client),
+             FIELD_TEXT("tls", node->tls == NULL ? "off" : "on"));
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code node_open(struct node *node)
+{
+    enum conclave_code code = open_base(node);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = node_open_peers(node);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    /* Listen first, because a node that cannot be reached must not take part. */
+    code = listen_all(node);
+    if (code == CONCLAVE_OK && node->probes->http != NULL) {
+        http_show_stores(node->probes->http, node->storage.log, node->storage.kv);
+    }
+    probes_start(node->probes, "looking for committed entries");
+    if (code == CONCLAVE_OK) {
+        code = open_replica(node);
+    }
+    if (code == CONCLAVE_OK) {
+        code = node_open_scrub(node);
+    }
+    if (code == CONCLAVE_OK) {
+        signals_yield(&node->signals, &node->loop, on_signal, node);
+        node->signals_open = true;
+        monitoring_serve(node);
+        clients_serve(node->clients, node->api);
+        peers_start(node->peers);
+        set_timer(node);
+        loop_time_open(&node->loop_time, &node->loop, &node->probes->instruments.late_turns);
+    }
+    return code;
+}
+
+static void log_start(const struct node *node)
+{
+    char cluster[33];
+    sodium_bin2hex(cluster, sizeof cluster, node->storage.identity.cluster_id, 16);
+    LOG_INFO("started", FIELD_TEXT("version", CONCLAVE_VERSION), FIELD_TEXT("cluster", cluster),
+             FIELD_TEXT("data_dir", settings_text(&node->config->settings, SETTING_DATA_DIR)),
+             FIELD_U64("nodes", node->storage.genesis.node_count),
+             FIELD_U64("last", log_last_index(node->storage.log)),
+             FIELD_U64("pid", (uint64_t)getpid()));
+}
+
+/* Closes everything but the storage. The event loop has ended. */
+static void close_parts(struct node *node)
+{
+    if (node->probes->http != NULL) {
+        http_withdraw(node->probes->http);
+    }
+    tls_context_release(node->tls);
+    known_disks_close(node->known_disks);
+    known_logs_close(node->known_logs);
+    node_close_signatures(node);
+    if (node->replica != NULL) {
+        replica_close(node->replica);
+    }
+    if (node->signing_store_open) {
+        signing_store_close(&node->signing_store);
+    }
+    api_close(node->api);
+    if (node->clients != NULL) {
+        clients_close(node->clients);
+    }
+}
+
+/* Opens and runs the node until it stops. Sets `again` if its stored data turned out to be damaged
+ * and the node can be opened again. */
+static enum node_status run_once(struct node *node, bool *again)
+{
+    bool ended;
+    *again = false;
+    enum node_status opened = node_open_storage(node, &ended);
+    if (opened != NODE_STOPPED || ended) {
+        return opened;
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    int rv = uv_loop_init(&node->loop);
+    if (rv == 0) {
+        rv = uv_loop_configure(&node->loop, UV_METRICS_IDLE_TIME);
+    }
+    if (rv != 0) {
+        settings_error_set(&node->error, "cannot start: %s", uv_strerror(rv));
+        storage_close(&node->storage);
+        return node_report(node, CONCLAVE_IO);
+    }
+    enum node_status status = NODE_STOPPED;
+    code = node_open(node);
+    if (code == CONCLAVE_OK) {
+        log_start(node);
+        notify_ready();
+    } else {
+        status = node_report(node, code);
+        *again = code == CONCLAVE_CORRUPT;
+        node_close(node);
+    }
+    rv = uv_run(&node->loop, UV_RUN_DEFAULT);
+    ASSERT(rv == 0);
+    rv = uv_loop_close(&node->loop);
+    ASSERT(rv == 0);
+    close_parts(node);
+    if (status != NODE_STOPPED) {
+        storage_close(&node->storage);
+        return status;
+    }
+    loop_time_close(&node->loop_time);
+    if (storage_close_clean(&node->storage) != CONCLAVE_OK) {
+        LOG_WARN("cannot sync the state: it will be rebuilt if the machine stops now");
+    }
+    LOG_INFO("stopped");
+    return status;
+}
+
+enum node_status node_run(const struct config *config)
+{
+    ASSERT(config != NULL);
+    static struct node node; /* static, because it is large; a process has one node */
+    static struct probes probes;
+    node = (struct node){.config = config, .probes = &probes};
+    enum conclave_code code = signals_open();
+    if (code != CONCLAVE_OK) {
+        settings_error_set(&node.error, "cannot start: no descriptor for signals");
+        return node_report(&node, code);
+    }
+    signals_take(SIGNALS_STARTING, NODE_STOPPED);
+    code = probes_open(config, &probes, &node.error);
+    enum node_status status = code == CONCLAVE_OK ? NODE_STOPPED : node_report(&node, code);
+    bool again = code == CONCLAVE_OK;
+    for (unsigned times = 0; again && times < NODE_OPEN_TIMES; times++) {
+        node = (struct node){.config = config, .probes = &probes};
+        status = run_once(&node, &again);
+    }
+    probes_close(&probes);
+    signals_close();
+    return status;
+}

@@ -1,0 +1,75 @@
+/* Connects the api and the replica with the threads that verify signatures (verifier.h), and saves
+ * how far the log has been checked (checked_file.h). */
+#include "node/daemon/node_internal.h"
+
+#define CHECKED_SAVE_MS 10000u
+
+static void on_verified_for_api(void *context, struct auth_verification *verification)
+{
+    struct node *node = context;
+    replica_note_signature(node->replica, verification);
+    api_verified(node->api, verification);
+}
+
+static void on_verified_for_replica(void *context, struct auth_verification *verification)
+{
+    replica_verified(((struct node *)context)->replica, verification);
+}
+
+enum conclave_code node_open_signatures(struct node *node)
+{
+    unsigned workers = node->config->workers;
+    checked_file_open(&node->checked_file, settings_text(&node->config->settings, SETTING_DATA_DIR),
+                      &node->storage.identity);
+    enum conclave_code code =
+        verifier_open(&node->loop, workers, on_verified_for_api, node, &node->verifier);
+    return code == CONCLAVE_OK ? verifier_open(&node->loop, workers, on_verified_for_replica, node,
+                                               &node->replica_verifier)
+                               : code;
+}
+
+void node_verify_for_api(void *context, struct auth_verification *verification)
+{
+    verifier_add(((struct node *)context)->verifier, verification);
+}
+
+void node_verify_for_replica(void *context, struct auth_verification *verification)
+{
+    verifier_add(((struct node *)context)->replica_verifier, verification);
+}
+
+static void run_replica_verifier(struct node *node)
+{
+    while (verifier_run(node->replica_verifier)) {
+        /* A single signature was verified at once, and its author may have another key. */
+    }
+}
+
+void node_run_signatures(struct node *node)
+{
+    api_run(node->api);
+    while (verifier_run(node->verifier)) {
+        /* Continue the request in this iteration, perhaps up to its next signature. */
+        api_run(node->api);
+    }
+    run_replica_verifier(node);
+    replica_end_iteration(node->replica);
+    run_replica_verifier(node);
+    if (uv_now(&node->loop) - node->checked_saved_ms >= CHECKED_SAVE_MS) {
+        node->checked_saved_ms = uv_now(&node->loop);
+        checked_file_save(&node->checked_file, &node->loop, replica_checked(node->replica));
+    }
+}
+
+void node_close_signatures(struct node *node)
+{
+    if (node->replica != NULL) {
+        checked_file_save(&node->checked_file, NULL, replica_checked(node->replica));
+    }
+    if (node->verifier != NULL) {
+        verifier_close(node->verifier);
+    }
+    if (node->replica_verifier != NULL) {
+        verifier_close(node->replica_verifier);
+    }
+}

@@ -1,0 +1,246 @@
+/* See the header. */
+#include "node/daemon/signing_store.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "common/auth/key_file.h"
+#include "common/base/file_owner.h"
+#include "common/base/log_repeat.h"
+#include "node/daemon/mirrored_file.h"
+#include "node/daemon/start_note.h"
+
+#define KEPT_BYTES_MAX (64u * 1024u)
+#define KEPT_NAME      "checkpoint"
+#define KEY_NAME       "node.key"
+
+static void sign(void *context, struct slice message, uint8_t signature[64])
+{
+    const struct signing_store *signing_store = context;
+    auth_sign(&signing_store->key, message, signature);
+}
+
+/* --- The key --- */
+
+static enum conclave_code refuse_key(struct settings_error *error, const char *path,
+                                     const char *what)
+{
+    settings_error_set(error, "%s: %s: it is the key that `conclave init` made for this node", path,
+                       what);
+    return CONCLAVE_CONFIG;
+}
+
+/* Sets `error` to the reason why the key file cannot be read. */
+static enum conclave_code refuse_unread_key(struct settings_error *error, const char *path,
+                                            enum conclave_code code)
+{
+    char why[FILE_OWNER_TEXT_BYTES];
+    bool denied = code == CONCLAVE_IO && access(path, R_OK) != 0;
+    if (code == CONCLAVE_NO_MEMORY || (code == CONCLAVE_IO && !denied)) {
+        settings_error_set(error, "%s: %s", path, conclave_code_text(code));
+        return code;
+    }
+    return refuse_key(error, path,
+                      code == CONCLAVE_UNAUTHORISED
+                          ? "others than its owner may read or write it (chmod 600)"
+                      : denied ? file_owner_why(path, errno, why)
+                               : conclave_code_text(code));
+}
+
+enum conclave_code signing_store_check_key(const struct config *config,
+                                           struct settings_error *error)
+{
+    ASSERT(config != NULL && error != NULL);
+    const char *path = settings_text(&config->settings, SETTING_NODE_KEY);
+    struct auth_key key;
+    char owner[LIMIT_ID_BYTES + 1];
+    if (path[0] == '\0') {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = auth_init();
+    if (code == CONCLAVE_OK) {
+        code = auth_key_load(path, owner, &key);
+    }
+    auth_key_wipe(&key);
+    return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
+                                                             : refuse_unread_key(error, path, code);
+}
+
+void signing_store_find_key(const struct config *config, char path[SIGNING_STORE_PATH_BYTES])
+{
+    ASSERT(config != NULL && path != NULL);
+    const char *data_dir = settings_text(&config->settings, SETTING_DATA_DIR);
+    const char *set = settings_text(&config->settings, SETTING_NODE_KEY);
+    (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s%s", set[0] != '\0' ? set : data_dir,
+                   set[0] != '\0' ? "" : ".key");
+    if (set[0] == '\0' && access(path, F_OK) != 0) {
+        (void)snprintf(path, SIGNING_STORE_PATH_BYTES, "%s/" KEY_NAME, data_dir);
+    }
+}
+
+/* Creates the key of a node that joined after genesis. */
+static enum conclave_code make_key(struct signing_store *signing_store, const struct config *config,
+                                   const char *path)
+{
+    char owner[LIMIT_ID_BYTES + 1];
+    (void)snprintf(owner, sizeof owner, "node%" PRIu64, config->node_id);
+    auth_key_generate(&signing_store->key);
+    /* Write the file atomically, because the first start may be interrupted. */
+    enum conclave_code code = key_file_replace(path, owner, &signing_store->key, slice_of_text(""),
+                                               &key_file_cost_standard);
+    if (code == CONCLAVE_OK && !file_owner_follow(AT_FDCWD, path, signing_store->directory)) {
+        LOG_WARN("the node's key cannot be given to the owner of the data directory",
+                 FIELD_TEXT("file", path), FIELD_TEXT("reason", strerror(errno)));
+    }
+    if (code == CONCLAVE_OK) {
+        LOG_INFO("this node has made its key, with which it signs checkpoints",
+                 FIELD_TEXT("file", path));
+    } else {
+        LOG_WARN("this node cannot make its key, and signs no checkpoints: name a place with "
+                 "node_key",
+                 FIELD_TEXT("file", path), FIELD_TEXT("code", conclave_code_name(code)));
+    }
+    return code;
+}
+
+static enum conclave_code load_key(struct signing_store *signing_store, const struct config *config,
+                                   const struct storage *storage, struct settings_error *error)
+{
+    const struct genesis_file *genesis = &storage->genesis;
+    char path[SIGNING_STORE_PATH_BYTES];
+    char owner[LIMIT_ID_BYTES + 1];
+    bool named = settings_text(&config->settings, SETTING_NODE_KEY)[0] != '\0';
+    const struct genesis_file_node *node = genesis_file_find(genesis, config->node_id);
+    /* An empty log does not name the nodes of genesis, so a ticket decides whether this node joins
+     * later. A node whose log was lost may have a ticket too. */
+    bool joins = config->join != NULL && storage->identity.votes_after == 0;
+    bool later = node == NULL && (genesis->node_count > 0 || joins);
+    signing_store_find_key(config, path);
+    enum conclave_code code = auth_key_load(path, owner, &signing_store->key);
+    if (code == CONCLAVE_NOT_FOUND && later) {
+        code = make_key(signing_store, config, path);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK;
+        }
+    }
+    if (code == CONCLAVE_NOT_FOUND && !named) {
+        LOG_WARN("this node has no key, and signs no checkpoints: name it with node_key",
+                 FIELD_TEXT("file", path));
+        return CONCLAVE_OK;
+    }
+    if (code != CONCLAVE_OK) {
+        return refuse_unread_key(error, path, code);
+    }
+    if (node != NULL &&
+        memcmp(signing_store->key.public_key, node->key, AUTH_PUBLIC_KEY_BYTES) != 0) {
+        return refuse_key(error, path, "not the key that genesis has for this node");
+    }
+    signing_store->signs = true;
+    signing_store->signer = (struct replica_signer){.context = signing_store, .sign = sign};
+    memcpy(signing_store->signer.public_key, signing_store->key.public_key, AUTH_PUBLIC_KEY_BYTES);
+    return CONCLAVE_OK;
+}
+
+/* --- The file --- */
+
+static bool is_valid(void *context, struct slice bytes)
+{
+    (void)context;
+    return replica_kept_valid(bytes);
+}
+
+static enum conclave_code read_file(struct signing_store *signing_store,
+                                    struct settings_error *error)
+{
+    int why = 0;
+    uint8_t *at = buffer_reserve(&signing_store->kept, KEPT_BYTES_MAX);
+    if (at == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    enum conclave_code code = mirrored_file_read(signing_store->path, is_valid, NULL, at,
+                                                 KEPT_BYTES_MAX, &signing_store->kept.size, &why);
+    if (code == CONCLAVE_OK) {
+        return code;
+    }
+    signing_store->kept.size = 0;
+    if (code == CONCLAVE_NOT_FOUND) {
+        return CONCLAVE_OK;
+    }
+    settings_error_set(error,
+                       code == CONCLAVE_CORRUPT
+                           ? "%s and its copy are damaged: they record what this node has signed, "
+                             "and it must not sign without them; replace the node%s"
+                           : "%s: cannot be read: %s",
+                       signing_store->path, code == CONCLAVE_CORRUPT ? "" : strerror(why));
+    return code == CONCLAVE_CORRUPT ? CONCLAVE_CONFIG : code;
+}
+
+static void on_work(uv_work_t *work)
+{
+    struct signing_store *signing_store = work->data;
+    signing_store->code = mirrored_file_write(
+        signing_store->path, buffer_slice(&signing_store->kept), &signing_store->why);
+}
+
+static void after_work(uv_work_t *work, int status)
+{
+    struct signing_store *signing_store = work->data;
+    char why[FILE_OWNER_TEXT_BYTES];
+    signing_store->busy = false;
+    if (status == 0 && signing_store->code != CONCLAVE_OK) {
+        LOG_REPEATING(
+            LOGGER_ERROR, 0, "cannot store checkpoint signatures: this node signs nothing",
+            FIELD_TEXT("file", signing_store->path),
+            FIELD_TEXT("reason", file_owner_why(signing_store->path, signing_store->why, why)));
+    }
+    signing_store->done(signing_store->context, status == 0 ? signing_store->code : CONCLAVE_IO);
+}
+
+void signing_store_keep(struct signing_store *signing_store, struct slice bytes)
+{
+    ASSERT(signing_store != NULL && !signing_store->busy && bytes.size < KEPT_BYTES_MAX);
+    buffer_clear(&signing_store->kept);
+    buffer_append(&signing_store->kept, bytes.data, bytes.size);
+    ASSERT(signing_store->kept.status ==
+           CONCLAVE_OK); /* signing_store_open has reserved the memory */
+    signing_store->busy = true;
+    signing_store->work.data = signing_store;
+    int rv = uv_queue_work(signing_store->loop, &signing_store->work, on_work, after_work);
+    ASSERT(rv == 0);
+}
+
+enum conclave_code signing_store_open(struct signing_store *signing_store, uv_loop_t *loop,
+                                      const struct config *config, const struct storage *storage,
+                                      void (*done)(void *context, enum conclave_code code),
+                                      void *context, struct settings_error *error)
+{
+    ASSERT(signing_store != NULL && loop != NULL && done != NULL);
+    *signing_store = (struct signing_store){.loop = loop, .done = done, .context = context};
+    buffer_init(&signing_store->kept, KEPT_BYTES_MAX);
+    (void)snprintf(signing_store->directory, sizeof signing_store->directory, "%s",
+                   settings_text(&config->settings, SETTING_DATA_DIR));
+    (void)snprintf(signing_store->path, sizeof signing_store->path, "%s/%s",
+                   signing_store->directory, KEPT_NAME);
+    if (buffer_reserve(&signing_store->kept, KEPT_BYTES_MAX) == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    enum conclave_code code = load_key(signing_store, config, storage, error);
+    if (code == CONCLAVE_OK) {
+        code = read_file(signing_store, error);
+    }
+    if (code == CONCLAVE_OK && genesis_file_find(&storage->genesis, config->node_id) != NULL) {
+        start_note_keep(config, storage->identity.cluster_id);
+    }
+    return code;
+}
+
+void signing_store_close(struct signing_store *signing_store)
+{
+    ASSERT(signing_store != NULL && !signing_store->busy);
+    auth_key_wipe(&signing_store->key);
+    buffer_close(&signing_store->kept);
+}

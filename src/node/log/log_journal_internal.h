@@ -1,0 +1,108 @@
+/* Shared by log_journal.c (appends, reads), log_journal_drain.c and log_journal_open.c.
+ *
+ * One lock protects everything except the fields of the appending thread. It is never held during a
+ * write to the disk.
+ */
+#ifndef LOG_LOG_JOURNAL_INTERNAL_H
+#define LOG_LOG_JOURNAL_INTERNAL_H
+
+#include <pthread.h>
+#include <stdatomic.h>
+
+#include "node/log/log_journal.h"
+#include "node/log/log_journal_file.h"
+#include "node/log/log_lmdb.h"
+#include "node/log/log_tail.h"
+
+#define JOURNAL_FRAMES_AT LOG_FRAME_BLOCK_BYTES /* offset of the first frame */
+/* Entries are moved to LMDB when this share of the file, or this many bytes, are in use. So each
+ * move is short, and delays concurrent appends only a little. */
+#define JOURNAL_DRAIN_SHARE 4u
+#define JOURNAL_DRAIN_BYTES (128u * 1024u)
+
+struct log_journal {
+    struct log base;
+    struct log *below; /* the LMDB backend */
+    struct log_journal_file file;
+    unsigned idle_ms;
+    _Atomic uint64_t last_index;
+    _Atomic bool poisoned;
+    _Atomic bool full; /* there was no disk space for the last frame */
+    bool opened;       /* the thread is running */
+
+    /* Used by the appending thread only. */
+    struct log_tail_entry **made;
+    size_t made_capacity;
+    uint8_t *memory; /* allocation that contains `frame` */
+    uint8_t *frame;  /* aligned part of `memory` */
+    size_t frame_capacity;
+
+    pthread_t thread;
+    pthread_mutex_t lock; /* protects the fields below */
+    pthread_cond_t wanted;
+    pthread_cond_t drained;
+    bool ending;
+    bool drain_now;
+    bool draining;
+    uint64_t rounds;               /* completed rounds */
+    enum conclave_code round_code; /* result of the last round */
+    uint64_t appends;
+    struct log_tail tail;
+    uint64_t drain_limit; /* entries after this one have changed since the current round began */
+    uint64_t sequence;    /* of the next frame */
+    uint64_t offset;      /* offset of the next frame, if it fits there */
+    /* Size of the frames that are not in LMDB yet, with the skipped space at the end of the file.
+     */
+    uint64_t used;
+};
+
+extern const struct log_operations journal_operations;
+
+static inline void journal_lock(struct log_journal *journal)
+{
+    int rv = pthread_mutex_lock(&journal->lock);
+    ASSERT(rv == 0);
+}
+
+static inline void journal_unlock(struct log_journal *journal)
+{
+    int rv = pthread_mutex_unlock(&journal->lock);
+    ASSERT(rv == 0);
+}
+
+static inline void journal_signal(pthread_cond_t *condition)
+{
+    int rv = pthread_cond_broadcast(condition);
+    ASSERT(rv == 0);
+}
+
+/* Returns the space for frames in bytes. */
+static inline uint64_t journal_room(const struct log_journal *journal)
+{
+    return journal->file.head.bytes - JOURNAL_FRAMES_AT;
+}
+
+/* The lock must be held for the functions below. */
+
+/* Returns true if the thread should begin a round. */
+static inline bool journal_drain_due(const struct log_journal *journal)
+{
+    uint64_t share = journal_room(journal) / JOURNAL_DRAIN_SHARE;
+    return journal->drain_now ||
+           journal->used >= (share < JOURNAL_DRAIN_BYTES ? share : JOURNAL_DRAIN_BYTES);
+}
+
+/* Moves all entries appended so far to LMDB. Releases the lock meanwhile. `open`: more entries may
+ * be appended. */
+enum conclave_code journal_drain_once(struct log_journal *journal, bool open) MUST_USE;
+
+/* Waits for the end of a round that begins after this call. */
+enum conclave_code journal_wait_round(struct log_journal *journal) MUST_USE;
+
+/* The thread's function. `context` is the journal. */
+void *journal_drain_thread(void *context);
+
+/* Frees the memory of the journal. Nobody may use it any more. */
+void journal_free(struct log_journal *journal);
+
+#endif

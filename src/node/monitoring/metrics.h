@@ -1,0 +1,23 @@
+/* Writes the metrics page. */
+#ifndef HTTP_METRICS_H
+#define HTTP_METRICS_H
+
+#include "governance/cluster/overview.h"
+#include "node/monitoring/health.h"
+#include "common/service/exposition.h"
+#include "common/service/process.h"
+
+struct metrics_source {
+    const struct http_config *config;
+    const struct http_view *view;
+    uint64_t now_ms;                       /* monotonic */
+    const struct replica_metrics *replica; /* NULL until the replica is open */
+    const struct api_metrics *api;         /* NULL until the api is open */
+    const struct model_overview *overview; /* NULL if the state could not be read */
+    const struct process_usage *process;
+};
+
+/* Writes the whole page. */
+void metrics_write(struct exposition *exposition, const struct metrics_source *source);
+
+#endif

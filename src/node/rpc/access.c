@@ -1,0 +1,208 @@
+/* See access.h. */
+#include "node/rpc/access.h"
+
+#include "node/rpc/answer.h"
+#include "node/rpc/session.h"
+#include "common/base/logger.h"
+#include "common/schema/schema.h"
+
+#define ACCESS_REMEMBERED_MS 1000u
+
+static bool is_fresh(const struct api *api, uint64_t generation, uint64_t checked_ms)
+{
+    uint64_t now_ms = api_now_ms(api);
+    return generation == api->access_generation && now_ms - checked_ms < ACCESS_REMEMBERED_MS;
+}
+
+bool access_reads_public(struct api *api, enum conclave_code *code)
+{
+    ASSERT(api != NULL && code != NULL);
+    *code = CONCLAVE_OK;
+    if (!is_fresh(api, api->reads_generation, api->reads_checked_ms)) {
+        *code = api->operations->reads_public(api->replica, &api->reads_public);
+        /* Before genesis is applied there is nothing to protect. */
+        if (*code == CONCLAVE_NOT_FOUND) {
+            *code = CONCLAVE_OK;
+            api->reads_public = true;
+        }
+        if (*code != CONCLAVE_OK) {
+            return false;
+        }
+        api->reads_generation = api->access_generation;
+        api->reads_checked_ms = api_now_ms(api);
+    }
+    return api->reads_public;
+}
+
+static void remember(struct api *api, struct api_connection *connection, role_set roles)
+{
+    connection->roles = roles;
+    connection->roles_known = true;
+    connection->roles_generation = api->access_generation;
+    connection->roles_checked_ms = api_now_ms(api);
+}
+
+void access_grant(struct api_connection *connection, struct slice member,
+                  const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    ASSERT(connection != NULL && key != NULL);
+    ASSERT(member.size > 0 && member.size <= sizeof connection->member);
+    memcpy(connection->member, member.data, member.size);
+    connection->member_size = member.size;
+    memcpy(connection->member_key, key, sizeof connection->member_key);
+    /* The key may have ended while its signature was checked. So the first request of the session
+     * looks up the member again. */
+    connection->roles_known = false;
+}
+
+static bool has_in_force(const struct model_author *author,
+                         const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    bool has = memcmp(author->public_key, key, AUTH_PUBLIC_KEY_BYTES) == 0;
+    for (unsigned i = 0; !has && i < author->more_key_count; i++) {
+        has = memcmp(author->more_keys[i], key, AUTH_PUBLIC_KEY_BYTES) == 0;
+    }
+    return has;
+}
+
+/* Returns the current roles of the session. Ends the session of a member who may no longer have
+ * one. */
+static enum conclave_code roles_of(struct api *api, struct api_connection *connection,
+                                   role_set *roles)
+{
+    *roles = ROLE_SET(ROLE_NOBODY);
+    if (connection->member_size == 0) {
+        return CONCLAVE_OK;
+    }
+    if (!connection->roles_known ||
+        !is_fresh(api, connection->roles_generation, connection->roles_checked_ms)) {
+        struct model_author author;
+        enum conclave_code rv = api->operations->author(
+            api->replica, slice_of(connection->member, connection->member_size), &author);
+        if (rv != CONCLAVE_OK && rv != CONCLAVE_UNKNOWN_AUTHOR) {
+            return rv;
+        }
+        bool has_key = rv == CONCLAVE_OK && has_in_force(&author, connection->member_key);
+        if (!has_key || (author.roles & ROLES_OF_SESSIONS) == 0) {
+            LOG_DEBUG("a member's session ended", FIELD_U64("connection", connection->id));
+            connection->member_size = 0;
+            return CONCLAVE_OK;
+        }
+        remember(api, connection, author.roles);
+    }
+    *roles = connection->roles;
+    return CONCLAVE_OK;
+}
+
+bool access_knows_members(struct api *api, struct api_connection *connection)
+{
+    ASSERT(api != NULL && connection != NULL);
+    enum conclave_code rv;
+    role_set roles;
+    bool reads_public = access_reads_public(api, &rv);
+    return reads_public || (rv == CONCLAVE_OK && roles_of(api, connection, &roles) == CONCLAVE_OK &&
+                            (roles & ROLES_OF_SESSIONS) != 0);
+}
+
+/* Returns the role rule of a method. Caches the last one, because clients often repeat a method. */
+static const struct role_rule *rule_of(struct api *api, const struct api_method *method)
+{
+    if (api->ruled_method != method) {
+        api->ruled_method = method;
+        const struct schema_query *schema = schema_find_query(slice_of_text(method->name));
+        api->rule = schema == NULL ? NULL : &schema->rule;
+    }
+    return api->rule;
+}
+
+static enum conclave_code decide(struct api *api, struct api_connection *connection,
+                                 const struct api_method *method, bool *allowed)
+{
+    const struct role_rule *rule = rule_of(api, method);
+    *allowed = false;
+    if (rule == NULL) {
+        return CONCLAVE_OK;
+    }
+    if (role_allows(rule, ROLE_SET(ROLE_NOBODY), false)) {
+        *allowed = true;
+        return CONCLAVE_OK;
+    }
+    role_set roles = ROLE_SET(ROLE_NOBODY);
+    enum conclave_code rv;
+    bool reads_public = access_reads_public(api, &rv);
+    if (rv == CONCLAVE_OK) {
+        rv = roles_of(api, connection, &roles);
+    }
+    *allowed = rv == CONCLAVE_OK && role_allows(rule, roles, reads_public);
+    return rv;
+}
+
+bool access_check(struct api_request *request)
+{
+    ASSERT(request != NULL && request->connection != NULL && request->method != NULL);
+    bool allowed;
+    enum conclave_code rv = decide(request->api, request->connection, request->method, &allowed);
+    if (rv != CONCLAVE_OK) {
+        answer_refuse_code(request, rv, "");
+    } else if (!allowed) {
+        struct answer_error error;
+        answer_error_set(&error, CONCLAVE_PROOF_NEEDED,
+                         "%s is for members in this cluster: prove that you are one with `prove` "
+                         "on this connection (docs/PROTOCOL.md, \"Sessions\")",
+                         request->method->name);
+        answer_refuse(request, &error);
+    }
+    return allowed;
+}
+
+void access_event(struct api *api, struct slice event)
+{
+    static const struct {
+        const char *type;
+        size_t size;
+    } harmless[] = {
+#define TYPE(text) {"\xa4type" text, sizeof("\xa4type" text) - 1}
+        TYPE("\xa9"
+             "ballot.in"),
+        TYPE("\xab"
+             "poll.opened"),
+        TYPE("\xab"
+             "poll.closed"),
+        TYPE("\xae"
+             "policy.changed"),
+        TYPE("\xb0"
+             "proposal.changed"),
+        TYPE("\xae"
+             "leader.changed"),
+#undef TYPE
+    };
+    ASSERT(api != NULL && event.size > 0);
+    /* An event begins with its type. Only the listed types are known not to affect access. */
+    for (size_t i = 0; i < sizeof harmless / sizeof harmless[0]; i++) {
+        if (event.size > harmless[i].size &&
+            memcmp(event.data + 1, harmless[i].type, harmless[i].size) == 0) {
+            return;
+        }
+    }
+    api->access_generation++;
+}
+
+void access_check_watchers(struct api *api)
+{
+    ASSERT(api != NULL);
+    if (api->watchers_generation == api->access_generation) {
+        return;
+    }
+    api->watchers_generation = api->access_generation;
+    static const struct api_method watch = {.name = "watch"};
+    struct api_connection *watcher = api->watchers;
+    while (watcher != NULL) {
+        struct api_connection *next = watcher->watch_next;
+        bool allowed;
+        /* If the check fails, disconnect the watcher. It reconnects, and then gets the error. */
+        if (decide(api, watcher, &watch, &allowed) != CONCLAVE_OK || !allowed) {
+            session_end(api, watcher);
+        }
+        watcher = next;
+    }
+}

@@ -1,0 +1,34 @@
+/* Checks a signature for `submit` and `prove`: finds the author's keys on this node, has the host
+ * verify the signature on its threads, and handles failures.
+ *
+ * The happy path is: replica_author -> host->verify with a key in force -> checked(CURRENT). If
+ * that key does not verify the signature, the member's other keys in force are tried. Then keys
+ * that have ended are tried, the newest first, to distinguish an old key from a bad signature. If
+ * no key verifies it, or the author is unknown, this node may lag. So it makes a linearizable read,
+ * looks up the author again, and retries if the keys have changed.
+ *
+ * If reads are restricted to members, a stranger must not learn who is a member. An unknown author
+ * then causes the same steps with a key that nobody has, and the same refusal.
+ */
+#ifndef API_AUTHOR_H
+#define API_AUTHOR_H
+
+#include "node/rpc/state.h"
+
+/* Starts the check. request->author, envelope (the signed bytes), signature and the deadline must
+ * be set. Calls the method's `checked` or `failed` at the end. */
+void author_check(struct api_request *request);
+
+/* Makes a linearizable read, and then repeats the check. Needs !request->author_read. */
+void author_check_again(struct api_request *request);
+
+/* Continue after the linearizable read, and after the signature check. */
+void author_readable(struct api_request *request);
+void author_verified(struct api_request *request);
+
+/* Refuse the request, with the author in the error's details. */
+void author_refuse_unknown(struct api_request *request);
+void author_refuse_signature(struct api_request *request);
+void author_refuse_old_key(struct api_request *request);
+
+#endif

@@ -1,0 +1,28 @@
+/* The replica functions that the api calls, as a table. Tests can replace them. */
+#ifndef API_OPERATIONS_H
+#define API_OPERATIONS_H
+
+#include "node/consensus/replica.h"
+
+/* Each entry has the contract of replica_<name> in node/consensus/replica.h. */
+struct api_replica_operations {
+    void (*status)(struct replica *replica, struct replica_status *status);
+    enum conclave_code (*submit)(struct replica *replica, struct slice command, uint64_t token,
+                                 uint64_t timeout_ms);
+    enum conclave_code (*read)(struct replica *replica, uint64_t token, uint64_t timeout_ms);
+    enum conclave_code (*query)(struct replica *replica, struct slice method,
+                                const msgpack_object *params, struct buffer *answer,
+                                struct codec_error *error);
+    enum conclave_code (*await_receipt)(struct replica *replica, const msgpack_object *params,
+                                        uint64_t token, uint64_t timeout_ms,
+                                        struct codec_error *error);
+    enum conclave_code (*author)(struct replica *replica, struct slice author,
+                                 struct model_author *out);
+    enum conclave_code (*reply)(struct replica *replica, struct slice author, struct slice nonce,
+                                struct slice envelope, struct buffer *reply);
+    enum conclave_code (*screen)(struct replica *replica, struct slice command,
+                                 struct buffer *reply);
+    enum conclave_code (*reads_public)(struct replica *replica, bool *reads_public);
+};
+
+#endif

@@ -1,0 +1,20 @@
+/* Watchers: connections that receive events. docs/PROTOCOL.md, `watch` and "Events", describes
+ * them. */
+#ifndef API_WATCH_H
+#define API_WATCH_H
+
+#include "node/rpc/state.h"
+
+void watch_handle(struct api_request *request);
+
+/* Ends the watch of a connection, if it has one. */
+void watch_leave(struct api *api, struct api_connection *connection);
+
+/* Queues an event, a packed map, for the current watchers. If there is no memory, the next
+ * watch_flush disconnects them, because they could not notice a missing event. */
+void watch_event(struct api *api, struct slice event);
+
+/* Sends the queued events to every watcher. */
+void watch_flush(struct api *api);
+
+#endif
