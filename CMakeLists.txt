@@ -26,7 +26,7 @@ conclave_layer(common/base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
 conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
-conclave_layer(client DEPENDS conclave_tls conclave_codec conclave_auth conclave_base)
+conclave_layer(client/library DEPENDS conclave_tls conclave_codec conclave_auth conclave_base)
 include(Library) # libconclave.a, conclave::conclave
 if(NOT CONCLAVE_PROGRAMS)
     if(PROJECT_IS_TOP_LEVEL)
@@ -53,14 +53,14 @@ conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
-conclave_layer(history
-    DEPENDS conclave_audit conclave_record conclave_json conclave_client conclave_codec conclave_base
+conclave_layer(client/history
+    DEPENDS conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
-conclave_layer(mcp DEPENDS conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
-conclave_layer(fetch DEPENDS conclave_base ${CMAKE_DL_LIBS})
-conclave_layer(calendar DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
-conclave_layer(view DEPENDS conclave_json conclave_client conclave_codec conclave_base PkgConfig::JANSSON)
-conclave_layer(report
+conclave_layer(client/mcp DEPENDS conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
+conclave_layer(client/fetch DEPENDS conclave_base ${CMAKE_DL_LIBS})
+conclave_layer(client/calendar DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
+conclave_layer(client/view DEPENDS conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
+conclave_layer(client/report
     DEPENDS conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
 conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)

@@ -3,7 +3,7 @@ file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/bench/*.c")
 if(BENCH_SOURCES)
     find_package(Threads REQUIRED)
     add_executable(conclave-bench ${BENCH_SOURCES})
-    target_link_libraries(conclave-bench PRIVATE conclave_client conclave_net conclave_codec conclave_auth conclave_tls
+    target_link_libraries(conclave-bench PRIVATE conclave_library conclave_net conclave_codec conclave_auth conclave_tls
         conclave_base PkgConfig::JANSSON Threads::Threads)
     if(BUILD_TESTING)
         add_test(NAME bench/smoke

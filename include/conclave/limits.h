@@ -49,7 +49,7 @@
 #define LIMIT_WATCHERS        256u                 /* watching clients of a node */
 #define LIMIT_PAGE_ITEMS      1000u                /* items in one answer to a list query */
 #define LIMIT_PAGE_BYTES      (512u * 1024u)       /* bytes in one answer to a list query */
-#define LIMIT_FETCH_BYTES     (8u * 1024u * 1024u) /* an HTTP answer (fetch/fetch.h) */
+#define LIMIT_FETCH_BYTES     (8u * 1024u * 1024u) /* an HTTP answer (client/fetch/fetch.h) */
 #define LIMIT_ENDPOINTS       16u                  /* endpoints of one client object */
 /* Longest time for which a node keeps a request. */
 #define LIMIT_REQUEST_TIMEOUT_MS (60u * 1000u)

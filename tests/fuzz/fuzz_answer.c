@@ -11,7 +11,7 @@
 
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
-#include "report/conditions.h"
+#include "client/report/conditions.h"
 #include "tools/conclave/proposals/rule.h"
 
 static struct buffer packed;

@@ -3,10 +3,10 @@
  *
  * fuzz: -max_len=4096
  */
-#include "report/quality.h"
+#include "client/report/quality.h"
 
 #include "fuzz/harness.h"
-#include "report/words.h"
+#include "client/report/words.h"
 
 void fuzz_open(void)
 {

@@ -1,9 +1,9 @@
-/* Fuzzes src/client: whatever a node sends, a request is answered, times out or fails with an error
- * message. A result is one packed value.
+/* Fuzzes src/client/library: whatever a node sends, a request is answered, times out or fails with
+ * an error message. A result is one packed value.
  *
  * fuzz: -max_len=300
  */
-#include "client/rpc.h"
+#include "client/library/rpc.h"
 
 #include <conclave/limits.h>
 #include <fcntl.h>

@@ -1,10 +1,10 @@
 /* An MCP server with the tools and prompts that the official conformance suite calls. It serves
- * test_conformance.mjs, to test src/mcp. The suite describes its tools and prompts:
+ * test_conformance.mjs, to test src/client/mcp. The suite describes its tools and prompts:
  * npx @modelcontextprotocol/conformance list --server. */
 #include <string.h>
 #include <unistd.h>
 
-#include "mcp/serve.h"
+#include "client/mcp/serve.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define IMAGE                                                                                   \

@@ -17,7 +17,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "client/rpc.h"
+#include "client/library/rpc.h"
 #include "common/codec/utf8.h"
 #include "common/json/convert.h"
 

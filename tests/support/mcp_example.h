@@ -5,7 +5,7 @@
 #ifndef TESTS_SUPPORT_MCP_EXAMPLE_H
 #define TESTS_SUPPORT_MCP_EXAMPLE_H
 
-#include "mcp/mcp.h"
+#include "client/mcp/mcp.h"
 
 extern const struct mcp_service mcp_example;
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "report/arithmetic.h"
+#include "client/report/arithmetic.h"
 #include "unit/support/model_json.h"
 
 /* Expects these sentences for a tally. */

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "common/base/buffer.h"
-#include "calendar/calendar.h"
+#include "client/calendar/calendar.h"
 #include "common/codec/utf8.h"
 #include "unit/support/model_json.h"
 

@@ -11,7 +11,7 @@
 
 #include <conclave/limits.h>
 
-#include "client/address.h"
+#include "client/library/address.h"
 #include "common/codec/reader.h"
 #include "common/codec/writer.h"
 #include "unit/support/client_calls.h"

@@ -12,7 +12,7 @@
 #include <sodium.h>
 
 #include "common/base/clock.h"
-#include "client/guard.h"
+#include "client/library/guard.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "unit/support/client_calls.h"

@@ -9,7 +9,7 @@
 
 #include <conclave/limits.h>
 
-#include "client/client.h"
+#include "client/library/client.h"
 #include "common/codec/envelope.h"
 #include "unit/support/client_calls.h"
 

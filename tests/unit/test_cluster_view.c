@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "view/advice.h"
-#include "view/cluster_view.h"
+#include "client/view/advice.h"
+#include "client/view/cluster_view.h"
 
 /* Makes a view of three voters. An answer is NULL if the node refused the connection. */
 static struct cluster_view view_of(const char *const answers[3])

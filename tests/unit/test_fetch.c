@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "fetch/fetch.h"
+#include "client/fetch/fetch.h"
 #include "support/loop.h"
 #include "support/scratch.h"
 #include "unit/support/fake_http.h"

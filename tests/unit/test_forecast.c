@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "report/insight/forecast.h"
+#include "client/report/insight/forecast.h"
 #include "unit/support/model_json.h"
 #include "unit/support/report_source.h"
 

@@ -11,7 +11,7 @@
 
 #include "common/base/memory.h"
 #include "common/json/convert.h"
-#include "report/insight/insight.h"
+#include "client/report/insight/insight.h"
 #include "unit/support/model_json.h"
 #include "unit/support/report_source.h"
 

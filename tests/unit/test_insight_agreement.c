@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "report/insight/agreement.h"
-#include "report/insight/chance.h"
+#include "client/report/insight/agreement.h"
+#include "client/report/insight/chance.h"
 #include "unit/support/model_json.h"
 
 #define POLL "p"

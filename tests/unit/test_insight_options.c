@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "report/insight/agreement.h"
+#include "client/report/insight/agreement.h"
 #include "unit/support/model_json.h"
 
 #define ANIMALS "'options': [{'id': 'fox'}, {'id': 'owl'}, {'id': 'cat'}]"

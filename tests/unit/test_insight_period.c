@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "report/insight/past.h"
-#include "report/insight/period_votes.h"
+#include "client/report/insight/past.h"
+#include "client/report/insight/period_votes.h"
 #include "unit/support/model_json.h"
 
 /* Returns `count` closed polls in the order in which they closed. Their numbers give the order in

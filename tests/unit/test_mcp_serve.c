@@ -13,7 +13,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
-#include "mcp/serve.h"
+#include "client/mcp/serve.h"
 #include "support/mcp_example.h"
 
 #define PING        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"ping\"}"

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 
 #include "common/json/convert.h"
-#include "report/operations.h"
-#include "report/prometheus.h"
+#include "client/report/operations.h"
+#include "client/report/prometheus.h"
 #include "unit/support/fake_http.h"
 #include "unit/support/model_json.h"
 

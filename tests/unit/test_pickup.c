@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "report/insight/pickup.h"
+#include "client/report/insight/pickup.h"
 
 #define DAY_MS  86400000u
 #define PERCENT (PICKUP_END / 100)

@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "report/common_words.h"
-#include "report/quality.h"
-#include "report/words.h"
+#include "client/report/common_words.h"
+#include "client/report/quality.h"
+#include "client/report/words.h"
 
 static const char lunch[] = "Pizza on Friday\nShall we order pizza for the team lunch on Friday, "
                             "and pay with the AI bonus?";

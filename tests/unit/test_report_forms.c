@@ -13,8 +13,8 @@
 #include <ctype.h>
 #include <locale.h>
 
-#include "report/phrase.h"
-#include "report/report.h"
+#include "client/report/phrase.h"
+#include "client/report/report.h"
 #include "unit/support/model_json.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

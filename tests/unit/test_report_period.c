@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "report/period.h"
+#include "client/report/period.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "report/poll_ballots.h"
+#include "client/report/poll_ballots.h"
 
 #define BALLOTS 40
 

@@ -9,10 +9,10 @@
 
 #include <cmocka.h>
 
-#include "report/facts.h"
-#include "report/period.h"
-#include "report/phrase.h"
-#include "report/timezone.h"
+#include "client/report/facts.h"
+#include "client/report/period.h"
+#include "client/report/phrase.h"
+#include "client/report/timezone.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define HOUR_MS      UINT64_C(3600000)

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "report/result/words.h"
+#include "client/report/result/words.h"
 #include "unit/support/model_json.h"
 
 static void expect(json_t *found, const char *texts)

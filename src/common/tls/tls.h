@@ -1,6 +1,6 @@
 /* TLS 1.3 (RFC 8446) with OpenSSL, without I/O: received bytes are passed in, and bytes to send are
- * appended to a buffer. So nodes (src/common/net, libuv) and clients (src/client, blocking) share
- * this code.
+ * appended to a buffer. So nodes (src/common/net, libuv) and clients (src/client/library, blocking)
+ * share this code.
  *
  * A context has this side's certificate and the trusted CAs. A connection keeps the context with
  * which it began. So certificates can be replaced without a restart: new connections get a new

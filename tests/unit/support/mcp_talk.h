@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_MCP_TALK_H
 #define TESTS_UNIT_SUPPORT_MCP_TALK_H
 
-#include "mcp/mcp.h"
+#include "client/mcp/mcp.h"
 
 /* The `_meta` of a stateless request. */
 #define ALONE(capabilities)                                               \

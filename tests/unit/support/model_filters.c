@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "report/source.h"
+#include "client/report/source.h"
 
 struct asking {
     struct model_fixture *fixture;

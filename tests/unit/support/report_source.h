@@ -5,7 +5,7 @@
 #ifndef TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 #define TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 
-#include "report/report.h"
+#include "client/report/report.h"
 
 #define REPORT_START_MS UINT64_C(1767571200000) /* 2026-01-05T00:00:00Z */
 #define REPORT_HOUR_MS  UINT64_C(3600000)

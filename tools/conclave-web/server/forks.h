@@ -1,6 +1,7 @@
 /* Keeps the gateway from forwarding commands to a cluster that has lost or changed its history.
- * history/history.h checks each new connection. Connections of the gateway last long, so this file
- * also fetches the cluster's checkpoint shortly after commands. Runs on the event loop. */
+ * client/history/history.h checks each new connection. Connections of the gateway last long, so
+ * this file also fetches the cluster's checkpoint shortly after commands. Runs on the event loop.
+ */
 #ifndef WEB_FORKS_H
 #define WEB_FORKS_H
 

@@ -9,7 +9,7 @@
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
 #include "common/base/logger.h"
-#include "report/timezone.h"
+#include "client/report/timezone.h"
 #include "server/api/openapi.h"
 #include "server/config.h"
 #include "server/forks.h"

@@ -10,7 +10,7 @@
 #include <conclave/client.h>
 #include <event2/event.h>
 
-#include "history/history.h"
+#include "client/history/history.h"
 
 enum upstream_lane {
     UPSTREAM_QUERIES,

@@ -1,8 +1,8 @@
 /* `conclave mcp`: lets an AI agent take part as a member of the cluster.
  *
- * `conclave mcp` is a server of the Model Context Protocol (MCP; mcp/mcp.h explains its terms). The
- * program that runs the agent is the client. It starts `conclave mcp`, and the agent calls its
- * tools. Each tool is a row in a table:
+ * `conclave mcp` is a server of the Model Context Protocol (MCP; client/mcp/mcp.h explains its
+ * terms). The program that runs the agent is the client. It starts `conclave mcp`, and the agent
+ * calls its tools. Each tool is a row in a table:
  *
  *   reading.c                    tools that query the cluster
  *   voting.c, contributing.c     tools that sign and send commands
@@ -25,7 +25,7 @@
 #include "common/base/rate.h"
 #include "frame/body.h"
 #include "frame/cli.h"
-#include "mcp/mcp.h"
+#include "client/mcp/mcp.h"
 
 /* How many commands an agent may sign per minute: the default and the maximum of `--rate`. */
 #define AGENT_SIGNS_DEFAULT 30u

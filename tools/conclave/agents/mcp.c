@@ -14,7 +14,7 @@
 #include "frame/own_clock.h"
 #include "frame/passphrase.h"
 #include "frame/session.h"
-#include "mcp/serve.h"
+#include "client/mcp/serve.h"
 
 #define TOOLS_MAX 32u
 

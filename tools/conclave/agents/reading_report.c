@@ -6,8 +6,8 @@
 #include "agents/reading.h"
 #include "common/json/convert.h"
 #include "report/asking.h"
-#include "report/period.h"
-#include "report/timezone.h"
+#include "client/report/period.h"
+#include "client/report/timezone.h"
 
 #define ITEMS_MAX 20u /* in each list */
 

@@ -17,7 +17,7 @@
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "common/base/plural.h"
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
 #include "cluster/cluster_view.h"

@@ -15,7 +15,7 @@
 #include "common/auth/join.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "cluster/cluster_start.h"
 #include "cluster/cluster_upgrade.h"
 #include "cluster/cluster_view.h"

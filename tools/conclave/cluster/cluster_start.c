@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "client/address.h"
+#include "client/library/address.h"
 #include "cluster/certs_make.h"
 
 /* Prints a word, quoted for the shell if necessary. */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "common/base/state_version.h"
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

@@ -4,7 +4,7 @@
 #define CONCLAVE_CLUSTER_UPGRADE_H
 
 #include "cluster/cluster_view.h"
-#include "view/cluster_rules.h"
+#include "client/view/cluster_rules.h"
 
 extern const struct args_option cluster_upgrade_options[];
 

@@ -3,7 +3,7 @@
 #define CONCLAVE_CLUSTER_VIEW_H
 
 #include "frame/cli.h"
-#include "view/cluster_view.h"
+#include "client/view/cluster_view.h"
 
 /* Lists the nodes, as cluster_view_look_up does. Returns 0, or the exit status. */
 int cluster_view_find(struct cli *cli, struct cluster_view *view) MUST_USE;

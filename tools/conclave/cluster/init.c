@@ -15,7 +15,7 @@
 #include "common/base/memory.h"
 #include "common/base/state_version.h"
 #include "common/base/whole_file.h"
-#include "client/address.h"
+#include "client/library/address.h"
 #include "cluster/certs_make.h"
 #include "cluster/init.h"
 #include "common/codec/envelope.h"

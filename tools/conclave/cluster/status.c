@@ -4,14 +4,14 @@
  * its status. If no endpoint answers, the endpoints are shown with the reasons. */
 #include <string.h>
 
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "common/base/state_version.h"
 #include "common/json/convert.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "view/cluster_json.h"
+#include "client/view/cluster_json.h"
 #include "voting/todo.h"
 
 static void print_json(const struct output *output, const struct cluster_view *view)

@@ -4,7 +4,7 @@
 #include <poll.h>
 #include <string.h>
 
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/session.h"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "cluster/top.h"
 #include "frame/text.h"
 

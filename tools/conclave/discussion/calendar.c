@@ -4,7 +4,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "calendar/calendar.h"
+#include "client/calendar/calendar.h"
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/out_file.h"

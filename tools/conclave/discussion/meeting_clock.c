@@ -15,7 +15,7 @@
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
-#include "report/timezone.h"
+#include "client/report/timezone.h"
 
 #define DAY_S        INT64_C(86400)
 #define YEARS        64 /* with summer time, they have LIMIT_ZONE_CHANGES changes */

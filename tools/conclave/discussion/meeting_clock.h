@@ -5,7 +5,7 @@
 #ifndef CONCLAVE_MEETING_CLOCK_H
 #define CONCLAVE_MEETING_CLOCK_H
 
-#include "calendar/zone.h"
+#include "client/calendar/zone.h"
 #include "frame/body.h"
 #include "frame/cli.h"
 

@@ -3,7 +3,7 @@
 
 #include <arpa/inet.h>
 
-#include "client/address.h"
+#include "client/library/address.h"
 
 int node_address_check(struct cli *cli, const char *what, const char *text, bool *loopback)
 {

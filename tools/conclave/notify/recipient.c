@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "common/base/file_owner.h"
-#include "fetch/fetch.h"
+#include "client/fetch/fetch.h"
 
 #define SECRET_TEXT_BYTES 256u
 

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fetch/fetch.h"
+#include "client/fetch/fetch.h"
 #include "common/json/convert.h"
 #include "notify/message.h"
 #include "notify/program.h"

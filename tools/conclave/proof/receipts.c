@@ -12,7 +12,7 @@
 #include "common/base/memory.h"
 #include "frame/kept_file.h"
 #include "frame/own_clock.h"
-#include "history/history.h"
+#include "client/history/history.h"
 #include "common/json/convert.h"
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"

@@ -2,7 +2,7 @@
  *
  *   ROOT/<cluster id>/<poll>.<member>.<index>-<position>.tlog-proof
  *   ROOT/<cluster id>/<poll>.<member>.<nonce>.pending
- *   and the files of history/known.h
+ *   and the files of client/history/known.h
  *
  * ROOT is CONCLAVE_RECEIPTS, or $XDG_DATA_HOME/conclave/receipts, or
  * ~/.local/share/conclave/receipts. CONCLAVE_RECEIPTS=off disables receipts. Only the owner can
@@ -16,7 +16,7 @@
 #ifndef CONCLAVE_RECEIPTS_H
 #define CONCLAVE_RECEIPTS_H
 
-#include "history/known.h"
+#include "client/history/known.h"
 #include "proof/record_ask.h"
 
 #define RECEIPTS_SUFFIX         KNOWN_RECEIPT_SUFFIX

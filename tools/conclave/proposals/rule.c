@@ -6,7 +6,7 @@
 
 #include "frame/format.h"
 #include "common/json/convert.h"
-#include "report/conditions.h"
+#include "client/report/conditions.h"
 
 static void add(char text[RULE_TEXT_BYTES], const char *format, ...)
     __attribute__((format(printf, 2, 3)));

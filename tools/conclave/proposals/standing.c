@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "report/result/result.h"
+#include "client/report/result/result.h"
 #include "voting/count.h"
 
 #define WINNERS_SHOWN 3u

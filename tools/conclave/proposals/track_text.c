@@ -7,7 +7,7 @@
 #include <time.h>
 
 #include "common/json/convert.h"
-#include "report/step_text.h"
+#include "client/report/step_text.h"
 
 #define DAY_BYTES 32u
 

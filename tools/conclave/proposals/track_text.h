@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "frame/format.h"
-#include "report/step_text.h"
+#include "client/report/step_text.h"
 
 #define TRACK_TEXT_BYTES STEP_TEXT_BYTES
 

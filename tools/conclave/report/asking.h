@@ -1,9 +1,10 @@
-/* Sends the queries of src/report to the cluster, through the session of the command line. */
+/* Sends the queries of src/client/report to the cluster, through the session of the command line.
+ */
 #ifndef CONCLAVE_REPORT_ASKING_H
 #define CONCLAVE_REPORT_ASKING_H
 
 #include "frame/cli.h"
-#include "report/report.h"
+#include "client/report/report.h"
 
 struct asking {
     struct cli *cli;

@@ -1,5 +1,5 @@
 /* `conclave insight` shows how the votes of a poll came about. */
-#include "report/insight/insight.h"
+#include "client/report/insight/insight.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "report/asking.h"
-#include "report/timezone.h"
+#include "client/report/timezone.h"
 
 #define INSIGHT_BYTES (4u * 1024u * 1024u)
 #define ANSWERS_SHOWN 8u /* of one question; --json has all */

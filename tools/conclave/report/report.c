@@ -1,5 +1,5 @@
 /* `conclave report` shows what was decided in a period, what is open or late, and who took part. */
-#include "report/report.h"
+#include "client/report/report.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -12,9 +12,9 @@
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "report/asking.h"
-#include "report/operations.h"
-#include "report/period.h"
-#include "report/prometheus.h"
+#include "client/report/operations.h"
+#include "client/report/period.h"
+#include "client/report/prometheus.h"
 
 #define REPORT_BYTES (256u * 1024u * 1024u)
 

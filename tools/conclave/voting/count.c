@@ -8,9 +8,9 @@
 #include "frame/text.h"
 #include "common/json/convert.h"
 #include "proposals/rule.h"
-#include "report/conditions.h"
-#include "report/result/result.h"
-#include "report/result/words.h"
+#include "client/report/conditions.h"
+#include "client/report/result/result.h"
+#include "client/report/result/words.h"
 #include "voting/count_draw.h"
 
 #define BAR_LEAST 10u

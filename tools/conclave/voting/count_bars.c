@@ -8,8 +8,8 @@
 
 #include "frame/text.h"
 #include "common/json/convert.h"
-#include "report/phrase.h"
-#include "report/result/result.h"
+#include "client/report/phrase.h"
+#include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
 #define BAR_LEAST   10u

@@ -5,8 +5,8 @@
 #include "common/base/memory.h"
 #include "frame/text.h"
 #include "common/json/convert.h"
-#include "report/result/result.h"
-#include "report/sentence.h"
+#include "client/report/result/result.h"
+#include "client/report/sentence.h"
 #include "voting/count_draw.h"
 
 #define WIDTH       80u

@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "report/result/result.h"
+#include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
 #define PLACE_WIDTH 4u /* "10. ", and "out "; one more from the place 100 on */

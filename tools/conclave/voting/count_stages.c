@@ -11,9 +11,9 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "report/phrase.h"
-#include "report/result/result.h"
-#include "report/result/words.h"
+#include "client/report/phrase.h"
+#include "client/report/result/result.h"
+#include "client/report/result/words.h"
 #include "voting/count_draw.h"
 
 #define GAP         2u

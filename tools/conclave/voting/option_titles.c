@@ -3,7 +3,7 @@
 
 #include "frame/warnings.h"
 #include "common/json/convert.h"
-#include "report/words.h"
+#include "client/report/words.h"
 
 static void check_question(const json_t *question, json_t **warnings)
 {

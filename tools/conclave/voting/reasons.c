@@ -5,7 +5,7 @@
 
 #include "frame/session.h"
 #include "common/json/convert.h"
-#include "report/rationales.h"
+#include "client/report/rationales.h"
 
 #define HINT_MS     1000u
 #define ABOUT_BYTES (LIMIT_PROPOSAL_BODY_BYTES + 4u * LIMIT_TITLE_BYTES)

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "report/result/result.h"
-#include "report/result/words.h"
+#include "client/report/result/result.h"
+#include "client/report/result/words.h"
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 

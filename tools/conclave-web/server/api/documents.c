@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "calendar/calendar.h"
+#include "client/calendar/calendar.h"
 #include "common/json/convert.h"
-#include "report/insight/insight.h"
-#include "report/period.h"
-#include "report/report.h"
-#include "report/timezone.h"
+#include "client/report/insight/insight.h"
+#include "client/report/period.h"
+#include "client/report/report.h"
+#include "client/report/timezone.h"
 #include "server/api/health.h"
 
 struct asking {

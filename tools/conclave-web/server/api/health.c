@@ -1,11 +1,11 @@
 /* See health.h. */
 #include "server/api/health.h"
 
-#include "client/connection.h"
+#include "client/library/connection.h"
 #include "common/json/convert.h"
 #include "server/limits.h"
-#include "view/advice.h"
-#include "view/cluster_json.h"
+#include "client/view/advice.h"
+#include "client/view/cluster_json.h"
 
 /* Opens a client whose endpoints are the nodes of the view, in the same order. */
 static enum conclave_code open_nodes(const struct gateway *gateway, struct cluster_view *view)

@@ -3,7 +3,7 @@
 #include "proposals/election/csv_table.h"
 #include "proposals/election/scan.h"
 #include "proposals/minutes/minutes_value.h"
-#include "report/words.h"
+#include "client/report/words.h"
 
 /* With more candidates, similar names are usual: most are write-ins. */
 #define SIMILAR_MAX 32u

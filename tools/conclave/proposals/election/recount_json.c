@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "proposals/election/recount.h"
-#include "report/result/result.h"
+#include "client/report/result/result.h"
 
 _Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
 

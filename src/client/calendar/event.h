@@ -1,0 +1,81 @@
+/* Converts answers of the cluster to calendar events: meetings, closing times of polls, deadlines
+ * of tasks and of the steps of proposals, and reports that are due.
+ *
+ * These functions are pure. They return false if the object needs no event, because it is finished
+ * or has no deadline. Meetings and cancelled events are left out after a month.
+ *
+ * A deadline becomes an event of some minutes that begins at the deadline. This is because calendar
+ * programs ignore tasks (VTODO) in subscribed calendars, and hide events without a length. The
+ * summary of a cancelled event begins with "Cancelled", because some programs show cancelled events
+ * like others.
+ */
+#ifndef CALENDAR_EVENT_H
+#define CALENDAR_EVENT_H
+
+#include <conclave/limits.h>
+#include <jansson.h>
+
+#include "common/base/buffer.h"
+#include "client/calendar/zone.h"
+
+#define EVENT_UID_BYTES (2u * LIMIT_ID_BYTES + 64u)
+
+/* How long past meetings and cancelled events stay in the calendar. */
+#define EVENT_SHOWN_MS (30u * UINT64_C(86400000))
+
+enum event_repeat {
+    EVENT_ONCE = 0,
+    EVENT_WEEKLY,
+    EVENT_MONTHLY
+};
+
+/* An occurrence that is cancelled or moved. */
+struct event_exception {
+    uint64_t regular_ms; /* as a local time if the event has a zone */
+    uint64_t moved_ms;   /* 0: it is cancelled */
+    const char *reason;  /* points into the cluster's answer */
+};
+
+/* A calendar event. Its texts may contain control characters of users, which ical_add removes. */
+struct event {
+    char uid[EVENT_UID_BYTES]; /* stays the same when the event changes */
+    struct buffer summary;     /* ends with a NUL; so does `description` */
+    struct buffer description;
+    const char *place; /* points into the cluster's answer; "" if there is none */
+    uint64_t begins_ms;
+    uint64_t lasts_ms; /* duration of the event, at least a second */
+    enum event_repeat repeat;
+    bool has_zone; /* it repeats by `zone`, from `local_ms` on; otherwise by UTC */
+    struct zone zone;
+    uint64_t local_ms;
+    size_t exception_count;
+    struct event_exception exceptions[LIMIT_MEETING_EXCEPTIONS];
+    uint64_t sequence; /* number of changes (SEQUENCE in RFC 5545) */
+    uint64_t changed_ms;
+    bool busy; /* blocks this time in the calendar, as a meeting does */
+    bool cancelled;
+};
+
+/* The context of a conversion. */
+struct event_view {
+    const char *cluster;  /* the cluster's id */
+    uint64_t now_ms;      /* log time, so that the same log gives the same calendar */
+    const json_t *member; /* answer to member.get: only events for this member; NULL: all */
+};
+
+void event_init(struct event *event);
+void event_close(struct event *event);
+
+/* Convert an item of meeting.list, poll.list or task.list. If memory runs out, the status of
+ * `summary` or `description` is an error. */
+bool event_of_meeting(const struct event_view *view, const json_t *meeting, struct event *event);
+bool event_of_poll(const struct event_view *view, const json_t *poll, struct event *event);
+bool event_of_task(const struct event_view *view, const json_t *task, struct event *event);
+
+/* Convert an item of proposal.list. event_of_step makes an event for the deadline of the current
+ * step, and event_of_report makes one for the next report. Votes get no event here, because their
+ * polls have one. */
+bool event_of_step(const struct event_view *view, const json_t *proposal, struct event *event);
+bool event_of_report(const struct event_view *view, const json_t *proposal, struct event *event);
+
+#endif

@@ -1,0 +1,46 @@
+/* Writes events as iCalendar (RFC 5545) with libical, which is loaded when it is first needed.
+ *
+ * The calendar has no METHOD, because it is not an invitation. Therefore DTSTAMP is the time of the
+ * last change, like LAST-MODIFIED, and the output depends only on the events.
+ *
+ * A meeting that repeats in a time zone has local times with a TZID, and the calendar has that zone
+ * as a VTIMEZONE. A cancelled occurrence is an EXDATE, and a moved one is another VEVENT with a
+ * RECURRENCE-ID. All other times are in UTC.
+ *
+ * In texts of users, control characters become spaces. Only descriptions keep their line feeds.
+ * libical escapes and folds the texts.
+ */
+#ifndef CALENDAR_ICAL_H
+#define CALENDAR_ICAL_H
+
+#include "client/calendar/event.h"
+
+#define ICAL_PROBLEM_BYTES 320u
+
+struct ical {
+    void *calendar;            /* icalcomponent of libical, without the events */
+    struct buffer event_lines; /* the events as text, which takes a tenth of their components */
+    struct buffer zones;       /* each struct zone that the events use */
+    struct buffer text;
+    uint64_t remind_ms;
+    size_t events;
+    bool failed; /* memory ran out */
+};
+
+/* Begins a calendar with a display name. `remind_ms` is how long before each event a calendar
+ * program should remind its user; 0: no reminders. Returns false with the reason in `problem`. The
+ * caller must call ical_close in any case. */
+bool ical_open(struct ical *ical, const char *name, uint64_t remind_ms,
+               char problem[ICAL_PROBLEM_BYTES]) MUST_USE;
+
+/* Adds an event. Ignores events after the year 9999, because iCalendar has only four digits for the
+ * year. */
+void ical_add(struct ical *ical, const struct event *event);
+
+/* Appends the calendar to `buffer`. Returns false if memory ran out, now or while events were
+ * added. */
+bool ical_write(struct ical *ical, struct buffer *buffer) MUST_USE;
+
+void ical_close(struct ical *ical);
+
+#endif

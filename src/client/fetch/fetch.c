@@ -1,0 +1,249 @@
+/* See fetch.h. */
+#include "client/fetch/fetch.h"
+
+#define CURL_DISABLE_TYPECHECK
+#include <curl/curl.h>
+#undef curl_easy_setopt
+#undef curl_easy_getinfo
+
+#include "common/base/library.h"
+
+#define CURL_FUNCTIONS(F)  \
+    F(curl_easy_cleanup)   \
+    F(curl_easy_escape)    \
+    F(curl_easy_getinfo)   \
+    F(curl_easy_init)      \
+    F(curl_easy_perform)   \
+    F(curl_easy_setopt)    \
+    F(curl_easy_strerror)  \
+    F(curl_global_init)    \
+    F(curl_slist_append)   \
+    F(curl_slist_free_all) \
+    F(curl_url)            \
+    F(curl_url_cleanup)    \
+    F(curl_url_get)        \
+    F(curl_url_set)        \
+    F(curl_url_strerror)   \
+    F(curl_free)
+
+static struct {
+    CURL_FUNCTIONS(LIBRARY_FUNCTION)
+} curl;
+
+/* Loads libcurl at the first call. */
+static bool start(char problem[FETCH_PROBLEM_BYTES])
+{
+    static const struct library_symbol symbols[] = {CURL_FUNCTIONS(LIBRARY_SYMBOL)};
+    static bool started;
+    if (started) {
+        return true;
+    }
+    char reason[LIBRARY_PROBLEM_BYTES];
+    if (!library_load("libcurl.so.4", symbols, sizeof symbols / sizeof symbols[0], &curl, reason)) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "%s (install the package libcurl4)", reason);
+        return false;
+    }
+    CURLcode code = curl.curl_global_init(CURL_GLOBAL_DEFAULT);
+    if (code != CURLE_OK) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "libcurl does not start: %s",
+                 curl.curl_easy_strerror(code));
+        return false;
+    }
+    started = true;
+    return true;
+}
+
+bool fetch_accepts(const char *url, char problem[FETCH_PROBLEM_BYTES])
+{
+    if (!start(problem)) {
+        return false;
+    }
+    CURLU *parsed = curl.curl_url();
+    char *scheme = NULL;
+    CURLUcode code = parsed == NULL ? CURLUE_OUT_OF_MEMORY
+                                    : curl.curl_url_set(parsed, CURLUPART_URL, url, 0);
+    if (code == CURLUE_OK) {
+        code = curl.curl_url_get(parsed, CURLUPART_SCHEME, &scheme, 0);
+    }
+    bool accepted = code == CURLUE_OK &&
+                    (strcmp(scheme, "http") == 0 || strcmp(scheme, "https") == 0);
+    if (!accepted &&
+        (code == CURLUE_OK || code == CURLUE_BAD_SCHEME || code == CURLUE_UNSUPPORTED_SCHEME)) {
+        snprintf(problem, FETCH_PROBLEM_BYTES,
+                 "not an http or https URL, such as https://example.org/path");
+    } else if (!accepted) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "not a URL: %s", curl.curl_url_strerror(code));
+    }
+    curl.curl_free(scheme);
+    curl.curl_url_cleanup(parsed);
+    return accepted;
+}
+
+bool fetch_form_add(struct buffer *form, const char *name, const char *value,
+                    char problem[FETCH_PROBLEM_BYTES])
+{
+    if (!start(problem)) {
+        return false;
+    }
+    ASSERT(strlen(value) <= INT_MAX);
+    char *encoded = curl.curl_easy_escape(NULL, value, (int)strlen(value));
+    if (encoded == NULL) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "not enough memory for the request");
+        return false;
+    }
+    buffer_append(form, "&", form->size > 0 ? 1 : 0);
+    buffer_append(form, name, strlen(name));
+    buffer_append(form, "=", 1);
+    buffer_append(form, encoded, strlen(encoded));
+    curl.curl_free(encoded);
+    return true;
+}
+
+static size_t keep_body(char *data, size_t size, size_t count, void *context)
+{
+    struct buffer *body = context;
+    buffer_append(body, data, size * count);
+    return body->status == CONCLAVE_OK ? size * count : 0; /* 0 ends the transfer */
+}
+
+/* Is called for each header line. Sets `header_complete` when the empty line after the header
+ * arrives, because libcurl also accepts an answer that is cut off before this line. */
+static size_t check_header(char *line, size_t size, size_t count, void *context)
+{
+    bool *header_complete = context;
+    size_t bytes = size * count;
+    if (bytes >= 5 && memcmp(line, "HTTP/", 5) == 0) {
+        *header_complete = false; /* begins a header, also after "100 Continue" */
+    } else if (bytes > 0 && (line[0] == '\r' || line[0] == '\n')) {
+        *header_complete = true;
+    }
+    return bytes;
+}
+
+/* The data that libcurl writes during a transfer. */
+struct transfer {
+    struct buffer *body;
+    bool header_complete;
+    char error[CURL_ERROR_SIZE]; /* a description, or "" */
+};
+
+static CURLcode set_options(CURL *handle, const struct fetch_request *request,
+                            struct curl_slist *headers, struct transfer *transfer)
+{
+    CURLcode code = CURLE_OK;
+#define SET(option_, value_) \
+    code = code == CURLE_OK ? curl.curl_easy_setopt(handle, (option_), (value_)) : code
+    SET(CURLOPT_URL, request->url);
+    SET(CURLOPT_PROTOCOLS_STR, "http,https");
+    SET(CURLOPT_USERAGENT, "conclave/" CONCLAVE_VERSION);
+    SET(CURLOPT_HTTPHEADER, headers);
+    SET(CURLOPT_TIMEOUT_MS, (long)request->timeout_ms);
+    SET(CURLOPT_NOSIGNAL, 1L);
+    SET(CURLOPT_ERRORBUFFER, transfer->error);
+    SET(CURLOPT_HEADERFUNCTION, check_header);
+    SET(CURLOPT_HEADERDATA, &transfer->header_complete);
+    SET(CURLOPT_WRITEFUNCTION, keep_body);
+    SET(CURLOPT_WRITEDATA, transfer->body);
+    if (request->body.data != NULL) {
+        SET(CURLOPT_POST, 1L);
+        SET(CURLOPT_POSTFIELDS, (const char *)request->body.data);
+        SET(CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)request->body.size);
+    }
+#undef SET
+    return code;
+}
+
+static bool add_header(struct curl_slist **list, const char *header)
+{
+    struct curl_slist *longer = curl.curl_slist_append(*list, header);
+    if (longer == NULL) {
+        return false;
+    }
+    *list = longer;
+    return true;
+}
+
+/* Converts the headers to a list of libcurl. Returns false if there is no memory. */
+static bool add_headers(const struct fetch_request *request, struct curl_slist **list)
+{
+    /* Suppress "Expect: 100-continue", which libcurl adds to bodies above 1 MiB. Servers that do
+     * not support it delay the request by a second. */
+    bool added = add_header(list, "Expect:");
+    for (const char *const *header = request->headers; added && header != NULL && *header != NULL;
+         header++) {
+        added = add_header(list, *header);
+    }
+    return added;
+}
+
+/* Returns the time in the header Retry-After, or 0. If the header has a date, libcurl converts it
+ * to seconds from now, which are negative if the date has passed. */
+static uint64_t retry_after_ms(CURL *handle)
+{
+    curl_off_t seconds = 0;
+    if (curl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
+        seconds <= 0) {
+        return 0;
+    }
+    return (uint64_t)seconds < FETCH_RETRY_AFTER_MS / 1000 ? (uint64_t)seconds * 1000
+                                                           : FETCH_RETRY_AFTER_MS;
+}
+
+/* Describes why there is no complete answer. */
+static void describe(CURLcode code, const struct transfer *transfer,
+                     char problem[FETCH_PROBLEM_BYTES])
+{
+    if (transfer->body->status == CONCLAVE_TOO_LARGE) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "the answer has more than %u bytes",
+                 LIMIT_FETCH_BYTES);
+    } else if (transfer->body->status != CONCLAVE_OK) {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "not enough memory for the answer");
+    } else {
+        snprintf(problem, FETCH_PROBLEM_BYTES, "%s",
+                 transfer->error[0] != '\0' ? transfer->error : curl.curl_easy_strerror(code));
+    }
+}
+
+bool fetch(const struct fetch_request *request, struct fetch_answer *answer,
+           char problem[FETCH_PROBLEM_BYTES])
+{
+    ASSERT(request->timeout_ms > 0 && request->timeout_ms <= INT_MAX); /* libcurl's limit */
+    *answer = (struct fetch_answer){0};
+    buffer_init(&answer->body, LIMIT_FETCH_BYTES);
+    if (!fetch_accepts(request->url, problem)) {
+        return false;
+    }
+    struct transfer transfer = {.body = &answer->body};
+    struct curl_slist *headers = NULL;
+    CURL *handle = curl.curl_easy_init();
+    CURLcode code = handle != NULL && add_headers(request, &headers)
+                        ? set_options(handle, request, headers, &transfer)
+                        : CURLE_OUT_OF_MEMORY;
+    if (code == CURLE_OK) {
+        code = curl.curl_easy_perform(handle);
+    }
+    if (code == CURLE_OK && !transfer.header_complete) {
+        code = CURLE_PARTIAL_FILE;
+        snprintf(transfer.error, sizeof transfer.error,
+                 "the server closed the connection within the header of its answer");
+    }
+    long status = 0;
+    if (code == CURLE_OK) {
+        code = curl.curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
+    }
+    if (code == CURLE_OK) {
+        answer->status = (unsigned)status;
+        answer->retry_after_ms = retry_after_ms(handle);
+    } else {
+        describe(code, &transfer, problem);
+        fetch_close(answer);
+    }
+    curl.curl_easy_cleanup(handle);
+    curl.curl_slist_free_all(headers);
+    return code == CURLE_OK;
+}
+
+void fetch_close(struct fetch_answer *answer)
+{
+    buffer_close(&answer->body);
+}

@@ -1,0 +1,240 @@
+/* See history.h. */
+#include "client/history/history.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <pthread.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "common/base/memory.h"
+#include "client/history/node_tree.h"
+
+#define CLUSTER_TEXT_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
+#define ROOT_BYTES         (PATH_MAX - CLUSTER_TEXT_BYTES - 1u)
+#define SENTENCE_BYTES     320u
+#define MESSAGE_BYTES      (SENTENCE_BYTES + PATH_MAX + 128u)
+
+struct history {
+    struct history_options options;
+    char root[ROOT_BYTES]; /* "": none */
+    pthread_mutex_t lock;  /* protects the fields below */
+    uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
+    struct known remembered;           /* of the cluster that was checked last */
+    char contradiction[MESSAGE_BYTES]; /* found since the last successful check; "": none */
+};
+
+/* One check of a node. */
+struct check {
+    struct history *history;
+    struct client_probe *probe;
+    struct known_cluster cluster;
+    struct known remembered, receipt; /* what the node's tree must continue */
+    struct node_tree tree;
+    struct known now;                 /* the node's checkpoint, if it was needed */
+    const struct known *contradicted; /* NULL: none */
+};
+
+static bool is_about(const struct history *history, const struct known_cluster *cluster)
+{
+    return memcmp(history->cluster_id, cluster->id, sizeof cluster->id) == 0;
+}
+
+static void recall(struct check *check)
+{
+    struct history *history = check->history;
+    char id[CLUSTER_TEXT_BYTES];
+    sodium_bin2hex(id, sizeof id, check->cluster.id, sizeof check->cluster.id);
+    if (history->root[0] != '\0') {
+        (void)snprintf(check->cluster.directory, PATH_MAX, "%s/%s", history->root, id);
+    }
+    (void)pthread_mutex_lock(&history->lock);
+    if (is_about(history, &check->cluster)) {
+        known_copy(&check->remembered, &history->remembered);
+    }
+    (void)pthread_mutex_unlock(&history->lock);
+    if (check->remembered.size == 0) {
+        known_read_remembered(&check->remembered, &check->cluster);
+    }
+    known_read_newest_receipt(&check->receipt, &check->cluster);
+}
+
+static enum conclave_code fetch_checkpoint(struct check *check)
+{
+    enum conclave_code code = node_tree_checkpoint(check->probe, &check->cluster, &check->now);
+    /* The tree can be compared without a checkpoint, which the node may be unable to show. */
+    return code != CONCLAVE_NOT_FINAL && client_probe_may_retry(check->probe) ? code : CONCLAVE_OK;
+}
+
+/* Compares the node's tree with the known checkpoints, and sets check->contradicted. Fetches the
+ * node's checkpoint if it has more than `above` leaves. */
+static enum conclave_code compare(struct check *check, uint64_t above)
+{
+    const struct known *const known[] = {&check->receipt, &check->remembered};
+    check->contradicted = NULL;
+    check->now.size = 0;
+    enum conclave_code code = node_tree_sizes(check->probe, &check->tree);
+    if (code == CONCLAVE_OK && check->tree.final_size > above) {
+        code = fetch_checkpoint(check);
+    }
+    for (size_t i = 0; i < 2 && code == CONCLAVE_OK && check->contradicted == NULL; i++) {
+        bool continues = true;
+        if (known[i]->size > 0) {
+            code = node_tree_continues(check->probe, known[i], &check->now, &continues);
+        }
+        check->contradicted = code == CONCLAVE_OK && !continues ? known[i] : NULL;
+    }
+    return code;
+}
+
+static enum conclave_code refuse(struct check *check)
+{
+    struct history *history = check->history;
+    const struct known *before = check->contradicted;
+    char root[17];
+    char sentence[SENTENCE_BYTES];
+    char path[PATH_MAX];
+    char message[MESSAGE_BYTES];
+    sodium_bin2hex(root, sizeof root, before->root.bytes, 8);
+    (void)snprintf(sentence, sizeof sentence,
+                   "the cluster has lost or changed its history: it signed a log of %" PRIu64
+                   " leaves with the root %s..., and the node at %.96s has a log of %" PRIu64
+                   " leaves that does not continue it",
+                   before->size, root, client_probe_endpoint(check->probe), check->tree.size);
+    if (history->root[0] == '\0') {
+        (void)snprintf(message, sizeof message, "%s", sentence);
+    } else if (known_keep_evidence(before, &check->now, &check->cluster, sentence, path)) {
+        (void)snprintf(message, sizeof message, "%s; the evidence is in %s", sentence, path);
+    } else {
+        (void)snprintf(message, sizeof message, "%s; the evidence cannot be stored in %s: %s",
+                       sentence, check->cluster.directory, strerror(errno));
+    }
+    (void)pthread_mutex_lock(&history->lock);
+    memcpy(history->contradiction, message, sizeof message);
+    (void)pthread_mutex_unlock(&history->lock);
+    return client_probe_refuse(check->probe, message);
+}
+
+/* Remembers the node's checkpoint if it is the newest. Reports a contradiction by another node,
+ * because the command does not fail with it. */
+static void approve(struct check *check)
+{
+    struct history *history = check->history;
+    char message[MESSAGE_BYTES + 64];
+    (void)pthread_mutex_lock(&history->lock);
+    if (history->contradiction[0] != '\0') {
+        (void)snprintf(message, sizeof message, "using another node, because one says that %s",
+                       history->contradiction);
+        history->options.warn(history->options.context, message);
+        history->contradiction[0] = '\0';
+    }
+    if (check->now.size > check->remembered.size &&
+        (!is_about(history, &check->cluster) || check->now.size > history->remembered.size)) {
+        memcpy(history->cluster_id, check->cluster.id, sizeof history->cluster_id);
+        known_copy(&history->remembered, &check->now);
+        if (history->root[0] != '\0' && !known_remember(&check->now, &check->cluster)) {
+            (void)snprintf(message, sizeof message,
+                           "the cluster's checkpoint cannot be remembered in %s: %s",
+                           check->cluster.directory, strerror(errno));
+            history->options.warn(history->options.context, message);
+        }
+    }
+    (void)pthread_mutex_unlock(&history->lock);
+}
+
+static enum conclave_code run(struct check *check)
+{
+    enum conclave_code code = node_tree_cluster(check->probe, check->cluster.id);
+    if (code == CONCLAVE_OK) {
+        recall(check);
+        code = compare(check, check->remembered.size);
+    }
+    if (code == CONCLAVE_OK && check->contradicted != NULL) {
+        code = node_tree_catch_up(check->probe);
+        /* Any checkpoint of the node is needed now, as evidence. */
+        code = code == CONCLAVE_OK ? compare(check, 0) : code;
+    }
+    if (code != CONCLAVE_OK) {
+        return client_probe_may_retry(check->probe) ? code : CONCLAVE_OK;
+    }
+    if (check->contradicted != NULL) {
+        return refuse(check);
+    }
+    approve(check);
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_node(void *context, struct client_probe *probe)
+{
+    struct history *history = context;
+    struct check check = {
+        .history = history, .probe = probe, .cluster = {.chair_key = history->options.chair_key}};
+    known_init(&check.remembered);
+    known_init(&check.receipt);
+    known_init(&check.now);
+    enum conclave_code code = run(&check);
+    known_close(&check.now);
+    known_close(&check.receipt);
+    known_close(&check.remembered);
+    return code;
+}
+
+/* --- Public functions --- */
+
+enum conclave_code history_open(const struct history_options *options, struct history **history)
+{
+    ASSERT(options != NULL && options->warn != NULL && history != NULL);
+    const char *root = options->root == NULL ? "" : options->root;
+    if (strlen(root) >= ROOT_BYTES) {
+        return CONCLAVE_TOO_LARGE;
+    }
+    struct history *made = memory_allocate_zeroed(1, sizeof *made);
+    if (made == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    made->options = *options;
+    made->options.root = NULL;
+    memcpy(made->root, root, strlen(root) + 1);
+    (void)pthread_mutex_init(&made->lock, NULL);
+    known_init(&made->remembered);
+    *history = made;
+    return CONCLAVE_OK;
+}
+
+void history_close(struct history *history)
+{
+    if (history == NULL) {
+        return;
+    }
+    known_close(&history->remembered);
+    (void)pthread_mutex_destroy(&history->lock);
+    memory_free(history);
+}
+
+void history_guard(struct history *history, struct conclave_client *client)
+{
+    ASSERT(history != NULL);
+    client_guard_set(client, (struct client_guard){.check = check_node, .context = history});
+}
+
+static void close_own(void *context)
+{
+    history_close(context);
+}
+
+enum conclave_code history_guard_own(const struct history_options *options,
+                                     struct conclave_client *client)
+{
+    struct history *history;
+    enum conclave_code code = history_open(options, &history);
+    if (code == CONCLAVE_OK) {
+        client_guard_set(client, (struct client_guard){check_node, close_own, history});
+    }
+    return code;
+}
+
+enum conclave_code history_refresh(struct conclave_client *client)
+{
+    return client_guard_run(client);
+}

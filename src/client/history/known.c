@@ -1,0 +1,194 @@
+/* See known.h. */
+#include "client/history/known.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "common/base/bounded_file.h"
+#include "common/base/whole_file.h"
+
+/* Hidden, because scripts pass all files of the directory to `conclave verify`. */
+#define REMEMBERED_NAME ".checkpoint"
+
+void known_init(struct known *known)
+{
+    *known = (struct known){.size = 0};
+    buffer_init(&known->receipt, RECEIPT_BYTES_MAX);
+}
+
+void known_close(struct known *known)
+{
+    buffer_close(&known->receipt);
+}
+
+static void set(struct known *known, uint64_t size, const struct merkle_hash *root,
+                struct slice receipt)
+{
+    buffer_clear(&known->receipt);
+    if (size > 0) {
+        buffer_append(&known->receipt, receipt.data, receipt.size);
+    }
+    known->size = known->receipt.status == CONCLAVE_OK ? size : 0;
+    known->root = *root;
+}
+
+void known_copy(struct known *to, const struct known *from)
+{
+    ASSERT(to != NULL && from != NULL && to != from);
+    set(to, from->size, &from->root, buffer_slice(&from->receipt));
+}
+
+void known_take(struct known *known, const struct known_cluster *cluster, struct slice receipt)
+{
+    ASSERT(known != NULL && cluster != NULL);
+    struct audit_receipt proven;
+    struct codec_error error;
+    known->size = 0;
+    if (receipt.size > 0 && audit_receipt_open_with(&proven, receipt, cluster->id,
+                                                    cluster->chair_key, &error) == CONCLAVE_OK) {
+        set(known, proven.verdict.checkpoint.size, &proven.verdict.checkpoint.root, receipt);
+        audit_receipt_close(&proven);
+    }
+}
+
+/* --- Reading --- */
+
+static bool join(char path[PATH_MAX], const struct known_cluster *cluster, const char *name)
+{
+    int size = snprintf(path, PATH_MAX, "%s/%s", cluster->directory, name);
+    errno = ENAMETOOLONG;
+    return cluster->directory[0] != '\0' && size > 0 && size < PATH_MAX;
+}
+
+static void read_file(struct known *known, const struct known_cluster *cluster, const char *name)
+{
+    char path[PATH_MAX];
+    FILE *file = join(path, cluster, name) ? fopen(path, "rbe") : NULL;
+    known->size = 0;
+    if (file == NULL) {
+        return;
+    }
+    struct buffer text;
+    buffer_init(&text, RECEIPT_BYTES_MAX);
+    if (bounded_file_read(file, RECEIPT_BYTES_MAX, &text) == CONCLAVE_OK) {
+        known_take(known, cluster, buffer_slice(&text));
+    }
+    (void)fclose(file);
+    buffer_close(&text);
+}
+
+void known_read_remembered(struct known *known, const struct known_cluster *cluster)
+{
+    ASSERT(known != NULL && cluster != NULL);
+    read_file(known, cluster, REMEMBERED_NAME);
+}
+
+/* Returns the log index in the name of a receipt, or 0 for other names. */
+static uint64_t index_in_name(const char *name)
+{
+    const char *suffix = strrchr(name, '.');
+    if (suffix == NULL || strcmp(suffix, KNOWN_RECEIPT_SUFFIX) != 0) {
+        return 0;
+    }
+    const char *dot = memrchr(name, '.', (size_t)(suffix - name));
+    return dot == NULL ? 0 : strtoull(dot + 1, NULL, 10);
+}
+
+void known_read_newest_receipt(struct known *known, const struct known_cluster *cluster)
+{
+    ASSERT(known != NULL && cluster != NULL);
+    char newest[NAME_MAX + 1] = "";
+    uint64_t highest = 0;
+    DIR *directory = opendir(cluster->directory);
+    known->size = 0;
+    if (directory == NULL) {
+        return;
+    }
+    const struct dirent *entry;
+    while ((entry = readdir(directory)) != NULL) {
+        uint64_t index = index_in_name(entry->d_name);
+        if (index > highest) {
+            highest = index;
+            (void)snprintf(newest, sizeof newest, "%s", entry->d_name);
+        }
+    }
+    (void)closedir(directory);
+    if (highest > 0) {
+        read_file(known, cluster, newest);
+    }
+}
+
+/* --- Writing --- */
+
+/* Writes a file that only the owner can read, and creates its missing directories. */
+static bool write_file(char path[PATH_MAX], struct slice bytes, enum whole_file_place place)
+{
+    if (whole_file_write(path, bytes, 0600, place)) {
+        return true;
+    }
+    if (errno != ENOENT) {
+        return false;
+    }
+    for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        *slash = '\0';
+        bool exists = mkdir(path, 0700) == 0 || errno == EEXIST;
+        *slash = '/';
+        if (!exists) {
+            return false;
+        }
+    }
+    return whole_file_write(path, bytes, 0600, place);
+}
+
+bool known_remember(const struct known *known, const struct known_cluster *cluster)
+{
+    ASSERT(known != NULL && known->size > 0 && cluster != NULL);
+    char path[PATH_MAX];
+    /* Not synced, because the command waits for it. After a power failure the receipts remain. */
+    return join(path, cluster, REMEMBERED_NAME) &&
+           write_file(path, buffer_slice(&known->receipt), WHOLE_FILE_REPLACE_UNSYNCED);
+}
+
+static void add_text(struct buffer *text, const char *words)
+{
+    buffer_append(text, words, strlen(words));
+}
+
+bool known_keep_evidence(const struct known *before, const struct known *now,
+                         const struct known_cluster *cluster, const char *sentence,
+                         char path[PATH_MAX])
+{
+    ASSERT(before != NULL && before->size > 0 && now != NULL && sentence != NULL);
+    char root[17];
+    char name[64];
+    sodium_bin2hex(root, sizeof root, before->root.bytes, 8);
+    (void)snprintf(name, sizeof name, "fork-%" PRIu64 "-%s.txt", before->size, root);
+    if (!join(path, cluster, name)) {
+        return false;
+    }
+    struct buffer text;
+    buffer_init(&text, 3u * RECEIPT_BYTES_MAX);
+    add_text(&text, "conclave-fork-evidence-v1\n");
+    add_text(&text, sentence);
+    add_text(&text, "\n\nseen before:\n\n");
+    buffer_append(&text, before->receipt.data, before->receipt.size);
+    add_text(&text, "\nseen now:\n\n");
+    if (now->size > 0) {
+        buffer_append(&text, now->receipt.data, now->receipt.size);
+    } else {
+        add_text(&text, "no final checkpoint\n");
+    }
+    errno = ENOMEM;
+    bool kept = text.status == CONCLAVE_OK &&
+                (write_file(path, buffer_slice(&text), WHOLE_FILE_NEW) || errno == EEXIST);
+    int cause = errno;
+    buffer_close(&text);
+    errno = cause;
+    return kept;
+}

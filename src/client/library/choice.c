@@ -1,0 +1,189 @@
+/* See choice.h. */
+#include "client/library/choice.h"
+
+#include <string.h>
+
+#include "common/codec/writer.h"
+
+/* Parses an unsigned decimal number. */
+static bool parse_number(struct slice text, uint64_t *number)
+{
+    *number = 0;
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] < '0' || text.data[i] > '9' || *number > UINT32_MAX) {
+            return false;
+        }
+        *number = *number * 10 + (uint64_t)(text.data[i] - '0');
+    }
+    return text.size > 0;
+}
+
+/* --- Typed lists --- */
+
+static uint32_t count_parts(struct slice text, char separator)
+{
+    uint32_t count = 1;
+    for (size_t i = 0; i < text.size; i++) {
+        count += text.data[i] == (uint8_t)separator;
+    }
+    return count;
+}
+
+/* Returns the text before the next separator, without spaces around it, and removes it from `rest`.
+ */
+static struct slice take_part(struct slice *rest, char separator)
+{
+    size_t size = 0;
+    while (size < rest->size && rest->data[size] != (uint8_t)separator) {
+        size++;
+    }
+    struct slice part = slice_of(rest->data, size);
+    size += size < rest->size; /* the separator */
+    *rest = slice_of(rest->data + size, rest->size - size);
+    while (part.size > 0 && part.data[0] == ' ') {
+        part = slice_of(part.data + 1, part.size - 1);
+    }
+    while (part.size > 0 && part.data[part.size - 1] == ' ') {
+        part.size--;
+    }
+    return part;
+}
+
+/* Writes "fox=owl,cat" as [["fox", "owl"], "cat"]. */
+static void write_list(struct slice text, struct buffer *body)
+{
+    uint32_t ranks = count_parts(text, ',');
+    codec_write_array(body, ranks);
+    for (uint32_t i = 0; i < ranks; i++) {
+        struct slice rank = take_part(&text, ',');
+        uint32_t equal = count_parts(rank, '=');
+        if (equal > 1) {
+            codec_write_array(body, equal);
+        }
+        for (uint32_t j = 0; j < equal; j++) {
+            codec_write_string(body, take_part(&rank, '='));
+        }
+    }
+}
+
+/* Writes "fox:7,owl:3" as {"fox": 7, "owl": 3}. Ids may contain colons, so the last one counts. */
+static void write_pairs(struct slice text, struct buffer *body)
+{
+    uint32_t count = count_parts(text, ',');
+    codec_write_map(body, count);
+    for (uint32_t i = 0; i < count; i++) {
+        struct slice value = take_part(&text, ',');
+        struct slice pair = value;
+        uint64_t score;
+        for (uint32_t colons = count_parts(pair, ':'); colons > 1; colons--) {
+            (void)take_part(&value, ':');
+        }
+        size_t size = (size_t)(value.data - pair.data);
+        codec_write_string(body, slice_of(pair.data, size > 0 ? size - 1 : pair.size));
+        value = take_part(&value, ','); /* without spaces */
+        if (parse_number(value, &score)) {
+            codec_write_u64(body, score);
+        } else {
+            codec_write_string(body, value);
+        }
+    }
+}
+
+/* --- The method of a question --- */
+
+struct asked {
+    struct slice method; /* empty: the question has no options */
+};
+
+/* Reads the method from the answer of the query `tally` for one question. */
+static enum conclave_code read_method(const msgpack_object *answer, struct asked *asked)
+{
+    struct codec_error error;
+    const msgpack_object *questions = NULL;
+    const msgpack_object *options = NULL;
+    const struct codec_field list = {"questions", CODEC_ARRAY, true, 0, 1, 1};
+    const struct codec_field option = {"options", CODEC_ARRAY, false, 0, 0, 0};
+    const struct codec_field method = {"method", CODEC_STRING, true, 0, 0, 0};
+    enum conclave_code code = codec_decode_map(answer, &list, 1, false, &questions, &error);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const msgpack_object *question = &questions->via.array.ptr[0];
+    code = codec_decode_map(question, &option, 1, false, &options, &error);
+    if (code != CONCLAVE_OK || options == NULL || options->via.array.size == 0) {
+        return code;
+    }
+    return codec_decode_map(question, &method, 1, false, &asked->method, &error);
+}
+
+/* Writes a choice other than "yes", "no", "abstain" or a number. */
+static void write_typed(const struct asked *asked, const char *choice, struct buffer *body)
+{
+    if (asked->method.size == 0) {
+        codec_write_text(body, choice); /* the cluster refuses it */
+    } else if (slice_is_text(asked->method, "score")) {
+        write_pairs(slice_of_text(choice), body);
+    } else if (slice_is_text(asked->method, "approval") && strcmp(choice, "none") == 0) {
+        codec_write_array(body, 0);
+    } else {
+        write_list(slice_of_text(choice), body);
+    }
+}
+
+enum conclave_code choice_write(struct conclave_client *client, const char *poll,
+                                const char *question, const char *choice, struct buffer *body)
+{
+    ASSERT(client != NULL && poll != NULL && question != NULL && choice != NULL && body != NULL);
+    uint64_t score;
+    if (parse_number(slice_of_text(choice), &score)) {
+        codec_write_u64(body, score);
+        return CONCLAVE_OK;
+    }
+    if (strcmp(choice, "yes") == 0 || strcmp(choice, "no") == 0 || strcmp(choice, "abstain") == 0) {
+        codec_write_text(body, choice);
+        return CONCLAVE_OK;
+    }
+    struct buffer params;
+    struct conclave_bytes answer = {0};
+    buffer_init(&params, LIMIT_QUERY_BYTES);
+    codec_write_map(&params, 2);
+    codec_write_text(&params, "poll");
+    codec_write_text(&params, poll);
+    codec_write_text(&params, "question");
+    codec_write_text(&params, question);
+    enum conclave_code code = params.status;
+    if (code == CONCLAVE_OK) {
+        code = conclave_query(client, "tally", params.data, params.size, &answer);
+    } else {
+        client_clear_failure(client);
+        (void)client_fail(client, code, NULL, conclave_code_text(code));
+    }
+    buffer_close(&params);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct codec_tree tree;
+    struct asked asked = {.method = slice_of("", 0)};
+    code = codec_parse(&tree, slice_of(answer.data, answer.size));
+    if (code == CONCLAVE_OK) {
+        code = read_method(&tree.root, &asked);
+        if (code == CONCLAVE_OK) {
+            write_typed(&asked, choice, body);
+        }
+        codec_tree_close(&tree);
+    }
+    return code == CONCLAVE_OK ? CONCLAVE_OK
+                               : client_fail(client, CONCLAVE_INTERNAL,
+                                             client->endpoints[client->current].address.text,
+                                             "the node's tally is not valid");
+}
+
+void choice_write_review(const char *review, struct buffer *body)
+{
+    ASSERT(review != NULL && body != NULL);
+    if (strchr(review, ':') == NULL) {
+        codec_write_text(body, review);
+    } else {
+        write_pairs(slice_of_text(review), body);
+    }
+}

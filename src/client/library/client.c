@@ -1,0 +1,234 @@
+/* The client object: open, close, failures, queries. The loop over endpoints is in retry.c. */
+#include "client/library/client.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+#include "common/auth/auth.h"
+#include "common/base/memory.h"
+
+#define DEFAULT_TIMEOUT_MS 10000u
+
+static const uint8_t empty_map[] = {0x80};
+const struct slice client_no_params = {empty_map, sizeof empty_map};
+
+/* Reports a failure of conclave_open, which has no client object yet. */
+static enum conclave_code refuse(const struct conclave_options *options, enum conclave_code code,
+                                 const char *endpoint, const char *message)
+{
+    ASSERT(code != CONCLAVE_OK);
+    if (options->failure != NULL) {
+        struct conclave_failure *failure = options->failure;
+        failure->code = code;
+        snprintf(failure->message, sizeof failure->message, "%s", message);
+        snprintf(failure->endpoint, sizeof failure->endpoint, "%s", endpoint);
+    }
+    return code;
+}
+
+static enum conclave_code open_tls(const struct conclave_options *options,
+                                   struct conclave_client *client)
+{
+    const struct tls_files files = {.ca = options->ca_file,
+                                    .certificate = options->certificate_file,
+                                    .key = options->certificate_key_file};
+    struct tls_error error;
+    if ((files.certificate == NULL) != (files.key == NULL) ||
+        (files.certificate != NULL && files.ca == NULL)) {
+        return refuse(options, CONCLAVE_USAGE, "", "a client certificate needs its key and the CA");
+    }
+    if (files.ca == NULL) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code rv = tls_context_open(&files, &client->tls, &error);
+    return rv == CONCLAVE_OK ? rv : refuse(options, rv, "", error.text);
+}
+
+enum conclave_code conclave_open(const struct conclave_options *options,
+                                 struct conclave_client **client)
+{
+    ASSERT(options != NULL && client != NULL);
+    *client = NULL;
+    if (options->endpoint_count == 0 || options->endpoint_count > LIMIT_ENDPOINTS) {
+        return refuse(options, CONCLAVE_USAGE, "", "a client has 1 to 16 endpoints");
+    }
+    enum conclave_code rv = auth_init();
+    if (rv != CONCLAVE_OK) {
+        return refuse(options, rv, "", "libsodium does not start");
+    }
+    struct conclave_client *opened = memory_allocate_zeroed(1, sizeof *opened);
+    if (opened == NULL) {
+        return refuse(options, CONCLAVE_NO_MEMORY, "", conclave_code_text(CONCLAVE_NO_MEMORY));
+    }
+    opened->interrupt = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+    if (opened->interrupt < 0) {
+        rv = refuse(options, CONCLAVE_NO_MEMORY, "", strerror(errno));
+        goto err_after_allocate;
+    }
+    rv = open_tls(options, opened);
+    if (rv != CONCLAVE_OK) {
+        goto err_after_interrupt;
+    }
+    for (size_t i = 0; i < options->endpoint_count; i++) {
+        rv = client_address_parse(&opened->endpoints[i].address, options->endpoints[i]);
+        if (rv != CONCLAVE_OK) {
+            (void)refuse(options, rv, options->endpoints[i], "the endpoint is not HOST:PORT");
+            goto err_after_tls;
+        }
+        client_connection_init(&opened->endpoints[i].connection);
+        opened->endpoints[i].connection.interrupt = opened->interrupt;
+    }
+    opened->endpoint_count = options->endpoint_count;
+    opened->clock = &clock_system;
+    opened->nonce_count = (uint16_t)random_next(&random_system);
+    opened->timeout_ms = options->timeout_ms == 0 ? DEFAULT_TIMEOUT_MS : options->timeout_ms;
+    opened->identify = options->identify;
+    opened->identify_context = options->identify_context;
+    buffer_init(&opened->command, LIMIT_FRAME_BYTES);
+    buffer_init(&opened->ballot, LIMIT_FRAME_BYTES);
+    client_connection_init(&opened->watch);
+    opened->watch.interrupt = opened->interrupt;
+    buffer_init(&opened->follow.page, LIMIT_ANSWER_BYTES);
+    *client = opened;
+    return CONCLAVE_OK;
+
+err_after_tls:
+    tls_context_release(opened->tls);
+err_after_interrupt:
+    (void)close(opened->interrupt);
+err_after_allocate:
+    ASSERT(rv != CONCLAVE_OK);
+    memory_free(opened);
+    return rv;
+}
+
+void conclave_close(struct conclave_client *client)
+{
+    if (client == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        client_connection_close(&client->endpoints[i].connection);
+    }
+    if (client->guard.close != NULL) {
+        client->guard.close(client->guard.context);
+    }
+    client_connection_close(&client->watch);
+    buffer_close(&client->command);
+    buffer_close(&client->ballot);
+    buffer_close(&client->follow.page);
+    tls_context_release(client->tls);
+    (void)close(client->interrupt);
+    memory_free(client);
+}
+
+void conclave_interrupt(struct conclave_client *client)
+{
+    ASSERT(client != NULL);
+    (void)eventfd_write(client->interrupt, 1);
+}
+
+bool client_is_interrupted(const struct conclave_client *client)
+{
+    struct pollfd wanted = {.fd = client->interrupt, .events = POLLIN};
+    return poll(&wanted, 1, 0) > 0;
+}
+
+void client_pause(const struct conclave_client *client, uint64_t wait_ms)
+{
+    struct pollfd wanted = {.fd = client->interrupt, .events = POLLIN};
+    (void)poll(&wanted, 1, wait_ms > INT32_MAX ? INT32_MAX : (int)wait_ms);
+}
+
+void conclave_set_timeout(struct conclave_client *client, uint64_t timeout_ms)
+{
+    ASSERT(client != NULL);
+    client->timeout_ms = timeout_ms == 0 ? DEFAULT_TIMEOUT_MS : timeout_ms;
+}
+
+const struct conclave_failure *conclave_last_failure(const struct conclave_client *client)
+{
+    ASSERT(client != NULL);
+    return &client->failure;
+}
+
+void client_clear_failure(struct conclave_client *client)
+{
+    ASSERT(client != NULL);
+    client->failure = (struct conclave_failure){.code = CONCLAVE_OK};
+}
+
+enum conclave_code client_fail(struct conclave_client *client, enum conclave_code code,
+                               const char *endpoint, const char *message)
+{
+    ASSERT(code != CONCLAVE_OK && message != NULL);
+    client->failure.code = code;
+    snprintf(client->failure.message, sizeof client->failure.message, "%s", message);
+    snprintf(client->failure.endpoint, sizeof client->failure.endpoint, "%s",
+             endpoint == NULL ? "" : endpoint);
+    return code;
+}
+
+/* Sets `read` to the params, or to an empty map if there are none. Fails with BAD_REQUEST if the
+ * params are not a map, because the client adds `timeout_ms` to them. */
+static enum conclave_code read_params(struct conclave_client *client, const void *params,
+                                      size_t params_size, struct slice *read)
+{
+    uint32_t count;
+    size_t head_bytes;
+    ASSERT((params == NULL) == (params_size == 0));
+    *read = params == NULL ? client_no_params : slice_of(params, params_size);
+    if (!client_read_map_head(*read, &count, &head_bytes)) {
+        return client_fail(client, CONCLAVE_BAD_REQUEST, NULL,
+                           "the params are not a map in MessagePack");
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code conclave_query(struct conclave_client *client, const char *method,
+                                  const void *params, size_t params_size,
+                                  struct conclave_bytes *result)
+{
+    ASSERT(client != NULL && method != NULL && result != NULL);
+    client_clear_failure(client);
+    *result = (struct conclave_bytes){0};
+    struct client_call call = {.method = method,
+                               .deadline_ms = client_now_ms() + client->timeout_ms};
+    struct slice packed;
+    enum conclave_code rv = read_params(client, params, params_size, &call.params);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = client_run(client, &call, &packed);
+    if (rv == CONCLAVE_OK) {
+        *result = (struct conclave_bytes){packed.data, packed.size};
+    }
+    return rv;
+}
+
+enum conclave_code conclave_ask(struct conclave_client *client, size_t endpoint, const char *method,
+                                const void *params, size_t params_size, uint64_t timeout_ms,
+                                struct conclave_bytes *result)
+{
+    ASSERT(client != NULL && method != NULL && result != NULL);
+    ASSERT(endpoint < client->endpoint_count);
+    client_clear_failure(client);
+    *result = (struct conclave_bytes){0};
+    struct client_endpoint *asked = &client->endpoints[endpoint];
+    struct client_call call = {.method = method, .deadline_ms = client_now_ms() + timeout_ms};
+    struct client_rpc_outcome outcome;
+    enum conclave_code rv = read_params(client, params, params_size, &call.params);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    client_try(client, asked, &asked->connection, &call, timeout_ms, &outcome);
+    if (outcome.code != CONCLAVE_OK) {
+        return client_fail(client, outcome.code, asked->address.text, outcome.message);
+    }
+    *result = (struct conclave_bytes){outcome.result.data, outcome.result.size};
+    return CONCLAVE_OK;
+}

@@ -1,0 +1,128 @@
+/* Shared by the files of libconclave: the client object and the loop that tries endpoints.
+ *
+ * The happy path of a call is: an open connection to the endpoint used last -> request -> answer.
+ * The failure modes are: an unreachable endpoint, a connection that breaks before or after the
+ * request was sent, a node that answers no_leader, busy or shutting_down, a node with an internal
+ * error, and a node that does not answer. After each failure the client tries the next endpoint.
+ * After each round of all endpoints it waits, longer each time and with jitter. At the timeout, the
+ * failures seen so far determine the returned code. */
+#ifndef CLIENT_CLIENT_H
+#define CLIENT_CLIENT_H
+
+#include <conclave/client.h>
+#include <conclave/limits.h>
+
+#include "client/library/guard.h"
+#include "client/library/rpc.h"
+#include "client/library/time.h"
+
+#define CLIENT_EPOCH_BYTES 6u
+
+struct client_endpoint {
+    struct client_address address;
+    struct client_connection connection;
+    char why[CLIENT_WHY_BYTES]; /* reason of its last failure in the current call */
+    enum conclave_code refused; /* its temporary refusal in the current call, or OK */
+};
+
+/* The progress of conclave_follow. See follow.c. */
+struct client_follow {
+    struct conclave_place next; /* the place after the last returned event */
+    bool leader_changes;
+    bool live;            /* all events from `next` on come from the watch */
+    uint64_t watch_index; /* the watch has all events after this log index */
+    bool at_end;          /* the last page reached the end of the log */
+    struct buffer page;   /* events of the last page, one after the other */
+    size_t page_offset;
+    struct conclave_place page_end; /* where the next page begins */
+};
+
+struct conclave_client {
+    struct client_endpoint endpoints[LIMIT_ENDPOINTS];
+    size_t endpoint_count;
+    struct tls_context *tls; /* NULL: connections are not encrypted */
+    size_t current;          /* the endpoint that answered last */
+    uint64_t timeout_ms;
+    uint32_t last_msgid;
+    const struct clock *clock; /* the machine's clock; tests replace it */
+    struct client_time time;
+    uint64_t round_trip_ms; /* round-trip time of the last answered request */
+    /* The last bytes of nonces, from `hello`, if the cluster's log time was set back. */
+    uint8_t epoch[CLIENT_EPOCH_BYTES];
+    bool has_epoch;
+    /* starts at a random number; distinguishes nonces of the same millisecond */
+    uint16_t nonce_count;
+    bool cluster_known;
+    uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    struct conclave_failure failure;
+    struct buffer command; /* the last signed command */
+    /* the command of conclave_vote while its outcome is unknown; else empty */
+    struct buffer ballot;
+    bool (*identify)(void *context, struct conclave_identity *identity);
+    void *identify_context;
+    bool identify_asked;
+    const uint8_t *secret_key; /* NULL until client_identify succeeds */
+    char member[LIMIT_ID_BYTES + 1];
+    size_t watch_endpoint;
+    struct client_connection watch;
+    struct client_follow follow;
+    struct client_guard guard;
+    int interrupt; /* an eventfd; readable after conclave_interrupt */
+};
+
+/* One request that may be tried at several endpoints. */
+struct client_call {
+    const char *method;  /* NULL: only the guard runs */
+    struct slice params; /* packed map */
+    bool command;        /* a command, which a node may have decided even if no answer came */
+    bool guarded;        /* sent only to a node that has passed the client's guard */
+    uint64_t deadline_ms;
+};
+
+/* Tries the endpoints until one answers or the deadline has passed. OK: `result` is set. Otherwise
+ * the client's failure is set. */
+enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,
+                              struct slice *result) MUST_USE;
+
+/* Sends the request to one endpoint, once, and connects first if necessary. `wait_ms` limits both.
+ * The node gets a slightly shorter timeout, so that its own answer still arrives in time. */
+void client_try(struct conclave_client *client, struct client_endpoint *endpoint,
+                struct client_connection *connection, const struct client_call *call,
+                uint64_t wait_ms, struct client_rpc_outcome *outcome);
+
+/* Runs the client's guard on the connection of an endpoint, for at most `wait_ms`. */
+void client_guard_try(struct conclave_client *client, struct client_endpoint *endpoint,
+                      uint64_t wait_ms, struct client_rpc_outcome *outcome);
+
+/* Returns true if the client has an identity to prove. Asks the caller of the library (`identify`)
+ * once. */
+bool client_identify(struct conclave_client *client) MUST_USE;
+
+/* Proves the identity found by client_identify on this connection. Fails as client_rpc_call does
+ * for `hello` or `prove`. */
+enum conclave_code client_prove(struct conclave_client *client,
+                                struct client_connection *connection, uint64_t deadline_ms,
+                                struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Sends `hello` unless the cluster's id and time are known. */
+enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms) MUST_USE;
+
+/* Waits for `wait_ms`, or until conclave_interrupt. */
+void client_pause(const struct conclave_client *client, uint64_t wait_ms);
+
+/* Returns true after conclave_interrupt. */
+bool client_is_interrupted(const struct conclave_client *client) MUST_USE;
+
+/* Sets the failure and returns its code. `endpoint` may be NULL. */
+enum conclave_code client_fail(struct conclave_client *client, enum conclave_code code,
+                               const char *endpoint, const char *message);
+void client_clear_failure(struct conclave_client *client);
+
+/* Reads the header of a packed map: the number of its pairs and the size of the header. Returns
+ * false if `params` does not begin with a map. */
+bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes) MUST_USE;
+
+/* A packed empty map. */
+extern const struct slice client_no_params;
+
+#endif

@@ -1,0 +1,69 @@
+/* A TCP connection to a node, with TLS if a CA is given. Connects, sends and receives complete
+ * MessagePack values, each with a deadline on the monotonic clock.
+ *
+ * The happy path is client_connection_open -> client_connection_send -> client_connection_receive.
+ * The failure modes are: the node does not listen, or closes the connection (UNREACHABLE); the
+ * deadline passes (UNKNOWN_OUTCOME); the node sends invalid MessagePack, or a value larger than a
+ * frame (BAD_REQUEST); and a failed TLS handshake (UNREACHABLE, with `distrusted` set if a
+ * certificate was refused). Every failure closes the connection, except a timeout while receiving.
+ * A timeout while sending closes it, because half a value may have been sent.
+ *
+ * The node must show a certificate of the CA that is a node's, or that names the endpoint's host.
+ * Without a CA, only loopback addresses are allowed. */
+#ifndef CLIENT_CONNECTION_H
+#define CLIENT_CONNECTION_H
+
+#include <conclave/codes.h>
+
+#include "common/base/buffer.h"
+#include "client/library/address.h"
+#include "common/codec/reader.h"
+#include "common/tls/tls.h"
+
+#define CLIENT_WHY_BYTES 256u
+
+struct client_connection {
+    int fd;               /* -1: closed */
+    struct tls *tls;      /* NULL: no TLS */
+    struct buffer output; /* encrypted bytes to send */
+    bool answered;        /* the node has answered at least once */
+    bool checked;         /* the node has passed the guard (guard.h) */
+    bool distrusted;      /* a certificate of the node or of the client was refused */
+    bool unread;          /* the last failure was before the node read any request */
+    struct buffer input;
+    size_t consumed; /* size of the value that was returned last */
+    struct codec_scan scan;
+    char why[CLIENT_WHY_BYTES]; /* the reason of the last failure: "connection refused" */
+    int interrupt;              /* calls do not wait while this descriptor is readable; -1: none */
+};
+
+uint64_t client_now_ms(void);
+
+void client_connection_init(struct client_connection *connection);
+void client_connection_close(struct client_connection *connection);
+bool client_connection_is_open(const struct client_connection *connection);
+
+/* Gets the TLS exporter value of the connection (`tls-exporter`, RFC 9266). Returns false without
+ * TLS. */
+bool client_connection_binding(const struct client_connection *connection, uint8_t binding[32]);
+
+/* Closes the connection if the node has closed it while it was idle between two requests. */
+void client_connection_check(struct client_connection *connection);
+
+/* Connects. The connection must be closed before. `context` is NULL without TLS. Returns
+ * UNREACHABLE with the reason in `why`, or NO_MEMORY on failure. */
+enum conclave_code client_connection_open(struct client_connection *connection,
+                                          const struct client_address *address,
+                                          struct tls_context *context, uint64_t deadline_ms)
+    MUST_USE;
+
+/* Sends all bytes. Any failure closes the connection. `sent_any` tells whether the node may have
+ * received some of the bytes. */
+enum conclave_code client_connection_send(struct client_connection *connection, struct slice bytes,
+                                          uint64_t deadline_ms, bool *sent_any) MUST_USE;
+
+/* Receives the next value, which is valid until the next call on the connection. */
+enum conclave_code client_connection_receive(struct client_connection *connection,
+                                             uint64_t deadline_ms, struct slice *value) MUST_USE;
+
+#endif

@@ -1,0 +1,316 @@
+/* Follows the events of the log without gap or repetition.
+ *
+ * The happy path is: read pages of stored events (event.list) up to the end of the log -> watch a
+ * node, which sends all events after some index -> read pages up to that index -> return the events
+ * that the node sends. The client reads most events before it watches, because a node disconnects a
+ * watcher for whom too many events wait.
+ *
+ * The failure modes are:
+ * - The watch is lost. The client reads pages again, and then watches a node.
+ * - The watched node is behind the node that answered the query. The client skips the events that
+ *   it has returned already.
+ *
+ * The query is linearizable, so a page never ends before an event that a node has sent. */
+#include "client/library/client.h"
+#include "common/codec/writer.h"
+
+#define PAGE_EVENTS 1000u
+#define LEAST_MS    1000u /* least time for trying to continue after a lost connection */
+#define RETRY_MS    100u
+
+static bool is_before(struct conclave_place a, struct conclave_place b)
+{
+    return a.index < b.index || (a.index == b.index && a.position < b.position);
+}
+
+/* --- Pages --- */
+
+/* Reads the first value in `rest`, and removes it from there. */
+static bool take_value(struct slice *rest, struct slice *value)
+{
+    struct codec_scan scan = {0};
+    if (rest->size == 0 || codec_scan(&scan, *rest) != CODEC_SCAN_COMPLETE) {
+        return false;
+    }
+    *value = slice_of(rest->data, scan.offset);
+    *rest = slice_of(rest->data + scan.offset, rest->size - scan.offset);
+    return true;
+}
+
+/* Reads a place: the packed array [index, position]. */
+static enum conclave_code read_place(struct slice packed, struct conclave_place *place)
+{
+    const msgpack_object *numbers;
+    uint32_t count;
+    struct codec_tree tree;
+    enum conclave_code rv = codec_parse(&tree, packed);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = codec_get_array(&tree.root, 2, 2, &numbers, &count);
+    if (rv == CONCLAVE_OK) {
+        rv = codec_get_u64(&numbers[0], &place->index);
+    }
+    if (rv == CONCLAVE_OK) {
+        rv = codec_get_u64(&numbers[1], &place->position);
+    }
+    codec_tree_close(&tree);
+    return rv;
+}
+
+/* Copies the events in the answer {index, items, more, next}. */
+static enum conclave_code read_page(struct client_follow *follow, struct slice answer)
+{
+    static const uint8_t items_key[] = {0xa5, 'i', 't', 'e', 'm', 's'};
+    static const uint8_t more_key[] = {0xa4, 'm', 'o', 'r', 'e'};
+    static const uint8_t next_key[] = {0xa4, 'n', 'e', 'x', 't'};
+    static const uint8_t packed_false[] = {0xc2};
+    struct slice items = {0};
+    struct slice more = {0};
+    struct slice next = {0};
+    struct slice first;
+    uint32_t pairs;
+    size_t head_bytes;
+    if (!client_read_map_head(answer, &pairs, &head_bytes)) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct slice rest = slice_of(answer.data + head_bytes, answer.size - head_bytes);
+    for (uint32_t i = 0; i < pairs; i++) {
+        struct slice key;
+        struct slice value;
+        if (!take_value(&rest, &key) || !take_value(&rest, &value)) {
+            return CONCLAVE_BAD_REQUEST;
+        }
+        if (slice_equal(key, slice_of(items_key, sizeof items_key))) {
+            items = value;
+        } else if (slice_equal(key, slice_of(more_key, sizeof more_key))) {
+            more = value;
+        } else if (slice_equal(key, slice_of(next_key, sizeof next_key))) {
+            next = value;
+        }
+    }
+    if (items.size == 0 || next.size == 0) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    buffer_clear(&follow->page);
+    follow->page_offset = 0;
+    if (client_rpc_element(items, 0, &first)) { /* the other items follow it */
+        buffer_append(&follow->page, first.data, items.size - (size_t)(first.data - items.data));
+    }
+    follow->at_end = slice_equal(more, slice_of(packed_false, sizeof packed_false));
+    return follow->page.status == CONCLAVE_OK ? read_place(next, &follow->page_end)
+                                              : follow->page.status;
+}
+
+/* Asks for the events from follow->next on. */
+static enum conclave_code fetch_page(struct conclave_client *client, uint64_t deadline_ms)
+{
+    struct client_follow *follow = &client->follow;
+    struct slice answer;
+    struct buffer params;
+    buffer_init(&params, LIMIT_QUERY_BYTES);
+    codec_write_map(&params, 3);
+    codec_write_text(&params, "from");
+    codec_write_u64(&params, follow->next.index);
+    codec_write_text(&params, "position");
+    codec_write_u64(&params, follow->next.position);
+    codec_write_text(&params, "limit");
+    codec_write_u64(&params, PAGE_EVENTS);
+    enum conclave_code rv = params.status;
+    if (rv == CONCLAVE_OK) {
+        const struct client_call call = {
+            .method = "event.list", .params = buffer_slice(&params), .deadline_ms = deadline_ms};
+        rv = client_run(client, &call, &answer);
+    }
+    buffer_close(&params);
+    if (rv == CONCLAVE_UNKNOWN_METHOD) {
+        return client_fail(client, CONCLAVE_NOT_FOUND, client->failure.endpoint,
+                           "the cluster stores no events: its release is too old");
+    }
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = read_page(follow, answer);
+    if (rv != CONCLAVE_OK) {
+        return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
+                           "the answer to event.list was not understood");
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- Events --- */
+
+/* Reads an event's place. */
+static enum conclave_code read_event(const struct client_follow *follow, struct slice packed,
+                                     struct conclave_event *event)
+{
+    struct event_head {
+        struct slice type;
+        uint64_t index, position;
+    } head = {.position = UINT64_MAX};
+    static const struct codec_field fields[] = {
+        {"type", CODEC_STRING, true, offsetof(struct event_head, type), 0, 0},
+        {"index", CODEC_U64, true, offsetof(struct event_head, index), 0, 0},
+        {"position", CODEC_U64, false, offsetof(struct event_head, position), 0, 0},
+    };
+    struct codec_tree tree;
+    struct codec_error error;
+    enum conclave_code rv = codec_parse(&tree, packed);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    rv = codec_decode_map(&tree.root, fields, sizeof fields / sizeof fields[0], false, &head,
+                          &error);
+    *event = (struct conclave_event){.place = {head.index, head.position},
+                                     .logged = !slice_is_text(head.type, "leader.changed"),
+                                     .packed = {packed.data, packed.size}};
+    if (head.position == UINT64_MAX) { /* old releases send no position, but send in order */
+        event->place.position = head.index == follow->next.index ? follow->next.position : 0;
+    }
+    codec_tree_close(&tree);
+    return rv;
+}
+
+/* Returns true if the caller of conclave_follow_next should get the event. Then advances to the
+ * place after it. */
+static bool accept_event(struct client_follow *follow, const struct conclave_event *event)
+{
+    if (!event->logged) {
+        return follow->leader_changes;
+    }
+    if (is_before(event->place, follow->next)) {
+        return false;
+    }
+    follow->next = (struct conclave_place){event->place.index, event->place.position + 1};
+    return true;
+}
+
+/* Returns the next event of the page. */
+static enum conclave_code next_of_page(struct conclave_client *client, struct conclave_event *event)
+{
+    struct client_follow *follow = &client->follow;
+    struct slice packed;
+    struct slice rest =
+        slice_of(follow->page.data + follow->page_offset, follow->page.size - follow->page_offset);
+    enum conclave_code rv = take_value(&rest, &packed) ? read_event(follow, packed, event)
+                                                       : CONCLAVE_BAD_REQUEST;
+    if (rv != CONCLAVE_OK) {
+        return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
+                           "a stored event was not understood");
+    }
+    follow->page_offset += packed.size;
+    (void)accept_event(follow, event);
+    return CONCLAVE_OK;
+}
+
+/* Waits for the next live event. UNREACHABLE: the watch is lost. */
+static enum conclave_code next_live(struct conclave_client *client, uint64_t deadline_ms,
+                                    struct conclave_event *event)
+{
+    for (;;) {
+        uint64_t now_ms = client_now_ms();
+        struct conclave_bytes packed;
+        enum conclave_code rv =
+            conclave_next_event(client, deadline_ms > now_ms ? deadline_ms - now_ms : 0, &packed);
+        if (rv == CONCLAVE_OK) {
+            rv = read_event(&client->follow, slice_of(packed.data, packed.size), event);
+            if (rv != CONCLAVE_OK) {
+                return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
+                                   "an event was not understood");
+            }
+        }
+        if (rv != CONCLAVE_OK || accept_event(&client->follow, event)) {
+            return rv;
+        }
+    }
+}
+
+/* --- Following --- */
+
+/* Watches a node. Tries again until the deadline. */
+static enum conclave_code join(struct conclave_client *client, uint64_t deadline_ms)
+{
+    for (;;) {
+        enum conclave_code rv = conclave_watch(client, &client->follow.watch_index);
+        if (rv == CONCLAVE_OK || client_now_ms() >= deadline_ms || client_is_interrupted(client)) {
+            return rv;
+        }
+        client_pause(client, RETRY_MS);
+    }
+}
+
+/* Takes one step towards live events: reads a page or watches a node. */
+static enum conclave_code catch_up(struct conclave_client *client, uint64_t deadline_ms)
+{
+    struct client_follow *follow = &client->follow;
+    if (client_connection_is_open(&client->watch)) {
+        follow->live = follow->next.index > follow->watch_index;
+        return follow->live ? CONCLAVE_OK : fetch_page(client, deadline_ms);
+    }
+    return follow->at_end ? join(client, deadline_ms) : fetch_page(client, deadline_ms);
+}
+
+enum conclave_code conclave_follow(struct conclave_client *client,
+                                   const struct conclave_place *from, bool leader_changes)
+{
+    ASSERT(client != NULL);
+    struct client_follow *follow = &client->follow;
+    client_clear_failure(client);
+    client_connection_close(&client->watch);
+    buffer_clear(&follow->page);
+    *follow = (struct client_follow){.page = follow->page, .leader_changes = leader_changes};
+    if (from != NULL) {
+        follow->next = follow->page_end = *from;
+        return fetch_page(client, client_now_ms() + client->timeout_ms);
+    }
+    enum conclave_code rv = conclave_watch(client, &follow->watch_index);
+    if (rv == CONCLAVE_OK) {
+        follow->next = follow->page_end = (struct conclave_place){follow->watch_index + 1, 0};
+    }
+    return rv;
+}
+
+enum conclave_code conclave_follow_next(struct conclave_client *client, uint64_t timeout_ms,
+                                        struct conclave_event *event)
+{
+    ASSERT(client != NULL && event != NULL);
+    struct client_follow *follow = &client->follow;
+    uint64_t start_ms = client_now_ms();
+    client_clear_failure(client);
+    *event = (struct conclave_event){0};
+    if (follow->next.index == 0) {
+        return client_fail(client, CONCLAVE_BAD_REQUEST, NULL, "nothing is being followed");
+    }
+    for (;;) {
+        if (follow->page_offset < follow->page.size) {
+            return next_of_page(client, event);
+        }
+        if (is_before(follow->next, follow->page_end)) {
+            follow->next = follow->page_end;
+        }
+        enum conclave_code rv;
+        if (follow->live) {
+            rv = next_live(client, start_ms + timeout_ms, event);
+            if (rv != CONCLAVE_UNREACHABLE) {
+                return rv;
+            }
+            follow->live = false;
+            follow->at_end = false;
+        } else {
+            uint64_t deadline_ms = start_ms + (timeout_ms > LEAST_MS ? timeout_ms : LEAST_MS);
+            rv = catch_up(client, deadline_ms);
+            if (rv == CONCLAVE_OK && follow->page.size == 0 && client_now_ms() > deadline_ms) {
+                rv = client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, NULL, "no event came in time");
+            }
+            if (rv != CONCLAVE_OK) {
+                return rv;
+            }
+        }
+    }
+}
+
+struct conclave_place conclave_follow_place(const struct conclave_client *client)
+{
+    ASSERT(client != NULL);
+    return client->follow.next;
+}

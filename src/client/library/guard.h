@@ -1,0 +1,46 @@
+/* A check that a node must pass before a command is sent on a connection to it. Conclave's own
+ * programs use it to notice forks (client/history/history.h). It is not part of the public
+ * interface.
+ *
+ * The check runs once for each connection, within the timeout of the command. If a node fails it,
+ * the client tries the other endpoints. `cluster.set-aside` is never checked, because it must reach
+ * a halted cluster.
+ */
+#ifndef CLIENT_GUARD_H
+#define CLIENT_GUARD_H
+
+#include <conclave/client.h>
+
+#include "common/base/assert.h"
+#include "common/base/slice.h"
+
+/* The connection that is being checked. */
+struct client_probe;
+
+struct client_guard {
+    /* Returns OK to send the command, FORK after client_probe_refuse, or the last error of
+     * client_probe_ask if it is temporary. NULL: commands are not checked. */
+    enum conclave_code (*check)(void *context, struct client_probe *probe);
+    void (*close)(void *context); /* called by conclave_close; may be NULL */
+    void *context;
+};
+
+void client_guard_set(struct conclave_client *client, struct client_guard guard);
+
+/* Runs the check now, without a command. Fails with FORK, or as conclave_query does. */
+enum conclave_code client_guard_run(struct conclave_client *client) MUST_USE;
+
+/* Sends one query on the connection. `answer` is valid until the next one. */
+enum conclave_code client_probe_ask(struct client_probe *probe, const char *method,
+                                    struct slice params, struct slice *answer) MUST_USE;
+
+/* Returns whether the last query failed for a reason that another try or another node may not have.
+ * Otherwise the node has refused it for good, for example because it answers only members. */
+bool client_probe_may_retry(const struct client_probe *probe);
+
+const char *client_probe_endpoint(const struct client_probe *probe);
+
+/* Sets the message of the failure, and returns FORK. */
+enum conclave_code client_probe_refuse(struct client_probe *probe, const char *message);
+
+#endif

@@ -1,0 +1,128 @@
+/* Sends `hello`, which returns the cluster's id and time. */
+#include "client/library/client.h"
+
+#define BELIEVED_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
+#define TRY_MS            1000u
+
+struct hello {
+    struct slice cluster, epoch; /* point into the answer */
+    uint64_t time_ms, clock_ms;
+};
+
+static enum conclave_code read_hello(struct slice answer, struct hello *hello)
+{
+    static const struct codec_field fields[] = {
+        {"cluster", CODEC_BYTES, true, offsetof(struct hello, cluster), CONCLAVE_CLUSTER_ID_BYTES,
+         CONCLAVE_CLUSTER_ID_BYTES},
+        {"time", CODEC_U64, false, offsetof(struct hello, time_ms), 0, INT64_MAX},
+        {"clock", CODEC_U64, false, offsetof(struct hello, clock_ms), 0, INT64_MAX},
+        {"epoch", CODEC_BYTES, false, offsetof(struct hello, epoch), 0, CLIENT_EPOCH_BYTES},
+    };
+    struct codec_tree tree;
+    struct codec_error error;
+    *hello = (struct hello){.time_ms = 0};
+    enum conclave_code rv = codec_parse(&tree, answer);
+    if (rv == CONCLAVE_OK) {
+        rv = codec_decode_map(&tree.root, fields, 4, false, hello, &error);
+        codec_tree_close(&tree);
+    }
+    return rv;
+}
+
+/* Returns whether most endpoints report a time at least this late, including the one that reported
+ * it first. */
+static bool most_tell(struct conclave_client *client, uint64_t time_ms, uint64_t deadline_ms)
+{
+    const struct client_call call = {.method = "hello", .params = client_no_params};
+    size_t agree = 1;
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        struct client_endpoint *endpoint = &client->endpoints[i];
+        uint64_t now_ms = client_now_ms();
+        struct client_rpc_outcome outcome;
+        struct hello hello;
+        if (i == client->current || now_ms >= deadline_ms) {
+            continue;
+        }
+        uint64_t left_ms = deadline_ms - now_ms;
+        client_try(client, endpoint, &endpoint->connection, &call,
+                   left_ms < TRY_MS ? left_ms : TRY_MS, &outcome);
+        agree += outcome.code == CONCLAVE_OK && read_hello(outcome.result, &hello) == CONCLAVE_OK &&
+                 hello.time_ms + BELIEVED_AHEAD_MS > time_ms;
+    }
+    return agree * 2 > client->endpoint_count;
+}
+
+/* Sends `hello` and stores the answer. Refuses another cluster if the id is already known.
+ *
+ * A node that lies about the time could get a command that expires much later, hold it back, and
+ * submit it then. So a time that is more than a day ahead of this machine's clock must be confirmed
+ * by most endpoints. */
+static enum conclave_code ask_hello(struct conclave_client *client, uint64_t deadline_ms)
+{
+    const struct client_call call = {
+        .method = "hello", .params = client_no_params, .deadline_ms = deadline_ms};
+    struct slice result;
+    struct hello hello;
+    enum conclave_code rv = client_run(client, &call, &result);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    const char *endpoint = client->endpoints[client->current].address.text;
+    rv = read_hello(result, &hello);
+    if (rv != CONCLAVE_OK) {
+        return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, endpoint,
+                           "the node's answer to hello has no cluster id");
+    }
+    if (client->cluster_known &&
+        !slice_equal(hello.cluster, slice_of(client->cluster_id, sizeof client->cluster_id))) {
+        return client_fail(client, CONCLAVE_WRONG_CLUSTER, endpoint,
+                           "the node belongs to another cluster");
+    }
+    memcpy(client->cluster_id, hello.cluster.data, sizeof client->cluster_id);
+    client->cluster_known = true;
+    client->has_epoch = hello.epoch.size == CLIENT_EPOCH_BYTES;
+    if (client->has_epoch) {
+        memcpy(client->epoch, hello.epoch.data, sizeof client->epoch);
+    }
+    client_time_take(&client->time, client->clock, hello.time_ms, client->round_trip_ms);
+    if (hello.time_ms > clock_wall_ms(client->clock) + BELIEVED_AHEAD_MS &&
+        !most_tell(client, hello.time_ms, deadline_ms)) {
+        client_time_take(&client->time, client->clock, 0, 0);
+    } else if (hello.clock_ms != 0 && hello.time_ms > hello.clock_ms + LIMIT_CLOCK_OFFSET_MS) {
+        client->time.ahead_ms = hello.time_ms - hello.clock_ms;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code client_need_time(struct conclave_client *client, uint64_t deadline_ms)
+{
+    ASSERT(client != NULL);
+    return client->cluster_known && client_time_fresh(&client->time, client->clock)
+               ? CONCLAVE_OK
+               : ask_hello(client, deadline_ms);
+}
+
+enum conclave_code conclave_cluster_id(struct conclave_client *client,
+                                       uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES])
+{
+    ASSERT(client != NULL && cluster_id != NULL);
+    client_clear_failure(client);
+    enum conclave_code rv = client->cluster_known
+                                ? CONCLAVE_OK
+                                : ask_hello(client, client_now_ms() + client->timeout_ms);
+    if (rv == CONCLAVE_OK) {
+        memcpy(cluster_id, client->cluster_id, CONCLAVE_CLUSTER_ID_BYTES);
+    }
+    return rv;
+}
+
+void conclave_time(const struct conclave_client *client, struct conclave_time *time)
+{
+    ASSERT(client != NULL && time != NULL);
+    const struct client_time none = {.told = false};
+    bool known = client->time.told && client_time_fresh(&client->time, client->clock);
+    const struct client_time *told = known ? &client->time : &none;
+    *time = (struct conclave_time){.known = known,
+                                   .now_ms = client_time_now(told, client->clock),
+                                   .offset_ms = client_time_offset(told, client->clock)};
+}

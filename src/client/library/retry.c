@@ -1,0 +1,405 @@
+/* The loop over endpoints; see client/library/client.h. */
+#include "client/library/client.h"
+
+#include <stdio.h>
+
+#include "common/base/clock.h"
+#include "common/codec/reply.h"
+#include "common/codec/writer.h"
+
+/* The timeout of one try. In the first round it is TRY_FIRST_MS at most, because a node may hang
+ * and another one may answer. Later tries, and commands to a node that has already answered, get at
+ * least TRY_LEAST_MS, which is enough for a slow cluster. */
+#define TRY_FIRST_MS 1000u
+#define TRY_LEAST_MS 1000u
+/* a later try gets 1/TRY_SHARE of the call's timeout, or TRY_LEAST_MS */
+#define TRY_SHARE       3u
+#define CONNECT_MOST_MS 3000u /* limit for connecting within a try */
+/* After the first round, do not start a try with less time left than this, or than a quarter of the
+ * call's timeout. Its answer would come too late, and a command that no node had accepted would end
+ * with an unknown outcome. */
+#define TRY_LAST_MS      250u
+#define ANSWER_GRACE_MS  250u /* the node's timeout is shorter by this */
+#define BACKOFF_FIRST_MS 40u
+#define PROOFS_MOST      2u /* a node that lags may accept a revoked key until it reads */
+#define BACKOFF_MOST_MS  1000u
+
+/* What the loop has seen so far. */
+struct seen {
+    bool taken;                 /* a node may have the request, without a final answer */
+    enum conclave_code refused; /* code of the last temporary refusal; OK: none */
+    size_t failures;            /* in a row */
+    size_t ill;                 /* number of answers with an internal error */
+    size_t distrusted;          /* refused certificates in a row */
+    uint64_t backoff_ms;
+    uint64_t retry_after_ms; /* delay that a rate-limited answer asked for */
+    /* the first node that the guard refused, and why; NULL: none */
+    const struct client_endpoint *forked;
+    struct client_rpc_outcome fork;
+    bool passed; /* a node has passed the guard */
+};
+
+/* Returns true if the guard has refused a node, and no other node has passed it. */
+static bool is_forked(const struct seen *seen)
+{
+    return seen->forked != NULL && !seen->passed;
+}
+
+bool client_read_map_head(struct slice params, uint32_t *count, size_t *head_bytes)
+{
+    const uint8_t *data = params.data;
+    if (params.size >= 1 && (data[0] & 0xf0u) == 0x80u) { /* fixmap */
+        *count = data[0] & 0x0fu;
+        *head_bytes = 1;
+    } else if (params.size >= 3 && data[0] == 0xdeu) { /* map 16 */
+        *count = (uint32_t)data[1] << 8 | data[2];
+        *head_bytes = 3;
+    } else if (params.size >= 5 && data[0] == 0xdfu) { /* map 32 */
+        *count = (uint32_t)data[1] << 24 | (uint32_t)data[2] << 16 | (uint32_t)data[3] << 8 |
+                 data[4];
+        *head_bytes = 5;
+    } else {
+        return false;
+    }
+    return *count < UINT32_MAX; /* leaves room for `timeout_ms` */
+}
+
+/* Writes the params with `timeout_ms` added: a new map header, then the copied pairs. */
+static void write_params(struct buffer *buffer, struct slice params, uint64_t timeout_ms)
+{
+    uint32_t count = 0;
+    size_t head_bytes = 0;
+    const bool is_map = client_read_map_head(params, &count, &head_bytes);
+    ASSERT(is_map); /* checked by conclave_query and conclave_ask */
+    codec_write_map(buffer, count + 1);
+    if (params.size > head_bytes) {
+        codec_write_raw(buffer, slice_of(params.data + head_bytes, params.size - head_bytes));
+    }
+    codec_write_text(buffer, "timeout_ms");
+    codec_write_u64(buffer, timeout_ms);
+}
+
+static uint64_t least(uint64_t a, uint64_t b)
+{
+    return a < b ? a : b;
+}
+
+/* Returns true for a temporary refusal: the node did not decide the request. */
+static bool means_not_taken(enum conclave_code code)
+{
+    return code == CONCLAVE_NO_LEADER || code == CONCLAVE_NOT_LEADER || code == CONCLAVE_BUSY ||
+           code == CONCLAVE_SHUTTING_DOWN || code == CONCLAVE_RATE_LIMITED ||
+           code == CONCLAVE_DISK_FULL;
+}
+
+void client_try(struct conclave_client *client, struct client_endpoint *endpoint,
+                struct client_connection *connection, const struct client_call *call,
+                uint64_t wait_ms, struct client_rpc_outcome *outcome)
+{
+    ASSERT(client != NULL && endpoint != NULL && connection != NULL);
+    ASSERT(call != NULL && outcome != NULL);
+    *outcome = (struct client_rpc_outcome){.code = CONCLAVE_INTERNAL};
+    uint64_t start_ms = client_now_ms();
+    client_connection_check(connection);
+    if (!client_connection_is_open(connection)) {
+        enum conclave_code rv = client_connection_open(connection, &endpoint->address, client->tls,
+                                                       start_ms + least(wait_ms, CONNECT_MOST_MS));
+        if (rv != CONCLAVE_OK) {
+            outcome->code = rv;
+            snprintf(outcome->message, sizeof outcome->message, "%s", connection->why);
+            goto done;
+        }
+    }
+    struct buffer params;
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    write_params(&params, call->params,
+                 least(wait_ms - least(wait_ms / 4, ANSWER_GRACE_MS), LIMIT_REQUEST_TIMEOUT_MS));
+    if (params.status != CONCLAVE_OK) {
+        outcome->code = params.status;
+        snprintf(outcome->message, sizeof outcome->message, "%s",
+                 conclave_code_text(params.status));
+    } else {
+        uint64_t deadline_ms = start_ms + wait_ms;
+        client->last_msgid++;
+        outcome->code = client_rpc_call(connection, client->last_msgid, call->method,
+                                        buffer_slice(&params), deadline_ms, outcome);
+        for (unsigned i = 0;
+             i < PROOFS_MOST && outcome->code == CONCLAVE_PROOF_NEEDED && client_identify(client) &&
+             client_prove(client, connection, client_now_ms() + wait_ms, outcome) == CONCLAVE_OK;
+             i++) {
+            client->last_msgid++;
+            outcome->code = client_rpc_call(connection, client->last_msgid, call->method,
+                                            buffer_slice(&params), client_now_ms() + wait_ms,
+                                            outcome);
+        }
+    }
+    buffer_close(&params);
+done:
+    outcome->distrusted = !outcome->answered && connection->distrusted;
+    snprintf(endpoint->why, sizeof endpoint->why, "%.*s", (int)sizeof endpoint->why - 1,
+             outcome->code == CONCLAVE_OK ? "" : outcome->message);
+    endpoint->refused = outcome->answered && means_not_taken(outcome->code) ? outcome->code
+                                                                            : CONCLAVE_OK;
+}
+
+/* Returns true if the node failed or ran out of time, so that the request's outcome is unknown. */
+static bool means_ill(enum conclave_code code)
+{
+    return code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY || code == CONCLAVE_IO ||
+           code == CONCLAVE_CORRUPT || code == CONCLAVE_INTERNAL;
+}
+
+/* Returns true for a refusal that depends only on the command's bytes and is therefore the same at
+ * every try. */
+static bool depends_on_bytes_only(enum conclave_code code)
+{
+    return code == CONCLAVE_BAD_REQUEST || code == CONCLAVE_BAD_VERSION ||
+           code == CONCLAVE_TOO_LARGE || code == CONCLAVE_UNKNOWN_KIND ||
+           code == CONCLAVE_UNKNOWN_METHOD || code == CONCLAVE_WRONG_CLUSTER ||
+           code == CONCLAVE_BAD_SIGNATURE;
+}
+
+/* Records the outcome of a try. Returns true if the call is over; outcome->code is then its
+ * result. */
+static bool judge(const struct conclave_client *client, const struct client_call *call,
+                  const struct client_rpc_outcome *outcome, struct seen *seen)
+{
+    if (outcome->code == CONCLAVE_OK) {
+        return true;
+    }
+    seen->distrusted = outcome->distrusted ? seen->distrusted + 1 : 0;
+    if (!outcome->answered) {
+        seen->taken = seen->taken || outcome->sent_any;
+        return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
+    }
+    if (outcome->code == CONCLAVE_FORK) {
+        /* Try the other nodes, so that a single one cannot stop the client. */
+        if (seen->forked == NULL) {
+            seen->forked = &client->endpoints[client->current];
+            seen->fork = *outcome;
+        }
+        return false;
+    }
+    if (means_not_taken(outcome->code)) {
+        seen->refused = outcome->code;
+        seen->retry_after_ms = outcome->retry_after_ms;
+        return false;
+    }
+    if (means_ill(outcome->code)) {
+        seen->taken = true;
+        seen->ill += outcome->code != CONCLAVE_UNKNOWN_OUTCOME;
+        return !call->command && seen->ill >= client->endpoint_count;
+    }
+    return true;
+}
+
+/* Waits before the next round: half of the backoff, plus a random part of up to the whole
+ * backoff. */
+static void back_off(const struct conclave_client *client, struct seen *seen, uint64_t deadline_ms)
+{
+    seen->backoff_ms = seen->backoff_ms == 0 ? BACKOFF_FIRST_MS
+                                             : least(seen->backoff_ms * 2, BACKOFF_MOST_MS);
+    uint64_t wait_ms = seen->backoff_ms / 2 + random_next(&random_system) % seen->backoff_ms;
+    uint64_t now_ms = client_now_ms();
+    uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
+    client_pause(client, least(wait_ms, left_ms));
+}
+
+/* Waits as long as the rate-limited answer asked for, plus a random delay, so that many clients do
+ * not return at the same moment. */
+static void wait_after(const struct conclave_client *client, const struct seen *seen,
+                       uint64_t deadline_ms)
+{
+    uint64_t wait_ms = seen->retry_after_ms + random_next(&random_system) % BACKOFF_FIRST_MS;
+    uint64_t now_ms = client_now_ms();
+    uint64_t left_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 0;
+    client_pause(client, least(wait_ms, left_ms));
+}
+
+/* Lists why each endpoint failed: "127.0.0.1:7201: connection refused; 127.0.0.1:7202: timed out".
+ * `taken` means that an earlier try may be in the log. A refusal is then shown by the text of its
+ * code, because the node's own message may say that the command is not in the log. */
+static void list_reasons(const struct conclave_client *client, bool taken, char *text, size_t size)
+{
+    size_t used = 0;
+    text[0] = '\0';
+    for (size_t i = 0; i < client->endpoint_count && used < size; i++) {
+        const struct client_endpoint *endpoint = &client->endpoints[i];
+        if (endpoint->why[0] == '\0') {
+            continue;
+        }
+        const char *why = taken && endpoint->refused != CONCLAVE_OK
+                              ? conclave_code_text(endpoint->refused)
+                              : endpoint->why;
+        int rv = snprintf(text + used, size - used, "%s%s: %s", used == 0 ? "" : "; ",
+                          endpoint->address.text, why);
+        ASSERT(rv >= 0);
+        used += (size_t)rv;
+    }
+}
+
+/* Returns true if every endpoint was tried and failed because of a certificate: retries do not help
+ * then. */
+static bool is_hopeless(const struct conclave_client *client, const struct seen *seen)
+{
+    return seen->distrusted >= client->endpoint_count && !seen->taken;
+}
+
+static enum conclave_code give_up(struct conclave_client *client, const struct client_call *call,
+                                  const struct seen *seen)
+{
+    if (is_forked(seen)) {
+        return client_fail(client,
+                           seen->taken && call->command ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_FORK,
+                           seen->forked->address.text, seen->fork.message);
+    }
+    enum conclave_code code = CONCLAVE_UNREACHABLE;
+    const char *what = "no node could be reached";
+    if (is_hopeless(client, seen)) {
+        code = CONCLAVE_UNAUTHORISED;
+        what = "no node's certificate is trusted, or no node trusts the client's";
+    } else if (seen->taken && call->command) {
+        code = CONCLAVE_UNKNOWN_OUTCOME;
+        what = "the command was sent, but no node reported its outcome in time";
+    } else if (seen->taken) {
+        code = CONCLAVE_NO_LEADER;
+        what = "no answer in time: the cluster may have no quorum";
+    } else if (seen->refused != CONCLAVE_OK) {
+        code = seen->refused == CONCLAVE_NOT_LEADER ? CONCLAVE_NO_LEADER : seen->refused;
+        what = conclave_code_text(code);
+    }
+    char reasons[300];
+    char message[512];
+    list_reasons(client, seen->taken, reasons, sizeof reasons);
+    snprintf(message, sizeof message, "%s%s%s%s", what, reasons[0] == '\0' ? "" : " (", reasons,
+             reasons[0] == '\0' ? "" : ")");
+    (void)client_fail(client, code, client->endpoints[client->current].address.text, message);
+    client->failure.retry_after_ms = code == CONCLAVE_RATE_LIMITED ? seen->retry_after_ms : 0;
+    return code;
+}
+
+/* Fails with an unknown outcome, because a refusal says nothing about an earlier try. */
+static enum conclave_code fail_unsettled(struct conclave_client *client,
+                                         const struct client_endpoint *endpoint,
+                                         const char *refusal)
+{
+    char message[REFUSAL_SENTENCE_BYTES + 80];
+    snprintf(message, sizeof message,
+             "the command was sent without an answer; sent again, a node answered: %s", refusal);
+    return client_fail(client, CONCLAVE_UNKNOWN_OUTCOME, endpoint->address.text, message);
+}
+
+static enum conclave_code fail_provisional(struct conclave_client *client,
+                                           const struct client_endpoint *endpoint,
+                                           struct slice reply)
+{
+    char sentence[REFUSAL_SENTENCE_BYTES] = "a reply that cannot be read";
+    struct codec_tree tree;
+    if (codec_parse(&tree, reply) == CONCLAVE_OK) {
+        reply_sentence(&tree.root, sentence);
+        codec_tree_close(&tree);
+    }
+    return fail_unsettled(client, endpoint, sentence);
+}
+
+static enum conclave_code final_answer(struct conclave_client *client,
+                                       const struct client_call *call, const struct seen *seen,
+                                       const struct client_endpoint *endpoint,
+                                       const struct client_rpc_outcome *outcome)
+{
+    ASSERT(outcome->code != CONCLAVE_OK);
+    if (call->command && seen->taken && outcome->answered &&
+        !depends_on_bytes_only(outcome->code)) {
+        /* An earlier try may have been decided. The refusal may be a consequence of that
+         * decision. */
+        return fail_unsettled(client, endpoint, outcome->message);
+    }
+    return client_fail(client, outcome->code, endpoint->address.text, outcome->message);
+}
+
+/* Returns the timeout of the next try. */
+static uint64_t try_ms(const struct conclave_client *client, const struct client_call *call,
+                       const struct seen *seen, uint64_t total_ms)
+{
+    const struct client_endpoint *endpoint = &client->endpoints[client->current];
+    bool others = client->endpoint_count > 1 && seen->failures < client->endpoint_count;
+    bool answered_before = call->command && client_connection_is_open(&endpoint->connection);
+    if (others && !answered_before) {
+        uint64_t part_ms = least(TRY_FIRST_MS, total_ms / client->endpoint_count);
+        return part_ms == 0 ? 1 : part_ms; /* nodes refuse a timeout of 0 */
+    }
+    uint64_t share_ms = total_ms / TRY_SHARE;
+    return (share_ms < TRY_LEAST_MS ? TRY_LEAST_MS : share_ms) + ANSWER_GRACE_MS;
+}
+
+/* Tries the current endpoint, after the guard if the call needs it. */
+static void try_current(struct conclave_client *client, const struct client_call *call,
+                        uint64_t wait_ms, struct seen *seen, struct client_rpc_outcome *outcome)
+{
+    struct client_endpoint *endpoint = &client->endpoints[client->current];
+    if (call->guarded) {
+        client_connection_check(&endpoint->connection);
+    }
+    if (call->guarded && (call->method == NULL || !endpoint->connection.checked)) {
+        client_guard_try(client, endpoint, wait_ms, outcome);
+        if (outcome->code != CONCLAVE_OK || call->method == NULL) {
+            return;
+        }
+        uint64_t now_ms = client_now_ms();
+        wait_ms = least(wait_ms, call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 1);
+    }
+    seen->passed = true;
+    client_try(client, endpoint, &endpoint->connection, call, wait_ms, outcome);
+}
+
+enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,
+                              struct slice *result)
+{
+    ASSERT(client != NULL && call != NULL && result != NULL);
+    ASSERT(client->endpoint_count > 0);
+    struct seen seen = {0};
+    uint64_t start_ms = client_now_ms();
+    uint64_t total_ms = call->deadline_ms > start_ms ? call->deadline_ms - start_ms : 1;
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        client->endpoints[i].why[0] = '\0';
+    }
+    for (;;) {
+        uint64_t now_ms = client_now_ms();
+        uint64_t left_ms = call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 0;
+        bool first_round = seen.failures < client->endpoint_count && seen.refused == CONCLAVE_OK;
+        if ((left_ms == 0 && now_ms != start_ms) || is_hopeless(client, &seen) ||
+            client_is_interrupted(client) ||
+            (!first_round && left_ms < least(TRY_LAST_MS, total_ms / 4))) {
+            return give_up(client, call, &seen);
+        }
+        struct client_endpoint *endpoint = &client->endpoints[client->current];
+        struct client_rpc_outcome outcome;
+        try_current(client, call,
+                    least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms), &seen,
+                    &outcome);
+        if (judge(client, call, &outcome, &seen)) {
+            if (outcome.code != CONCLAVE_OK) {
+                return final_answer(client, call, &seen, endpoint, &outcome);
+            }
+            if (call->command && seen.taken && reply_is_provisional(outcome.result)) {
+                return fail_provisional(client, endpoint, outcome.result);
+            }
+            *result = outcome.result;
+            client->round_trip_ms = outcome.round_trip_ms;
+            return CONCLAVE_OK;
+        }
+        if (outcome.answered && outcome.code == CONCLAVE_RATE_LIMITED) {
+            wait_after(client, &seen,
+                       call->deadline_ms); /* do not move the load to the other nodes */
+            continue;
+        }
+        client->current = (client->current + 1) % client->endpoint_count;
+        seen.failures++;
+        if (seen.failures % client->endpoint_count == 0) {
+            if (is_forked(&seen)) {
+                return give_up(client, call, &seen);
+            }
+            back_off(client, &seen, call->deadline_ms);
+        }
+    }
+}

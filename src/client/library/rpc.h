@@ -1,0 +1,38 @@
+/* MessagePack-RPC over a connection: docs/PROTOCOL.md, "Connections". */
+#ifndef CLIENT_RPC_H
+#define CLIENT_RPC_H
+
+#include "client/library/connection.h"
+
+/* The outcome of one request. */
+struct client_rpc_outcome {
+    enum conclave_code code; /* OK: `result` is set; otherwise see below */
+    /* The node answered, and `code` is its code. Otherwise `code` is the connection's error:
+     * UNREACHABLE, UNKNOWN_OUTCOME, BAD_REQUEST or NO_MEMORY. */
+    bool answered;
+    uint64_t retry_after_ms; /* with RATE_LIMITED: how long the client should wait */
+    bool sent_any;           /* the node may have received the request */
+    bool distrusted;         /* a certificate of the node or of the client was refused */
+    uint64_t round_trip_ms;  /* with OK: the time from sending the request to its answer */
+    struct slice result;     /* packed; valid until the next call on the connection */
+    char message[512];       /* with an error: the reason */
+};
+
+/* Sends [0, msgid, method, [params]] and waits for the response with that msgid. Skips
+ * notifications and responses to earlier requests that timed out. `params` is a packed map. Returns
+ * outcome->code. Closes the connection if it could be out of step after a failure. */
+enum conclave_code client_rpc_call(struct client_connection *connection, uint32_t msgid,
+                                   const char *method, struct slice params, uint64_t deadline_ms,
+                                   struct client_rpc_outcome *outcome) MUST_USE;
+
+/* Waits for a notification `method` and returns its packed parameter. Returns UNKNOWN_OUTCOME if
+ * none arrives in time. After UNREACHABLE, BAD_REQUEST and NO_MEMORY the connection is closed. */
+enum conclave_code client_rpc_next_notification(struct client_connection *connection,
+                                                const char *method, uint64_t deadline_ms,
+                                                struct slice *params) MUST_USE;
+
+/* Finds the element at `position` of a packed array, which codec_scan has validated. Returns false
+ * if there is no such element, or if the value is not an array. */
+bool client_rpc_element(struct slice array, uint32_t position, struct slice *element);
+
+#endif

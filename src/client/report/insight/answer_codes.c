@@ -1,0 +1,217 @@
+/* See answer_codes.h. */
+#include "client/report/insight/answer_codes.h"
+
+#include <conclave/limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/buffer.h"
+#include "common/json/convert.h"
+
+_Static_assert(ANSWER_SCORE + LIMIT_SCORE < ANSWER_OPTIONS, "every score has a code");
+
+/* Sets `options` to the ids of the question's options, with `none` if it can be ranked. */
+static bool take_options(struct answer_codes *codes, const json_t *tally)
+{
+    const json_t *options = json_object_get(tally, "options");
+    const json_t *rule = json_object_get(tally, "rule");
+    const char *method = convert_text(rule, "method");
+    bool good = true;
+    if (json_array_size(options) == 0) {
+        return true;
+    }
+    codes->options = json_array();
+    codes->numbers = json_object();
+    codes->texts = json_array();
+    codes->ranks = strcmp(method, "ranked") == 0 || strcmp(method, "stv") == 0;
+    codes->drops_last = strcmp(convert_text(rule, "unranked"), "last") == 0;
+    for (size_t i = 0; good && i < json_array_size(options); i++) {
+        good = json_array_append(codes->options,
+                                 json_object_get(json_array_get(options, i), "id")) == 0;
+    }
+    if (good && codes->ranks && !convert_is_null(tally, "none")) {
+        good = json_array_append_new(codes->options, json_string("none")) == 0;
+    }
+    return good && codes->numbers != NULL && codes->texts != NULL;
+}
+
+bool answer_codes_open(struct answer_codes *codes, const json_t *tally)
+{
+    ASSERT(codes != NULL && tally != NULL);
+    *codes = (struct answer_codes){.question = json_string(convert_text(tally, "question"))};
+    return codes->question != NULL && take_options(codes, tally);
+}
+
+void answer_codes_close(struct answer_codes *codes)
+{
+    json_decref(codes->question);
+    json_decref(codes->options);
+    json_decref(codes->numbers);
+    json_decref(codes->texts);
+    *codes = (struct answer_codes){0};
+}
+
+/* --- Answers that choose between options --- */
+
+static void put(struct buffer *text, const char *word)
+{
+    buffer_append(text, word, strlen(word));
+}
+
+/* Writes the options of an array in the listed order: "fox=owl". */
+static void put_set(const struct answer_codes *codes, const json_t *set, const char *between,
+                    struct buffer *text)
+{
+    bool is_first = true;
+    for (size_t i = 0; i < json_array_size(codes->options); i++) {
+        const char *id = convert_item_text(codes->options, i);
+        if (convert_has_text(set, id)) {
+            put(text, is_first ? "" : between);
+            put(text, id);
+            is_first = false;
+        }
+    }
+}
+
+/* Returns how many options a ranking has. */
+static size_t count_ranked(const json_t *ranking)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < json_array_size(ranking); i++) {
+        const json_t *place = json_array_get(ranking, i);
+        count += json_is_array(place) ? json_array_size(place) : 1;
+    }
+    return count;
+}
+
+/* Writes a ranking, the best first: "fox=owl,cat". Leaves out the last place of a complete ranking
+ * if options without a rank are last anyway, so that both forms have the same text. */
+static void put_ranking(const struct answer_codes *codes, const json_t *ranking,
+                        struct buffer *text)
+{
+    size_t places = json_array_size(ranking);
+    bool is_complete = count_ranked(ranking) == json_array_size(codes->options);
+    places -= codes->drops_last && is_complete && places > 1 ? 1 : 0;
+    for (size_t i = 0; i < places; i++) {
+        const json_t *place = json_array_get(ranking, i);
+        put(text, i == 0 ? "" : ",");
+        if (json_is_array(place)) {
+            put_set(codes, place, "=", text);
+        } else {
+            put(text, json_string_value(place) == NULL ? "?" : json_string_value(place));
+        }
+    }
+}
+
+/* Writes the score of each option: "fox:7,owl:3". */
+static void put_scores(const struct answer_codes *codes, const json_t *scores, struct buffer *text)
+{
+    for (size_t i = 0; i < json_array_size(codes->options); i++) {
+        char score[32];
+        const char *id = convert_item_text(codes->options, i);
+        if (json_object_get(scores, id) != NULL) {
+            (void)snprintf(score, sizeof score, ":%llu",
+                           (unsigned long long)convert_u64(scores, id));
+            put(text, text->size == 0 ? "" : ",");
+            put(text, id);
+            put(text, score);
+        }
+    }
+}
+
+/* Returns the code of a text, which gets the next code if it is new. */
+static uint32_t number_of(struct answer_codes *codes, const char *text)
+{
+    const json_t *number = json_object_get(codes->numbers, text);
+    uint32_t code = answer_codes_end(codes);
+    if (number != NULL) {
+        return (uint32_t)json_integer_value(number);
+    }
+    codes->failed = codes->failed ||
+                    json_object_set_new(codes->numbers, text, json_integer(code)) != 0 ||
+                    json_array_append_new(codes->texts, json_string(text)) != 0;
+    return codes->failed ? ANSWER_NONE : code;
+}
+
+static uint32_t code_of_choice(struct answer_codes *codes, const json_t *answer)
+{
+    struct buffer text;
+    buffer_init(&text, SIZE_MAX);
+    if (json_is_object(answer)) {
+        put_scores(codes, answer, &text);
+    } else if (codes->ranks) {
+        put_ranking(codes, answer, &text);
+    } else {
+        put_set(codes, answer, ",", &text);
+    }
+    put(&text, text.size == 0 ? "none" : "");
+    buffer_append(&text, "", 1);
+    codes->failed = codes->failed || text.status != CONCLAVE_OK;
+    uint32_t code = codes->failed ? ANSWER_NONE : number_of(codes, (const char *)text.data);
+    buffer_close(&text);
+    return code;
+}
+
+/* --- All answers --- */
+
+/* Returns the code of a word or a score. */
+static uint32_t code_of_word(const json_t *answer)
+{
+    static const char *const words[] = {
+        [ANSWER_ABSTAIN] = "abstain", [ANSWER_NO] = "no", [ANSWER_YES] = "yes"};
+    const char *text = json_string_value(answer);
+    unsigned long score = 0;
+    if (json_is_integer(answer)) {
+        score = (unsigned long)json_integer_value(answer);
+        return score > LIMIT_SCORE ? ANSWER_NONE : (uint32_t)(ANSWER_SCORE + score);
+    }
+    if (text == NULL || text[0] == '\0') {
+        return ANSWER_NONE;
+    }
+    for (uint32_t i = ANSWER_ABSTAIN; i < ANSWER_SCORE; i++) {
+        if (strcmp(text, words[i]) == 0) {
+            return i;
+        }
+    }
+    char *end;
+    score = strtoul(text, &end, 10);
+    return *end != '\0' || score > LIMIT_SCORE ? ANSWER_NONE : (uint32_t)(ANSWER_SCORE + score);
+}
+
+uint32_t answer_codes_find(struct answer_codes *codes, const json_t *ballot)
+{
+    const json_t *answers = json_object_get(ballot, "answers");
+    for (size_t i = 0; i < json_array_size(answers); i++) {
+        const json_t *item = json_array_get(answers, i);
+        if (strcmp(convert_text(item, "q"), json_string_value(codes->question)) == 0) {
+            const json_t *answer = json_object_get(item, "a");
+            bool chooses = codes->options != NULL &&
+                           (json_is_array(answer) || json_is_object(answer));
+            return chooses ? code_of_choice(codes, answer) : code_of_word(answer);
+        }
+    }
+    return ANSWER_NONE;
+}
+
+uint32_t answer_codes_end(const struct answer_codes *codes)
+{
+    return ANSWER_OPTIONS + (uint32_t)json_array_size(codes->texts);
+}
+
+const char *answer_codes_text(const struct answer_codes *codes, uint32_t code,
+                              char text[ANSWER_TEXT_BYTES])
+{
+    static const char *const words[] = {[ANSWER_NONE] = "-",
+                                        [ANSWER_ABSTAIN] = "abstain",
+                                        [ANSWER_NO] = "no",
+                                        [ANSWER_YES] = "yes"};
+    if (code < ANSWER_SCORE) {
+        return words[code];
+    }
+    if (code >= ANSWER_OPTIONS) {
+        return convert_item_text(codes->texts, code - ANSWER_OPTIONS);
+    }
+    (void)snprintf(text, ANSWER_TEXT_BYTES, "%u", (unsigned)(code - ANSWER_SCORE));
+    return text;
+}

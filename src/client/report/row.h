@@ -1,0 +1,41 @@
+/* The rows in the section "Operations" of a report, and their alerts. */
+#ifndef REPORT_ROW_H
+#define REPORT_ROW_H
+
+#include "client/report/prometheus.h"
+
+struct operations {
+    struct prometheus server;
+    struct prometheus_period now, before;
+    json_t *rows, *critical, *warnings; /* arrays of the rows, and of the alerts by level */
+    bool is_partial;                    /* there is no data for a part of the period */
+    bool no_memory;
+};
+
+#define ROW_TEXT_BYTES 512u
+
+struct row {
+    const char *name; /* name of the alert */
+    const char *unit; /* "ms" or "permille" */
+    int64_t value, threshold;
+    bool is_known;    /* false: there is no value */
+    bool is_critical; /* a value above the threshold is critical, else a warning */
+    char text[ROW_TEXT_BYTES];
+    char alert[ROW_TEXT_BYTES]; /* text of the alert */
+    uint64_t time_ms;           /* time of the alert */
+};
+
+/* Adds a row, and its alert if the value is above the threshold. */
+void row_add(struct operations *operations, const struct row *row);
+
+/* Sets `time_ms` to the first minute of the period for which the query has a value. */
+bool row_find_first(struct operations *operations, const char *query, uint64_t *time_ms) MUST_USE;
+
+/* Converts a share to thousandths, rounded to the nearest number. */
+int64_t row_permille(double share);
+
+/* Writes "12.5 %" or "12 %". */
+#define ROW_SHARE_BYTES 24u
+const char *row_share(char text[ROW_SHARE_BYTES], int64_t permille);
+
+#endif

@@ -1,0 +1,201 @@
+/* See advice.h. */
+#include "client/view/advice.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "common/base/duration.h"
+#include "common/json/convert.h"
+#include "client/view/cluster_rules.h"
+
+#define TEXT_BYTES    640u
+#define COMMAND_BYTES 256u
+
+/* The advice for a node whose problem contains the text `problem`. The first match counts. */
+static const struct {
+    const char *problem;
+    const char *text;
+    const char *command;
+    bool there; /* the operator must run the command on the node's machine */
+} advices[] = {
+    {"sent forged commands",
+     "The other nodes have refused them. Stop the node, and check its program and its machine",
+     "systemctl stop conclaved", true},
+    {"as other nodes say",
+     "The node works, but this server cannot reach it. Allow connections to it",
+     "conclave cluster status", false},
+    {"halted at entry",
+     "It has met a bug. Please report it, and upgrade the node when a release has mended it",
+     "journalctl -u conclaved -n 50", true},
+    {"catching up", "It fetches the entries that it has missed. Wait until it is done",
+     "conclave top", false},
+    {"record: ", "Too few nodes sign the transparency log, so voters get no receipts",
+     "conclave cluster signers", false},
+    {"tls: ",
+     "It still uses its old certificates, but its next start may fail. Correct the file that "
+     "its log names",
+     "journalctl -u conclaved -n 50", true},
+    {"its clock is", "Polls may close at a wrong time. Correct the clock", "timedatectl", true},
+    {"leader: none", "It continues when enough nodes are up", "conclave status", false},
+    {"disk", "Free some space on its disk, but delete nothing in the data directory", "df -h",
+     true},
+    {"refused", "No process listens there. Read the end of its log, and start it again",
+     "systemctl start conclaved", true},
+    {"timed out",
+     "The machine or the network has failed, or the process hangs. If the machine can be reached, "
+     "restart the node",
+     "systemctl restart conclaved", true},
+    {"certificate", "Its certificate is not valid", "conclave certs list certs", false},
+    {"wrong cluster", "It belongs to another cluster. Compare the genesis files",
+     "systemctl status conclaved", true},
+    {"", "Read the end of its log", "journalctl -u conclaved -n 50", true},
+};
+
+static void add(json_t *list, const char *level, const char *node, const char *text,
+                const char *command, const char *where)
+{
+    (void)json_array_append_new(list,
+                                json_pack("{s:s, s:s?, s:s, s:s, s:s}", "level", level, "node",
+                                          node, "text", text, "command", command, "where", where));
+}
+
+/* Copies the command that the text of a problem contains in backticks. Returns false if there is
+ * none. */
+static bool named_command(const char *why, char command[COMMAND_BYTES])
+{
+    const char *begin = strchr(why, '`');
+    const char *end = begin == NULL ? NULL : strchr(begin + 1, '`');
+    if (end == NULL) {
+        return false;
+    }
+    (void)snprintf(command, COMMAND_BYTES, "%.*s", (int)(end - begin - 1), begin + 1);
+    return true;
+}
+
+static void add_node(json_t *list, const struct cluster_node *node)
+{
+    char text[TEXT_BYTES], command[COMMAND_BYTES], where[64] = "";
+    size_t i = 0;
+    while (strstr(node->why, advices[i].problem) == NULL) {
+        i++;
+    }
+    if (named_command(node->why, command)) {
+        (void)snprintf(text, sizeof text, "Node %s: %s.", node->node, node->why);
+    } else {
+        (void)snprintf(text, sizeof text, "Node %s: %s. %s.", node->node, node->why,
+                       advices[i].text);
+        (void)snprintf(command, sizeof command, "%s", advices[i].command);
+        if (advices[i].there) {
+            (void)snprintf(where, sizeof where, "on the machine of node %s", node->node);
+        }
+    }
+    add(list, node->up ? "warning" : "critical", node->node, text, command, where);
+}
+
+static void add_quorum(json_t *list, const struct cluster_view *view)
+{
+    char text[TEXT_BYTES];
+    if (!view->named) {
+        add(list, "critical", NULL, "No node answers. Check that the nodes run.",
+            "systemctl status conclaved", "on the machine of each node");
+    } else if (cluster_view_no_quorum(view)) {
+        if (view->voters_up * 2 > view->voters) {
+            add(list, "critical", NULL, "No node leads. An election should end within a second.",
+                "conclave status", "");
+            return;
+        }
+        (void)snprintf(text, sizeof text,
+                       "Nothing is decided until %zu of %zu voters are up. Start the ones that are "
+                       "down. Nothing that was confirmed is lost.",
+                       view->voters / 2 + 1, view->voters);
+        add(list, "critical", NULL, text, "systemctl start conclaved",
+            "on the machines of the nodes that are down");
+    }
+}
+
+static void add_halt(json_t *list, const struct cluster_view *view)
+{
+    const json_t *halt = cluster_view_halted(view);
+    if (halt != NULL) {
+        char command[COMMAND_BYTES];
+        (void)snprintf(command, sizeof command, "conclave cluster set-aside %s --part %s",
+                       convert_text(halt, "entry"), convert_text(halt, "part"));
+        add(list, "critical", NULL,
+            "The nodes cannot apply an entry, and nobody can vote until its faulty part is set "
+            "aside. Nothing that was confirmed is lost.",
+            command, "as a chair");
+    }
+}
+
+static void add_leaving(json_t *list, const struct cluster_view *view)
+{
+    size_t place = 0;
+    const json_t *node;
+    while ((node = cluster_view_leaving(view, &place)) != NULL) {
+        char text[TEXT_BYTES];
+        (void)snprintf(text, sizeof text,
+                       "Node %s was removed but still votes. Keep it running until this warning "
+                       "disappears.",
+                       convert_text(node, "node"));
+        add(list, "warning", convert_text(node, "node"), text, "conclave status", "");
+    }
+}
+
+static void add_time(json_t *list, const struct cluster_view *view)
+{
+    uint64_t ahead_ms = cluster_view_log_ahead(view);
+    if (ahead_ms > 0) {
+        char ahead[DURATION_BYTES], text[TEXT_BYTES];
+        duration_words(ahead_ms, ahead);
+        (void)snprintf(text, sizeof text,
+                       "Log time, by which polls close, is %s ahead of the nodes' clocks.", ahead);
+        add(list, "warning", NULL, text, "conclave cluster time", "as a chair");
+    }
+}
+
+static void add_certificate(json_t *list, const struct cluster_view *view)
+{
+    uint64_t left_ms;
+    const char *node;
+    if (cluster_view_certificate(view, &left_ms, &node) &&
+        left_ms < CLUSTER_VIEW_CERTIFICATE_SOON_MS) {
+        char left[DURATION_BYTES], text[TEXT_BYTES];
+        duration_words(left_ms, left);
+        (void)snprintf(text, sizeof text, "The certificate of %s%s expires in %s.",
+                       node[0] == '\0' ? "the CA" : "node ", node, left);
+        add(list, "warning", node[0] == '\0' ? NULL : node, text,
+            "conclave certs renew --dir certs", "where the CA's key is");
+    }
+}
+
+static void add_version(json_t *list, const struct cluster_view *view)
+{
+    struct cluster_rules rules;
+    cluster_rules_find(view, &rules);
+    if (rules.all_up && rules.least == rules.most && rules.most > rules.in_force) {
+        char text[TEXT_BYTES];
+        (void)snprintf(text, sizeof text,
+                       "All nodes support state machine version %" PRIu64 ", and version %" PRIu64
+                       " is in force.",
+                       rules.most, rules.in_force);
+        add(list, "note", NULL, text, "conclave cluster upgrade", "as a chair, after a backup");
+    }
+}
+
+json_t *advice_list(const struct cluster_view *view)
+{
+    json_t *list = json_array();
+    add_quorum(list, view);
+    add_halt(list, view);
+    for (size_t i = 0; i < view->node_count && view->named; i++) {
+        if (view->nodes[i].why[0] != '\0') {
+            add_node(list, &view->nodes[i]);
+        }
+    }
+    add_leaving(list, view);
+    add_time(list, view);
+    add_certificate(list, view);
+    add_version(list, view);
+    return list;
+}

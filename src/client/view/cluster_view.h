@@ -1,0 +1,100 @@
+/* Collects the status that each node reports, and derives the cluster's health. `conclave status`
+ * does this once, `conclave top` and the page /cluster of the web gateway repeatedly. */
+#ifndef VIEW_CLUSTER_VIEW_H
+#define VIEW_CLUSTER_VIEW_H
+
+#include <conclave/client.h>
+#include <conclave/limits.h>
+#include <jansson.h>
+
+#include "common/base/assert.h"
+#include "client/library/time.h"
+
+#define CLUSTER_VIEW_CERTIFICATE_SOON_MS (30ull * 24u * 3600u * 1000u)
+
+struct cluster_node {
+    char node[24];
+    char address[LIMIT_ADDRESS_BYTES + 33];
+    bool up;
+    bool repairs;   /* the node's log is lost, so it answers no clients; other nodes report this */
+    char why[320];  /* the node's problem, or "" */
+    json_t *status; /* the node's answer; NULL: none */
+};
+
+struct cluster_view {
+    uint64_t deadline_ms; /* the time limit for all requests together */
+    char cluster[CONCLAVE_CLUSTER_ID_BYTES * 2 + 1];
+    char name[LIMIT_NAME_BYTES + 1];
+    struct cluster_node nodes[LIMIT_ENDPOINTS];
+    size_t node_count;
+    bool named; /* `nodes` has the cluster's own list, not the endpoints */
+    /* a client with the nodes as endpoints, in the same order; NULL until they were asked */
+    struct conclave_client *client;
+    size_t up;
+    size_t voters, voters_up; /* includes removed nodes that still vote */
+    size_t leader;            /* index in `nodes`; SIZE_MAX: none */
+    /* True if this machine reaches the leader and a majority. Otherwise the nodes that it reaches
+     * may still have a quorum. Then `voters_up` counts the voters that they reach, and
+     * `told_leader` is the leader that they follow, or "". */
+    bool quorum_seen;
+    char told_leader[24];
+    const char *health;
+    struct client_time time; /* the cluster's time, as a node reported it */
+};
+
+/* Asks the client's endpoints in turn until one returns the list of nodes. If none does, lists the
+ * endpoints themselves, each with the reason. Set view->deadline_ms before. */
+void cluster_view_look_up(struct cluster_view *view, struct conclave_client *client,
+                          const char *const *endpoints, size_t endpoint_count);
+
+/* Asks each node for its status with view->client, and derives the cluster's health. With
+ * `patiently`, skips nodes that timed out before, and repeats the requests for a while during an
+ * election. */
+void cluster_view_update(struct cluster_view *view, bool patiently);
+
+/* Calls a method without parameters on the leader. Returns a new reference, or NULL without a
+ * leader or an answer. Call cluster_view_update first. */
+json_t *cluster_view_ask_leader(struct cluster_view *view, const char *method);
+
+/* Derives the health if no endpoint returned the list of nodes. */
+void cluster_view_judge(struct cluster_view *view);
+
+bool cluster_view_no_quorum(const struct cluster_view *view);
+
+/* Return {entry, part, cause} if the node is halted, or if a majority of the voters is. Otherwise
+ * they return NULL. */
+const json_t *cluster_view_halt(const struct cluster_node *node);
+const json_t *cluster_view_halted(const struct cluster_view *view);
+
+/* Returns the node's role, such as "leader" or "follower", or "repairs" or "down" if it does not
+ * answer. */
+const char *cluster_view_state(const struct cluster_node *node);
+
+/* Returns the node's role in the leader's configuration: "voter", "standby" or "none". Returns NULL
+ * without a leader. */
+const char *cluster_view_membership(const struct cluster_view *view, size_t place);
+
+/* Finds how many entries of the leader's log a node has not stored yet. Returns false if that is
+ * unknown. The node's applied index is not used, because it may be one heartbeat older. */
+bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *lag) MUST_USE;
+
+/* Finds how far a node's clock is ahead of the cluster's time (negative: behind). Returns false if
+ * that is unknown. */
+bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms) MUST_USE;
+
+/* Finds the next voter that was removed from the cluster's list, from `place` on, and moves `place`
+ * behind it. Returns the leader's information about this voter, or NULL if there is none. */
+const json_t *cluster_view_leaving(const struct cluster_view *view, size_t *place);
+
+/* Returns how far log time is ahead of the nodes' clocks, as reported by the leader, or 0 if the
+ * difference is normal. */
+uint64_t cluster_view_log_ahead(const struct cluster_view *view);
+
+/* Finds the certificate that expires first, and sets `node` to its node, or "" for the CA. Returns
+ * false if connections are not encrypted. */
+bool cluster_view_certificate(const struct cluster_view *view, uint64_t *left_ms, const char **node)
+    MUST_USE;
+
+void cluster_view_close(struct cluster_view *view);
+
+#endif
