@@ -8,8 +8,8 @@
 #include "common/codec/utf8.h"
 #include "fuzz/harness.h"
 #include "common/json/convert.h"
-#include "tools/conclave/proposals/election/formats.h"
-#include "tools/conclave/proposals/election/recount.h"
+#include "tools/conclave/import/election/formats.h"
+#include "tools/conclave/import/election/recount.h"
 
 static const enum tally_method methods[] = {TALLY_STV, TALLY_RANKED, TALLY_APPROVAL};
 

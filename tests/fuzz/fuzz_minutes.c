@@ -4,7 +4,7 @@
  *
  * fuzz: -max_len=900 -entropic=0
  */
-#include "tools/conclave/proposals/minutes/minutes.h"
+#include "tools/conclave/import/minutes/minutes.h"
 
 #include <fcntl.h>
 #include <stdio.h>

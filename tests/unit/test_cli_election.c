@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "tools/conclave/proposals/election/recount.h"
+#include "tools/conclave/import/election/recount.h"
 
 /* An election with all that its reading needs. */
 struct reading {

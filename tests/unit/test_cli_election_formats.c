@@ -9,9 +9,9 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "tools/conclave/proposals/election/csv_options.h"
-#include "tools/conclave/proposals/election/file_limits.h"
-#include "tools/conclave/proposals/election/formats.h"
+#include "tools/conclave/import/election/csv_options.h"
+#include "tools/conclave/import/election/file_limits.h"
+#include "tools/conclave/import/election/formats.h"
 
 /* A file, and either its ballots as "5 Cem>Ann=Bob; 2 Ann" or a part of "LINE: PROBLEM". */
 struct example {

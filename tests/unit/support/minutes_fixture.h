@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_MINUTES_FIXTURE_H
 #define TESTS_UNIT_SUPPORT_MINUTES_FIXTURE_H
 
-#include "tools/conclave/proposals/minutes/minutes.h"
+#include "tools/conclave/import/minutes/minutes.h"
 
 /* The ballot in votes/ada.json. */
 #define MINUTES_FIXTURE_ADA                                                \

@@ -11,7 +11,7 @@
 #include "frame/nearest.h"
 #include "frame/text.h"
 #include "common/json/convert.h"
-#include "proposals/minutes/minutes_value.h"
+#include "import/minutes/minutes_value.h"
 #include "voting/ballot_draft.h"
 
 #define SHOWN_BYTES 64u

@@ -1,0 +1,537 @@
+/* Groups the columns of a table into the contests that they can be. See csv_table.h.
+ *
+ * A column joins the first of these forms that its name and its cells fit:
+ *
+ *     Choice_1_1:Mayor:1:Vote For 1:Ann:Party    a column for each candidate at each rank
+ *     Mayor Choice 1, Mayor [2nd], ...           a column for each rank, with names
+ *     Mayor [Ann], Mayor [Bob], ...              a grid with a column for each candidate
+ *     Mayor                                      a list of names in one cell, or a single name
+ *     Ann, Bob, ...                              a column for each candidate
+ */
+#include <stdio.h>
+
+#include "import/election/csv_table.h"
+#include "import/minutes/minutes_value.h"
+
+#define JOINED_MAX 64u /* differently worded ranks, because all pairs of them are compared */
+#define MARK_PARTS 6u  /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
+
+struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name)
+{
+    ASSERT(table->contest_count < 3 * table->count + 3);
+    struct csv_contest *contest = &table->contests[table->contest_count++];
+    *contest = (struct csv_contest){.role = role, .name = name};
+    return contest;
+}
+
+void csv_contest_join(struct csv_contest *contest, struct csv_column *column)
+{
+    contest->first = contest->count++ == 0 ? column : contest->first;
+    contest->has_ranks = contest->has_ranks || column->highest > 1;
+    contest->ranks[column->rank / 64] |= UINT64_C(1) << (column->rank % 64);
+    column->contest = contest;
+}
+
+unsigned csv_contest_hints(const struct csv_contest *contest)
+{
+    char name[4 * CSV_NAME_BYTES];
+    election_copy_text(name, sizeof name, contest->name);
+    return csv_hints(name);
+}
+
+bool csv_contest_is_ranking(const struct csv_contest *contest)
+{
+    if (contest->role != CSV_LIST) {
+        return contest->role != CSV_CANDIDATE || contest->has_ranks;
+    }
+    return contest->list.separator[0] == '>' ||
+           (csv_contest_hints(contest) & CSV_HINT_ORDER) != 0 ||
+           (contest->list.is_complete && bag_count(&contest->first->values) > 1);
+}
+
+/* Moves the columns of a contest to another one, or to none. */
+static void give_up(struct csv_table *table, struct csv_contest *contest, struct csv_contest *to)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (column->contest == contest) {
+            column->contest = NULL;
+            if (to != NULL) {
+                csv_contest_join(to, column);
+            }
+        }
+    }
+    contest->count = 0;
+}
+
+static bool is_free(const struct csv_column *column)
+{
+    return column->contest == NULL && column->role == CSV_LEFT_OUT && column->is_named &&
+           !column->is_without && (column->hints & CSV_HINT_OWN) == 0;
+}
+
+/* Returns the contest with this role and name. Adds it if there is none. */
+static struct csv_contest *contest_named(struct csv_table *table, enum csv_role role,
+                                         struct slice name)
+{
+    for (size_t i = 0; i < table->contest_count; i++) {
+        struct csv_contest *contest = &table->contests[i];
+        if (contest->count > 0 && contest->role == role && slice_equal(contest->name, name)) {
+            return contest;
+        }
+    }
+    return csv_contest_add(table, role, name);
+}
+
+/* The cells of all columns of a contest. */
+struct sums {
+    uint64_t cells[CSV_CELL_KINDS], filled;
+    size_t columns; /* that are not empty */
+    uint32_t highest, last_rank;
+};
+
+static struct sums sums_of(const struct csv_table *table, const struct csv_contest *contest)
+{
+    struct sums sums = {0};
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->contest != contest) {
+            continue;
+        }
+        for (size_t kind = 0; kind < CSV_CELL_KINDS; kind++) {
+            sums.cells[kind] += column->cells[kind];
+        }
+        sums.filled += column->filled;
+        sums.columns += column->filled > 0;
+        sums.highest = column->highest > sums.highest ? column->highest : sums.highest;
+        sums.last_rank = column->rank > sums.last_rank ? column->rank : sums.last_rank;
+    }
+    return sums;
+}
+
+/* --- A column for each candidate at each rank --- */
+
+static void find_marks(struct csv_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        struct slice rest = slice_of_text(column->name);
+        struct slice parts[MARK_PARTS] = {0};
+        for (size_t j = 0; j < MARK_PARTS; j++) {
+            parts[j] = csv_split(&rest, ":");
+        }
+        uint32_t rank = csv_cell_read(parts[2]).number;
+        if (strncmp(column->name, "Choice_", 7) == 0 && parts[4].size > 0 && rank >= 1 &&
+            rank <= ELECTION_RANKS_MAX && !column->is_without) {
+            column->rank = rank;
+            column->label = parts[4];
+            csv_contest_join(contest_named(table, CSV_MARK, parts[1]), column);
+            column->contest->is_sure = true;
+        }
+    }
+}
+
+/* --- A column for each rank --- */
+
+static bool has_rank(const struct csv_contest *contest, uint32_t rank)
+{
+    return (contest->ranks[rank / 64] >> (rank % 64) & 1) != 0;
+}
+
+/* Reads the rank in the name of a column. In a grid it is in the label, unless the label is the
+ * same for all ranks: "1st choice [Mayor]". */
+static void read_rank_name(struct csv_column *column)
+{
+    struct csv_rank_name whole;
+    csv_rank_name_read(&column->rank_name, column->label);
+    csv_rank_name_read(&whole, slice_of_text(column->name));
+    if (column->rank_name.rank == 0 && whole.is_sure && csv_column_has_texts(column)) {
+        column->rank_name = whole;
+        column->question = slice_of(NULL, 0);
+        column->label = slice_of_text(column->name);
+    } else if (csv_cell_read(column->label).kind == CSV_ORDINAL) {
+        column->rank_name.stem[0] = '\0'; /* "3 (least preferred)" names no contest */
+    }
+}
+
+/* Puts a column into the first contest with the same words that lacks its rank. */
+static void add_rank(struct csv_table *table, struct csv_column *column)
+{
+    struct csv_contest *contest = NULL;
+    for (size_t i = 0; i < table->contest_count && contest == NULL; i++) {
+        struct csv_contest *other = &table->contests[i];
+        if (other->role == CSV_RANK && slice_equal(other->first->question, column->question) &&
+            strcmp(other->first->rank_name.stem, column->rank_name.stem) == 0 &&
+            !has_rank(other, column->rank_name.rank)) {
+            contest = other;
+        }
+    }
+    if (contest == NULL) {
+        contest = csv_contest_add(table, CSV_RANK,
+                                  column->question.size > 0 ? column->question
+                                                            : slice_of_text(column->name));
+    }
+    column->rank = column->rank_name.rank;
+    contest->is_sure = contest->is_sure || column->rank_name.is_sure;
+    csv_contest_join(contest, column);
+}
+
+static bool share_a_value(const struct csv_column *a, const struct csv_column *b)
+{
+    for (size_t i = 0; i < bag_count(&a->values); i++) {
+        for (size_t j = 0; j < bag_count(&b->values); j++) {
+            if (slice_equal(csv_column_value(a, i), csv_column_value(b, j))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Returns whether the columns of `part` can be later ranks of `whole` in other words: `whole` lacks
+ * these ranks, and has the same names in its first rank or in the rank before. */
+static bool continues(const struct csv_table *table, const struct csv_contest *whole,
+                      const struct csv_contest *part)
+{
+    bool shares = sums_of(table, part).filled == 0;
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (column->contest == part && has_rank(whole, column->rank)) {
+            return false;
+        }
+        if (column->contest == whole && !shares &&
+            (column->rank == 1 || column->rank + 1 == part->first->rank)) {
+            shares = share_a_value(column, part->first);
+        }
+    }
+    return shares;
+}
+
+/* Joins each contest without a first rank to the only contest that it can continue. */
+static void join_later_ranks(struct csv_table *table)
+{
+    bool begins[JOINED_MAX];
+    if (table->contest_count > JOINED_MAX) {
+        return;
+    }
+    for (size_t i = 0; i < table->contest_count; i++) {
+        const struct csv_contest *contest = &table->contests[i];
+        begins[i] = contest->role == CSV_RANK && contest->is_sure && has_rank(contest, 1);
+    }
+    for (size_t i = 0; i < table->contest_count; i++) {
+        struct csv_contest *part = &table->contests[i];
+        struct csv_contest *whole = NULL;
+        size_t count = 0;
+        if (part->role != CSV_RANK || !part->is_sure || begins[i]) {
+            continue;
+        }
+        for (size_t j = 0; j < table->contest_count && count < 2; j++) {
+            if (begins[j] && continues(table, &table->contests[j], part)) {
+                whole = &table->contests[j];
+                count++;
+            }
+        }
+        if (count == 1) {
+            give_up(table, part, whole);
+        }
+    }
+}
+
+/* Returns whether the cells fit columns of ranks: they are names, or numbers of candidates. */
+static bool are_ranks(const struct csv_table *table, struct csv_contest *contest)
+{
+    struct sums sums = sums_of(table, contest);
+    uint64_t names = sums.cells[CSV_TEXT] + sums.cells[CSV_OVERVOTE];
+    if (!has_rank(contest, 1) || sums.filled == 0) {
+        return false;
+    }
+    if (contest->count == 1 && csv_list_find(&contest->list, contest->first, false) &&
+        contest->list.separator[0] != '|' && contest->list.separator[0] != '\n') {
+        return false;
+    }
+    if (contest->is_sure) {
+        return names > 0 ? names >= sums.cells[CSV_ORDINAL]
+                         : sums.highest > 1 && sums.cells[CSV_ORDINAL] == 0;
+    }
+    return 2 * names > sums.filled && contest->count > 1 && sums.last_rank == contest->count;
+}
+
+static void find_ranks(struct csv_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (is_free(column)) {
+            read_rank_name(column);
+        }
+        /* "Why is she your first choice?" */
+        bool is_comment = (column->hints & CSV_HINT_COMMENT) != 0 && column->question.size == 0 &&
+                          csv_column_has_texts(column);
+        if (column->rank_name.rank > 0 && !is_comment) {
+            add_rank(table, column);
+        }
+    }
+    join_later_ranks(table);
+    for (size_t i = 0; i < table->contest_count; i++) {
+        struct csv_contest *contest = &table->contests[i];
+        if (contest->role == CSV_RANK && contest->count > 0 && !are_ranks(table, contest)) {
+            give_up(table, contest, NULL);
+        }
+    }
+}
+
+/* --- Grids --- */
+
+/* Returns whether the cells can be ranks or approvals of one candidate. */
+static bool has_votes(const struct csv_table *table, const struct csv_column *column)
+{
+    bool is_too_high = column->lowest != UINT32_MAX && table->rows > 1 &&
+                       (column->is_serial ? column->highest : column->lowest) > table->count;
+    /* A weak candidate may mostly have an answer that we do not know. */
+    bool has_answers = column->cells[CSV_ORDINAL] + column->cells[CSV_YES] > 0 &&
+                       !csv_column_is_aside(column) && bag_count(&column->values) < column->filled;
+    return (!csv_column_has_texts(column) || has_answers) && !is_too_high;
+}
+
+/* Returns the size of "Mayor" in "Mayor: Ann", "Mayor - Ann" or "Who is best?.Ann", or 0. Sets
+ * `label` to the offset of "Ann". */
+static size_t question_size(const char *name, size_t *label)
+{
+    static const char *const joints[] = {" - ", ": ", "?.", "? "};
+    size_t size = 0;
+    for (size_t i = 0; i < sizeof joints / sizeof joints[0] && size == 0; i++) {
+        const char *joint = strstr(name, joints[i]);
+        if (joint != NULL && joint[strlen(joints[i])] != '\0') {
+            size = (size_t)(joint - name) + (joints[i][0] == '?');
+            *label = (size_t)(joint - name) + strlen(joints[i]);
+        }
+    }
+    return size;
+}
+
+static bool is_plain_vote(const struct csv_table *table, const struct csv_column *column)
+{
+    return is_free(column) && column->question.size == 0 && has_votes(table, column);
+}
+
+/* Splits names such as "Mayor: Ann" like those of a grid. Titles have colons too, so every column
+ * that can be a candidate must share its question with another one. */
+static void split_questions(struct csv_table *table)
+{
+    size_t sizes[CSV_COLUMNS_MAX];
+    size_t labels[CSV_COLUMNS_MAX];
+    bool is_shared[CSV_COLUMNS_MAX] = {0};
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        sizes[i] = is_plain_vote(table, column) ? question_size(column->name, &labels[i]) : 0;
+        for (size_t j = 0; j < i && sizes[i] > 0; j++) {
+            if (sizes[j] == sizes[i] &&
+                memcmp(table->columns[j].name, column->name, sizes[i]) == 0) {
+                is_shared[i] = is_shared[j] = true;
+            }
+        }
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        const struct csv_column *column = &table->columns[i];
+        if (!is_shared[i] && is_plain_vote(table, column) && column->filled > 0 &&
+            (column->hints & (CSV_HINT_QUESTION | CSV_HINT_DETAIL)) == 0) {
+            return;
+        }
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (is_shared[i]) {
+            column->question = slice_of(column->name, sizes[i]);
+            column->label = slice_of_text(column->name + labels[i]);
+        }
+    }
+}
+
+static void find_grids(struct csv_table *table)
+{
+    size_t first = table->contest_count;
+    split_questions(table);
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (is_free(column) && column->label.size < strlen(column->name)) {
+            csv_contest_join(contest_named(table, CSV_CANDIDATE, column->question), column);
+            column->contest->is_sure = true;
+        }
+    }
+    for (size_t i = first; i < table->contest_count; i++) {
+        struct csv_contest *contest = &table->contests[i];
+        if (contest->count == 1) { /* "Ann [Labour]" */
+            contest->first->label = slice_of_text(contest->first->name);
+            give_up(table, contest, NULL);
+        }
+    }
+}
+
+/* --- One column --- */
+
+/* Returns whether the column has the same question as a column of ranks: "Chair [Last]". */
+static bool is_row_of_grid(const struct csv_table *table, const struct csv_column *column)
+{
+    for (size_t i = 0; i < table->contest_count && column->question.size > 0; i++) {
+        const struct csv_contest *contest = &table->contests[i];
+        if (contest->count > 0 && slice_equal(contest->name, column->question)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_lists(struct csv_table *table)
+{
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        struct csv_list list;
+        if (!is_free(column) || !csv_column_has_texts(column) ||
+            (column->hints & CSV_HINT_COMMENT) != 0) {
+            continue;
+        }
+        if (csv_list_find(&list, column, false)) {
+            csv_contest_join(csv_contest_add(table, CSV_LIST, slice_of_text(column->name)), column);
+            column->contest->list = list;
+        } else if (table->is_form && !column->rank_name.is_sure && !is_row_of_grid(table, column) &&
+                   (column->hints & CSV_HINT_OFFICE) != 0 &&
+                   bag_count(&column->values) < column->filled) { /* a question with one choice */
+            column->rank = 1;
+            csv_contest_join(csv_contest_add(table, CSV_RANK, slice_of_text(column->name)), column);
+        }
+    }
+}
+
+/* --- A column for each candidate, outside a grid --- */
+
+static bool has_other_contest(const struct csv_table *table, const struct csv_contest *contest)
+{
+    for (size_t i = 0; i < table->contest_count; i++) {
+        const struct csv_contest *other = &table->contests[i];
+        if (other != contest && other->count > 0 && sums_of(table, other).filled > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether a column whose name suggests another question has the same kind of ranks as the
+ * candidates. "Who Framed Roger Rabbit?" and "Ann Ward" can be candidates. `is_only` says that the
+ * table has no other contest. */
+static bool is_like_ranks(const struct csv_column *column, const struct sums *ranks, size_t count,
+                          bool is_only)
+{
+    bool has_numbers = ranks->cells[CSV_NUMBER] > 0 ||
+                       (is_only && ranks->filled == 0 && column->highest > 1 &&
+                        (column->hints & CSV_HINT_QUESTION) == 0);
+    return (column->cells[CSV_ORDINAL] > 0 &&
+            (ranks->cells[CSV_ORDINAL] > 0 || ranks->filled == 0)) ||
+           (column->cells[CSV_NUMBER] > 0 && has_numbers && column->lowest > 0 &&
+            column->highest <= count);
+}
+
+/* Returns whether a column with yes and no is a candidate although a word of its name suggests a
+ * detail of the voter: it is named like "Ann Ward", or is between two candidates. */
+static bool is_like_approvals(const struct csv_table *table, const struct csv_column *column,
+                              const struct csv_contest *approvals)
+{
+    size_t number = csv_column_number(table, column);
+    bool is_between = number > 1 && number < table->count && (column - 1)->contest == approvals &&
+                      (column + 1)->contest == approvals && strchr(column->name, ' ') != NULL;
+    return approvals->count > 0 && column->highest <= 1 && column->cells[CSV_TEXT] == 0 &&
+           column->cells[CSV_NUMBER] == 0 && column->filled > 0 &&
+           (column->hints & CSV_HINT_QUESTION) == 0 &&
+           (is_between || (column->hints & CSV_HINT_PERSON) != 0);
+}
+
+/* Collects the columns with ranks into one contest, and those with yes and no into another. */
+static void find_candidates(struct csv_table *table)
+{
+    struct csv_contest *ranks = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
+    struct csv_contest *approvals = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
+    size_t count = 0;
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (!is_free(column) || !has_votes(table, column)) {
+            continue;
+        }
+        count++;
+        if (!csv_column_is_aside(column) && (column->highest > 1 || column->cells[CSV_YES] > 0)) {
+            csv_contest_join(column->highest > 1 ? ranks : approvals, column);
+        }
+    }
+    struct sums sums = sums_of(table, ranks);
+    /* A column with only ones or blanks fits both. */
+    struct csv_contest *rest = ranks->count > (approvals->count > 1 ? 1 : 0) ? ranks : approvals;
+    bool is_only = approvals->count == 0 && !has_other_contest(table, ranks);
+    for (size_t i = 0; i < table->count; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (!is_free(column) || !has_votes(table, column)) {
+            continue;
+        }
+        if (!csv_column_is_aside(column)) {
+            csv_contest_join(rest, column);
+        } else if (is_like_ranks(column, &sums, count, is_only)) {
+            csv_contest_join(ranks, column);
+        } else if (rest == approvals && is_like_approvals(table, column, approvals)) {
+            csv_contest_join(approvals, column);
+        }
+    }
+    struct csv_contest *both[] = {ranks, approvals};
+    for (size_t i = 0; i < 2; i++) {
+        sums = sums_of(table, both[i]);
+        if (sums.highest == 0 ||
+            ((sums.columns < 2 || sums.highest > count) && has_other_contest(table, both[i]))) {
+            give_up(table, both[i], NULL);
+        }
+    }
+}
+
+/* Returns the words with which a question for an approval begins, or nothing: "Do you approve" of
+ * "Do you approve of Ann?", or "Should we" of "Should we buy a boat?". */
+static struct slice opening_of(const struct csv_column *column)
+{
+    struct slice rest = slice_of_text(column->name);
+    (void)csv_split(&rest, " ");
+    if (slice_is_text(csv_split(&rest, " "), "you")) {
+        char verb[CSV_SAMPLE_BYTES];
+        election_copy_text(verb, sizeof verb, csv_split(&rest, " "));
+        rest.size = minutes_key_is(verb, "approve|support|vote|accept|endorse") ? rest.size : 0;
+    }
+    return slice_of(column->name, rest.size == 0 ? 0 : strlen(column->name) - rest.size);
+}
+
+/* If the table has no other contest, takes questions with yes and no that all begin alike. */
+static void find_questions(struct csv_table *table)
+{
+    struct csv_contest *contest = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));
+    bool is_alike = table->election->method == TALLY_APPROVAL && !has_other_contest(table, contest);
+    for (size_t i = 0; i < table->count && is_alike; i++) {
+        struct csv_column *column = &table->columns[i];
+        if (is_free(column) && column->cells[CSV_YES] + column->cells[CSV_NO] > 0 &&
+            opening_of(column).size > 0) {
+            csv_contest_join(contest, column);
+            is_alike = slice_equal(opening_of(column), opening_of(contest->first));
+        }
+    }
+    if (!is_alike || contest->count < 2) {
+        give_up(table, contest, NULL);
+    }
+}
+
+void csv_contests_find(struct csv_table *table)
+{
+    ASSERT(table != NULL && table->contest_count == 0);
+    find_marks(table);
+    find_ranks(table);
+    find_grids(table);
+    find_lists(table);
+    find_candidates(table);
+    find_questions(table);
+    for (size_t i = 0; i < table->contest_count; i++) {
+        struct csv_contest *contest = &table->contests[i];
+        if (contest->count > 0 && contest->role != CSV_MARK &&
+            sums_of(table, contest).filled == 0) {
+            give_up(table, contest, NULL);
+        }
+    }
+}

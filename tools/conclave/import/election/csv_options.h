@@ -1,0 +1,54 @@
+/* The options with which the user says how a table of ballots is to be read. */
+#ifndef CONCLAVE_ELECTION_CSV_OPTIONS_H
+#define CONCLAVE_ELECTION_CSV_OPTIONS_H
+
+#include "frame/csv_rows.h"
+#include "import/election/csv_words.h"
+#include "import/election/recount.h"
+
+#define CSV_ANSWERS_MAX 256u
+#define CSV_NO_HEADER   UINT32_MAX
+
+/* What a column contributes to a ballot. */
+enum csv_role {
+    CSV_LEFT_OUT,
+    CSV_RANK,      /* the candidate at one rank: "Choice 1" */
+    CSV_CANDIDATE, /* the rank of one candidate, or an approval */
+    CSV_LIST,      /* a ranking, or the approved candidates, in one cell */
+    CSV_MARK,      /* 1 if one candidate has one rank (Clear Ballot) */
+    CSV_COUNT      /* the number of equal ballots */
+};
+
+/* The meaning of a cell, from --map. */
+struct csv_answer {
+    char key[CSV_NAME_BYTES];
+    struct csv_cell meaning;
+    bool is_found;
+};
+
+/* All zeros are the defaults. */
+struct csv_options {
+    const struct args *args; /* has the names of columns */
+    enum csv_role named;     /* of the columns that the user has named; LEFT_OUT: none */
+    const char *count;       /* the column of --count, or NULL */
+    uint32_t header_line;    /* 0: find it */
+    struct csv_answer answers[CSV_ANSWERS_MAX];
+    size_t answer_count;
+    bool has_best;    /* --map makes another number than 1 the first rank */
+    uint32_t best;    /* that number */
+    const char *none; /* --none, which is a candidate even if it is called "Abstain" */
+    bool needs_ranks; /* the method is stv, without a rule for overvotes */
+    bool is_used;     /* a table was read */
+};
+
+/* Returns the option that names columns of a role: "ranks", "candidates" or "ranking". */
+const char *csv_option_of(enum csv_role role);
+
+/* Takes the options of the command. Returns 0, or the exit status. */
+int csv_options_take(struct csv_options *options, struct cli *cli,
+                     const struct recount_rules *rules) MUST_USE;
+
+/* Refuses options that had no effect on the files. Returns 0, or the exit status. */
+int csv_options_check(const struct csv_options *options, struct cli *cli) MUST_USE;
+
+#endif

@@ -1,0 +1,204 @@
+/* A table of ballots while it is read.
+ *
+ * Every column is classified by its name and by all of its cells. The table is counted only if this
+ * gives exactly one reading. Otherwise a problem names the option that settles it.
+ *
+ * csv_options.c   takes what the user says about the table
+ * csv_words.c     interprets a cell, and the name of a column
+ * csv_layout.c    finds the separator and the header
+ * csv_table.c     surveys the cells of each column
+ * csv_contests.c  groups the columns into the contests that they can be (csv_lists.c)
+ * csv_columns.c   chooses a contest, or takes the columns that the user has named
+ * csv_readings.c  refuses a contest with two readings
+ * read_csv.c      reads the ballots
+ * csv_void.c      looks for rows that may not count, such as a voter's second response
+ * csv_names.c     looks for several spellings of one candidate
+ * csv_doubts.c    looks for signs of a misreading in the ballots and in the other columns
+ */
+#ifndef CONCLAVE_ELECTION_CSV_TABLE_H
+#define CONCLAVE_ELECTION_CSV_TABLE_H
+
+#include "import/election/csv_options.h"
+
+#define CSV_VALUES_MAX   256u /* different cells that are kept of a column */
+#define CSV_KNOWN_MAX    512u
+#define CSV_SHOWN_BYTES  128u
+#define CSV_SAMPLE_BYTES 48u
+
+struct csv_column {
+    /* From the header. A grid has a column "QUESTION [LABEL]" for each of its rows. */
+    char *name; /* "column 3" if the header has none */
+    bool is_named;
+    char shown[CSV_SHOWN_BYTES];  /* the start of the name, for messages */
+    char handle[CSV_SHOWN_BYTES]; /* for options in messages: a short name, or "column 3" */
+    struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
+    unsigned hints;               /* enum csv_hint */
+    struct csv_rank_name rank_name;
+    bool is_sure_rank; /* by its name, and no option chooses other columns */
+
+    /* From the cells. */
+    uint64_t cells[CSV_CELL_KINDS], filled;
+    uint32_t lowest, highest, previous; /* of the numbers, ranks and approvals */
+    bool is_serial;                     /* it numbers the rows: each cell is one more */
+    struct bag values;                  /* different cells that are not empty, and their numbers */
+
+    /* Different names: of candidates beyond `values` during the survey, and later of voters. */
+    struct bag seen;
+
+    /* The reading. */
+    bool is_without;             /* left out by --without */
+    struct csv_contest *contest; /* NULL: none */
+    enum csv_role role;
+    uint32_t rank, candidate;
+
+    /* For csv_doubts.c: numbers of ballots. */
+    uint64_t ties;          /* whose only equal rank this column shares */
+    uint64_t shared, alone; /* on which it has a rank before the last: with another column; alone */
+    uint64_t spans, splits; /* with ranks before and from this column; with a 1 in both parts */
+
+    /* For csv_void.c: the rows that this column questions, and the first of them. */
+    uint64_t void_rows;
+    uint32_t void_line, earlier_line;
+    char void_cell[CSV_SAMPLE_BYTES];
+};
+
+/* The candidates in the cells of a column, if it has several in a cell. */
+struct csv_list {
+    char separator[2];            /* "": the cells are not lists */
+    bool is_complete;             /* every cell has all candidates */
+    bool is_numbered;             /* every item begins with its position: "1. Ann, 2. Bob" */
+    char pair[2][CSV_NAME_BYTES]; /* two items that may be one name with a comma, or "" */
+};
+
+struct csv_contest {
+    enum csv_role role;
+    struct slice name;
+    struct csv_column *first;
+    size_t count; /* of columns; 0: it was given up */
+    /* The header says that the columns belong together: they are a grid, or certainly ranks. */
+    bool is_sure;
+    bool has_ranks; /* CANDIDATE: a number is above 1, so the cells are not approvals */
+    struct csv_list list;
+    uint64_t ranks[ELECTION_RANKS_MAX / 64 + 1]; /* RANK: a bit for the rank of each column */
+};
+
+struct csv_table {
+    struct election *election;
+    struct csv_options *options;
+    struct slice text;
+    char separator;
+    uint32_t header_line; /* 0: none */
+    unsigned title_hints; /* of the rows above the header */
+    struct csv_column *columns;
+    size_t count;
+    uint64_t rows;
+    bool is_form;                 /* the responses to a form, in which a row is one voter */
+    struct csv_contest *contests; /* at most three for each column, with those given up */
+    size_t contest_count;
+    struct csv_contest *chosen;
+    /* Numbers of ballots: with a mark, with two marks at one rank, with two at the first rank, with
+     * none at the first rank, with a candidate twice. */
+    uint64_t marked, tied, tied_first, without_first, repeating;
+    uint32_t note_line; /* of a last row that may be a note instead of a ballot; 0: none */
+
+    /* A cache of csv_table_cell, because most cells are one of a few names. */
+    struct csv_known {
+        uint8_t text[63], size;
+        struct csv_cell cell;
+    } known[CSV_KNOWN_MAX];
+};
+
+/* These functions return false after they have added a problem. */
+
+/* Sets `separator` and `header_line`. */
+bool csv_layout_find(struct csv_table *table) MUST_USE;
+
+/* Finds the header and surveys the columns. `election`, `options` and `text` must be set. */
+bool csv_table_survey(struct csv_table *table) MUST_USE;
+void csv_table_close(struct csv_table *table);
+
+/* Adds a problem at the header, and returns false. */
+bool csv_table_refuse(struct csv_table *table, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Adds a sentence to the report. */
+void csv_table_remark(struct csv_table *table, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Returns the meaning of a cell, by --map or else by csv_cell_read. With `counts`, records that
+ * --map had an effect. */
+struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts);
+
+/* Returns what a row below the header is, such as "a row of sums", or NULL if it is a ballot. */
+const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row);
+
+/* Returns the number of a column, from 1. */
+size_t csv_column_number(const struct csv_table *table, const struct csv_column *column);
+
+/* Returns whether a cell is a candidate, or a list of candidates. */
+bool csv_table_has_candidates(struct csv_table *table, struct slice cell);
+
+/* Returns the i-th different cell of a column. */
+struct slice csv_column_value(const struct csv_column *column, size_t i);
+
+/* Returns whether a cell of the column has this key (csv_key). */
+bool csv_column_has(const struct csv_column *column, const char *key);
+
+/* Copies the start of the first cell that is not empty. */
+void csv_column_sample(const struct csv_column *column, char sample[CSV_SAMPLE_BYTES]);
+
+/* Returns whether most cells that are not empty are names or other texts. */
+bool csv_column_has_texts(const struct csv_column *column);
+
+/* Returns whether the name of a column suggests another question, or a detail of the voter. */
+bool csv_column_is_aside(const struct csv_column *column);
+
+/* Fills `contests`, and sets the contest of each column that is in one. */
+void csv_contests_find(struct csv_table *table);
+
+/* Adds a contest without columns, and a column to a contest. */
+struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name);
+void csv_contest_join(struct csv_contest *contest, struct csv_column *column);
+
+/* Returns the hints in the name of a contest. */
+unsigned csv_contest_hints(const struct csv_contest *contest);
+
+/* Returns whether the cells are certainly in the order of the voter's preference. */
+bool csv_contest_is_ranking(const struct csv_contest *contest);
+
+/* Finds the separator of the names in the cells of a column. Returns whether they are lists of
+ * names that recur. With `is_named` they need not recur. */
+bool csv_list_find(struct csv_list *list, const struct csv_column *column, bool is_named);
+
+/* Returns an item of a list without its number, or without the start of an arrow ("->"). */
+struct slice csv_list_name(const struct csv_list *list, struct slice item);
+
+/* Sets `chosen` and the role of each column, and adds the candidates that the header names. */
+bool csv_columns_choose(struct csv_table *table) MUST_USE;
+
+/* Refuses a contest that has a second reading by its header or by the survey. */
+bool csv_readings_check(struct csv_table *table) MUST_USE;
+
+/* Refuses a header that may be a ballot, unless the user has given --header. */
+bool csv_readings_check_header(struct csv_table *table) MUST_USE;
+
+/* Collects the signs of a misreading in a row, whose ballot is `marks`. `ranks` has the rank in
+ * each CANDIDATE column, or 0. */
+void csv_doubts_look(struct csv_table *table, const struct election_marks *marks,
+                     const uint32_t *ranks);
+
+/* Notes whether the columns that are left out question a row that has votes. */
+void csv_void_look(struct csv_table *table, const struct csv_row *row);
+
+/* After the last ballot: adds a problem or a remark for each column that questions rows. */
+void csv_void_tell(struct csv_table *table);
+
+/* After the last ballot: adds a problem for each name in the cells that may be another spelling of
+ * a candidate, or no name at all. */
+void csv_names_check(struct csv_table *table);
+
+/* After the last ballot: adds a problem for each doubt, and lists the columns that were left out.
+ */
+void csv_doubts_tell(struct csv_table *table);
+
+#endif

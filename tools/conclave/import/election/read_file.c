@@ -1,0 +1,176 @@
+/* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
+#include "common/base/memory.h"
+#include "frame/saved_text.h"
+#include "frame/session.h"
+#include "import/election/file_limits.h"
+#include "import/election/formats.h"
+#include "import/election/scan.h"
+
+#define START_BYTES ((size_t)128 * 1024) /* in which the signature of a format must be */
+#define PIECE_BYTES (4 * START_BYTES)    /* has the start also in UTF-16, and after a mark */
+
+struct format {
+    const char *name; /* for --format */
+    bool (*has_signature)(struct slice start);
+    void (*read)(struct election *election, struct slice text);
+    enum file_limits_shape shape;
+};
+
+static uint8_t first_sign(struct slice start)
+{
+    struct scan scan = scan_open(NULL, start);
+    return scan_line(&scan) ? scan.line.data[0] : 0;
+}
+
+static bool is_json(struct slice start)
+{
+    return first_sign(start) == '{';
+}
+
+static bool is_xml(struct slice start)
+{
+    return first_sign(start) == '<';
+}
+
+/* The order matters twice: BLT may have PrefLib's comments, and ABIF may begin with a brace. */
+static const struct format formats[] = {
+    {"blt", election_is_blt, election_read_blt, FILE_LIMITS_ROWS},
+    {ELECTION_FORM_OPENSTV, NULL, election_read_blt, FILE_LIMITS_ROWS},
+    {ELECTION_FORM_DROOP, NULL, election_read_blt, FILE_LIMITS_ROWS},
+    {"preflib", election_is_preflib, election_read_preflib, FILE_LIMITS_LINES},
+    {"debian", election_is_debian, election_read_debian, FILE_LIMITS_LINES},
+    {"abif", election_is_abif, election_read_abif, FILE_LIMITS_LINES},
+    {"nist-json", is_json, election_read_json, FILE_LIMITS_JSON},
+    {"nist-xml", is_xml, election_read_xml, FILE_LIMITS_XML},
+    {"csv", NULL, election_read_csv, FILE_LIMITS_ROWS},
+};
+
+#define FORMAT_COUNT (sizeof formats / sizeof formats[0])
+
+const char *const election_forms[FORMAT_COUNT + 1] = {
+    "blt",  ELECTION_FORM_OPENSTV, ELECTION_FORM_DROOP, "preflib", "debian",
+    "abif", "nist-json",           "nist-xml",          "csv",     NULL};
+
+/* Returns the format that the user names, or else the one whose signature the text has. Any other
+ * text is left to the reader of CSV, which refuses it unless it finds columns with votes. */
+static const struct format *format_of(const struct election *election, struct slice text)
+{
+    struct slice start = slice_of(text.data, text.size < START_BYTES ? text.size : START_BYTES);
+    for (size_t i = 0; i + 1 < FORMAT_COUNT; i++) {
+        if (election->form != NULL
+                ? strcmp(election->form, formats[i].name) == 0
+                : formats[i].has_signature != NULL && formats[i].has_signature(start)) {
+            return &formats[i];
+        }
+    }
+    return &formats[FORMAT_COUNT - 1];
+}
+
+/* Adds a problem and returns false for a file of Excel or LibreOffice. */
+static bool check_is_text(struct election *election, struct slice start)
+{
+    if (start.size >= 4 && (memcmp(start.data, "PK\x03\x04", 4) == 0 ||
+                            memcmp(start.data, "\xd0\xcf\x11\xe0", 4) == 0)) {
+        problems_add(&election->problems, 0, "this is a spreadsheet file: save it as CSV (UTF-8)");
+        return false;
+    }
+    return true;
+}
+
+void election_read(struct election *election, struct buffer *contents)
+{
+    ASSERT(election != NULL && contents != NULL);
+    struct saved_text_problem problem;
+    if (!check_is_text(election, buffer_slice(contents))) {
+        return;
+    }
+    if (!saved_text_decode(contents, &problem)) {
+        problems_add(&election->problems, (unsigned)problem.line, "%s", problem.text);
+    } else if (scan_has_only(buffer_slice(contents), " \t\r\n")) {
+        problems_add(&election->problems, 0, "the file is empty");
+    } else {
+        format_of(election, buffer_slice(contents))->read(election, buffer_slice(contents));
+    }
+    if (election->ballots.failed) {
+        problems_add(&election->problems, 0, "out of memory");
+    }
+}
+
+/* --- Before the file is in memory --- */
+
+/* Returns the piece with one byte for each unit of UTF-16, which is 0x80 unless the unit is ASCII.
+ * That suffices for signatures and limits. `utf16` is the byte order, or NULL for UTF-8. */
+static struct slice narrowed(uint8_t *piece, size_t size, const char *utf16)
+{
+    if (utf16 == NULL) {
+        return slice_of(piece, size);
+    }
+    size_t low = strcmp(utf16, "UTF-16LE") == 0 ? 0 : 1;
+    for (size_t i = 0; i < size / 2; i++) {
+        bool is_ascii = piece[2 * i + 1 - low] == 0 && piece[2 * i + low] < 0x80;
+        piece[i] = is_ascii ? piece[2 * i + low] : 0x80;
+    }
+    return slice_of(piece, size / 2);
+}
+
+static struct slice without_byte_order_mark(struct slice start)
+{
+    if (!scan_take(&start, "\xef\xbb\xbf")) {
+        (void)scan_take(&start, "\x80"); /* of narrowed UTF-16 */
+    }
+    return start;
+}
+
+static bool check_pieces(struct election *election, struct bounded_file *input, uint8_t *piece)
+{
+    size_t size = bounded_file_next(input, piece, PIECE_BYTES);
+    if (!check_is_text(election, slice_of(piece, size))) {
+        return false;
+    }
+    const char *utf16 = saved_text_utf16_form(slice_of(piece, size));
+    struct slice text = without_byte_order_mark(narrowed(piece, size, utf16));
+    struct file_limits limits;
+    file_limits_init(&limits, format_of(election, text)->shape, &election->problems);
+    while (size > 0) {
+        if (!file_limits_take(&limits, text)) {
+            return false;
+        }
+        if (!input->is_regular && input->size > FILE_LIMITS_PIPE_BYTES) {
+            problems_add(&election->problems, 0,
+                         "the input is past the limit of %zu MiB for pipes: save it as a file, "
+                         "which may have %zu MiB",
+                         FILE_LIMITS_PIPE_BYTES / FILE_LIMITS_MIB,
+                         FILE_LIMITS_BYTES / FILE_LIMITS_MIB);
+            return false;
+        }
+        size = bounded_file_next(input, piece, PIECE_BYTES);
+        text = narrowed(piece, size, utf16);
+    }
+    return true;
+}
+
+bool election_check(struct election *election, struct bounded_file *input)
+{
+    ASSERT(election != NULL && input != NULL);
+    uint8_t *piece = memory_allocate(PIECE_BYTES);
+    if (piece == NULL) {
+        problems_add(&election->problems, 0, "out of memory");
+        return false;
+    }
+    bool kept = check_pieces(election, input, piece);
+    memory_free(piece);
+    return kept;
+}
+
+static bool check_file(struct bounded_file *input, void *context)
+{
+    return election_check(context, input);
+}
+
+int election_load(struct cli *cli, struct election *election, const char *path,
+                  struct buffer *contents)
+{
+    election->problems.file = path;
+    buffer_init(contents, FILE_LIMITS_BYTES);
+    return session_check_file(cli, path, FILE_LIMITS_BYTES, contents, check_file, election);
+}

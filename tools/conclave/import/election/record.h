@@ -1,0 +1,26 @@
+/* An election while it is imported into the cluster (record.c). */
+#ifndef CONCLAVE_ELECTION_RECORD_H
+#define CONCLAVE_ELECTION_RECORD_H
+
+#include "frame/session.h"
+#include "import/election/command.h"
+
+#define RECORD_QUESTION "election"
+
+struct recording {
+    struct election_import *import;
+    struct cli *cli;
+    const struct recount *recount;
+    char id[LIMIT_LABEL_BYTES]; /* of the poll, its policy and the class of its voters */
+    char file[LIMIT_TITLE_BYTES + 1];
+};
+
+/* Functions of struct submit_many, whose context is a struct recording. They admit the member for
+ * the i-th different ballot, and cast this ballot as that member. The member's key is derived from
+ * the user's key. */
+void record_write_member(const void *context, size_t i, struct body *body);
+void record_write_ballot(const void *context, size_t i, struct body *body);
+void record_sign_ballot(const void *context, size_t i, char author[LIMIT_ID_BYTES + 1],
+                        struct auth_key *key);
+
+#endif

@@ -1,0 +1,385 @@
+/* conclave import: minutes kept by hand become members, proposals, a poll and ballots of the
+ * cluster. */
+#include "import/minutes/import.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "frame/commands.h"
+#include "frame/format.h"
+#include "frame/member_id.h"
+#include "frame/own_clock.h"
+#include "common/json/convert.h"
+#include "import/election/command.h"
+#include "import/minutes/minutes_id.h"
+
+/* --- The veto class --- */
+
+/* Returns whether the comma-separated list `names` contains `name`. */
+static bool list_has(const char *names, const char *name)
+{
+    size_t size = strlen(name);
+    while (*names != '\0') {
+        size_t length = strcspn(names, ",");
+        if (length == size && memcmp(names, name, size) == 0) {
+            return true;
+        }
+        names += length + (names[length] == ',');
+    }
+    return false;
+}
+
+/* Checks that every name in --class is a voter's. Returns 0, or the exit status. */
+static int check_class(struct import *import, const char *names)
+{
+    for (const char *name = names; *name != '\0';) {
+        size_t length = strcspn(name, ",");
+        char wanted[256];
+        snprintf(wanted, sizeof wanted, "%.*s", (int)length, name);
+        bool voted = length == 0;
+        for (size_t i = 0; i < import->minutes.ballot_count && !voted; i++) {
+            const struct minutes_ballot *ballot = &import->minutes.ballots[i];
+            voted = strcmp(ballot->voter, wanted) == 0 || strcmp(ballot->name, wanted) == 0;
+        }
+        if (!voted) {
+            return cli_usage(import->cli, "--class: no ballot of these minutes is by %s", wanted);
+        }
+        name += length + (name[length] == ',');
+    }
+    return 0;
+}
+
+/* Marks the voters of the class general, who may veto: those in --class general=A,B,..., or all
+ * voters without the option. Returns 0, or the exit status. */
+static int take_class(struct import *import)
+{
+    const char *option = args_text(&import->cli->args, "class");
+    const char *names = NULL;
+    if (option != NULL) {
+        if (strncmp(option, "general=", 8) != 0) {
+            return cli_usage(import->cli, "--class %s: not general=VOTER,VOTER,...", option);
+        }
+        names = option + 8;
+        int status = check_class(import, names);
+        if (status != 0) {
+            return status;
+        }
+    }
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        struct minutes_ballot *ballot = &import->minutes.ballots[i];
+        ballot->general = names == NULL || list_has(names, ballot->voter) ||
+                          list_has(names, ballot->name);
+    }
+    return 0;
+}
+
+/* --- Reading --- */
+
+#define OPTIONS_MAX 1000u
+
+/* Collects the values of --skip and --map. Returns 0, or the exit status. */
+static int take_options(struct cli *cli, struct minutes_option options[OPTIONS_MAX], size_t *count)
+{
+    static const char *const names[] = {"skip", "map"};
+    *count = 0;
+    for (size_t kind = 0; kind < 2; kind++) {
+        for (size_t i = 0; i < args_count(&cli->args, names[kind]); i++) {
+            const char *text = args_nth(&cli->args, names[kind], i);
+            const char *equals = strchr(text, '=');
+            if (kind == 1 && (equals == NULL || equals == text || equals[1] == '\0')) {
+                return cli_usage(cli, "--map %s: not NAME=VALUE", text);
+            }
+            if (*count == OPTIONS_MAX) {
+                return cli_usage(cli, "more than %u of --skip and --map", OPTIONS_MAX);
+            }
+            options[(*count)++] = (struct minutes_option){.text = text, .map = kind == 1};
+        }
+    }
+    return 0;
+}
+
+/* Refuses a --skip or --map that matches nothing. Its name is probably misspelt, and the import
+ * would include the item that the user wants to leave out. */
+static int check_options(struct import *import)
+{
+    for (size_t i = 0; i < import->minutes.option_count; i++) {
+        const struct minutes_option *option = &import->minutes.options[i];
+        if (!option->used) {
+            return cli_usage(import->cli, "--%s %s: nothing in these minutes is called so",
+                             option->map ? "map" : "skip", option->text);
+        }
+    }
+    return 0;
+}
+
+static int open_minutes(struct import *import, struct minutes_option *options, size_t count)
+{
+    const char *directory = args_word(&import->cli->args, 0);
+    enum conclave_code code = minutes_open(&import->minutes, directory, options, count);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return cli_error(import->cli, code,
+                         "name the directory of one minute: the one with proposals.json in it",
+                         "%s: there is no such directory", directory);
+    }
+    if (code != CONCLAVE_OK) {
+        size_t i;
+        const json_t *problem;
+        bool has_ballots = false;
+        size_t size = strlen(directory);
+        while (size > 1 && directory[size - 1] == '/') { /* a shell completes "0101/" */
+            size--;
+        }
+        json_array_foreach(import->minutes.problems, i, problem)
+        {
+            const json_t *line = json_object_get(problem, "line");
+            char place[32] = "";
+            has_ballots = has_ballots || strncmp(convert_text(problem, "file"), "votes/", 6) == 0;
+            if (json_is_integer(line)) {
+                snprintf(place, sizeof place, ":%" JSON_INTEGER_FORMAT, json_integer_value(line));
+            }
+            fprintf(import->cli->output.error, "%.*s/%s%s: %s\n", (int)size, directory,
+                    convert_text(problem, "file"), place, convert_text(problem, "text"));
+        }
+        return cli_error(import->cli, code,
+                         has_ballots
+                             ? "correct what is named above, or answer with --map NAME=VALUE"
+                             : "proposals.json and votes/*.json are needed",
+                         "%s: nothing in it that could be voted on", directory);
+    }
+    return 0;
+}
+
+/* Says how the first timestamp without an offset is read. */
+static void check_timestamps(struct import *import)
+{
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        const char *text = import->minutes.ballots[i].timestamp;
+        uint64_t time_ms;
+        if (format_lacks_offset(text) && format_parse_time(text, &time_ms)) {
+            own_clock_warn_utc(import->cli, time_ms);
+            return;
+        }
+    }
+}
+
+/* Checks and counts the minutes without the cluster. Returns 0, or the exit status. */
+static int understand(struct import *import)
+{
+    if (!import_name_version(import, 1)) {
+        return cli_error(import->cli, CONCLAVE_BAD_VALUE, NULL, "the id %s is too long",
+                         import->minutes.id);
+    }
+    int status = take_class(import);
+    if (status == 0) {
+        import_count(import);
+        import_check_ballots(import);
+        check_timestamps(import);
+        status = check_options(import);
+    }
+    return status;
+}
+
+/* --- Recording --- */
+
+/* Finds the default directory for members' keys: beside the chair's key file. */
+static int default_keys(struct import *import, char *path, size_t size)
+{
+    const char *given = args_text(&import->cli->args, "keys");
+    const char *slash = strrchr(import->cli->key_path, '/');
+    int length = given != NULL ? snprintf(path, size, "%s", given)
+                 : slash != NULL
+                     ? snprintf(path, size, "%.*s/imported", (int)(slash - import->cli->key_path),
+                                import->cli->key_path)
+                     : snprintf(path, size, "imported");
+    if (length < 0 || (size_t)length >= size) {
+        return cli_usage(import->cli, "--keys: the path is too long");
+    }
+    import->keys_directory = path;
+    return 0;
+}
+
+static int find_rules(struct import *import)
+{
+    int status;
+    struct body params;
+    body_init(&params);
+    json_t *cluster = import_find(import, "cluster.get", &params, &status);
+    import->rules = convert_u64(cluster, "rules");
+    json_decref(cluster);
+    return status;
+}
+
+/* Gives each voter the id as the cluster spells it. */
+static int resolve_voters(struct import *import)
+{
+    int status = 0;
+    for (size_t i = 0; i < import->minutes.ballot_count && status == 0; i++) {
+        char *voter = import->minutes.ballots[i].voter;
+        const char *id = voter;
+        status = member_id_resolve(import->cli, &id);
+        memmove(voter, id, strlen(id)); /* only the letter case can differ */
+    }
+    return status;
+}
+
+static int record(struct import *import)
+{
+    json_t *poll = NULL;
+    int status = session_load_key(import->cli);
+    if (status == 0) {
+        status = session_connect(import->cli);
+    }
+    if (status == 0) {
+        status = find_rules(import);
+    }
+    if (status == 0) {
+        status = resolve_voters(import);
+    }
+    if (status == 0) {
+        status = import_find_version(import, &poll);
+    }
+    if (status == 0 && poll == NULL) {
+        status = import_check_members(import);
+        if (status == 0) {
+            status = import_make_members(import);
+        }
+    }
+    if (status == 0) {
+        status = import_make_poll(import, poll);
+    }
+    json_decref(poll);
+    import->recorded = status == 0;
+    return status;
+}
+
+static int run_minutes(struct cli *cli)
+{
+    struct import import = {.cli = cli};
+    struct minutes_option options[OPTIONS_MAX];
+    size_t option_count;
+    char keys[CLI_PATH_BYTES];
+    int status = default_keys(&import, keys, sizeof keys);
+    if (status == 0) {
+        status = take_options(cli, options, &option_count);
+    }
+    if (status != 0) {
+        return status;
+    }
+    import.counted = json_array();
+    import.members = json_object();
+    status = open_minutes(&import, options, option_count);
+    if (status == 0) {
+        status = understand(&import);
+    }
+    if (status == 0 && import.minutes.unread == 0 && !args_given(&cli->args, "dry-run")) {
+        status = record(&import);
+    }
+    if (status == 0) {
+        status = import_report(&import);
+    }
+    json_decref(import.counted);
+    json_decref(import.members);
+    minutes_close(&import.minutes);
+    return status;
+}
+
+static const struct args_option minutes_options[] = {
+    {.name = "dry-run",
+     .help = "Show the minutes as read, the count and the published results, without recording "
+             "anything. Needs no key and no cluster"},
+    {.name = "skip",
+     .argument = "NAME",
+     .help = "Leave out an item that the report names, such as a ballot, an answer or a threshold",
+     .repeatable = true},
+    {.name = "map",
+     .argument = "NAME=VALUE",
+     .help = "Give the value of a name in the minutes, such as the id of a voter, a score or a "
+             "threshold",
+     .repeatable = true},
+    {.name = "new-version",
+     .help = "Import corrected files, which supersede the earlier import of these minutes"},
+    {.name = "active",
+     .help = "Admit the voters as active members instead of historic ones, so that they are on the "
+             "rolls of later polls"},
+    {.name = "class",
+     .argument = "general=A,B",
+     .help = "The voters who may veto. Without this option all may"},
+    {.name = "keys",
+     .argument = "DIR",
+     .help = "The directory for the keys of imported members. Without this option it is imported/ "
+             "beside your key"},
+    ARGS_END};
+
+static const struct command import_commands[] = {
+    {.verb = "minutes",
+     .summary =
+         "Import minutes that were kept by hand, and compare the count with the published results",
+     .usage = "DIR [--dry-run] [--skip NAME]... [--map NAME=VALUE]... [--new-version] [--active] "
+              "[--class general=A,B,...] [--keys DIR]",
+     .details =
+         "DIR has the files proposals.json, votes/*.json, voting_chain.json and results.json. The "
+         "command first reads everything. If a ballot, an answer or a rule is not clear, it "
+         "records nothing, and the report names each problem with its solution: --skip NAME, --map "
+         "NAME=VALUE, or a correction in the file. Other files in DIR are not used, but the report "
+         "names those that seem to have a ballot or a rule.\n\n"
+         "Then the voters become members, with a new key for each. The proposals are submitted, "
+         "and the ballots are cast in a poll minutes-NAME, marked as imported and with their "
+         "original bytes. The cluster closes the poll and counts it. The report names every block "
+         "of the chain that is not valid, every published figure that differs from the count, and "
+         "every decision that changes. You can repeat the command without recording anything "
+         "twice. Import corrected files with --new-version, as a poll minutes-NAME-v2 that "
+         "supersedes the first one.\n\n"
+         "The voters are historic members, who vote only in imported polls, unless --active is "
+         "given. (Before state machine version 4 they are active members until the imported poll "
+         "is open.) Names become ids by one rule: " MINUTES_ID_RULE
+         ". Ids of questions may differ in zeros or a prefix: 056 is P-056.\n\n"
+         "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
+         "of the files, or the proposal's own threshold. Without one, a simple majority decides. "
+         "If ballots have vetoes, a score of at most 2 with a reason is a veto, if the voter is in "
+         "the class general. With SUPPORT and REJECT, a veto is what the ballot calls one. If "
+         "80/100 of the class veto, the proposal is rejected, and with 50/100 it goes to revision. "
+         "The report shows the rules that were used.\n\n"
+         "Exit status 1: there are unsolved problems, and nothing was recorded.",
+     .examples =
+         "conclave import minutes cluster/minutes/0101 --dry-run\n"
+         "conclave import minutes minutes/0003 --class general=gpt-4o,grok-3-beta --json\n"
+         "conclave import minutes minutes/0004 --skip votes/draft.json --map 'Ada L.=ada'\n",
+     .options = minutes_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = run_minutes},
+    {.verb = "election",
+     .summary = "Count the ballots of an election that was held elsewhere, and import them",
+     .usage = "FILE... [--check] [--seats N] [OPTIONS]",
+     .details =
+         "With --check the command counts the ballots on this machine, by the rules of the "
+         "cluster, and shows the result as `conclave tally` does. Without --check it imports them "
+         "as a poll that is closed and counted at once. Equal ballots become one historic member, "
+         "whose weight is their number. Each ballot has its original line, and the poll the hash "
+         "of the file. You can repeat the command without recording anything twice.\n\n"
+         "A FILE is one of these. Several files are parts of one election:\n\n"
+         "BLT, which most programs for single transferable votes write.\n\n"
+         "PrefLib's orders and categories (.soc, .soi, .toc, .toi, .cat), ABIF, or a tally sheet "
+         "of Debian.\n\n"
+         "CSV with a column for each rank (Choice 1, Choice 2, ...), with a column for each "
+         "candidate, or with a ranking in one cell. A column Count has the number of equal "
+         "ballots. Exports of Google Forms, Microsoft Forms, RCTab, ES&S and Clear Ballot are such "
+         "files.\n\n"
+         "JSON or XML with cast vote records in the common data format of NIST (SP 1500-103).\n\n"
+         "Before the result, a report shows what was understood: the format, the candidates, three "
+         "ballots, and the columns that were left out. If a file has two readings, nothing is "
+         "counted, and the message names the option that settles it.\n\n"
+         "The report counts the ballots that are not a plain ranking, and says how they were read. "
+         "Elections have different rules for them: see --overvotes and --gaps.",
+     .examples = "conclave import election glasgow.blt --check\n"
+                 "conclave import election steering.csv --check --method ranked \\\n"
+                 "  --unranked skip --seats 3\n"
+                 "conclave import election mayor.csv --overvotes skip --id mayor-2017\n",
+     .options = election_import_options,
+     .words_min = 1,
+     .words_max = CLI_WORDS_ANY,
+     .run = election_import_run},
+};
+
+const struct command_group cli_group_import = {"import", "Import minutes and elections",
+                                               import_commands, COMMANDS_COUNT(import_commands)};

@@ -1,0 +1,118 @@
+/* Internal interface of `conclave import`, which records minutes kept by hand in the cluster.
+ *
+ * import.c         the command: its options, and the order of the steps
+ * import_count.c   the counting rule, and the count before anything is recorded
+ * import_check.c   finds existing members and earlier versions of the same minutes
+ * import_make.c    creates members, policies, proposals and the poll, each only if it is missing,
+ *                  so that the import can be run again
+ * import_ballot.c  casts the ballots, each signed with its member's key, marked as imported, and
+ *                  with the original file in it
+ * import_report.c  builds the report: the minutes as read, the count and the published results
+ * import_print.c   prints the report as text
+ */
+#ifndef CONCLAVE_IMPORT_H
+#define CONCLAVE_IMPORT_H
+
+#include "frame/session.h"
+#include "import/minutes/minutes.h"
+#include "governance/tally/tally.h"
+
+#define IMPORT_VETO_SCORE    2u
+#define IMPORT_VETO_REJECT   80u /* hundredths of the veto class */
+#define IMPORT_VETO_REVISE   50u
+#define IMPORT_VERSIONS_MAX  100u
+#define IMPORT_VERSION_BYTES (MINUTES_ID_BYTES + 13u) /* "0003-v2" */
+
+struct import {
+    struct cli *cli;
+    struct minutes minutes;
+    const char *keys_directory;
+    unsigned version;                          /* from 1; each version corrects the one before */
+    char name[IMPORT_VERSION_BYTES];           /* name of the version: "0003", "0003-v2" */
+    char poll[LIMIT_ID_BYTES + 1];             /* "minutes-0003" */
+    char voters_class[LIMIT_LABEL_BYTES + 1];  /* "minutes:0003": who is on the roll */
+    char general_class[LIMIT_LABEL_BYTES + 1]; /* "minutes:0003:general": who may veto */
+    json_t *counted;                           /* tallies by import_count, in the query's format */
+    json_t *members;                           /* voter's id -> the existing member, or null */
+    uint64_t rules;                            /* state machine version of the cluster */
+    bool recorded;                             /* the cluster has these minutes */
+    uint64_t members_made, proposals_made, policies_made, ballots_made, polls_made;
+};
+
+/* Sets the version and the names made from it. Returns false if the id is too long for them. */
+bool import_name_version(struct import *import, unsigned version) MUST_USE;
+
+/* Writes the id of a version's poll. */
+void import_poll_id(const struct import *import, unsigned version, char id[LIMIT_ID_BYTES + 1]);
+
+/* Counts every question into `counted`. Reports a problem if a threshold may be a rounded two
+ * thirds and the outcome depends on it. */
+void import_count(struct import *import);
+
+struct tally_rule import_rule(const struct import *import, const struct minutes_question *question);
+
+/* Returns whether an answer counts as a veto under the rule. */
+bool import_is_veto(const struct tally_rule *rule, const struct minutes_ballot *ballot,
+                    const struct minutes_answer *answer);
+
+/* Writes the threshold of a question, such as ">= 60/100" or "> 1/2". */
+#define IMPORT_PASS_BYTES 40u
+void import_pass_text(const struct import *import, const struct minutes_question *question,
+                      char text[IMPORT_PASS_BYTES]);
+
+/* Writes the id of the policy for a question. */
+void import_policy_id(const struct import *import, const struct minutes_question *question,
+                      char id[LIMIT_ID_BYTES + 1]);
+
+/* Queries an object by its id. Returns a new reference. Returns NULL with `*status` 0 if the object
+ * does not exist, else with the exit status of an error that was reported. */
+json_t *import_find(struct import *import, const char *method, struct body *params, int *status)
+    MUST_USE;
+json_t *import_find_by_id(struct import *import, const char *method, const char *id, int *status)
+    MUST_USE;
+
+/* Submits a command as the chair and increments `counter`. `result`, unless NULL, gets a new
+ * reference to the result map. */
+int import_submit(struct import *import, const char *kind, struct body *body, uint64_t *counter,
+                  json_t **result) MUST_USE;
+
+/* The functions below that return an int return 0, or the exit status of an error that they have
+ * reported. */
+
+/* Looks up the voters among the members. Fails, before anything is recorded, if a member's key is
+ * not available or its weight is not 1. */
+int import_check_members(struct import *import) MUST_USE;
+
+/* Finds the version with these files and sets `*poll` to its poll. For new files it takes the next
+ * version number, which needs --new-version after the first one, and sets `*poll` to NULL. */
+int import_find_version(struct import *import, json_t **poll) MUST_USE;
+
+/* Writes the id of the decision that this version corrects for a question, "poll/question", or ""
+ * if there is none. */
+int import_corrected(struct import *import, const char *question,
+                     char decision[2 * LIMIT_ID_BYTES + 2]) MUST_USE;
+
+/* Returns whether a member exists only because of imported minutes: all its classes are from them,
+ * and it has no role. */
+bool import_is_historic(const json_t *member);
+
+int import_make_members(struct import *import) MUST_USE;
+int import_make_poll(struct import *import, const json_t *poll) MUST_USE;
+
+/* Reports a problem for each ballot that is too large to be cast. */
+void import_check_ballots(struct import *import);
+int import_cast_ballots(struct import *import) MUST_USE;
+
+/* Loads the key that was made for an imported member. With `make`, makes the key if it does not
+ * exist. */
+int import_load_key(struct import *import, const char *member, bool make, struct auth_key *key)
+    MUST_USE;
+
+/* Prints the report. Returns the exit status, which is 1 if any problem is not answered by an
+ * option. */
+int import_report(struct import *import) MUST_USE;
+
+/* Prints the report as text (import_print.c). */
+void import_print(const struct import *import, const json_t *report);
+
+#endif

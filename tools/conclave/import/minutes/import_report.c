@@ -1,0 +1,254 @@
+/* Builds the report of an import: the minutes as read, and the count beside the published
+ * results. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "common/json/convert.h"
+#include "import/minutes/import.h"
+
+/* Returns the outcome in the words of results.json: "approved", "rejected" or "vetoed". */
+static const char *decision_of(const char *outcome)
+{
+    if (strcmp(outcome, "passed") == 0) {
+        return "approved";
+    }
+    if (strcmp(outcome, "rejected_by_veto") == 0 || strcmp(outcome, "to_revision") == 0) {
+        return "vetoed";
+    }
+    return "rejected";
+}
+
+/* --- Published results --- */
+
+static const char *const unit_names[] = {
+    [MINUTES_POINTS] = "points", [MINUTES_PERCENT] = "percent", [MINUTES_AVERAGE] = "average"};
+
+/* The published figure of a question, and the counted support for comparison. */
+struct figure {
+    bool there, percent; /* whether there is a figure, and whether its key or a sign says percent */
+    struct minutes_number number;
+    uint64_t have, of;
+};
+
+static struct figure figure_of(const struct import *import, const json_t *tally)
+{
+    const char *status;
+    struct figure figure = {0};
+    int question = minutes_question_at(&import->minutes, convert_text(tally, "question"));
+    const json_t *support = json_object_get(json_object_get(tally, "verdict"), "support");
+    const json_t *entry =
+        question < 0 ? NULL : minutes_published(&import->minutes, (uint32_t)question, &status);
+    const json_t *value = minutes_published_figure(entry, &figure.percent);
+    figure.there = value != NULL && minutes_number(value, &figure.number);
+    figure.percent = figure.percent || figure.number.percent;
+    figure.have = convert_item_u64(support, 0);
+    figure.of = convert_item_u64(support, 1);
+    return figure;
+}
+
+static bool figure_is(const struct figure *figure, enum minutes_unit unit)
+{
+    /* A rate of 0.667 is 66.7 percent. */
+    struct minutes_number rate = figure->number;
+    rate.digits *= 100;
+    if (figure->percent && !figure->number.percent && rate.of == 0 &&
+        minutes_figure_is(&rate, MINUTES_PERCENT, figure->have, figure->of)) {
+        return true;
+    }
+    return minutes_figure_is(&figure->number, figure->percent ? MINUTES_PERCENT : unit,
+                             figure->have, figure->of);
+}
+
+/* Returns the unit of the published figures: points, percent or averages. All figures have the same
+ * unit, so it is the one in which most of them match the count. */
+static enum minutes_unit find_unit(const struct import *import, const json_t *tallies)
+{
+    size_t agree[MINUTES_AVERAGE + 1] = {0};
+    enum minutes_unit best = MINUTES_POINTS;
+    size_t i;
+    const json_t *tally;
+    json_array_foreach(tallies, i, tally)
+    {
+        const struct figure figure = figure_of(import, tally);
+        for (enum minutes_unit unit = MINUTES_POINTS; unit <= MINUTES_AVERAGE; unit++) {
+            agree[unit] += figure.there && figure_is(&figure, unit);
+        }
+    }
+    for (enum minutes_unit unit = MINUTES_POINTS; unit <= MINUTES_AVERAGE; unit++) {
+        best = agree[unit] > agree[best] ? unit : best;
+    }
+    return best;
+}
+
+/* Returns the published figure as text, or NULL. */
+static json_t *figure_text(const json_t *entry)
+{
+    bool percent;
+    const json_t *value = minutes_published_figure(entry, &percent);
+    if (json_is_integer(value)) {
+        return json_sprintf("%" JSON_INTEGER_FORMAT "%s", json_integer_value(value),
+                            percent ? "%" : "");
+    }
+    if (json_is_real(value)) {
+        return json_sprintf("%g%s", json_real_value(value), percent ? "%" : "");
+    }
+    return json_is_string(value) ? json_string(json_string_value(value)) : NULL;
+}
+
+/* --- The questions --- */
+
+/* Returns the report of a question: its tally beside the published result. */
+static json_t *examine(const struct import *import, const json_t *tally, enum minutes_unit unit)
+{
+    const char *id = convert_text(tally, "question");
+    const json_t *verdict = json_object_get(tally, "verdict");
+    const char *outcome = convert_text(verdict, "outcome");
+    const char *status = "";
+    int question = minutes_question_at(&import->minutes, id);
+    const json_t *published =
+        question < 0 ? NULL : minutes_published(&import->minutes, (uint32_t)question, &status);
+    const struct figure figure = figure_of(import, tally);
+    /* With open problems the count may be incomplete, so it is not compared. */
+    bool whole = import->recorded || import->minutes.unread == 0;
+    bool differs = whole && figure.there && !figure_is(&figure, unit);
+    bool flips = whole && minutes_status(status) != NULL &&
+                 strcmp(status, decision_of(outcome)) != 0;
+    json_t *entry = json_pack(
+        "{s:s, s:O?, s:O?, s:s, s:s, s:O?, s:O?, s:s, s:s, s:b, s:b}", "question", id, "title",
+        json_object_get(tally, "title"), "support", json_object_get(verdict, "support"), "yes",
+        convert_item_text(json_object_get(tally, "yes"), 0), "no",
+        convert_item_text(json_object_get(tally, "no"), 0), "veto",
+        json_object_get(verdict, "veto"), "answers", json_object_get(tally, "answers"), "outcome",
+        outcome, "text", convert_text(verdict, "text"), "differs", differs, "flips", flips);
+    (void)json_object_set_new(
+        entry, "published",
+        published == NULL
+            ? json_null()
+            : json_pack("{s:o?, s:s}", "score", figure_text(published), "status", status));
+    return entry;
+}
+
+static json_t *number_text(uint64_t number)
+{
+    return json_sprintf("%" PRIu64, number);
+}
+
+/* --- The minutes as read --- */
+
+static json_t *voters(const struct import *import)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        const struct minutes_ballot *ballot = &import->minutes.ballots[i];
+        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:o}", "id", ballot->voter,
+                                                    "name", ballot->name, "file", ballot->file,
+                                                    "answers", number_text(ballot->answer_count)));
+    }
+    return list;
+}
+
+static json_t *rule_taken(const struct import *import)
+{
+    json_t *general = json_array();
+    for (size_t i = 0; i < import->minutes.ballot_count; i++) {
+        if (import->minutes.ballots[i].general) {
+            (void)json_array_append_new(general, json_string(import->minutes.ballots[i].voter));
+        }
+    }
+    json_t *passes = json_object();
+    for (uint32_t i = 0; i < import->minutes.question_count; i++) {
+        char text[IMPORT_PASS_BYTES];
+        import_pass_text(import, &import->minutes.questions[i], text);
+        (void)json_object_set_new(passes, import->minutes.questions[i].id, json_string(text));
+    }
+    return json_pack("{s:s, s:o, s:b, s:{s:o}}", "method",
+                     import->minutes.method == MINUTES_SCORE ? "score 1..10" : "yesno", "pass",
+                     passes, "veto", import->minutes.vetoes, "classes", "general", general);
+}
+
+static json_t *build(struct import *import, const json_t *tallies)
+{
+    const struct minutes *minutes = &import->minutes;
+    enum minutes_unit unit = find_unit(import, tallies);
+    json_t *questions = json_array();
+    size_t i;
+    const json_t *tally;
+    json_array_foreach(tallies, i, tally)
+    {
+        (void)json_array_append_new(questions, examine(import, tally, unit));
+    }
+    json_t *created = json_pack(
+        "{s:o, s:o, s:o, s:o, s:o}", "members", number_text(import->members_made), "policies",
+        number_text(import->policies_made), "proposals", number_text(import->proposals_made),
+        "polls", number_text(import->polls_made), "ballots", number_text(import->ballots_made));
+    json_t *report = json_pack("{s:s, s:s, s:b, s:o, s:o, s:o, s:O, s:o, s:O, s:o, s:O}", "minute",
+                               minutes->id, "poll", import->poll, "recorded", import->recorded,
+                               "created", created, "voters", voters(import), "took",
+                               rule_taken(import), "chain", minutes->chain, "questions", questions,
+                               "not_on_poll", minutes->not_on_poll, "published_elsewhere",
+                               minutes_published_elsewhere(minutes), "problems", minutes->problems);
+    (void)json_object_set(report, "notes", minutes->notes);
+    (void)json_object_set(report, "mapped", minutes->mapped);
+    (void)json_object_set_new(report, "published_as", json_string(unit_names[unit]));
+    char before[LIMIT_ID_BYTES + 1];
+    import_poll_id(import, import->version - (import->version > 1 ? 1 : 0), before);
+    (void)json_object_set_new(report, "supersedes",
+                              import->version > 1 ? json_string(before) : json_null());
+    return report;
+}
+
+/* Reports a problem for each question where the cluster's count differs from the count in
+ * import_count. */
+static void compare(struct import *import, const json_t *tallies)
+{
+    size_t i;
+    const json_t *tally;
+    json_array_foreach(tallies, i, tally)
+    {
+        const json_t *verdict = json_object_get(tally, "verdict");
+        const json_t *counted = json_object_get(json_array_get(import->counted, i), "verdict");
+        if (!json_equal(json_object_get(verdict, "support"), json_object_get(counted, "support")) ||
+            strcmp(convert_text(verdict, "outcome"), convert_text(counted, "outcome")) != 0) {
+            minutes_add_problem(&import->minutes, import->poll, convert_text(tally, "question"),
+                                NULL, "%s: the cluster counts %s, these files give %s",
+                                convert_text(tally, "question"), convert_text(verdict, "text"),
+                                convert_text(counted, "text"));
+        }
+    }
+}
+
+int import_report(struct import *import)
+{
+    ASSERT(import != NULL);
+    json_t *tallies = json_incref(import->counted);
+    if (import->recorded) {
+        int status;
+        struct body params;
+        body_init(&params);
+        body_text(&params, "poll", import->poll);
+        json_t *answer = import_find(import, "tally", &params, &status);
+        if (answer == NULL) {
+            json_decref(tallies);
+            return status != 0
+                       ? status
+                       : cli_error(import->cli, CONCLAVE_INTERNAL, NULL,
+                                   "the poll %s is not there after its import", import->poll);
+        }
+        json_decref(tallies);
+        tallies = json_incref(json_object_get(answer, "questions"));
+        json_decref(answer);
+        compare(import, tallies);
+    }
+    json_t *report = build(import, tallies);
+    json_decref(tallies);
+    if (report == NULL) {
+        return cli_error(import->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    }
+    if (import->cli->output.json) {
+        output_json(&import->cli->output, "import", report);
+    } else {
+        import_print(import, report);
+        json_decref(report);
+    }
+    return import->minutes.unread == 0 ? 0 : 1;
+}

@@ -1,0 +1,515 @@
+/* Reads minutes kept by hand: the directory, the questions and the user's options. */
+#include "import/minutes/minutes.h"
+
+#include <errno.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "common/base/memory.h"
+#include "common/json/convert.h"
+#include "import/minutes/minutes_id.h"
+#include "import/minutes/minutes_internal.h"
+
+#define NAME_IS_NOT_UTF8 "a name that is no UTF-8: rename the file"
+#define TEXT_BYTES       640u
+
+/* --- The user's options --- */
+
+bool minutes_skips(struct minutes *minutes, const char *name)
+{
+    bool skips = false;
+    const char *last = strrchr(name, '/');
+    bool file = strncmp(name, "votes/", 6) == 0;
+    for (size_t i = 0; i < minutes->option_count; i++) {
+        struct minutes_option *option = &minutes->options[i];
+        if (!option->map && (strcmp(option->text, name) == 0 ||
+                             (file && last != NULL && strcmp(option->text, last + 1) == 0))) {
+            option->used = true;
+            skips = true;
+        }
+    }
+    return skips;
+}
+
+const char *minutes_map(struct minutes *minutes, const char *name)
+{
+    size_t size = strlen(name);
+    for (size_t i = 0; i < minutes->option_count; i++) {
+        struct minutes_option *option = &minutes->options[i];
+        if (option->map && strncmp(option->text, name, size) == 0 && option->text[size] == '=') {
+            option->used = true;
+            return option->text + size + 1;
+        }
+    }
+    return NULL;
+}
+
+/* --- Problems and notes --- */
+
+static void add_problem(struct minutes *minutes, const char *file, const char *name,
+                        const struct saved_text_problem *place, const char *text)
+{
+    name = name == NULL ? file : name;
+    bool skipped = minutes_skips(minutes, name);
+    minutes->unread += skipped ? 0 : 1;
+    json_t *problem = json_pack("{s:s, s:s, s:s, s:b}", "file", file, "text", text, "name", name,
+                                "skipped", skipped);
+    if (problem == NULL) { /* the text is not valid UTF-8 */
+        problem = json_pack("{s:s, s:s, s:s, s:b}", "file", "?", "text", NAME_IS_NOT_UTF8, "name",
+                            "?", "skipped", 0);
+    }
+    if (place != NULL && place->line > 0) {
+        (void)json_object_set_new(problem, "line", json_integer(place->line));
+        (void)json_object_set_new(problem, "column", json_integer(place->column));
+    }
+    (void)json_array_append_new(minutes->problems, problem);
+}
+
+void minutes_add_problem(struct minutes *minutes, const char *file, const char *name,
+                         const struct saved_text_problem *place, const char *format, ...)
+{
+    ASSERT(minutes != NULL && file != NULL && format != NULL);
+    char text[TEXT_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    add_problem(minutes, file, name, place, text);
+}
+
+void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
+{
+    ASSERT(minutes != NULL && file != NULL && format != NULL);
+    char text[TEXT_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    json_t *note = json_pack("{s:s, s:s}", "file", file, "text", text);
+    if (note == NULL) { /* the name is not valid UTF-8 */
+        note = json_pack("{s:s, s:s}", "file", "?", "text", NAME_IS_NOT_UTF8);
+    }
+    (void)json_array_append_new(minutes->notes, note);
+}
+
+void minutes_say_mapped(struct minutes *minutes, const char *what, const char *from, const char *to,
+                        const char *file)
+{
+    size_t i;
+    json_t *entry;
+    bool once = strcmp(what, "voter") == 0; /* each voter has one ballot */
+    json_array_foreach(once ? NULL : minutes->mapped, i, entry)
+    {
+        if (strcmp(convert_text(entry, "from"), from) == 0 &&
+            strcmp(convert_text(entry, "to"), to) == 0) {
+            (void)json_array_append_new(json_object_get(entry, "files"), json_string(file));
+            return;
+        }
+    }
+    (void)json_array_append_new(minutes->mapped, json_pack("{s:s, s:s, s:s, s:[s]}", "from", from,
+                                                           "to", to, "what", what, "files", file));
+}
+
+/* --- Texts --- */
+
+char *minutes_copy(const char *text)
+{
+    size_t size = strlen(text) + 1;
+    char *copy = memory_allocate(size);
+    if (copy != NULL) {
+        memcpy(copy, text, size);
+    }
+    return copy;
+}
+
+void minutes_copy_line(const char *text, char *line, size_t size)
+{
+    ASSERT(text != NULL && line != NULL && size > 0);
+    text += strspn(text, " \t\r\n");
+    size_t length = strlen(text);
+    while (length > 0 && strchr(" \t\r\n", text[length - 1]) != NULL) {
+        length--;
+    }
+    if (length >= size) {
+        length = size - 1;
+        while (length > 0 && ((unsigned char)text[length] & 0xc0u) == 0x80u) {
+            length--;
+        }
+    }
+    for (size_t i = 0; i < length; i++) {
+        line[i] = (unsigned char)text[i] < 0x20 || text[i] == 0x7f ? ' ' : text[i];
+    }
+    line[length] = '\0';
+}
+
+bool minutes_id_text(const json_t *value, char *text, size_t size)
+{
+    int length = -1;
+    if (json_is_integer(value)) {
+        length = snprintf(text, size, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
+    } else if (json_is_real(value)) { /* spreadsheets write the id 101 as 101.0 */
+        length = snprintf(text, size, "%.12g", json_real_value(value));
+    } else if (json_is_string(value)) {
+        const char *from = json_string_value(value);
+        from += strspn(from, " \t\r\n");
+        length = snprintf(text, size, "%s", from);
+        while (length > 0 && (size_t)length < size && strchr(" \t\r\n", text[length - 1]) != NULL) {
+            text[--length] = '\0';
+        }
+    }
+    return length > 0 && (size_t)length < size;
+}
+
+/* --- Questions --- */
+
+int minutes_question_at(const struct minutes *minutes, const char *id)
+{
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        if (strcmp(minutes->questions[i].id, id) == 0) {
+            return (int)i;
+        }
+    }
+    return -1;
+}
+
+int minutes_question_like(const struct minutes *minutes, const char *id)
+{
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        if (minutes_same_question(minutes->questions[i].id, id)) {
+            return (int)i;
+        }
+    }
+    return -1;
+}
+
+/* Returns the index of the question whose id is another spelling of `id`. Returns -1 if there is
+ * none, or more than one. */
+static int only_question_like(const struct minutes *minutes, const char *id)
+{
+    int found = minutes_question_like(minutes, id);
+    for (uint32_t i = (uint32_t)(found + 1); i < minutes->question_count && found >= 0; i++) {
+        found = minutes_same_question(minutes->questions[i].id, id) ? -1 : found;
+    }
+    return found;
+}
+
+static bool has_place(const int *places, size_t count, int place)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (places[i] == place) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void minutes_find_questions(struct minutes *minutes, const char *file, char *const *ids,
+                            size_t count, int *places)
+{
+    for (size_t i = 0; i < count; i++) {
+        const char *mapped = minutes_map(minutes, ids[i]);
+        places[i] = minutes_question_at(minutes, mapped == NULL ? ids[i] : mapped);
+        if (mapped != NULL && places[i] >= 0) {
+            minutes_say_mapped(minutes, "question", ids[i], mapped, file);
+        } else if (mapped != NULL) {
+            minutes_add_problem(minutes, file, ids[i], NULL, "--map %s=%s: there is no question %s",
+                                ids[i], mapped, mapped);
+        }
+    }
+    /* 056 may mean P-056. But if any id in the file matches no question, the numbers may belong to
+     * something else, so none of them is mapped. */
+    bool all = true;
+    for (size_t i = 0; i < count && all; i++) {
+        int like = places[i] >= 0 ? places[i] : only_question_like(minutes, ids[i]);
+        all = like >= 0 && (places[i] >= 0 || !has_place(places, count, like));
+    }
+    for (size_t i = 0; i < count && all; i++) {
+        if (places[i] < 0) {
+            places[i] = only_question_like(minutes, ids[i]);
+            minutes_say_mapped(minutes, "question", ids[i], minutes->questions[places[i]].id, file);
+        }
+    }
+}
+
+/* Reads the id of the i-th proposal. Reports a problem and returns false if the id is missing,
+ * invalid or a duplicate. */
+static bool take_question_id(struct minutes *minutes, const json_t *proposal, size_t i,
+                             char id[MINUTES_ID_BYTES + 1])
+{
+    static const char file[] = "proposals.json";
+    char text[256];
+    char name[32];
+    snprintf(name, sizeof name, "proposals/%zu", i + 1);
+    if (!minutes_id_text(minutes_field(proposal, "id|proposal_id|number"), text, sizeof text)) {
+        minutes_add_problem(minutes, file, name, NULL, "proposal %zu has no \"id\"", i + 1);
+        return false;
+    }
+    const char *mapped = minutes_map(minutes, name);
+    if (!minutes_id(mapped == NULL ? text : mapped, id, MINUTES_ID_BYTES + 1)) {
+        minutes_add_problem(
+            minutes, file, name, NULL,
+            "\"%s\" gives no id of at most %u letters and digits: --map %s=ID says one", text,
+            MINUTES_ID_BYTES, name);
+        return false;
+    }
+    if (minutes_question_at(minutes, id) >= 0) {
+        minutes_add_problem(
+            minutes, file, name, NULL,
+            "the id %s comes twice: change one, or give it another with --map %s=ID", id, name);
+        return false;
+    }
+    if (strcmp(text, id) != 0) {
+        minutes_say_mapped(minutes, "question", text, id, file);
+    }
+    return true;
+}
+
+static void report_void(struct minutes *minutes, const char *key, const char *id)
+{
+    minutes_add_problem(minutes, "proposals.json", id, NULL,
+                        "by its \"%s\" %s was not voted on: leave it out, or remove \"%s\" if "
+                        "it was",
+                        key, id, key);
+}
+
+/* Reports a problem for each draft without an answer in the ballots. */
+static void examine_drafts(struct minutes *minutes)
+{
+    for (uint32_t q = 0; q < minutes->question_count; q++) {
+        const struct minutes_question *question = &minutes->questions[q];
+        const char *key = minutes_void_key(question->proposal);
+        bool voted = key == NULL;
+        for (size_t i = 0; i < minutes->ballot_count && !voted; i++) {
+            const struct minutes_ballot *ballot = &minutes->ballots[i];
+            for (uint32_t j = 0; j < ballot->answer_count && !voted; j++) {
+                voted = ballot->answers[j].question == q &&
+                        ballot->answers[j].choice > MINUTES_LEFT_OUT;
+            }
+        }
+        if (!voted) {
+            report_void(minutes, key, question->id);
+        }
+    }
+}
+
+/* Returns whether a proposal was voted on. Reports a problem and returns false if it was withdrawn,
+ * or if --skip names it. */
+static bool is_question(struct minutes *minutes, const json_t *proposal, const char *id)
+{
+    const char *key = minutes_void_key(proposal);
+    if (minutes_skips(minutes, id)) {
+        minutes_add_problem(minutes, "proposals.json", id, NULL, "%s is named by --skip", id);
+        return false;
+    }
+    if (key != NULL && !minutes_is_draft(key, json_object_get(proposal, key))) {
+        report_void(minutes, key, id);
+        return false;
+    }
+    return true; /* examine_drafts looks for votes on drafts */
+}
+
+static void take_question(struct minutes *minutes, const json_t *proposal, size_t i)
+{
+    char id[MINUTES_ID_BYTES + 1];
+    if (!take_question_id(minutes, proposal, i, id) || !is_question(minutes, proposal, id)) {
+        return;
+    }
+    if (minutes->question_count == LIMIT_QUESTIONS) {
+        minutes_add_problem(minutes, "proposals.json", id, NULL,
+                            "%s is left out: a poll has at most %u questions", id, LIMIT_QUESTIONS);
+        return;
+    }
+    struct minutes_question *question = &minutes->questions[minutes->question_count++];
+    const char *title = json_string_value(minutes_field(proposal, "title|name"));
+    const char *category = json_string_value(minutes_field(proposal, "category"));
+    memcpy(question->id, id, sizeof id);
+    question->proposal = proposal;
+    minutes_copy_line(title == NULL || *title == '\0' ? id : title, question->title,
+                      sizeof question->title);
+    minutes_copy_line(category == NULL ? "" : category, question->category,
+                      sizeof question->category);
+    size_t size = json_dumpb(proposal, NULL, 0, MINUTES_PROPOSAL_FORMAT);
+    if (size > LIMIT_PROPOSAL_BODY_BYTES) {
+        minutes_note(minutes, "proposals.json",
+                     "%s has %zu bytes: the cluster keeps the first %u of its text", id, size,
+                     LIMIT_PROPOSAL_BODY_BYTES);
+    }
+}
+
+/* Reports a problem for each list of proposals beside the one that is read. */
+static void find_other_lists(struct minutes *minutes, const json_t *list)
+{
+    static const char others[] = "withdrawn|rejected|draft|previous|deferred|postponed|agenda|"
+                                 "attachment|document|participant|attendee|member|voter|author|"
+                                 "nextmeeting|upcoming";
+    const char *key;
+    json_t *other;
+    json_object_foreach(minutes->proposals_root, key, other)
+    {
+        const json_t *first = json_array_get(other, 0);
+        if (other != list && minutes_field(first, "id|proposal_id|number") != NULL &&
+            minutes_field(first, "title") != NULL && !minutes_key_has(key, others)) {
+            minutes_add_problem(minutes, "proposals.json", key, NULL,
+                                "it has more proposals in \"%s\": put all that were voted on into "
+                                "one list, or leave these out with --skip '%s'",
+                                key, key);
+        }
+    }
+}
+
+static enum conclave_code read_questions(struct minutes *minutes)
+{
+    json_t *list = json_is_object(minutes->proposals_root)
+                       ? minutes_field(minutes->proposals_root, "proposals")
+                       : minutes->proposals_root;
+    if (!json_is_array(list)) {
+        if (minutes->proposals_root != NULL) {
+            minutes_add_problem(minutes, "proposals.json", NULL, NULL,
+                                "there is no array of proposals in it");
+        }
+        return CONCLAVE_OK;
+    }
+    minutes->questions = memory_allocate_zeroed(LIMIT_QUESTIONS, sizeof *minutes->questions);
+    if (minutes->questions == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    size_t i;
+    json_t *proposal;
+    json_array_foreach(list, i, proposal)
+    {
+        take_question(minutes, proposal, i);
+    }
+    find_other_lists(minutes, list);
+    return CONCLAVE_OK;
+}
+
+/* --- The directory --- */
+
+/* Resolves the path of the directory. Returns false if it is not a directory. */
+static bool take_directory(struct minutes *minutes, const char *directory)
+{
+    char resolved[MINUTES_PATH_BYTES + 1];
+    if (strlen(directory) >= MINUTES_PATH_BYTES || realpath(directory, resolved) == NULL) {
+        return false;
+    }
+    struct stat about;
+    if (stat(resolved, &about) != 0 || !S_ISDIR(about.st_mode)) {
+        errno = ENOTDIR;
+        return false;
+    }
+    snprintf(minutes->directory, sizeof minutes->directory, "%.*s", (int)MINUTES_PATH_BYTES - 1,
+             resolved);
+    return true;
+}
+
+static void take_id(struct minutes *minutes)
+{
+    const char *name = strrchr(minutes->directory, '/') + 1;
+    const char *mapped = minutes_map(minutes, name);
+    if (!minutes_id(mapped == NULL ? name : mapped, minutes->id, sizeof minutes->id)) {
+        minutes->id[0] = '\0';
+        minutes_add_problem(
+            minutes, name, NULL, NULL,
+            "the folder's name is the minute's id, and gives none of at most %u letters "
+            "and digits: --map '%s=ID' says one",
+            MINUTES_ID_BYTES, name);
+    } else if (strcmp(minutes->id, name) != 0) {
+        minutes_say_mapped(minutes, "minute", name, minutes->id, name);
+    }
+}
+
+/* Adds the options to the manifest, because the same files with other options are different
+ * minutes. */
+static void add_options(const struct minutes *minutes, struct buffer *manifest)
+{
+    for (size_t i = 0; i < minutes->option_count; i++) {
+        const struct minutes_option *option = &minutes->options[i];
+        buffer_append(manifest, option->map ? "map " : "skip ", option->map ? 4 : 5);
+        buffer_append(manifest, option->text, strlen(option->text));
+        buffer_append(manifest, "\n", 1);
+    }
+}
+
+static enum conclave_code read_all(struct minutes *minutes, struct buffer *manifest)
+{
+    take_id(minutes);
+    minutes->proposals_root = minutes_load(minutes, "proposals.json", false, manifest, NULL);
+    enum conclave_code code = read_questions(minutes);
+    if (code == CONCLAVE_OK) {
+        code = minutes_read_ballots(minutes, manifest);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    examine_drafts(minutes);
+    minutes->chain_root = minutes_load(minutes, "voting_chain.json", true, manifest, NULL);
+    minutes->results = minutes_load(minutes, "results.json", true, manifest, NULL);
+    if (json_is_array(minutes->results)) {
+        minutes->results = json_pack("{s:o}", "results", minutes->results);
+    }
+    minutes_examine_chain(minutes);
+    code = minutes_read_rules(minutes);
+    if (code == CONCLAVE_OK) {
+        minutes_examine_files(minutes);
+        code = minutes_read_results(minutes);
+    }
+    add_options(minutes, manifest);
+    auth_sha256(buffer_slice(manifest), minutes->sha256);
+    return code == CONCLAVE_OK ? manifest->status : code;
+}
+
+enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
+                                struct minutes_option *options, size_t option_count)
+{
+    ASSERT(minutes != NULL && directory != NULL);
+    *minutes = (struct minutes){.options = options, .option_count = option_count};
+    if (!take_directory(minutes, directory)) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    json_t **const lists[] = {&minutes->chain, &minutes->published, &minutes->problems,
+                              &minutes->notes, &minutes->mapped,    &minutes->not_on_poll};
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+        *lists[i] = json_array();
+        if (*lists[i] == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+    }
+    struct buffer manifest;
+    buffer_init(&manifest, MINUTES_FILE_BYTES * 4);
+    enum conclave_code code = read_all(minutes, &manifest);
+    buffer_close(&manifest);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (minutes->question_count == 0) {
+        minutes_add_problem(minutes, "proposals.json", NULL, NULL, "no proposal could be taken");
+    }
+    if (minutes->ballot_count == 0) {
+        minutes_add_problem(minutes, "votes", NULL, NULL, "no ballot could be taken");
+    }
+    bool usable = minutes->id[0] != '\0' && minutes->question_count > 0 &&
+                  minutes->ballot_count > 0;
+    return usable ? CONCLAVE_OK : CONCLAVE_BAD_REQUEST;
+}
+
+void minutes_close(struct minutes *minutes)
+{
+    ASSERT(minutes != NULL);
+    for (size_t i = 0; i < minutes->ballot_count; i++) {
+        minutes_close_ballot(&minutes->ballots[i]);
+    }
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        memory_free((char *)minutes->questions[i].pass_name);
+    }
+    memory_free(minutes->ballots);
+    memory_free(minutes->questions);
+    json_t *const values[] = {minutes->proposals_root, minutes->chain_root, minutes->results,
+                              minutes->chain,          minutes->published,  minutes->problems,
+                              minutes->notes,          minutes->mapped,     minutes->not_on_poll};
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
+        json_decref(values[i]);
+    }
+    *minutes = (struct minutes){0};
+}

@@ -1,0 +1,413 @@
+/* Reads the answers in a ballot: finds their questions, then reads their values. */
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/base/memory.h"
+#include "import/minutes/minutes_internal.h"
+
+#define ANSWERS_MAX 10000u /* in one ballot */
+#define ID_BYTES    128u
+
+static const char keys_id[] = "proposal_id|question_id|proposal|question|motion_id|motion|"
+                              "proposal_number|question_number|id"; /* "id" may number the rows */
+static const char keys_score[] = "score|points|weight"; /* "weight" beside a score is the voter's */
+static const char keys_vote[] = "vote|answer|choice";
+static const char keys_veto[] = "veto|vetoed|is_veto|has_veto|veto_reason"; /* a reason is a veto */
+static const char keys_why[] = "comment|rationale|reason|why|justification|veto_reason";
+
+/* State while the answers in one ballot are read. */
+struct reading {
+    struct minutes *minutes;
+    struct minutes_ballot *ballot;
+    const json_t *list;
+    char **ids; /* question ids of the answers that are read */
+    int *places;
+    size_t count;
+};
+
+/* Writes the name of an answer for --skip and --map: "VOTER/QUESTION". */
+static void name_answer(const struct reading *reading, const char *id, char name[256])
+{
+    snprintf(name, 256, "%s/%s", reading->ballot->voter, id);
+}
+
+/* Returns the value of an answer as JSON, for a message. */
+static char *written(const json_t *answer)
+{
+    const json_t *value = minutes_field(answer, keys_score);
+    value = value == NULL ? minutes_field(answer, keys_vote) : value;
+    char *text = value == NULL ? NULL : json_dumps(value, JSON_ENCODE_ANY);
+    return text == NULL ? strdup("nothing") : text;
+}
+
+/* --- Questions --- */
+
+static enum conclave_code take_ids(struct reading *reading)
+{
+    reading->count = json_array_size(reading->list);
+    reading->ids = memory_allocate_zeroed(reading->count + 1, sizeof *reading->ids);
+    reading->places = memory_allocate_zeroed(reading->count + 1, sizeof *reading->places);
+    if (reading->ids == NULL || reading->places == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    size_t used = 0;
+    for (size_t i = 0; i < reading->count; i++) {
+        char id[ID_BYTES];
+        char name[256];
+        const json_t *answer = json_array_get(reading->list, i);
+        if (!minutes_id_text(minutes_field(answer, keys_id), id, sizeof id)) {
+            snprintf(name, sizeof name, "%s/[%zu]", reading->ballot->voter, i);
+            minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
+                                "answer [%zu] names no proposal", i);
+            continue;
+        }
+        name_answer(reading, id, name);
+        if (minutes_skips(reading->minutes, name)) {
+            minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
+                                "%s's answer to %s is named by --skip", reading->ballot->name, id);
+            continue;
+        }
+        reading->ids[used] = minutes_copy(id);
+        if (reading->ids[used] == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        reading->places[used++] = (int)i; /* list index, until read_list finds the question */
+    }
+    reading->count = used;
+    return CONCLAVE_OK;
+}
+
+/* Records an answer to an unknown question. If the ballot has no answer to `missing`, this may be
+ * that answer, so it is also a problem. */
+static void take_other(struct reading *reading, const json_t *answer, const char *id,
+                       const char *missing)
+{
+    struct minutes *minutes = reading->minutes;
+    char name[256];
+    char *text = written(answer);
+    name_answer(reading, id, name);
+    int like = minutes_question_like(minutes, id);
+    if (missing == NULL && like >= 0) { /* every question has an answer, this one has two */
+        minutes_add_problem(minutes, reading->ballot->file, name, NULL,
+                            "%s answers %s, and also %s, which may be the same: leave one out",
+                            reading->ballot->name, id, minutes->questions[like].id);
+    } else if (missing != NULL) {
+        minutes_add_problem(
+            minutes, reading->ballot->file, name, NULL,
+            "%s answers %s, which is not in proposals.json, and leaves out %s: if that "
+            "is meant, --map '%s=%s' says so",
+            reading->ballot->name, id, missing, id, missing);
+    }
+    (void)json_array_append_new(minutes->not_on_poll,
+                                json_pack("{s:s, s:s, s:s}", "model", reading->ballot->voter,
+                                          "question", id, "answer", text == NULL ? "" : text));
+    free(text);
+}
+
+/* --- Values --- */
+
+/* Reads a veto and its justification. Reports a problem and returns false if the veto is ambiguous,
+ * or if the answer is yes. */
+static bool take_veto(const struct reading *reading, const json_t *answer, const char *name,
+                      struct minutes_answer *taken)
+{
+    const json_t *value = minutes_field(answer, keys_veto);
+    const char *why;
+    const char *comment = json_string_value(minutes_field(answer, keys_why));
+    if (!minutes_veto(value, &taken->veto, &why)) {
+        char *text = json_dumps(value, JSON_ENCODE_ANY);
+        minutes_add_problem(
+            reading->minutes, reading->ballot->file, name, NULL,
+            "%s: the veto is %.60s: write true, false, or its reason in a few words", name,
+            text == NULL ? "?" : text);
+        free(text);
+        return false;
+    }
+    if (taken->veto && taken->choice == MINUTES_YES) {
+        minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
+                            "%s says yes to %s and vetoes it", reading->ballot->name,
+                            reading->minutes->questions[taken->question].id);
+        return false;
+    }
+    taken->veto_denied = value != NULL && !taken->veto;
+    taken->why = why != NULL ? why : comment;
+    if (taken->why != NULL && *taken->why == '\0') {
+        taken->why = NULL;
+    } else if (taken->why != NULL && strlen(taken->why) > LIMIT_RATIONALE_BYTES) {
+        taken->why = "too long for a ballot: see the original bytes"; /* a veto needs a text */
+    }
+    if (taken->veto && taken->why == NULL) {
+        taken->why = "veto"; /* a veto without a text does not count */
+    }
+    reading->minutes->vetoes = reading->minutes->vetoes || taken->veto;
+    return true;
+}
+
+/* Returns whether an answer has weight 1, as all imported answers have. Reports a problem and
+ * returns false if it has another weight. */
+static bool weighs_one(const struct reading *reading, const json_t *answer, const char *name)
+{
+    struct minutes_number weight;
+    const json_t *value = minutes_field(answer, "weight");
+    if (value == NULL || json_is_null(value) ||
+        (minutes_number(value, &weight) && weight.digits == 1 && weight.decimals == 0 &&
+         !weight.percent && weight.of == 0)) {
+        return true;
+    }
+    char *text = json_dumps(value, JSON_ENCODE_ANY);
+    minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
+                        "%s has the weight %.60s, and imported votes weigh 1 each: --map '%s=VOTE' "
+                        "counts it once",
+                        name, text == NULL ? "?" : text, name);
+    free(text);
+    return false;
+}
+
+/* Returns the id of another question with the title that the answer gives, or NULL. */
+static const char *other_by_title(const struct minutes *minutes, const json_t *answer, int place)
+{
+    char title[LIMIT_TITLE_BYTES + 1];
+    const char *text = json_string_value(minutes_field(answer, "title|proposal_title|name"));
+    minutes_copy_line(text == NULL ? "" : text, title, sizeof title);
+    if (strcmp(title, minutes->questions[place].title) == 0) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        if (strcmp(title, minutes->questions[i].title) == 0) {
+            return minutes->questions[i].id;
+        }
+    }
+    return NULL;
+}
+
+static void take_answer(const struct reading *reading, const json_t *answer, const char *id,
+                        int place)
+{
+    struct minutes *minutes = reading->minutes;
+    struct minutes_ballot *ballot = reading->ballot;
+    struct minutes_answer taken = {.question = (uint32_t)place};
+    char name[256];
+    name_answer(reading, id, name);
+    for (uint32_t i = 0; i < ballot->answer_count; i++) {
+        if (ballot->answers[i].question == taken.question) {
+            minutes_add_problem(minutes, ballot->file, name, NULL,
+                                "%s answers %s twice: the second answer is left out", ballot->name,
+                                minutes->questions[place].id);
+            return;
+        }
+    }
+    const char *titled = other_by_title(minutes, answer, place);
+    if (titled != NULL) {
+        minutes_add_problem(minutes, ballot->file, name, NULL,
+                            "%s answers %s, and the title beside it is that of %s: correct one",
+                            ballot->name, id, titled);
+        return;
+    }
+    bool score = minutes->method == MINUTES_SCORE;
+    const char *mapped = minutes_map(minutes, name);
+    /* In most minutes the score itself is called "weight". */
+    bool is_score = score &&
+                    json_equal(minutes_field(answer, "weight"), minutes_field(answer, keys_score));
+    if (!is_score && mapped == NULL && !weighs_one(reading, answer, name)) {
+        return;
+    }
+    json_t *said = mapped == NULL ? NULL : json_string(mapped);
+    const json_t *value = said != NULL ? said
+                                       : minutes_field(answer, score ? keys_score : keys_vote);
+    taken.choice = score ? minutes_score(value, &taken.score) : minutes_vote(value);
+    json_decref(said);
+    if (taken.choice == MINUTES_UNREAD) {
+        char *text = written(answer);
+        minutes_add_problem(
+            minutes, ballot->file, name, NULL,
+            score ? "%s gives %s the score %s, which is no whole number of 1 to 10: "
+                    "--map '%s=SCORE' says one"
+                  : "%s answers %s with %s, which is none of SUPPORT, REJECT, ABSTAIN: "
+                    "--map '%s=VOTE' says one",
+            ballot->name, minutes->questions[place].id, text == NULL ? "?" : text, name);
+        free(text);
+        return;
+    }
+    if (taken.choice == MINUTES_LEFT_OUT) {
+        minutes_note(minutes, ballot->file, "%s gives no answer to %s", ballot->name,
+                     minutes->questions[place].id);
+    }
+    const char *other = mapped == NULL ? minutes_changing_key(answer, &taken, minutes->method)
+                                       : NULL;
+    if (other != NULL) {
+        minutes_add_problem(minutes, ballot->file, name, NULL,
+                            "%s answers %s, and \"%s\" beside it may say otherwise: --map '%s=%s' "
+                            "says what counts",
+                            ballot->name, minutes->questions[place].id, other, name,
+                            score ? "SCORE" : "VOTE");
+        return;
+    }
+    if (take_veto(reading, answer, name, &taken)) {
+        ballot->answers[ballot->answer_count++] = taken;
+    }
+}
+
+/* Returns the id of the first question without an answer, or NULL. */
+static const char *missing_question(const struct reading *reading)
+{
+    for (uint32_t q = 0; q < reading->minutes->question_count; q++) {
+        bool found = false;
+        for (size_t i = 0; i < reading->count && !found; i++) {
+            found = reading->places[i] == (int)q;
+        }
+        if (!found) {
+            return reading->minutes->questions[q].id;
+        }
+    }
+    return NULL;
+}
+
+static enum conclave_code read_list(struct reading *reading)
+{
+    struct minutes *minutes = reading->minutes;
+    enum conclave_code code = take_ids(reading);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    size_t *origins = memory_allocate_zeroed(reading->count + 1, sizeof *origins);
+    reading->ballot->answers =
+        memory_allocate_zeroed(minutes->question_count + 1u, sizeof *reading->ballot->answers);
+    if (origins == NULL || reading->ballot->answers == NULL) {
+        memory_free(origins);
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (size_t i = 0; i < reading->count; i++) {
+        origins[i] = (size_t)reading->places[i];
+    }
+    minutes_find_questions(minutes, reading->ballot->file, reading->ids, reading->count,
+                           reading->places);
+    const char *missing = missing_question(reading);
+    for (size_t i = 0; i < reading->count; i++) {
+        const json_t *answer = json_array_get(reading->list, origins[i]);
+        if (reading->places[i] < 0) {
+            take_other(reading, answer, reading->ids[i], missing);
+        } else {
+            take_answer(reading, answer, reading->ids[i], reading->places[i]);
+        }
+    }
+    memory_free(origins);
+    return CONCLAVE_OK;
+}
+
+/* --- The ballot --- */
+
+/* Determines whether the ballot has scores or votes, by the keys of its first answer or by the key
+ * of the list. Reports a problem and returns false if the first ballot has the other kind. */
+static bool take_method(struct minutes *minutes, const struct minutes_ballot *ballot,
+                        const json_t *list)
+{
+    const json_t *first = json_array_get(list, 0);
+    bool score = minutes_field(first, keys_score) != NULL;
+    bool vote = minutes_field(first, keys_vote) != NULL;
+    if (score == vote) { /* a "weight" beside a vote is the voter's */
+        score = minutes_field(ballot->root, "weights|scores") == list;
+    }
+    enum minutes_method method = score ? MINUTES_SCORE : MINUTES_YESNO;
+    if (minutes->ballot_count > 0 && method != minutes->method) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "it has %s, and %s has %s: one poll cannot count both",
+                            score ? "scores" : "votes", minutes->ballots[0].file,
+                            score ? "votes" : "scores");
+        return false;
+    }
+    if (vote && minutes_field(first, "score|points") != NULL) {
+        minutes_note(minutes, ballot->file, "it has votes and scores: the %s are counted",
+                     score ? "scores" : "votes");
+    }
+    minutes->method = method;
+    return true;
+}
+
+/* Reports a problem and returns false if the ballot has answers in another place than `list`. */
+static bool is_only_list(struct minutes *minutes, const struct minutes_ballot *ballot,
+                         const json_t *list)
+{
+    const char *other = minutes_other_answers(minutes, ballot->root, list);
+    if (other != NULL) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "it has more answers in \"%s\": put all of them into one list", other);
+    }
+    return other == NULL;
+}
+
+/* Reports a problem and returns false if an answer names another voter than the ballot. */
+static bool is_one_voter(struct minutes *minutes, const struct minutes_ballot *ballot,
+                         const json_t *list)
+{
+    size_t i;
+    const json_t *answer;
+    json_array_foreach(list, i, answer)
+    {
+        char name[ID_BYTES];
+        if (minutes_id_text(minutes_field(answer, "voter|voter_id|voter_name|voted_by|member"),
+                            name, sizeof name) &&
+            strcasecmp(name, ballot->name) != 0 && strcasecmp(name, ballot->voter) != 0) {
+            minutes_add_problem(
+                minutes, ballot->file, NULL, NULL,
+                "it is the ballot of \"%s\", and answer [%zu] is by \"%s\": write a "
+                "file for each voter",
+                ballot->name, i, name);
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Returns the list with the answers, or NULL. A list without scores and votes, such as a copy of
+ * the proposals, counts only if there is no other. */
+static const json_t *find_list(const json_t *ballot)
+{
+    static const char *const names[] = {"weights", "scores", "proposals", "votes", "answers"};
+    const json_t *found = NULL;
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        size_t j;
+        const json_t *answer;
+        const json_t *list = minutes_field(ballot, names[i]);
+        json_array_foreach(list, j, answer)
+        {
+            if (minutes_field(answer, keys_score) != NULL ||
+                minutes_field(answer, keys_vote) != NULL) {
+                return list;
+            }
+        }
+        found = json_is_array(list) && json_array_size(found) == 0 ? list : found;
+    }
+    return found;
+}
+
+bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot)
+{
+    const json_t *list = find_list(ballot->root);
+    if (list == NULL || json_array_size(list) > ANSWERS_MAX) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "no list of answers in it: write \"weights\": [{\"proposal_id\": "
+                            "\"001\", \"weight\": 8}, ...]");
+        return false;
+    }
+    if (!is_one_voter(minutes, ballot, list) || !is_only_list(minutes, ballot, list) ||
+        !take_method(minutes, ballot, list)) {
+        return false;
+    }
+    struct reading reading = {.minutes = minutes, .ballot = ballot, .list = list};
+    enum conclave_code code = read_list(&reading);
+    for (size_t i = 0; reading.ids != NULL && i < reading.count; i++) {
+        memory_free(reading.ids[i]);
+    }
+    memory_free(reading.ids);
+    memory_free(reading.places);
+    if (code != CONCLAVE_OK) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL, "%s", conclave_code_text(code));
+        return false;
+    }
+    if (ballot->answer_count == 0) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "none of its answers could be taken");
+    }
+    return ballot->answer_count > 0;
+}

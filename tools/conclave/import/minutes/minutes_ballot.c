@@ -1,0 +1,361 @@
+/* Reads the ballots in minutes: finds the files and their voters. minutes_answers.c reads the
+ * answers. */
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "common/base/memory.h"
+#include "import/minutes/minutes_id.h"
+#include "import/minutes/minutes_internal.h"
+
+static const char keys_voter[] = "model|model_id|voter|voter_id|member|name";
+
+void minutes_close_ballot(struct minutes_ballot *ballot)
+{
+    memory_free(ballot->file);
+    memory_free(ballot->name);
+    memory_free(ballot->answers);
+    buffer_close(&ballot->bytes);
+    json_decref(ballot->root);
+}
+
+/* --- Voters --- */
+
+bool minutes_is_placeholder(const char *name)
+{
+    static const char *const words[] = {"your-",       "your_", "your ",     "model-name",
+                                        "placeholder", "todo",  "model_name"};
+    bool found = name[0] == '\0' || strchr("[<{", name[0]) != NULL;
+    for (size_t i = 0; i < sizeof words / sizeof *words && !found; i++) {
+        size_t size = strlen(words[i]);
+        found = strncasecmp(name, words[i], size) == 0 &&
+                (!isalpha((unsigned char)words[i][size - 1]) ||
+                 !isalpha((unsigned char)name[size])); /* "Todorova" is a name */
+    }
+    return found;
+}
+
+static bool is_template(const char *file)
+{
+    return strcasestr(file, "template") != NULL;
+}
+
+/* Returns the length of an id without an ending that names another ballot of the same voter:
+ * "bob-revised", "bob-round-2". */
+static size_t size_without_edition(const char *id)
+{
+    static const char *const words[] = {"-revised",  "-corrected", "-correction", "-final",
+                                        "-updated",  "-changed",   "-amended",    "-round",
+                                        "-new-vote", "-old-vote",  "-second-vote"};
+    size_t size = strlen(id);
+    size_t rest = size;
+    while (rest > 0 && strchr("0123456789-", id[rest - 1]) != NULL) {
+        rest--;
+    }
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
+        size_t length = strlen(words[i]);
+        if (rest > length && strncmp(id + rest - length, words[i], length) == 0) {
+            return rest - length;
+        }
+    }
+    return size;
+}
+
+static bool is_same_voter(const struct minutes_ballot *left, const struct minutes_ballot *right)
+{
+    return minutes_ids_alike(left->voter, right->voter) ||
+           (left->voter_size == right->voter_size &&
+            strncasecmp(left->voter, right->voter, left->voter_size) == 0);
+}
+
+/* Returns whether this is the voter's only ballot, and reports a problem otherwise. `chosen`: the
+ * id is from --map, so a similar id is another voter's, unless only its letter case differs. */
+static bool is_only_one(struct minutes *minutes, const struct minutes_ballot *ballot, bool chosen)
+{
+    for (size_t i = 0; i < minutes->ballot_count; i++) {
+        const struct minutes_ballot *other = &minutes->ballots[i];
+        if (strcasecmp(other->voter, ballot->voter) != 0 &&
+            (chosen || !is_same_voter(other, ballot))) {
+            continue;
+        }
+        minutes_add_problem(
+            minutes, ballot->file, NULL, NULL,
+            "\"%s\" here and \"%s\" in %s look like one voter with two ballots: leave "
+            "one out with --skip %s or --skip %s; or, if they are two, --map '%s=ID' "
+            "gives this one an id of its own",
+            ballot->name, other->name, other->file, ballot->file, other->file, ballot->file);
+        return false;
+    }
+    return true;
+}
+
+/* Sets the name and id of the ballot's voter. Returns false, with a problem or a note, if the
+ * ballot has no valid voter. */
+static bool take_voter(struct minutes *minutes, struct minutes_ballot *ballot)
+{
+    char name[256];
+    if (!minutes_id_text(minutes_field(ballot->root, keys_voter), name, sizeof name)) {
+        name[0] = '\0';
+    }
+    const char *mapped = minutes_map(minutes, ballot->file);
+    if (mapped == NULL && name[0] != '\0') {
+        mapped = minutes_map(minutes, name);
+    }
+    if (mapped == NULL && is_template(ballot->file) && minutes_is_placeholder(name)) {
+        minutes_note(minutes, ballot->file, "passed over: a template without a voter's name");
+        return false;
+    }
+    if (mapped == NULL && (is_template(ballot->file) || minutes_is_placeholder(name))) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            is_template(ballot->file)
+                                ? "a template by its name, with the voter \"%s\" in it: if it is a "
+                                  "ballot, --map '%s=ID' says whose"
+                                : "no voter's name in it (\"model\" is \"%s\"): write it there, or "
+                                  "--map '%s=ID' says whose ballot it is",
+                            name, ballot->file);
+        return false;
+    }
+    ballot->name = minutes_copy(name[0] == '\0' ? mapped : name);
+    if (ballot->name == NULL ||
+        !minutes_id(mapped == NULL ? name : mapped, ballot->voter, sizeof ballot->voter)) {
+        minutes_add_problem(
+            minutes, ballot->file, NULL, NULL,
+            "\"%s\" gives no id of at most %u letters and digits: --map '%s=ID' says one", name,
+            LIMIT_ID_BYTES, name);
+        return false;
+    }
+    ballot->voter_size = size_without_edition(ballot->voter);
+    if (!is_only_one(minutes, ballot, mapped != NULL)) {
+        return false;
+    }
+    if (strcmp(ballot->name, ballot->voter) != 0) {
+        minutes_say_mapped(minutes, "voter", ballot->name, ballot->voter, ballot->file);
+    }
+    return true;
+}
+
+/* Returns whether the ballot is of the same round as the first ballot. Reports a problem
+ * otherwise. */
+static bool is_same_round(struct minutes *minutes, const struct minutes_ballot *ballot)
+{
+    static const char names[] = "round|round_number|voting_round|vote_round";
+    char own[64];
+    char first[64];
+    if (minutes->ballot_count == 0 ||
+        !minutes_id_text(minutes_field(ballot->root, names), own, sizeof own) ||
+        !minutes_id_text(minutes_field(minutes->ballots[0].root, names), first, sizeof first) ||
+        strcasecmp(own, first) == 0) {
+        return true;
+    }
+    minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                        "it is of round %s, and %s of round %s: import each round from a folder of "
+                        "its own",
+                        own, minutes->ballots[0].file, first);
+    return false;
+}
+
+/* Returns whether the ballot is of the same minutes as the first ballot. Reports a problem
+ * otherwise, unless --map says whose ballot this is. */
+static bool is_same_minute(struct minutes *minutes, const struct minutes_ballot *ballot)
+{
+    char own[64];
+    char first[64];
+    if (minutes->ballot_count == 0 || minutes_map(minutes, ballot->file) != NULL ||
+        !minutes_id_text(minutes_field(ballot->root, "minute_id"), own, sizeof own) ||
+        !minutes_id_text(minutes_field(minutes->ballots[0].root, "minute_id"), first,
+                         sizeof first) ||
+        minutes_same_question(own, first)) {
+        return true;
+    }
+    minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                        "it says that it is of minute %s, and %s of %s: leave it out, or --map "
+                        "'%s=%s' counts it here",
+                        own, minutes->ballots[0].file, first, ballot->file, ballot->voter);
+    return false;
+}
+
+/* Returns whether the ballot is valid and has weight 1. Reports a problem otherwise. */
+static bool counts_once(struct minutes *minutes, const struct minutes_ballot *ballot)
+{
+    static const char weights[] = "weight|vote_weight|voting_weight|voting_power|power|shares";
+    static const char others[] = "proxy|proxies|proxy_for|proxy_of|on_behalf_of|delegated_votes|"
+                                 "delegations|delegators";
+    const char *key = minutes_void_key(ballot->root);
+    const json_t *weight = minutes_field(ballot->root, weights);
+    struct minutes_number number;
+    if (key != NULL) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "by its \"%s\" the ballot does not count: leave it out, or remove "
+                            "\"%s\" if it counts",
+                            key, key);
+        return false;
+    }
+    if (minutes_is_set(minutes_field(ballot->root, others))) {
+        minutes_add_problem(minutes, ballot->file, NULL, NULL,
+                            "it votes for others too, and an imported ballot counts once: write a "
+                            "ballot for each of them, and remove the proxies here");
+        return false;
+    }
+    if (weight != NULL && !json_is_null(weight) &&
+        (!minutes_number(weight, &number) || number.digits != 1 || number.decimals > 0 ||
+         number.percent || number.of != 0)) {
+        minutes_add_problem(
+            minutes, ballot->file, NULL, NULL,
+            "it has a \"weight\" other than 1, and imported ballots weigh 1 each: remove "
+            "the weight to count the ballot once");
+        return false;
+    }
+    return true;
+}
+
+/* --- The files --- */
+
+/* Returns whether a JSON file lists or sums up the ballots: "index.json", without a voter and
+ * answers. */
+static bool is_summary(const struct minutes *minutes, const char *name, const json_t *root)
+{
+    static const char *const starts[] = {"index.", "summary.", "manifest."};
+    bool found = false;
+    for (size_t i = 0; i < sizeof starts / sizeof *starts && !found; i++) {
+        found = strncasecmp(name, starts[i], strlen(starts[i])) == 0;
+    }
+    return found && minutes_field(root, keys_voter) == NULL && !minutes_has_answers(minutes, root);
+}
+
+static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
+                                      struct buffer *manifest)
+{
+    struct minutes_ballot ballot = {0};
+    buffer_init(&ballot.bytes, MINUTES_FILE_BYTES);
+    size_t size = strlen(name) + sizeof "votes/";
+    ballot.file = memory_allocate(size);
+    if (ballot.file == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    snprintf(ballot.file, size, "votes/%s", name);
+    ballot.root = minutes_load(minutes, ballot.file, false, manifest, &ballot.bytes);
+    bool taken = false;
+    if (ballot.root != NULL && minutes_skips(minutes, ballot.file)) {
+        minutes_add_problem(minutes, ballot.file, NULL, NULL, "--skip names it");
+    } else if (ballot.root != NULL && is_summary(minutes, name, ballot.root)) {
+        minutes_note(minutes, ballot.file, "passed over: it has no voter and no answers");
+    } else if (ballot.root != NULL) {
+        taken = take_voter(minutes, &ballot) && counts_once(minutes, &ballot) &&
+                is_same_round(minutes, &ballot) && is_same_minute(minutes, &ballot) &&
+                minutes_read_answers(minutes, &ballot);
+    }
+    if (!taken) {
+        minutes_close_ballot(&ballot);
+        return CONCLAVE_OK;
+    }
+    const char *timestamp = json_string_value(minutes_field(ballot.root, "timestamp|date"));
+    ballot.timestamp = timestamp == NULL ? "" : timestamp;
+    auth_sha256(buffer_slice(&ballot.bytes), ballot.sha256);
+    minutes->ballots[minutes->ballot_count++] = ballot;
+    return CONCLAVE_OK;
+}
+
+static bool ends_in_json(const char *name)
+{
+    const char *end = strrchr(name, '.');
+    return end != NULL && strcasecmp(end, ".json") == 0;
+}
+
+static int is_visible(const struct dirent *entry)
+{
+    return entry->d_name[0] != '.' && strcasecmp(entry->d_name, "thumbs.db") != 0 &&
+           strcasecmp(entry->d_name, "desktop.ini") != 0;
+}
+
+/* Returns whether the name of a file beside the ballots shows that it is not a ballot, but a text
+ * about them or a signature. */
+static bool is_no_ballot(const char *name)
+{
+    static const char *const starts[] = {"readme",     "license",    "notes",    "index.",
+                                         "screenshot", "sha256sums", "checksums"};
+    static const char *const ends[] = {".sig", ".asc", ".minisig", ".sha256"};
+    bool found = is_template(name);
+    for (size_t i = 0; i < sizeof starts / sizeof *starts && !found; i++) {
+        found = strncasecmp(name, starts[i], strlen(starts[i])) == 0;
+    }
+    const char *end = strrchr(name, '.');
+    for (size_t i = 0; i < sizeof ends / sizeof *ends && !found; i++) {
+        found = end != NULL && strcasecmp(end, ends[i]) == 0;
+    }
+    return found;
+}
+
+/* Returns whether a file is a backup, a picture or an explanation of a ballot that is there:
+ * "ada.json~" or "ada.png" beside "ada.json". */
+static bool is_copy(const struct minutes *minutes, const char *name)
+{
+    static const char *const ends[] = {".bak", ".orig", ".png", ".jpg", ".jpeg", ".pdf", ".md"};
+    const char *end = strrchr(name, '.');
+    size_t size = strlen(name);
+    bool found = size > 0 && name[size - 1] == '~';
+    size -= found ? 1 : 0;
+    for (size_t i = 0; i < sizeof ends / sizeof *ends && !found; i++) {
+        found = end != NULL && strcasecmp(end, ends[i]) == 0;
+        size = found ? (size_t)(end - name) : size;
+    }
+    char path[MINUTES_PATH_BYTES + 512];
+    bool json = size > 5 && strncasecmp(name + size - 5, ".json", 5) == 0;
+    snprintf(path, sizeof path, "%s/votes/%.*s%s", minutes->directory, (int)size, name,
+             json ? "" : ".json");
+    return found && access(path, F_OK) == 0;
+}
+
+/* Reports a file or folder whose name does not end in .json. It is a problem if it may be a ballot
+ * ("ada.json.txt", "ada.csv") or have ballots in it ("round2"), else a note. */
+static void pass_over(struct minutes *minutes, const char *name)
+{
+    char file[256 + sizeof "votes/"];
+    snprintf(file, sizeof file, "votes/%s", name);
+    if (!is_no_ballot(name) && !is_copy(minutes, name)) {
+        minutes_add_problem(minutes, file, NULL, NULL,
+                            "not read, because ballots are files in votes/ that end in .json: save "
+                            "it so, or leave it out with --skip %s",
+                            name);
+    } else {
+        minutes_note(minutes, file, "passed over: ballots are files that end in .json");
+    }
+}
+
+enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *manifest)
+{
+    char path[MINUTES_PATH_BYTES + 16];
+    struct dirent **entries = NULL;
+    snprintf(path, sizeof path, "%s/votes", minutes->directory);
+    int count = scandir(path, &entries, is_visible, alphasort);
+    if (count < 0) {
+        minutes_add_problem(minutes, "votes", NULL, NULL,
+                            "the folder with the ballots cannot be read: %s", strerror(errno));
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    if (count > 0) {
+        minutes->ballots = memory_allocate_zeroed((size_t)count, sizeof *minutes->ballots);
+        code = minutes->ballots == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    }
+    for (int i = 0; i < count; i++) {
+        if (code != CONCLAVE_OK || i >= (int)MINUTES_BALLOTS) {
+            /* skip the entry, which is freed below */
+        } else if (ends_in_json(entries[i]->d_name)) {
+            code = read_ballot(minutes, entries[i]->d_name, manifest);
+        } else {
+            pass_over(minutes, entries[i]->d_name);
+        }
+        free(entries[i]);
+    }
+    free(entries);
+    if (count > (int)MINUTES_BALLOTS) {
+        minutes_add_problem(minutes, "votes", NULL, NULL,
+                            "more than %u ballots: the rest is not read", MINUTES_BALLOTS);
+    }
+    return code;
+}

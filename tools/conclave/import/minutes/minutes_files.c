@@ -1,0 +1,264 @@
+/* Looks for ballots and rules in the other files beside minutes: votes.json, rules.json, README.md,
+ * late_votes/ada.json. The reader does not use these files. A file is a problem if it has a ballot
+ * of a voter without one in votes/, or a threshold that is missing in what was read. Reports, and
+ * texts that repeat what was read, are no problem. --skip with the file's name answers the problem.
+ * Files in folders are examined one level deep. */
+#include <dirent.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "import/minutes/minutes_id.h"
+#include "import/minutes/minutes_internal.h"
+
+#define BALLOT_DEPTH 8u /* levels of JSON that are searched for a ballot */
+#define FILES_MAX    1000u
+#define NAME_BYTES   600u
+#define LINE_BYTES   80u /* of a line that is shown */
+
+/* --- Rules --- */
+
+static bool is_rule_missing(const struct minutes *minutes)
+{
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        if (minutes->questions[i].pass.denominator == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether a threshold repeats what was read: that of a question, or one half if a question
+ * has none, because a simple majority decides then. */
+static bool is_repeated(const struct minutes *minutes, struct minutes_share share)
+{
+    bool missing = is_rule_missing(minutes);
+    bool found = missing && 2 * share.numerator == share.denominator;
+    for (uint32_t i = 0; i < minutes->question_count && !missing && !found; i++) {
+        struct minutes_share pass = minutes->questions[i].pass;
+        found = (uint64_t)pass.numerator * share.denominator ==
+                (uint64_t)share.numerator * pass.denominator;
+    }
+    return found;
+}
+
+/* Returns whether a key beside a count is the share of the votes, not of the votes that are needed:
+ * {"yes": 2, "no": 1, "majority": "67%"}. */
+static bool is_result(const json_t *object, const char *key)
+{
+    return minutes_key_is(key, "majority") &&
+           minutes_field(object, "yes|votes|votes_for|passed|outcome") != NULL;
+}
+
+/* Returns the key of a rule in a JSON value that was not read, or NULL. */
+static const char *find_rule(const struct minutes *minutes, const json_t *value)
+{
+    size_t i;
+    const char *key;
+    json_t *item;
+    const char *found = NULL;
+    json_array_foreach(value, i, item)
+    {
+        found = found == NULL ? find_rule(minutes, item) : found;
+    }
+    json_object_foreach((json_t *)value, key, item)
+    {
+        struct minutes_share share;
+        const char *text = json_string_value(item);
+        bool amount = text != NULL ? strpbrk(text, "0123456789") != NULL : json_is_number(item);
+        if (found == NULL && amount && minutes_is_rule(key, item) && !is_result(value, key) &&
+            (minutes_share(item, &share) != NULL || !is_repeated(minutes, share))) {
+            found = key;
+        }
+        found = found == NULL ? find_rule(minutes, item) : found;
+    }
+    return found;
+}
+
+/* --- Ballots --- */
+
+static bool has_ballot(const struct minutes *minutes, const char *name)
+{
+    char id[LIMIT_ID_BYTES + 1];
+    bool valid = minutes_id(name, id, sizeof id);
+    for (size_t i = 0; i < minutes->ballot_count; i++) {
+        const struct minutes_ballot *ballot = &minutes->ballots[i];
+        if (strcasecmp(ballot->name, name) == 0 || (valid && strcmp(ballot->voter, id) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the name of a voter who has a ballot in the JSON value and none in votes/, or NULL.
+ * `depth`: how many levels of lists and objects are searched. */
+static const char *find_voter(const struct minutes *minutes, const json_t *value, unsigned depth)
+{
+    if (depth == 0) {
+        return NULL;
+    }
+    size_t i;
+    const char *key;
+    json_t *item;
+    const char *found = NULL;
+    const char *voter = json_string_value(minutes_field(value, "voter|voter_id|voter_name"));
+    const char *model = json_string_value(minutes_field(value, "model|model_id|member"));
+    json_array_foreach(value, i, item)
+    {
+        found = found == NULL ? find_voter(minutes, item, depth - 1) : found;
+    }
+    json_object_foreach((json_t *)value, key, item)
+    {
+        if (model != NULL && minutes_has_answers(minutes, item)) {
+            voter = model; /* beside a single answer it may be the proposal's author */
+        }
+        found = found == NULL ? find_voter(minutes, item, depth - 1) : found;
+    }
+    bool unread = found == NULL && voter != NULL && !minutes_is_placeholder(voter) &&
+                  !has_ballot(minutes, voter) && minutes_has_answers(minutes, value);
+    return unread ? voter : found;
+}
+
+static void examine_json(struct minutes *minutes, const char *file, struct buffer *text)
+{
+    struct saved_text_problem problem;
+    json_t *root = saved_text_json(text, &problem);
+    const char *voter = find_voter(minutes, root, BALLOT_DEPTH);
+    const char *rule = find_rule(minutes, root);
+    if (root == NULL) {
+        minutes_note(minutes, file, "not read: %s", problem.text);
+    } else if (voter != NULL) {
+        minutes_add_problem(minutes, file, NULL, NULL,
+                            "it has a ballot of \"%.100s\", and only ballots in votes/ are read: "
+                            "move it there, or leave the file out with --skip '%s'",
+                            voter, file);
+    } else if (rule != NULL) {
+        minutes_add_problem(minutes, file, NULL, NULL,
+                            "its \"%.100s\" looks like a rule that the minutes' other files do not "
+                            "have, and is not read: write it into proposals.json as "
+                            "approval_threshold, or leave the file out with --skip '%s'",
+                            rule, file);
+    }
+    json_decref(root);
+}
+
+/* --- Texts --- */
+
+/* Returns whether a line has one of the words, which end with NULL. */
+static bool has_word(const char *line, const char *const *words)
+{
+    while (*words != NULL && strcasestr(line, *words) == NULL) {
+        words++;
+    }
+    return *words != NULL;
+}
+
+/* Returns whether a line of text looks like a rule other than a simple majority: "A two-thirds
+ * majority is needed", "Threshold: 75%". */
+static bool is_rule_line(const char *line)
+{
+    static const char *const rules[] = {"threshold", "majority", "quorum", NULL};
+    static const char *const amounts[] = {"third", "quarter", "2/3", "3/4", "3/5", "4/5", NULL};
+    static const char *const half[] = {"50%", "50 %", NULL};
+    static const char *const all[] = {"unanim", NULL};
+    static const char *const needs[] = {"must", "need", "requir", NULL};
+    const char *percent = strchr(line, '%');
+    bool amount = percent != NULL && percent > line && strpbrk(line, "0123456789") != NULL &&
+                  !has_word(line, half);
+    bool quorum = strcasestr(line, "quorum") != NULL && strpbrk(line, "0123456789") != NULL;
+    return (has_word(line, rules) && (amount || quorum || has_word(line, amounts))) ||
+           (has_word(line, all) && has_word(line, needs));
+}
+
+/* Reports the first line that looks like a missing rule. Only the front matter of a proposal is
+ * examined, because its text may be about rules. */
+static void examine_text(struct minutes *minutes, const char *file, struct buffer *text)
+{
+    struct saved_text_problem place = {.line = 1, .column = 1};
+    if (!is_rule_missing(minutes) || !saved_text_decode(text, &place)) {
+        return; /* a text repeats the thresholds, or it is an image, or another file without text */
+    }
+    saved_text_use_line_feeds(text);
+    buffer_append(text, "", 1);
+    char *line = text->status == CONCLAVE_OK ? (char *)text->data : NULL;
+    bool proposal = strchr(file, '/') != NULL;
+    place = (struct saved_text_problem){.line = 1, .column = 1};
+    for (; line != NULL; place.line++) {
+        char *end = strchr(line, '\n');
+        if (end != NULL) {
+            *end = '\0';
+        }
+        if (proposal && (strncmp(line, "---", 3) == 0) != (place.line == 1)) {
+            return;
+        }
+        if (is_rule_line(line)) {
+            char shown[LINE_BYTES];
+            minutes_copy_line(line, shown, sizeof shown);
+            minutes_add_problem(minutes, file, NULL, &place,
+                                "\"%s\" looks like a rule, and is not read: write it into "
+                                "proposals.json as approval_threshold or as the proposal's "
+                                "threshold, and leave this file out with --skip '%s'",
+                                shown, file);
+            return;
+        }
+        line = end == NULL ? NULL : end + 1;
+    }
+}
+
+static void examine_file(struct minutes *minutes, const char *file)
+{
+    struct buffer text;
+    bool missing;
+    const char *end = strrchr(file, '.');
+    buffer_init(&text, MINUTES_FILE_BYTES);
+    if (!minutes_read_file(minutes, file, &text, &missing)) {
+        minutes_note(minutes, file, "not read");
+    } else if (end != NULL && strcasecmp(end, ".json") == 0) {
+        examine_json(minutes, file, &text);
+    } else {
+        examine_text(minutes, file, &text);
+    }
+    buffer_close(&text);
+}
+
+static int is_other(const struct dirent *entry)
+{
+    static const char *const known[] = {"proposals.json", "results.json", "voting_chain.json",
+                                        "votes"};
+    bool found = entry->d_name[0] == '.';
+    for (size_t i = 0; i < sizeof known / sizeof *known && !found; i++) {
+        found = strcasecmp(entry->d_name, known[i]) == 0;
+    }
+    return !found;
+}
+
+/* Examines the files in a folder of the minutes. Returns false if it is not a folder. */
+static bool examine_folder(struct minutes *minutes, const char *folder)
+{
+    char path[MINUTES_PATH_BYTES + NAME_BYTES];
+    struct dirent **entries = NULL;
+    snprintf(path, sizeof path, "%s/%s", minutes->directory, folder);
+    int count = scandir(path, &entries, is_other, alphasort);
+    for (int i = 0; i < count; i++) {
+        char file[NAME_BYTES];
+        snprintf(file, sizeof file, "%s%s%s", folder, *folder == '\0' ? "" : "/",
+                 entries[i]->d_name);
+        if (i < (int)FILES_MAX && (*folder != '\0' || !examine_folder(minutes, file))) {
+            examine_file(minutes, file);
+        }
+        free(entries[i]);
+    }
+    free(entries);
+    if (count > (int)FILES_MAX) {
+        minutes_note(minutes, *folder == '\0' ? "." : folder,
+                     "more than %u files: the others are not searched for ballots and rules",
+                     FILES_MAX);
+    }
+    return count >= 0;
+}
+
+void minutes_examine_files(struct minutes *minutes)
+{
+    ASSERT(minutes != NULL);
+    (void)examine_folder(minutes, "");
+}

@@ -1,0 +1,84 @@
+/* Internal interface of the files minutes*.c. */
+#ifndef CONCLAVE_MINUTES_INTERNAL_H
+#define CONCLAVE_MINUTES_INTERNAL_H
+
+#include "import/minutes/minutes.h"
+
+/* Adds a note about a file, which needs no answer by the user. */
+void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Returns whether --skip names this item. For the file "votes/a.json", the name "a.json" is
+ * enough. */
+bool minutes_skips(struct minutes *minutes, const char *name);
+
+/* Returns the value that --map gives for this name, or NULL. */
+const char *minutes_map(struct minutes *minutes, const char *name);
+
+/* Records for the report that the id `from` in a file was read as `to`. `what` is "voter",
+ * "question" or "minute". */
+void minutes_say_mapped(struct minutes *minutes, const char *what, const char *from, const char *to,
+                        const char *file);
+
+/* Reads a file in the directory. The name matches in any letter case. Returns false if the file
+ * cannot be read, with `*missing` set if it does not exist. */
+bool minutes_read_file(const struct minutes *minutes, const char *file, struct buffer *contents,
+                       bool *missing);
+
+/* Parses a JSON file and adds it to the manifest. `bytes`, unless NULL, gets the original file.
+ * Returns NULL if the file cannot be used, and reports a problem unless the file is `optional` and
+ * missing. */
+json_t *minutes_load(struct minutes *minutes, const char *file, bool optional,
+                     struct buffer *manifest, struct buffer *bytes);
+
+/* Copies an id, which may be a text or a number. Returns false if it is neither, empty or too
+ * long. */
+bool minutes_id_text(const json_t *value, char *text, size_t size);
+
+char *minutes_copy(const char *text);
+
+/* Finds the questions for the ids in one file. places[i] becomes the index of the question of
+ * ids[i], or -1. Ids in another spelling match only if every id in the file has a question. */
+void minutes_find_questions(struct minutes *minutes, const char *file, char *const *ids,
+                            size_t count, int *places);
+
+enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *manifest) MUST_USE;
+void minutes_close_ballot(struct minutes_ballot *ballot);
+
+/* Returns whether a voter's name is an unfilled placeholder: "[YOUR NAME]", "<model>", "". */
+bool minutes_is_placeholder(const char *name);
+
+/* Reads the answers in a ballot with known root and voter (minutes_answers.c). Returns false, with
+ * a problem, if there are no valid answers. */
+bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot);
+
+/* Returns whether a JSON value has answers to questions anywhere in it (minutes_beside.c). */
+bool minutes_has_answers(const struct minutes *minutes, const json_t *value);
+
+/* Returns the key of a ballot with answers or vetoes outside of `list`, or NULL. */
+const char *minutes_other_answers(const struct minutes *minutes, const json_t *ballot,
+                                  const json_t *list);
+
+/* Returns the key in an answer that contradicts the value that was taken, or NULL: "final_vote",
+ * "withdrawn", "objection". */
+const char *minutes_changing_key(const json_t *answer, const struct minutes_answer *taken,
+                                 enum minutes_method method);
+
+/* Finds the threshold for every question (minutes_rule.c). */
+enum conclave_code minutes_read_rules(struct minutes *minutes) MUST_USE;
+
+/* Returns whether a key with this value looks like a rule, however its words are joined:
+ * "minimum_votes", "minimumVotes", "Minimum votes". */
+bool minutes_is_rule(const char *key, const json_t *value);
+
+/* Reports the files beside the minutes that may have a ballot or a rule in them (minutes_files.c).
+ */
+void minutes_examine_files(struct minutes *minutes);
+
+/* Verifies the blocks in `chain_root` and fills `chain` (minutes_chain.c). */
+void minutes_examine_chain(struct minutes *minutes);
+
+/* Finds the questions for the entries in results.json and fills `published` (minutes_results.c). */
+enum conclave_code minutes_read_results(struct minutes *minutes) MUST_USE;
+
+#endif

@@ -1,0 +1,225 @@
+/* Reads the published results: the entries in results.json and their questions. */
+#include <string.h>
+
+#include "common/base/memory.h"
+#include "common/json/convert.h"
+#include "import/minutes/minutes_internal.h"
+
+#define ENTRIES_MAX 10000u
+#define ID_BYTES    128u
+
+static const struct {
+    const char *list;   /* the key in results.json */
+    const char *status; /* the status of all entries in the list; NULL: each has its own */
+} lists[] = {{"results|decisions|outcomes", NULL},
+             {"approved", "approved"},
+             {"rejected", "rejected"},
+             {"vetoed", "vetoed"}};
+
+#define LISTS (sizeof lists / sizeof *lists)
+
+/* Returns the status in an entry, or NULL. It may be a text, or as in "approved": false. */
+static const char *own_status(const json_t *entry)
+{
+    const char *text = json_string_value(minutes_field(entry, "status|outcome|result"));
+    const json_t *approved = minutes_field(entry, "approved|passed|accepted");
+    return text != NULL || !json_is_boolean(approved) ? text
+           : json_is_true(approved)                   ? "approved"
+                                                      : "rejected";
+}
+
+/* Adds a published result, and copies its id to `ids`. The entry may be the status alone
+ * ("approved"), or the figure. `status` is that of its list, or NULL. */
+static enum conclave_code add_entry(struct minutes *minutes, const char *id, json_t *entry,
+                                    const char *status, char **ids, size_t *count)
+{
+    json_t *object = json_is_object(entry)    ? json_incref(entry)
+                     : json_is_string(entry)  ? json_pack("{s:O}", "status", entry)
+                     : json_is_boolean(entry) ? json_pack("{s:O}", "approved", entry)
+                                              : json_pack("{s:O}", "score", entry);
+    ids[*count] = object == NULL ? NULL : minutes_copy(id);
+    if (ids[*count] == NULL) {
+        json_decref(object);
+        return CONCLAVE_NO_MEMORY;
+    }
+    (*count)++;
+    status = status != NULL ? status : own_status(object);
+    (void)json_array_append_new(minutes->published,
+                                json_pack("{s:s, s:s, s:o}", "id", id, "status",
+                                          status == NULL ? "" : status, "entry", object));
+    return CONCLAVE_OK;
+}
+
+/* Adds the results in an object such as {"P-1": {"status": "approved"}, "P-2": "rejected"}. Ignores
+ * keys that are not questions. */
+static enum conclave_code take_map(struct minutes *minutes, const json_t *map, char **ids,
+                                   size_t *count)
+{
+    const char *key;
+    json_t *entry;
+    enum conclave_code code = CONCLAVE_OK;
+    json_object_foreach((json_t *)map, key, entry)
+    {
+        if (code == CONCLAVE_OK && minutes_question_like(minutes, key) >= 0 &&
+            *count < ENTRIES_MAX) {
+            code = add_entry(minutes, key, entry, NULL, ids, count);
+        }
+    }
+    return code;
+}
+
+/* Adds all entries to `published`, and copies their ids to `ids`. */
+static enum conclave_code take_entries(struct minutes *minutes, char **ids, size_t *count)
+{
+    for (size_t list = 0; list < LISTS; list++) {
+        size_t i;
+        json_t *entry;
+        const json_t *entries = minutes_field(minutes->results, lists[list].list);
+        json_array_foreach(entries, i, entry)
+        {
+            char id[ID_BYTES];
+            const json_t *named = json_is_object(entry) || lists[list].status == NULL
+                                      ? minutes_field(entry, "proposal_id|temp_id|id|proposal")
+                                      : entry; /* "approved": ["P-1"] */
+            if (!minutes_id_text(named, id, sizeof id) || *count == ENTRIES_MAX) {
+                minutes_note(minutes, "results.json", "an entry of \"%s\" names no proposal",
+                             lists[list].status == NULL ? "results" : lists[list].list);
+                continue;
+            }
+            json_t *object = named == entry ? json_object() : json_incref(entry);
+            enum conclave_code code =
+                add_entry(minutes, id, object, lists[list].status, ids, count);
+            json_decref(object);
+            if (code != CONCLAVE_OK) {
+                return code;
+            }
+        }
+    }
+    enum conclave_code code = take_map(minutes, minutes->results, ids, count);
+    return code != CONCLAVE_OK
+               ? code
+               : take_map(minutes, minutes_field(minutes->results, lists[0].list), ids, count);
+}
+
+/* Reports a problem if a question was published as withdrawn. Adds a note if the status is unknown,
+ * because it is not compared with the count. */
+static void examine_status(struct minutes *minutes, const char *question, const json_t *published)
+{
+    const char *status = convert_text(published, "status");
+    if (minutes_status_is_void(status)) {
+        minutes_add_problem(
+            minutes, "results.json", question, NULL,
+            "%s was published as \"%s\", and has votes here: leave it out, or correct the "
+            "status if it was decided",
+            question, status);
+    } else if (*status != '\0' && minutes_status(status) == NULL) {
+        minutes_note(minutes, "results.json",
+                     "%s was published as \"%s\", which is not compared with the count: that takes "
+                     "approved, rejected or vetoed",
+                     question, status);
+    }
+}
+
+enum conclave_code minutes_read_results(struct minutes *minutes)
+{
+    if (!json_is_object(minutes->results)) {
+        if (minutes->results != NULL) {
+            minutes_add_problem(minutes, "results.json", NULL, NULL,
+                                "it is no object with a list \"results\"");
+        }
+        return CONCLAVE_OK;
+    }
+    size_t count = 0;
+    char **ids = memory_allocate_zeroed(ENTRIES_MAX, sizeof *ids);
+    int *places = memory_allocate_zeroed(ENTRIES_MAX, sizeof *places);
+    enum conclave_code code = ids == NULL || places == NULL ? CONCLAVE_NO_MEMORY
+                                                            : take_entries(minutes, ids, &count);
+    if (code == CONCLAVE_OK) {
+        minutes_find_questions(minutes, "results.json", ids, count, places);
+        for (size_t i = 0; i < count; i++) {
+            (void)json_object_set_new(json_array_get(minutes->published, i), "question",
+                                      json_integer(places[i]));
+            const char *status;
+            if (places[i] >= 0 &&
+                minutes_published(minutes, (uint32_t)places[i], &status) !=
+                    json_object_get(json_array_get(minutes->published, i), "entry")) {
+                minutes_note(minutes, "results.json",
+                             "%s is published twice: the first entry is compared with the count",
+                             ids[i]);
+            } else if (places[i] >= 0) {
+                examine_status(minutes, minutes->questions[places[i]].id,
+                               json_array_get(minutes->published, i));
+            }
+        }
+    }
+    if (code == CONCLAVE_OK && count == 0) {
+        minutes_note(
+            minutes, "results.json",
+            "no published results were found in it, so none are compared with the count: "
+            "write \"results\": [{\"proposal_id\": \"001\", \"status\": \"approved\"}, ...]");
+    }
+    for (size_t i = 0; i < count; i++) {
+        memory_free(ids[i]);
+    }
+    memory_free(ids);
+    memory_free(places);
+    return code;
+}
+
+/* Returns "approved", "rejected" or "vetoed" if the status means one of them, else the status as
+ * written. */
+static const char *status_of(const json_t *found)
+{
+    const char *text = convert_text(found, "status");
+    const char *known = minutes_status(text);
+    return known == NULL ? text : known;
+}
+
+const json_t *minutes_published(const struct minutes *minutes, uint32_t question,
+                                const char **status)
+{
+    size_t i;
+    const json_t *found;
+    json_array_foreach(minutes->published, i, found)
+    {
+        if (json_integer_value(json_object_get(found, "question")) == (json_int_t)question) {
+            *status = status_of(found);
+            return json_object_get(found, "entry");
+        }
+    }
+    *status = "";
+    return NULL;
+}
+
+const json_t *minutes_published_figure(const json_t *entry, bool *percent)
+{
+    const json_t *figure = minutes_field(entry, "score|points");
+    *percent = figure == NULL;
+    if (figure == NULL) {
+        figure = minutes_field(entry, "percentage|percent|approval_rate");
+    }
+    if (figure == NULL) { /* last, because beside a percentage they may count the voters */
+        *percent = false;
+        figure = minutes_field(entry,
+                               "yes|for|votes_for|yes_votes|in_favor|in_favour|total|votes|support|"
+                               "average|average_score");
+    }
+    return figure;
+}
+
+json_t *minutes_published_elsewhere(const struct minutes *minutes)
+{
+    json_t *elsewhere = json_array();
+    size_t i;
+    const json_t *found;
+    json_array_foreach(minutes->published, i, found)
+    {
+        if (json_integer_value(json_object_get(found, "question")) < 0) {
+            (void)json_array_append_new(
+                elsewhere, json_pack("{s:O, s:s, s:O?}", "id", json_object_get(found, "id"),
+                                     "status", status_of(found), "score",
+                                     json_object_get(json_object_get(found, "entry"), "score")));
+        }
+    }
+    return elsewhere;
+}

@@ -1,0 +1,595 @@
+/* Reads the thresholds in minutes.
+ *
+ * A threshold may be in any of the files, and apply to all questions, to a category or to one
+ * question. The most specific threshold counts. It is a problem if two files contradict each other,
+ * or if an unknown key looks like a rule.
+ */
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/base/memory.h"
+#include "import/minutes/minutes_id.h"
+#include "import/minutes/minutes_internal.h"
+
+#define STATE_VERSION_MAX 1000u
+#define NAME_BYTES        128u
+
+enum rule_for {
+    RULE_ALL,
+    RULE_CATEGORY,
+    RULE_QUESTION
+};
+
+struct rule {
+    enum rule_for level;
+    char key[NAME_BYTES];  /* the category, or the question's id */
+    char name[NAME_BYTES]; /* the name for --skip and --map */
+    const char *file;
+    struct minutes_share share;
+    bool chosen; /* the value is from --map */
+};
+
+struct rules {
+    struct minutes *minutes;
+    struct rule *items;
+    uint32_t count;
+    /* The first texts such as "simple majority": for all questions, and for one. It is what decides
+     * without a threshold, so it has none here. */
+    struct rule simple, simple_own;
+};
+
+/* --- Categories --- */
+
+/* Normalises the name of a category: "Security", "security_proposals" and "Security proposals" all
+ * become "security". */
+static void plain_category(const char *text, char plain[NAME_BYTES])
+{
+    size_t used = 0;
+    bool gap = false;
+    for (; *text != '\0' && used + 2 < NAME_BYTES; text++) {
+        char letter = *text >= 'A' && *text <= 'Z' ? (char)(*text - 'A' + 'a') : *text;
+        bool joint = strchr(" _-&/,.+", letter) != NULL;
+        if (!joint) {
+            if (gap && used > 0) {
+                plain[used++] = ' ';
+            }
+            plain[used++] = letter;
+        }
+        gap = joint;
+    }
+    plain[used] = '\0';
+    static const char *const ends[] = {" proposals", " proposal"};
+    for (size_t i = 0; i < sizeof ends / sizeof *ends; i++) {
+        size_t size = strlen(ends[i]);
+        if (used > size && strcmp(plain + used - size, ends[i]) == 0) {
+            plain[used - size] = '\0';
+            return;
+        }
+    }
+}
+
+/* Returns whether two names of categories have a word in common, also as its plural, so that they
+ * may mean the same. */
+static bool share_word(const char *left, const char *right)
+{
+    while (*left != '\0') {
+        size_t size = strcspn(left, " ");
+        for (const char *at = right; *at != '\0';) {
+            size_t other = strcspn(at, " ");
+            size_t both = size < other ? size : other;
+            bool plural = (size + 1 == other && at[size] == 's') ||
+                          (other + 1 == size && left[other] == 's');
+            if (both > 0 && (size == other || plural) && memcmp(left, at, both) == 0) {
+                return true;
+            }
+            at += other + (at[other] == ' ');
+        }
+        left += size + (left[size] == ' ');
+    }
+    return false;
+}
+
+/* --- Reading thresholds --- */
+
+static void add_rule(struct rules *rules, const struct rule *wanted, const json_t *value)
+{
+    struct minutes *minutes = rules->minutes;
+    const char *mapped = minutes_map(minutes, wanted->name);
+    const char *text = json_string_value(value);
+    if (value == NULL || json_is_null(value) || (text != NULL && *text == '\0')) {
+        return;
+    }
+    if (minutes_skips(minutes, wanted->name)) {
+        minutes_add_problem(minutes, wanted->file, wanted->name, NULL, "%s is named by --skip",
+                            wanted->name);
+        return;
+    }
+    json_t *said = mapped == NULL ? NULL : json_string(mapped);
+    struct rule rule = *wanted;
+    rule.chosen = said != NULL;
+    const char *why = minutes_share(said != NULL ? said : value, &rule.share);
+    if (why != NULL) {
+        char *shown = json_dumps(said != NULL ? said : value, JSON_ENCODE_ANY);
+        minutes_add_problem(minutes, rule.file, rule.name, NULL,
+                            "%s: %.60s %s, here or as --map '%s=VALUE'", rule.name,
+                            shown == NULL ? "?" : shown, why, rule.name);
+        free(shown);
+    } else if (rules->count == STATE_VERSION_MAX) {
+        minutes_add_problem(minutes, rule.file, rule.name, NULL, "more than %u thresholds",
+                            STATE_VERSION_MAX);
+    } else {
+        rules->items[rules->count++] = rule;
+    }
+    json_decref(said);
+}
+
+/* Returns the id of the question that a key in special_thresholds names, or NULL. */
+static const char *question_of(const struct minutes *minutes, const char *key)
+{
+    int place = minutes_question_at(minutes, key);
+    place = place < 0 ? minutes_question_like(minutes, key) : place;
+    return place < 0 ? NULL : minutes->questions[place].id;
+}
+
+/* Returns the short text in a proposal that has a word in common with the key of a threshold, or
+ * NULL: its category under another name ("type": "Security", "tags": ["security"]), its title, its
+ * id. */
+static const char *text_like(const json_t *value, const char *key)
+{
+    size_t i;
+    const char *name;
+    const char *found = NULL;
+    json_t *item;
+    json_array_foreach(value, i, item)
+    {
+        found = found == NULL ? text_like(item, key) : found;
+    }
+    json_object_foreach((json_t *)value, name, item)
+    {
+        found = found == NULL ? text_like(item, key) : found;
+    }
+    char plain[NAME_BYTES];
+    const char *text = json_string_value(value);
+    if (text != NULL && strlen(text) < sizeof plain) {
+        plain_category(text, plain);
+        found = share_word(plain, key) ? text : NULL;
+    }
+    return found;
+}
+
+/* Reports a threshold for an unknown question or category. It is a problem if it may be for all
+ * questions, or if the name resembles a category of these minutes, else a note. */
+static void pass_over(struct rules *rules, const struct rule *rule, const json_t *value)
+{
+    struct minutes *minutes = rules->minutes;
+    if (!json_is_null(value) &&
+        share_word("default all general standard normal other others any", rule->key)) {
+        minutes_add_problem(minutes, rule->file, rule->name, NULL,
+                            "%s names no category: if it is for all other proposals, write it as "
+                            "approval_threshold",
+                            rule->name);
+        return;
+    }
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        const char *category = text_like(minutes->questions[i].proposal, rule->key);
+        if (category != NULL && !json_is_null(value)) {
+            minutes_add_problem(minutes, rule->file, rule->name, NULL,
+                                "%s names no category: if it is for \"%s\", write this as the "
+                                "proposals' \"category\" and as the key",
+                                rule->name, category);
+            return;
+        }
+    }
+    minutes_note(minutes, rule->file, "%s is for no question of these minutes", rule->name);
+}
+
+static void read_special(struct rules *rules, const char *file, const json_t *special)
+{
+    const char *key;
+    json_t *value;
+    if (json_object_size(special) > STATE_VERSION_MAX) {
+        minutes_add_problem(rules->minutes, file, "special_thresholds", NULL,
+                            "more than %u thresholds", STATE_VERSION_MAX);
+        return;
+    }
+    json_object_foreach((json_t *)special, key, value)
+    {
+        struct rule rule = {.level = RULE_QUESTION, .file = file};
+        const char *question = question_of(rules->minutes, key);
+        snprintf(rule.name, sizeof rule.name, "special_thresholds/%s", key);
+        if (question != NULL) {
+            snprintf(rule.key, sizeof rule.key, "%s", question);
+            if (strcmp(key, question) != 0) {
+                minutes_say_mapped(rules->minutes, "question", key, question, file);
+            }
+            add_rule(rules, &rule, value);
+            continue;
+        }
+        rule.level = RULE_CATEGORY;
+        plain_category(key, rule.key);
+        bool known = false;
+        for (uint32_t i = 0; i < rules->minutes->question_count && !known; i++) {
+            char category[NAME_BYTES];
+            plain_category(rules->minutes->questions[i].category, category);
+            known = strcmp(category, rule.key) == 0;
+        }
+        if (known) {
+            add_rule(rules, &rule, value);
+        } else if (minutes_skips(rules->minutes, rule.name)) {
+            minutes_add_problem(rules->minutes, file, rule.name, NULL, "%s is named by --skip",
+                                rule.name);
+        } else {
+            pass_over(rules, &rule, value);
+        }
+    }
+}
+
+/* Returns whether a value says that there is no rule ("casting_vote": false, "quorum": "none",
+ * "vote_weight": 1), or that a rule was kept ("quorum_reached": true). */
+static bool is_no_rule(const char *key, const json_t *value)
+{
+    static const char weights[] = "voterweight|votingweight|voteweight|votingpower";
+    const char *text = json_string_value(value);
+    struct minutes_number number;
+    if (json_is_true(minutes_field(value, "met|reached"))) { /* "quorum": {"met": true} */
+        return true;
+    }
+    if (minutes_key_is(key, "quorum|majority") ||
+        minutes_key_has(key, "reached|quorummet|quorumpresent|majoritymet")) {
+        return json_is_true(value) ||
+               (text != NULL && (strcasecmp(text, "none") == 0 || strcasecmp(text, "yes") == 0));
+    }
+    return !minutes_is_set(value) ||
+           (minutes_key_has(key, weights) && minutes_number(value, &number) && number.digits == 1 &&
+            number.decimals == 0 && !number.percent && number.of == 0);
+}
+
+bool minutes_is_rule(const char *key, const json_t *value)
+{
+    static const char words[] =
+        "threshold|quorum|majority|passmark|passrate|passingrate|passingscore|passpercent|cutoff|"
+        "unanimity|passesif|passif|passat|countabst|abstentionscount|abstentionsas|"
+        "minvote|minapproval|minsupport|minimumvote|minimumscore|"
+        "minimumapproval|minimumsupport|requiredvote|requiredscore|requiredpercent|requiredsupport|"
+        "requiredapproval|votesneeded|votesrequired|approvalsneeded|approvalsrequired|decisionrule|"
+        "votingrule|castingvote|tiebreak|voterweight|votingweight|voteweight|votingpower";
+    bool text = json_is_string(value);
+    return !json_is_null(value) && !is_no_rule(key, value) &&
+           (minutes_key_has(key, words) ||
+            (json_is_true(value) && strcasecmp(key, "unanimous") == 0) ||
+            (text && (strcasecmp(key, "rule") == 0 || strcasecmp(key, "rules") == 0)));
+}
+
+/* Records that `name` asks for a simple majority. Returns false if it does not. */
+static bool take_simple(struct rules *rules, const char *file, const char *name,
+                        const json_t *value)
+{
+    static const char *const words[] = {"simple", "simple majority", "simple_majority", "majority",
+                                        "more than half"};
+    const char *text = json_string_value(value);
+    struct rule *simple = strchr(name, '/') == NULL ? &rules->simple : &rules->simple_own;
+    /* "quorum": "majority" asks for more than half of the members. */
+    bool decides = minutes_key_has(name, "majority|rule|threshold") &&
+                   !minutes_key_has(name, "quorum");
+    for (size_t i = 0; decides && text != NULL && i < sizeof words / sizeof *words; i++) {
+        if (strcasecmp(text, words[i]) == 0) {
+            snprintf(simple->name, sizeof simple->name, "%s", name);
+            simple->file = file;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reports a problem if a threshold contradicts a text such as "simple majority". */
+static void compare_simple(struct rules *rules)
+{
+    for (uint32_t i = 0; i < rules->count; i++) {
+        const struct rule *rule = &rules->items[i];
+        const struct rule *simple = rule->level == RULE_ALL && rules->simple.file != NULL
+                                        ? &rules->simple
+                                        : &rules->simple_own;
+        if (simple->file != NULL && 2 * rule->share.numerator != rule->share.denominator) {
+            minutes_add_problem(rules->minutes, simple->file, simple->name, NULL,
+                                "%s is a simple majority here, and %s is %u/%u in %s: correct one",
+                                simple->name, rule->name, rule->share.numerator,
+                                rule->share.denominator, rule->file);
+            return;
+        }
+    }
+}
+
+/* Reports a problem for each unknown key that looks like a rule. */
+static void read_unknown(struct rules *rules, const char *file, const char *prefix,
+                         const json_t *object, const json_t *known, const json_t *special)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach((json_t *)object, key, value)
+    {
+        if (minutes_is_rule(key, value) && value != known && value != special) {
+            char name[NAME_BYTES];
+            snprintf(name, sizeof name, "%s%s", prefix, key);
+            if (take_simple(rules, file, name, value)) {
+                continue;
+            }
+            minutes_add_problem(
+                rules->minutes, file, name, NULL,
+                "%s looks like a rule, and only approval_threshold and special_thresholds, "
+                "outside of other objects, are read",
+                name);
+        }
+    }
+}
+
+static bool is_voter(const struct minutes *minutes, const json_t *name)
+{
+    char text[NAME_BYTES];
+    char id[LIMIT_ID_BYTES + 1];
+    if (!minutes_id_text(name, text, sizeof text) || !minutes_id(text, id, sizeof id)) {
+        return false;
+    }
+    for (size_t i = 0; i < minutes->ballot_count; i++) {
+        if (strcmp(minutes->ballots[i].voter, id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reports a problem if the scores have another scale than 1 to 10, or the voters other weights than
+ * 1. */
+static void read_scale(struct rules *rules, const char *file, const char *prefix,
+                       const json_t *object)
+{
+    static const char names[] = "scale|score_scale|rating_scale|score_range|max_score|"
+                                "maximum_score|score_max|max_points";
+    struct minutes_number weight;
+    char name[NAME_BYTES];
+    if (rules->minutes->method == MINUTES_SCORE && strcmp(file, "results.json") != 0 &&
+        !minutes_scale_fits(minutes_field(object, names))) {
+        snprintf(name, sizeof name, "%sscale", prefix);
+        minutes_add_problem(rules->minutes, file, name, NULL,
+                            "%s: the scores seem to have another scale than 1 to 10, by which they "
+                            "are counted: convert them",
+                            name);
+    }
+    if (is_voter(rules->minutes, minutes_field(object, "id|model|voter|member|name")) &&
+        minutes_number(minutes_field(object, "weight"), &weight) &&
+        (weight.digits != 1 || weight.decimals > 0)) {
+        snprintf(name, sizeof name, "%sweight", prefix);
+        minutes_add_problem(rules->minutes, file, name, NULL,
+                            "%s is not 1, and imported votes weigh 1 each", name);
+    }
+}
+
+/* Returns whether a key names a statistic of a vote: "turnout", but not "minimum_turnout". */
+static bool is_statistic(const char *key)
+{
+    return minutes_key_has(key, "participation|turnout|attendance|completed|progress") &&
+           !minutes_key_has(key, "min|requir|need|least|quorum");
+}
+
+/* Reports a problem for each amount that may be a rule: "required_yes": 3, "Mehrheit": "2/3". */
+static void read_amounts(struct rules *rules, const char *file, const json_t *object)
+{
+    static const char words[] = "required|needed|minimum|participation|turnout|consensus|mehrheit|"
+                                "schwelle|majorit|mayor";
+    const char *key;
+    json_t *value;
+    json_object_foreach((json_t *)object, key, value)
+    {
+        struct minutes_number number;
+        if (minutes_number(value, &number) && number.digits > 0 && !minutes_is_rule(key, value) &&
+            !is_statistic(key) && (number.percent || minutes_key_has(key, words))) {
+            minutes_add_problem(
+                rules->minutes, file, key, NULL,
+                "%s may be a rule, and is not read: write it as approval_threshold, "
+                "or leave it out",
+                key);
+        }
+    }
+}
+
+/* Reports a problem for each rule in nested objects and lists, such as {"rules": {"threshold":
+ * 80}}. Lists of proposals, blocks and results are read separately. */
+static void read_nested(struct rules *rules, const char *file, const char *above,
+                        const json_t *object, const json_t *special)
+{
+    static const char lists[] = "voting_summary|proposals|chain|results|approved|rejected|vetoed|"
+                                "votes";
+    const char *key;
+    json_t *value;
+    json_object_foreach((json_t *)object, key, value)
+    {
+        char prefix[NAME_BYTES];
+        bool other = value != special && !minutes_key_is(key, lists);
+        size_t count = !other ? 0 : json_is_object(value) ? 1 : json_array_size(value);
+        for (size_t i = 0; i < count; i++) {
+            const json_t *inner = json_is_array(value) ? json_array_get(value, i) : value;
+            if (json_is_array(value)) {
+                snprintf(prefix, sizeof prefix, "%.40s%.40s/%zu/", above, key, i + 1);
+            } else {
+                snprintf(prefix, sizeof prefix, "%.60s%.60s/", above, key);
+            }
+            read_unknown(rules, file, prefix, inner, NULL, NULL);
+            if (!minutes_key_has(key, "statistic|stats|summary")) { /* the highest score given */
+                read_scale(rules, file, prefix, inner);
+            }
+            read_nested(rules, file, prefix, inner, NULL);
+        }
+    }
+}
+
+static void read_object(struct rules *rules, const char *file, const json_t *object)
+{
+    json_t *general = minutes_field(object, "approval_threshold|threshold|pass_threshold");
+    json_t *special = minutes_field(object, "special_thresholds|thresholds");
+    struct rule rule = {.level = RULE_ALL, .file = file, .name = "approval_threshold"};
+    special = json_is_object(special) ? special : NULL; /* read_unknown reports anything else */
+    if (!take_simple(rules, file, rule.name, general)) {
+        add_rule(rules, &rule, general);
+    }
+    read_special(rules, file, special);
+    read_unknown(rules, file, "", object, general, special);
+    read_scale(rules, file, "", object);
+    read_nested(rules, file, "", object, special);
+}
+
+static void read_own(struct rules *rules)
+{
+    for (uint32_t i = 0; i < rules->minutes->question_count; i++) {
+        const struct minutes_question *question = &rules->minutes->questions[i];
+        struct rule rule = {.level = RULE_QUESTION, .file = "proposals.json"};
+        char prefix[NAME_BYTES];
+        json_t *own = minutes_field(question->proposal, "threshold|approval_threshold");
+        snprintf(rule.key, sizeof rule.key, "%s", question->id);
+        snprintf(rule.name, sizeof rule.name, "%s/threshold", question->id);
+        snprintf(prefix, sizeof prefix, "%s/", question->id);
+        add_rule(rules, &rule, own);
+        read_unknown(rules, "proposals.json", prefix, question->proposal, own, NULL);
+        read_nested(rules, "proposals.json", prefix, question->proposal, NULL);
+        json_t *amount =
+            minutes_field(question->proposal, "required|needed|pass|pass_at|passing|to_pass");
+        struct minutes_number number;
+        if (minutes_number(amount, &number)) {
+            minutes_add_problem(rules->minutes, "proposals.json", rule.name, NULL,
+                                "%s has an amount that may be its threshold: write it as "
+                                "\"threshold\", or leave it out",
+                                question->id);
+        }
+    }
+}
+
+/* Reads the threshold that ballots repeat. */
+static void read_ballots(struct rules *rules)
+{
+    const json_t *before = NULL;
+    for (size_t i = 0; i < rules->minutes->ballot_count; i++) {
+        const struct minutes_ballot *ballot = &rules->minutes->ballots[i];
+        struct rule rule = {.level = RULE_ALL, .file = ballot->file, .name = "approval_threshold"};
+        const json_t *own = minutes_field(ballot->root, "approval_threshold|threshold");
+        if (own != NULL && (before == NULL || !json_equal(own, before))) {
+            add_rule(rules, &rule, own);
+            before = own;
+        }
+    }
+}
+
+/* Reports the rules in the blocks of the chain. */
+static void read_blocks(struct rules *rules)
+{
+    size_t i;
+    const json_t *block;
+    const json_t *root = rules->minutes->chain_root;
+    json_array_foreach(json_is_array(root) ? root : minutes_field(root, "chain"), i, block)
+    {
+        char prefix[NAME_BYTES];
+        snprintf(prefix, sizeof prefix, "chain/%zu/", i + 1);
+        read_unknown(rules, "voting_chain.json", prefix, block, NULL, NULL);
+    }
+}
+
+/* Reads the thresholds in the published results: {"proposal_id": "P-1", "threshold": 75}. */
+static void read_published(struct rules *rules)
+{
+    static const char *const lists[] = {"results", "approved", "rejected", "vetoed"};
+    for (size_t list = 0; list < sizeof lists / sizeof *lists; list++) {
+        size_t i;
+        const json_t *entry;
+        json_array_foreach(minutes_field(rules->minutes->results, lists[list]), i, entry)
+        {
+            char id[NAME_BYTES];
+            struct rule rule = {.level = RULE_QUESTION, .file = "results.json"};
+            const char *question =
+                minutes_id_text(minutes_field(entry, "proposal_id|temp_id|id|proposal"), id,
+                                sizeof id)
+                    ? question_of(rules->minutes, id)
+                    : NULL;
+            if (question != NULL) {
+                snprintf(rule.key, sizeof rule.key, "%s", question);
+                snprintf(rule.name, sizeof rule.name, "%s/threshold", question);
+                add_rule(rules, &rule, minutes_field(entry, "threshold|approval_threshold"));
+            }
+        }
+    }
+}
+
+/* --- Choosing a threshold --- */
+
+static bool is_same_share(struct minutes_share one, struct minutes_share other)
+{
+    return (uint64_t)one.numerator * other.denominator ==
+           (uint64_t)other.numerator * one.denominator;
+}
+
+static bool is_for(const struct rule *rule, const struct minutes_question *question,
+                   const char *category)
+{
+    return rule->level == RULE_ALL ||
+           strcmp(rule->key, rule->level == RULE_CATEGORY ? category : question->id) == 0;
+}
+
+static void choose(struct rules *rules, struct minutes_question *question, bool *asked)
+{
+    const struct rule *best = NULL;
+    char category[NAME_BYTES];
+    plain_category(question->category, category);
+    for (uint32_t i = 0; i < rules->count; i++) {
+        const struct rule *rule = &rules->items[i];
+        if (!is_for(rule, question, category) || (best != NULL && rule->level < best->level)) {
+            continue;
+        }
+        if (best != NULL && best->level == rule->level &&
+            !is_same_share(best->share, rule->share) && !asked[i]) {
+            minutes_add_problem(rules->minutes, rule->file, rule->name, NULL,
+                                "%s is %u/%u here and %u/%u in %s: --map '%s=VALUE' says which",
+                                rule->name, rule->share.numerator, rule->share.denominator,
+                                best->share.numerator, best->share.denominator, best->file,
+                                rule->name);
+            asked[i] = true;
+        }
+        best = best == NULL || rule->level > best->level ? rule : best;
+    }
+    if (best != NULL) {
+        question->pass = best->share;
+        question->pass_file = best->file;
+        question->pass_name = best->chosen ? NULL : minutes_copy(best->name);
+    }
+}
+
+enum conclave_code minutes_read_rules(struct minutes *minutes)
+{
+    struct rules rules = {.minutes = minutes};
+    bool *asked = memory_allocate_zeroed(STATE_VERSION_MAX, sizeof *asked);
+    rules.items = memory_allocate_zeroed(STATE_VERSION_MAX, sizeof *rules.items);
+    if (rules.items == NULL || asked == NULL) {
+        memory_free(asked);
+        memory_free(rules.items);
+        return CONCLAVE_NO_MEMORY;
+    }
+    read_own(&rules);
+    if (json_is_object(minutes->proposals_root)) {
+        read_object(&rules, "proposals.json", minutes->proposals_root);
+        read_amounts(&rules, "proposals.json", minutes->proposals_root);
+    }
+    if (json_is_object(minutes->chain_root)) {
+        read_object(&rules, "voting_chain.json", minutes->chain_root);
+        read_amounts(&rules, "voting_chain.json", minutes->chain_root);
+    }
+    if (json_is_object(minutes->results)) {
+        read_object(&rules, "results.json", minutes->results);
+        read_object(&rules, "results.json", minutes_field(minutes->results, "voting_summary"));
+        read_published(&rules);
+    }
+    read_blocks(&rules);
+    read_ballots(&rules);
+    compare_simple(&rules);
+    for (uint32_t i = 0; i < minutes->question_count; i++) {
+        choose(&rules, &minutes->questions[i], asked);
+    }
+    memory_free(asked);
+    memory_free(rules.items);
+    return CONCLAVE_OK;
+}
