@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "tools/conclave/frame/output.h"
-#include "tools/conclave/frame/text.h"
+#include "tools/conclave/terminal/output.h"
+#include "tools/conclave/terminal/text.h"
 #include "tools/conclave/voting/count.h"
 #include "unit/support/model_fixture.h"
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "tools/conclave/frame/tree.h"
+#include "tools/conclave/files/tree.h"
 #include "tools/conclave/people/member_list.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

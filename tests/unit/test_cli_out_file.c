@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 
 #include "support/scratch.h"
-#include "tools/conclave/frame/out_file.h"
+#include "tools/conclave/files/out_file.h"
 
 static char directory[SCRATCH_PATH_BYTES];
 static char path[SCRATCH_PATH_BYTES];

@@ -13,8 +13,8 @@
 #include <unistd.h>
 
 #include "tools/conclave/frame/cli.h"
-#include "tools/conclave/frame/output.h"
-#include "tools/conclave/frame/text.h"
+#include "tools/conclave/terminal/output.h"
+#include "tools/conclave/terminal/text.h"
 #include "tools/conclave/proposals/rule.h"
 #include "tools/conclave/voting/closing.h"
 #include "tools/conclave/voting/count.h"

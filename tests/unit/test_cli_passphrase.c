@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tools/conclave/frame/passphrase.h"
+#include "tools/conclave/terminal/passphrase.h"
 
 /* Reads the terminal until the program has printed the prompt. */
 static void await_question(int terminal)

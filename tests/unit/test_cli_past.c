@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "tools/conclave/frame/past.h"
+#include "tools/conclave/arguments/past.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 

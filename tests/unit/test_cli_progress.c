@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "tools/conclave/frame/progress.h"
+#include "tools/conclave/terminal/progress.h"
 
 static uint64_t now_ms;
 static char *printed;

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "tools/conclave/frame/readable.h"
+#include "tools/conclave/proof/readable.h"
 
 static const struct {
     const char *shown, *derived;

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/conclave/frame/repeats.h"
+#include "tools/conclave/files/repeats.h"
 
 #define IN_MEMORY 1024u
 #define NUMBERS   20000u

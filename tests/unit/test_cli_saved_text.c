@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "tools/conclave/frame/saved_text.h"
+#include "tools/conclave/files/saved_text.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define BYTES(text)                               \

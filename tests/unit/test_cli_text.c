@@ -10,11 +10,11 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "tools/conclave/frame/args.h"
+#include "tools/conclave/arguments/args.h"
 #include "tools/conclave/frame/format.h"
 #include "tools/conclave/frame/message_times.h"
-#include "tools/conclave/frame/nearest.h"
-#include "tools/conclave/frame/text.h"
+#include "tools/conclave/arguments/nearest.h"
+#include "tools/conclave/terminal/text.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define WALES        "🏴\U000e0067\U000e0062\U000e0077\U000e006c\U000e0073\U000e007f"

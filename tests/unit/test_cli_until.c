@@ -10,7 +10,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "tools/conclave/frame/until.h"
+#include "tools/conclave/arguments/until.h"
 #include "tools/conclave/voting/question.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

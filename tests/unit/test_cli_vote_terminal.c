@@ -20,8 +20,8 @@
 
 #include "common/base/clock.h"
 #include "support/scratch.h"
-#include "tools/conclave/frame/prompt.h"
-#include "tools/conclave/frame/text.h"
+#include "tools/conclave/terminal/prompt.h"
+#include "tools/conclave/terminal/text.h"
 #include "tools/conclave/voting/ballot_keep.h"
 #include "tools/conclave/voting/rationale.h"
 #include "tools/conclave/voting/vote_ask.h"

@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "common/json/convert.h"
-#include "tools/conclave/frame/list.h"
-#include "tools/conclave/frame/tree.h"
+#include "tools/conclave/files/list.h"
+#include "tools/conclave/files/tree.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 

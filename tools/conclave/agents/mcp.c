@@ -12,7 +12,7 @@
 #include "frame/format.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
-#include "frame/passphrase.h"
+#include "terminal/passphrase.h"
 #include "frame/session.h"
 #include "client/mcp/serve.h"
 

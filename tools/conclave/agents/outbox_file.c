@@ -12,7 +12,7 @@
 
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "common/json/convert.h"
 
 #define FILE_BYTES_MAX (1024u * 1024u)

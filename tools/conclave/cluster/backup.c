@@ -5,8 +5,8 @@
 
 #include "proof/backup/backup_source.h"
 #include "frame/commands.h"
-#include "frame/out_file.h"
-#include "frame/progress.h"
+#include "files/out_file.h"
+#include "terminal/progress.h"
 #include "proof/record_ask.h"
 #include "proof/verify_export.h"
 

@@ -1,5 +1,5 @@
 /* Counts every command, ballot and poll at first, and subtracts it again if it turns out to be a
- * repeat (frame/repeats.h). See backup_count.h. */
+ * repeat (files/repeats.h). See backup_count.h. */
 #include "cluster/backup_count.h"
 
 #include <errno.h>
@@ -8,7 +8,7 @@
 
 #include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
-#include "frame/repeats.h"
+#include "files/repeats.h"
 #include "common/json/convert.h"
 
 /* The sets in which repeats are found. */

@@ -35,7 +35,7 @@ struct backup_counts {
 
 /* Counts the lines up to the end line, or up to the first damaged one. Returns 0 or an errno. The
  * error is that of `file` if ferror says so, and the lines before it are counted. Otherwise it is
- * that of the temporary file (frame/repeats.h). */
+ * that of the temporary file (files/repeats.h). */
 int backup_count(FILE *file, struct backup_counts *counts) MUST_USE;
 
 #endif

@@ -10,7 +10,7 @@
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
 #include "frame/format.h"
-#include "frame/repeats.h"
+#include "files/repeats.h"
 #include "common/json/convert.h"
 
 struct inspect {

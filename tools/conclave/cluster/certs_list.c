@@ -10,7 +10,7 @@
 #include "common/base/decimal.h"
 #include "cluster/certs_make.h"
 #include "frame/format.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "common/json/convert.h"
 
 #define DAY_MS          (24ull * 3600u * 1000u)

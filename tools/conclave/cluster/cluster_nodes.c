@@ -20,8 +20,8 @@
 #include "cluster/cluster_upgrade.h"
 #include "cluster/cluster_view.h"
 #include "frame/format.h"
-#include "frame/kept_file.h"
-#include "frame/node_address.h"
+#include "files/kept_file.h"
+#include "arguments/node_address.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_CLUSTER_SIGNERS_H
 #define CONCLAVE_CLUSTER_SIGNERS_H
 
-#include "frame/args.h"
+#include "arguments/args.h"
 #include "frame/commands.h"
 
 extern const struct args_option cluster_signers_options[];

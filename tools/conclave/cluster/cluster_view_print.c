@@ -6,7 +6,7 @@
 #include "common/base/duration.h"
 #include "cluster/cluster_view.h"
 #include "frame/format.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 
 void cluster_view_print_reasons(const struct output *output, const struct cluster_view *view,

@@ -22,7 +22,7 @@
 #include "common/codec/writer.h"
 #include "frame/commands.h"
 #include "frame/format.h"
-#include "frame/node_address.h"
+#include "arguments/node_address.h"
 #include "common/json/convert.h"
 #include "people/key.h"
 

@@ -21,7 +21,7 @@
 #include "cluster/init.h"
 #include "frame/commands.h"
 #include "frame/format.h"
-#include "frame/progress.h"
+#include "terminal/progress.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "people/key.h"

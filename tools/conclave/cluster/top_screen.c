@@ -10,7 +10,7 @@
 
 #include "client/library/connection.h"
 #include "cluster/top.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 
 #define KEYS_WAIT_MS 50
 

@@ -7,7 +7,7 @@
 #include "client/calendar/calendar.h"
 #include "frame/commands.h"
 #include "frame/format.h"
-#include "frame/out_file.h"
+#include "files/out_file.h"
 #include "frame/session.h"
 #include "voting/todo.h"
 

@@ -10,7 +10,7 @@
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "discussion/comment_text.h"

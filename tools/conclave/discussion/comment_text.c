@@ -5,8 +5,8 @@
 #include <unistd.h>
 
 #include "common/codec/utf8.h"
-#include "frame/editor.h"
-#include "frame/saved_text.h"
+#include "terminal/editor.h"
+#include "files/saved_text.h"
 #include "frame/session.h"
 
 static const char scissors[] = "------------------------ >8 ------------------------\n";

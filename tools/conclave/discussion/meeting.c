@@ -14,7 +14,7 @@
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "proposals/track_text.h"

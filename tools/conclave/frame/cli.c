@@ -9,10 +9,10 @@
 
 #include "common/base/memory.h"
 #include "frame/format.h"
-#include "frame/map_file.h"
+#include "files/map_file.h"
 #include "frame/message_times.h"
-#include "frame/nearest.h"
-#include "frame/text.h"
+#include "arguments/nearest.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proof/receipts.h"
 

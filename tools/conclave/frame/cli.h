@@ -13,8 +13,8 @@
 #include <jansson.h>
 
 #include "common/auth/auth.h"
-#include "frame/args.h"
-#include "frame/output.h"
+#include "arguments/args.h"
+#include "terminal/output.h"
 
 struct cli;
 struct map_file;

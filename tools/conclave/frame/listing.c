@@ -4,7 +4,7 @@
 #include <stdarg.h>
 
 #include "frame/format.h"
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "common/json/convert.h"
 
 #define LINE_BYTES 256u

@@ -8,7 +8,7 @@
 #ifndef CONCLAVE_LISTING_H
 #define CONCLAVE_LISTING_H
 
-#include "frame/json_stream.h"
+#include "terminal/json_stream.h"
 #include "frame/pages.h"
 #include "frame/recent.h"
 

@@ -4,7 +4,7 @@
 
 #include "common/base/duration.h"
 #include "frame/cli.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "client/report/timezone.h"
 
 #define OWN_CLOCK_TEXT_BYTES (DURATION_CLOCK_BYTES + 64u)

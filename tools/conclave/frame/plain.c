@@ -10,7 +10,7 @@
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 

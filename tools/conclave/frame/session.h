@@ -9,7 +9,7 @@
 #include "common/base/bounded_file.h"
 #include "frame/body.h"
 #include "frame/cli.h"
-#include "frame/passphrase.h"
+#include "terminal/passphrase.h"
 
 /* Opens a client of these endpoints, with the TLS options of the command line. Returns 0 or the
  * exit status. */

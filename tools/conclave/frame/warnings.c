@@ -4,7 +4,7 @@
 #include <stdarg.h>
 
 #include "common/base/memory.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 
 #define WARNING_BYTES 1024u
 

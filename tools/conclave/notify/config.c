@@ -11,7 +11,7 @@
 #include "common/base/file_owner.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "frame/nearest.h"
+#include "arguments/nearest.h"
 
 #define EVERYBODY "*"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "frame/until.h"
+#include "arguments/until.h"
 
 #define DAY_MINUTES 1440
 #define MINUTE_MS   60000u

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "common/base/file_owner.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "common/json/bounds.h"
 #include "common/json/convert.h"
 #include "notify/message.h"

@@ -11,7 +11,7 @@
 
 #include "common/codec/envelope.h"
 #include "frame/member_id.h"
-#include "frame/prompt.h"
+#include "terminal/prompt.h"
 #include "common/json/convert.h"
 #include "people/key.h"
 #include "people/key_request.h"

@@ -5,7 +5,7 @@
 
 #include "frame/member_id.h"
 #include "frame/pages.h"
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "frame/submit_many.h"
 #include "common/json/convert.h"
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_MEMBER_LIST_H
 #define CONCLAVE_MEMBER_LIST_H
 
-#include "frame/list.h"
+#include "files/list.h"
 #include "frame/session.h"
 
 /* Runs the command. Returns the exit status. */

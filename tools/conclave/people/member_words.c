@@ -6,7 +6,7 @@
 #include <strings.h>
 
 #include "common/codec/envelope.h"
-#include "frame/nearest.h"
+#include "arguments/nearest.h"
 #include "common/json/convert.h"
 
 #define KNOWN_ROLES "the only roles with powers are chair and expert:DOMAIN"

@@ -18,7 +18,7 @@
 #include "common/base/memory.h"
 #include "frame/commands.h"
 #include "frame/format.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "common/json/convert.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"

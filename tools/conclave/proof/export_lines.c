@@ -10,7 +10,7 @@
 
 #include "proof/backup/backup_write.h"
 #include "common/base/clock.h"
-#include "frame/progress.h"
+#include "terminal/progress.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "proof/record/leaf.h"

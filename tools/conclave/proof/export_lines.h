@@ -4,7 +4,7 @@
 #define CONCLAVE_EXPORT_LINES_H
 
 #include "common/codec/reader.h"
-#include "frame/out_stream.h"
+#include "files/out_stream.h"
 #include "frame/session.h"
 #include "proof/export_pace.h"
 

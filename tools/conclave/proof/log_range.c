@@ -9,7 +9,7 @@
  * time"). A period that begins or ends among its entries can miss some of them. */
 #include "proof/log_range.h"
 
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "common/json/convert.h"
 #include "proof/entry.h"
 

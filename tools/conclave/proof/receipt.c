@@ -6,7 +6,7 @@
 #include "common/base/plural.h"
 #include "common/codec/envelope.h"
 #include "frame/commands.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "frame/member_id.h"
 #include "common/json/convert.h"
 #include "proof/receipt_file.h"

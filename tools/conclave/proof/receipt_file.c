@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "common/base/whole_file.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 
 #define FIRST_LINE "c2sp.org/tlog-proof"
 

@@ -10,7 +10,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "frame/own_clock.h"
 #include "client/history/history.h"
 #include "common/json/convert.h"

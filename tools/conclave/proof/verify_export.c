@@ -23,9 +23,9 @@
 #include "proof/audit/receipt.h"
 #include "proof/audit/replay.h"
 #include "common/base/memory.h"
-#include "frame/kept_file.h"
-#include "frame/readable.h"
-#include "frame/text.h"
+#include "files/kept_file.h"
+#include "proof/readable.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
 

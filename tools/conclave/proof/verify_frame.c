@@ -2,7 +2,7 @@
  * verify_lines.h. */
 #include <string.h>
 
-#include "frame/readable.h"
+#include "proof/readable.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
 

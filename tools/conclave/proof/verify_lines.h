@@ -4,7 +4,7 @@
 #ifndef CONCLAVE_VERIFY_LINES_H
 #define CONCLAVE_VERIFY_LINES_H
 
-#include "frame/progress.h"
+#include "terminal/progress.h"
 #include "common/json/entry_line.h"
 #include "proof/verify_export.h"
 #include "proof/verify_input.h"

@@ -5,7 +5,7 @@
 #include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "frame/format.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
 

@@ -5,7 +5,7 @@
 
 #include "common/base/decimal.h"
 #include "frame/format.h"
-#include "frame/readable.h"
+#include "proof/readable.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
 

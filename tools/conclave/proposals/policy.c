@@ -5,7 +5,7 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/listing.h"
-#include "frame/map_file.h"
+#include "files/map_file.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"

@@ -4,7 +4,7 @@
 
 #include "common/codec/utf8.h"
 #include "frame/commands.h"
-#include "frame/editor.h"
+#include "terminal/editor.h"
 #include "frame/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"

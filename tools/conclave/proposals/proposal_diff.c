@@ -14,9 +14,9 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "frame/format.h"
-#include "frame/saved_text.h"
+#include "files/saved_text.h"
 #include "frame/session.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 
 #define LABEL_BYTES 256u

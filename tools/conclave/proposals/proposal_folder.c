@@ -10,7 +10,7 @@
 #include "common/base/bounded_file.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "frame/saved_text.h"
+#include "files/saved_text.h"
 #include "frame/warnings.h"
 #include "proposals/proposal_list.h"
 

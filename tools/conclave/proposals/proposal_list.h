@@ -8,7 +8,7 @@
 #define CONCLAVE_PROPOSAL_LIST_H
 
 #include "common/base/sha256.h"
-#include "frame/list.h"
+#include "files/list.h"
 #include "frame/session.h"
 #include "proposals/replaces.h"
 

@@ -7,7 +7,7 @@
 
 #include "common/base/slice.h"
 #include "frame/body.h"
-#include "frame/problems.h"
+#include "files/problems.h"
 
 struct proposal_replaces {
     bool given; /* false: a revision keeps the earlier list */

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "frame/output.h"
+#include "terminal/output.h"
 
 #define RULE_TEXT_BYTES 512u
 

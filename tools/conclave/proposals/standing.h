@@ -4,7 +4,7 @@
 
 #include <conclave/limits.h>
 
-#include "frame/output.h"
+#include "terminal/output.h"
 
 #define STANDING_TEXT_BYTES (5u * LIMIT_ID_BYTES + 128u)
 

@@ -9,10 +9,10 @@
 #include "frame/commands.h"
 #include "frame/format.h"
 #include "frame/member_id.h"
-#include "frame/prompt.h"
+#include "terminal/prompt.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "common/json/convert.h"
 #include "proposals/task_print.h"
 

@@ -7,7 +7,7 @@
 #include "frame/commands.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "report/asking.h"

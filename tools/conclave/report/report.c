@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "frame/out_file.h"
+#include "files/out_file.h"
 #include "frame/own_clock.h"
-#include "frame/past.h"
+#include "arguments/past.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "report/asking.h"

@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "common/base/buffer.h"
-#include "frame/output.h"
+#include "terminal/output.h"
 
 /* Appends the answer, veto and review in an item of `answers` of ballot.get or ballot.cast: "yes",
  * "7, veto", "- (approve)", "fox,owl, veto cat". Adds no terminating zero. */

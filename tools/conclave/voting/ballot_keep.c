@@ -11,7 +11,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/whole_file.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 
 static bool has_text(const struct draft *draft)
 {

@@ -6,7 +6,7 @@
 
 #include "common/base/duration.h"
 #include "frame/own_clock.h"
-#include "frame/prompt.h"
+#include "terminal/prompt.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

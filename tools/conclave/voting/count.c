@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "client/report/conditions.h"

@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-#include "frame/output.h"
+#include "terminal/output.h"
 
 /* Prints the tally of a question (docs/PROTOCOL.md, "tally"). `final` means that the poll is
  * closed. */

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "client/report/phrase.h"
 #include "client/report/result/result.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "common/base/memory.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "client/report/result/result.h"
 #include "client/report/sentence.h"

@@ -10,7 +10,7 @@
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 

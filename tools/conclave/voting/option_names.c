@@ -7,7 +7,7 @@
 #include <strings.h>
 
 #include "common/base/decimal.h"
-#include "frame/nearest.h"
+#include "arguments/nearest.h"
 #include "common/json/convert.h"
 
 #define DIGITS "0123456789"

@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "common/base/buffer.h"
-#include "frame/output.h"
+#include "terminal/output.h"
 
 /* Appends the answer with the titles of the options, without a terminating zero:
  *

@@ -7,7 +7,7 @@
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"

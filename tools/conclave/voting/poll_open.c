@@ -5,10 +5,10 @@
 
 #include "common/base/clock.h"
 #include "frame/format.h"
-#include "frame/map_file.h"
+#include "files/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/until.h"
+#include "arguments/until.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "voting/option_titles.h"

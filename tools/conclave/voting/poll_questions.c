@@ -6,7 +6,7 @@
 
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
-#include "frame/map_file.h"
+#include "files/map_file.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "voting/question.h"

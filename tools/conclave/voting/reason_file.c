@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "frame/nearest.h"
-#include "frame/prompt.h"
+#include "arguments/nearest.h"
+#include "terminal/prompt.h"
 #include "frame/session.h"
 
 #define DIRECTORY_BYTES 1024u

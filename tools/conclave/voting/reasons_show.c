@@ -3,7 +3,7 @@
 
 #include "common/base/memory.h"
 #include "frame/session.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "voting/rationale.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #include "common/base/memory.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 
 #define LINE_BYTES 2048u
 

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "common/base/whole_file.h"
-#include "frame/kept_file.h"
+#include "files/kept_file.h"
 #include "common/json/convert.h"
 #include "proposals/task_print.h"
 #include "voting/record.h"

@@ -5,7 +5,7 @@
 #include <time.h>
 
 #include "common/base/duration.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 
 #define MINUTE_MS   60000u

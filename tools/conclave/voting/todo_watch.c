@@ -16,7 +16,7 @@
 #include "common/base/clock.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "frame/text.h"
+#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "voting/todo.h"
 #include "voting/todo_item.h"

@@ -7,9 +7,9 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "frame/editor.h"
+#include "terminal/editor.h"
 #include "frame/format.h"
-#include "frame/prompt.h"
+#include "terminal/prompt.h"
 #include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "voting/rationale.h"

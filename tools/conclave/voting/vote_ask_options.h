@@ -3,7 +3,7 @@
 #ifndef VOTING_VOTE_ASK_OPTIONS_H
 #define VOTING_VOTE_ASK_OPTIONS_H
 
-#include "frame/prompt.h"
+#include "terminal/prompt.h"
 #include "voting/ballot_draft.h"
 
 /* Shows the options, and asks for the voter's answer until it is valid. Then says in words what it

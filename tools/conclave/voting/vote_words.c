@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "common/base/memory.h"
-#include "frame/nearest.h"
+#include "arguments/nearest.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"

@@ -1,6 +1,6 @@
 /* Finds the format of a file of ballots, checks its limits, decodes it, and calls its reader. */
 #include "common/base/memory.h"
-#include "frame/saved_text.h"
+#include "files/saved_text.h"
 #include "frame/session.h"
 #include "import/election/file_limits.h"
 #include "import/election/formats.h"

@@ -19,7 +19,7 @@
 
 #include "common/auth/auth.h"
 #include "common/base/buffer.h"
-#include "frame/saved_text.h"
+#include "files/saved_text.h"
 #include "import/minutes/minutes_value.h"
 
 #define MINUTES_PATH_BYTES 4096u

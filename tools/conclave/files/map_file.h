@@ -1,0 +1,44 @@
+/* Reads a file with one map, in JSON or YAML, such as a track, and gives errors their line.
+ *
+ * While the file is open, it is cli->source. An error then begins with "FILE:LINE: " if the command
+ * has pointed at a value, or if it is a refusal of the cluster that names something in the file. */
+#ifndef CONCLAVE_MAP_FILE_H
+#define CONCLAVE_MAP_FILE_H
+
+#include "frame/cli.h"
+#include "files/tree.h"
+
+#define MAP_FILE_BYTES  LIMIT_FRAME_BYTES /* also the limit of what its aliases repeat */
+#define MAP_FILE_VALUES 100000u
+
+struct map_file {
+    const char *path;
+    json_t *value; /* an object, which the command may change */
+    struct tree tree;
+    const json_t *at; /* from map_file_point */
+    const char *at_key;
+};
+
+/* Reads a file, or standard input for "-", in any encoding of saved_text.h. Booleans of YAML become
+ * booleans, and integers become strings of decimal digits (see convert_restore_integers). Below the
+ * keys in `text_keys`, a list that ends with NULL, both stay as they were typed. If `text_keys` is
+ * NULL, the file must be JSON. Returns 0 or the exit status. Call map_file_close in any case. */
+int map_file_open(struct cli *cli, struct map_file *file, const char *path,
+                  const char *const *text_keys) MUST_USE;
+void map_file_close(struct cli *cli, struct map_file *file);
+
+/* Says that the following errors are about `key` in `value`, or about `value` itself if it has no
+ * such key or `key` is NULL. A `value` of NULL ends this. Does nothing if no file is open. */
+void map_file_point(const struct cli *cli, const json_t *value, const char *key);
+
+/* Points at the first number with a fraction or exponent. */
+void map_file_point_at_real(const struct cli *cli);
+
+/* Changes the quoted text "true" or "false" to a boolean, as releases do. `map` may be NULL. */
+void map_file_flag(json_t *map, const char *key);
+
+/* map_file_line.c: returns the line of an error, or 0. `reply` is the cluster's, or NULL. */
+unsigned map_file_line(const struct map_file *file, enum conclave_code code, const char *message,
+                       const json_t *reply);
+
+#endif

@@ -1,0 +1,58 @@
+/* Gives the events of libyaml within limits.
+ *
+ * libyaml has no limits: its time grows with the square of the depth. So each event is counted
+ * before the next one is asked for, and the input stops if an event takes too many bytes. An alias
+ * counts with the full size and depth of its anchor. Only the anchors need memory. */
+#ifndef CONCLAVE_YAML_EVENTS_H
+#define CONCLAVE_YAML_EVENTS_H
+
+#include <yaml.h>
+
+#include "files/tree.h"
+
+/* Puts at most `size` more bytes of a text into `piece`. Returns their number, or 0 at the end. */
+typedef size_t yaml_events_source(void *context, uint8_t *piece, size_t size);
+
+/* The size of a value with all its aliases replaced. */
+struct yaml_extent {
+    size_t bytes, values, depth;
+};
+
+struct yaml_events {
+    yaml_parser_t parser;
+    /* The anchor that the last event names, or whose list or map it ends; or TREE_NONE. Anchors are
+     * numbered from 0 in the order of the text. */
+    uint32_t anchor;
+
+    /* Private. */
+    struct bounds bounds;
+    struct problems *problems;
+    yaml_events_source *source;
+    void *context;
+    size_t bytes;  /* read since the last event */
+    uint32_t line; /* on which the last event ended */
+    size_t alias_bytes, alias_bytes_max;
+    json_t *names;         /* {name: number}; a later anchor replaces one of the same name */
+    struct buffer extents; /* of the anchors, by number */
+    struct yaml_level {
+        struct yaml_extent extent;
+        uint32_t anchor;
+        bool is_map, at_key;
+    } levels[BOUNDS_DEPTH + 1];
+};
+
+/* Returns false after a problem. Otherwise call yaml_events_close. */
+bool yaml_events_open(struct yaml_events *events, const struct tree_limits *limits,
+                      yaml_events_source *source, void *context, struct problems *problems)
+    MUST_USE;
+void yaml_events_close(struct yaml_events *events);
+
+/* Gets the next event, which the caller deletes. Returns false at the end of the text, after the
+ * problem of a limit, and at a syntax error, which is left to the caller in events->parser. */
+bool yaml_events_next(struct yaml_events *events, yaml_event_t *event) MUST_USE;
+
+/* Reads a text until its end or a syntax error, and adds a problem if it is past a limit. */
+void yaml_events_check(const struct tree_limits *limits, yaml_events_source *source, void *context,
+                       struct problems *problems);
+
+#endif

@@ -1,0 +1,20 @@
+/* Resolves a scalar of YAML by its tag, or by the core schema (YAML 1.2.2, section 10.3). */
+#ifndef CONCLAVE_YAML_SCALAR_H
+#define CONCLAVE_YAML_SCALAR_H
+
+#include <yaml.h>
+
+#include "files/tree.h"
+
+struct yaml_scalar {
+    enum tree_kind kind; /* TREE_TEXT or TREE_EMPTY */
+    enum tree_type type;
+    struct slice text; /* points into the event */
+    bool merges;       /* as a key, it is the merge key */
+};
+
+/* Returns false after a problem: for example a text that does not fit its tag. */
+bool yaml_scalar_resolve(struct yaml_scalar *scalar, const yaml_event_t *event,
+                         struct problems *problems) MUST_USE;
+
+#endif

@@ -1,0 +1,131 @@
+/* See yaml_syntax.h. */
+#include "files/yaml_syntax.h"
+
+#include <string.h>
+
+#define NO_COLON "could not find expected ':'" /* a problem of libyaml */
+
+/* Returns a hint for a syntax error if a tab or a no-break space may be the cause: if there is one
+ * on the reported line or the line before. Otherwise returns "". */
+static const char *explain_line(struct slice text, size_t line)
+{
+    for (; line > 1; line--) {
+        const uint8_t *end = text.size == 0 ? NULL : memchr(text.data, '\n', text.size);
+        if (end == NULL) {
+            return "";
+        }
+        size_t size = (size_t)(end - text.data) + 1;
+        text = slice_of(text.data + size, text.size - size);
+    }
+    const uint8_t *end = text.size == 0 ? NULL : memchr(text.data, '\n', text.size);
+    size_t size = end == NULL ? text.size : (size_t)(end - text.data) + 1;
+    end = line == 0 || size == text.size ? NULL : memchr(text.data + size, '\n', text.size - size);
+    size = end == NULL ? size : (size_t)(end - text.data);
+    if (size > 0 && memchr(text.data, '\t', size) != NULL) {
+        return "; there is a tab: use spaces";
+    }
+    return size > 0 && memmem(text.data, size, "\xc2\xa0", 2) != NULL
+               ? "; there is a no-break space: type a normal one"
+               : "";
+}
+
+static bool problem_begins(const yaml_parser_t *parser, const char *start)
+{
+    return strncmp(parser->problem, start, strlen(start)) == 0;
+}
+
+/* Returns a hint for a syntax error, or "". */
+static const char *explain_syntax(const yaml_parser_t *parser, struct slice text, size_t line)
+{
+    if (problem_begins(parser, "mapping values")) {
+        return "; put quotes around a value that contains a colon, or correct the indentation";
+    }
+    const char *hint = explain_line(text, line);
+    if (hint[0] != '\0') {
+        return hint;
+    }
+    if (problem_begins(parser, NO_COLON)) {
+        return "; write a name, a colon, a space and the value";
+    }
+    return problem_begins(parser, "found character that cannot start") ||
+                   problem_begins(parser, "did not find expected alphabetic")
+               ? "; put quotes around a value that begins with a sign"
+               : "";
+}
+
+void yaml_syntax_report(const yaml_parser_t *parser, struct slice text, struct problems *problems)
+{
+    /* libyaml misses a colon only at the next token, which may be many lines later. */
+    size_t line = problem_begins(parser, NO_COLON) ? parser->context_mark.line
+                                                   : parser->problem_mark.line;
+    if (parser->error == YAML_READER_ERROR) { /* has an offset, but no line */
+        line = 0;
+        for (size_t i = 0; i < parser->problem_offset && i < text.size; i++) {
+            line += text.data[i] == '\n';
+        }
+    }
+    char context[128] = "";
+    if (parser->context != NULL && parser->context_mark.line == line) {
+        (void)snprintf(context, sizeof context, " %s", parser->context);
+    } else if (parser->context != NULL) {
+        (void)snprintf(context, sizeof context, " %s that begins on line %zu", parser->context,
+                       parser->context_mark.line + 1);
+    }
+    problems_add(problems, (unsigned)line + 1, "not valid YAML: %s%s%s", parser->problem, context,
+                 explain_syntax(parser, text, line));
+}
+
+bool yaml_syntax_check_comments(struct slice text, struct problems *problems)
+{
+    unsigned line = 1;
+    bool in_comment = false;
+    for (size_t i = 0; i < text.size; i++) {
+        const uint8_t *at = text.data + i;
+        if (*at == '\n' || *at == '\r') {
+            line += *at == '\r' || i == 0 || at[-1] != '\r';
+            in_comment = false;
+        } else if (*at == '#') {
+            in_comment = in_comment || i == 0 || at[-1] <= ' ';
+        } else if (in_comment && (memcmp(at - 1, "\xc2\x85", 2) == 0 ||
+                                  (i >= 2 && (memcmp(at - 2, "\xe2\x80\xa8", 3) == 0 ||
+                                              memcmp(at - 2, "\xe2\x80\xa9", 3) == 0)))) {
+            problems_add(problems, line,
+                         "there is an invisible line separator (U+0085, U+2028 or U+2029) after "
+                         "#: remove it");
+            return false;
+        }
+    }
+    return true;
+}
+
+void yaml_syntax_check_question_marks(struct slice text, struct problems *problems)
+{
+    yaml_parser_t parser;
+    yaml_token_t token;
+    if (text.size == 0 || memchr(text.data, '?', text.size) == NULL) {
+        return;
+    }
+    if (yaml_parser_initialize(&parser) == 0) {
+        problems_add(problems, 0, "out of memory");
+        return;
+    }
+    yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING);
+    yaml_parser_set_input_string(&parser, text.data, text.size);
+    size_t mark_end = SIZE_MAX; /* where the last question mark before a key ends */
+    while (yaml_parser_scan(&parser, &token) != 0 && token.type != YAML_NO_TOKEN) {
+        /* The token of a key without a question mark is empty, like some that end a block. */
+        bool is_empty = token.end_mark.index == token.start_mark.index;
+        if (token.start_mark.index == mark_end && !is_empty) {
+            problems_add(problems, (unsigned)token.start_mark.line + 1,
+                         "put quotes around a text in { } or [ ] that begins with ?");
+        }
+        if (token.type == YAML_KEY_TOKEN && !is_empty) {
+            mark_end = token.end_mark.index;
+        }
+        yaml_token_delete(&token);
+    }
+    if (parser.error == YAML_MEMORY_ERROR) {
+        problems_add(problems, 0, "out of memory");
+    }
+    yaml_parser_delete(&parser);
+}

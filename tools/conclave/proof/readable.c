@@ -1,0 +1,261 @@
+/* See readable.h. */
+#include "proof/readable.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/memory.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+#include "common/json/entry_json.h"
+
+#define ANSWER_BYTES (2u * LIMIT_FRAME_BYTES)
+
+/* --- Comparing --- */
+
+static bool is_nothing(const json_t *value)
+{
+    return value == NULL || json_is_null(value) ||
+           (json_is_array(value) && json_array_size(value) == 0);
+}
+
+static void show(const json_t *value, char text[READABLE_VALUE_BYTES])
+{
+    char *whole = is_nothing(value)
+                      ? NULL
+                      : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
+    bool cut = whole != NULL && strlen(whole) >= READABLE_VALUE_BYTES;
+    snprintf(text, READABLE_VALUE_BYTES, "%.*s%s", (int)READABLE_VALUE_BYTES - 4,
+             whole == NULL ? "nothing" : whole, cut ? "..." : "");
+    free(whole);
+}
+
+/* Appends a step to the path, truncated if the path is too long. Returns the path's former
+ * length. */
+static size_t enter(struct readable_difference *difference, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+static size_t enter(struct readable_difference *difference, const char *format, ...)
+{
+    size_t size = strlen(difference->where);
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(difference->where + size, sizeof difference->where - size, format, arguments);
+    va_end(arguments);
+    return size;
+}
+
+/* Compares the members of `side` in its order, except those that `compared` has, which were
+ * compared already. */
+static bool members_differ(const json_t *side, const json_t *compared, const json_t *shown,
+                           const json_t *derived, struct readable_difference *difference)
+{
+    const char *key;
+    json_t *value;
+    json_t *object = (json_t *)(uintptr_t)side; /* the loop does not change the object */
+    json_object_foreach(object, key, value)
+    {
+        if (json_object_get(compared, key) != NULL) {
+            /* a second comparison at each level would take exponential time */
+            continue;
+        }
+        size_t size = enter(difference, "%s%s", difference->where[0] == '\0' ? "" : ".", key);
+        if (readable_differs(json_object_get(shown, key), json_object_get(derived, key),
+                             difference)) {
+            return true;
+        }
+        difference->where[size] = '\0';
+    }
+    return false;
+}
+
+static bool objects_differ(const json_t *shown, const json_t *derived,
+                           struct readable_difference *difference)
+{
+    return members_differ(derived, NULL, shown, derived, difference) ||
+           members_differ(shown, derived, shown, derived, difference);
+}
+
+static bool arrays_differ(const json_t *shown, const json_t *derived,
+                          struct readable_difference *difference)
+{
+    size_t count = json_array_size(shown);
+    count = json_array_size(derived) > count ? json_array_size(derived) : count;
+    for (size_t i = 0; i < count; i++) {
+        size_t size = enter(difference, "[%zu]", i);
+        if (i >= json_array_size(shown) || i >= json_array_size(derived)) {
+            show(json_array_get(shown, i), difference->shown);
+            show(json_array_get(derived, i), difference->derived);
+            return true;
+        }
+        if (readable_differs(json_array_get(shown, i), json_array_get(derived, i), difference)) {
+            return true;
+        }
+        difference->where[size] = '\0';
+    }
+    return false;
+}
+
+/* The recursion is bounded, because the codec limits the depth of `derived`. */
+bool readable_differs(const json_t *shown, const json_t *derived,
+                      struct readable_difference *difference)
+{
+    ASSERT(difference != NULL);
+    if (is_nothing(shown) && is_nothing(derived)) {
+        return false;
+    }
+    if (json_is_object(shown) && json_is_object(derived)) {
+        return objects_differ(shown, derived, difference);
+    }
+    if (json_is_array(shown) && json_is_array(derived)) {
+        return arrays_differ(shown, derived, difference);
+    }
+    if (json_equal(shown, derived)) {
+        return false;
+    }
+    show(shown, difference->shown);
+    show(derived, difference->derived);
+    return true;
+}
+
+/* --- Deriving --- */
+
+static json_t *base64_json(struct slice bytes)
+{
+    char *text = convert_base64(bytes);
+    json_t *value = text == NULL ? NULL : json_string(text);
+    memory_free(text);
+    return value;
+}
+
+static json_t *text_json(struct slice text)
+{
+    return text.size == 0 ? json_string("") : json_stringn((const char *)text.data, text.size);
+}
+
+/* Returns the object, or NULL if memory ran out: a missing member would look like a difference. */
+static json_t *whole(json_t *object, int failed)
+{
+    if (failed != 0) {
+        json_decref(object);
+        return NULL;
+    }
+    return object;
+}
+
+json_t *readable_entry(const struct audit_entry *entry, const struct audit_summary *summary,
+                       bool dated, const char *term, const char *type)
+{
+    ASSERT(entry != NULL && summary != NULL && term != NULL && type != NULL);
+    json_t *closes = json_array();
+    json_t *commands = json_array();
+    json_t *internal_commands = json_array();
+    int failed = 0;
+    for (uint32_t i = 0; i < entry->close_count; i++) {
+        failed |= json_array_append_new(closes, text_json(entry->closes[i]));
+    }
+    for (uint32_t i = 0; i < entry->command_count; i++) {
+        const struct audit_command *command = &entry->commands[i];
+        failed |= json_array_append_new(commands, json_pack("{s:o, s:s}", "command",
+                                                            base64_json(command->bytes), "code",
+                                                            conclave_code_name(command->code)));
+    }
+    for (uint32_t i = 0; i < entry->internal_count; i++) {
+        failed |=
+            json_array_append_new(internal_commands, base64_json(entry->internal_commands[i]));
+    }
+    json_t *derived = json_pack("{s:s, s:o, s:s, s:s, s:o, s:o, s:o, s:o}", "schema",
+                                "conclave.entry.v1", "index",
+                                json_sprintf("%" PRIu64, entry->index), "term", term, "type", type,
+                                "time", json_sprintf("%" PRIu64, entry->time_ms), "closes", closes,
+                                "commands", commands, "notices", internal_commands);
+    if (derived == NULL) {
+        return NULL;
+    }
+    if (entry->batch && dated && summary->entry_ms != entry->time_ms) {
+        failed |=
+            json_object_set_new(derived, "log_time", json_sprintf("%" PRIu64, summary->entry_ms));
+    }
+    entry_json_expand(derived);
+    return whole(derived, failed);
+}
+
+/* Queries the state after the log's last entry, and closes `params`. */
+static json_t *ask(const struct audit *audit, const char *method, struct buffer *params)
+{
+    struct buffer answer;
+    json_t *value = NULL;
+    buffer_init(&answer, ANSWER_BYTES);
+    if (params->status == CONCLAVE_OK &&
+        audit_query(audit, method, buffer_slice(params), &answer) == CONCLAVE_OK) {
+        value = convert_packed_to_json(buffer_slice(&answer));
+    }
+    buffer_close(&answer);
+    buffer_close(params);
+    return value;
+}
+
+/* Replaces the state machine's links by those that the auditor has computed. */
+static int set_links(json_t *decision, const struct audit_matter *matter)
+{
+    json_t *upheld_by = json_array();
+    int failed = 0;
+    for (uint32_t i = 0; i < matter->upheld_count; i++) {
+        failed |= json_array_append_new(upheld_by, json_string(matter->upheld_by[i]->id));
+    }
+    failed |= json_object_set_new(decision, "upheld_by", upheld_by);
+    failed |= json_object_set_new(decision, "replaced_by",
+                                  matter->replaced_by == NULL ? json_null()
+                                                              : json_string(matter->replaced_by));
+    return failed | json_object_set_new(decision, "superseded_by",
+                                        matter->superseded_by == NULL
+                                            ? json_null()
+                                            : json_string(matter->superseded_by->id));
+}
+
+/* Replaces the state machine's `closed_early` by the auditor's own result. */
+static int set_early(json_t *decision, const struct audit_poll *poll)
+{
+    json_t *early = poll->ended_by[0] == '\0'
+                        ? json_null()
+                        : json_pack("{s:s, s:o}", "by", poll->ended_by, "before_end",
+                                    json_sprintf("%" PRIu64, poll->closes_ms - poll->closed_ms));
+    return json_object_set_new(decision, "closed_early", early);
+}
+
+json_t *readable_decision(const struct audit *audit, const char *poll, const char *question)
+{
+    ASSERT(audit != NULL && poll != NULL && question != NULL);
+    struct buffer params;
+    const struct audit_matter *matter =
+        audit_matter(audit, slice_of_text(poll), slice_of_text(question));
+    buffer_init(&params, LIMIT_FRAME_BYTES);
+    codec_write_map(&params, 2);
+    codec_write_text(&params, "poll");
+    codec_write_text(&params, poll);
+    codec_write_text(&params, "question");
+    codec_write_text(&params, question);
+    json_t *decision = ask(audit, "decision.get", &params);
+    const struct audit_poll *of = audit_poll(audit, slice_of_text(poll));
+    if (decision == NULL) {
+        return NULL;
+    }
+    (void)json_object_del(decision,
+                          "applied"); /* belongs to the query's answer, not to the decision */
+    int failed = json_object_set_new(decision, "schema", json_string("conclave.decision.v1"));
+    if (matter != NULL && of != NULL) {
+        failed |= set_links(decision, matter) | set_early(decision, of);
+    }
+    return whole(decision, failed);
+}
+
+json_t *readable_cluster(const struct audit *audit)
+{
+    ASSERT(audit != NULL);
+    struct buffer params;
+    buffer_init(&params, 16);
+    codec_write_map(&params, 0);
+    return ask(audit, "cluster.get", &params);
+}

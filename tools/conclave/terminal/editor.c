@@ -1,0 +1,149 @@
+/* See editor.h. */
+#include "terminal/editor.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "frame/cli.h"
+#include "files/kept_file.h"
+#include "files/saved_text.h"
+
+#define PATH_BYTES    200u
+#define COMMAND_BYTES 4096u
+
+const char *editor_command(void)
+{
+    static const char *const names[] = {"VISUAL", "EDITOR"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const char *command = getenv(names[i]);
+        if (command != NULL && command[0] != '\0') {
+            return command;
+        }
+    }
+    return "vi";
+}
+
+/* Creates an empty file of mode 0600. */
+static bool make_file(char path[PATH_BYTES], char problem[EDITOR_PROBLEM_BYTES])
+{
+    const char *directory = getenv("TMPDIR");
+    directory = directory == NULL || directory[0] == '\0' ? "/tmp" : directory;
+    int size = snprintf(path, PATH_BYTES, "%s/conclave-XXXXXX.txt", directory);
+    int fd = size < 0 || (size_t)size >= PATH_BYTES ? -1 : mkstemps(path, 4);
+    if (fd < 0) {
+        snprintf(problem, EDITOR_PROBLEM_BYTES, "cannot create a file in %.150s (TMPDIR)",
+                 directory);
+        return false;
+    }
+    (void)close(fd);
+    return true;
+}
+
+/* Runs the editor in a shell, because the command may have options. Returns the editor's
+ * exit status, or -1 with errno set if the editor did not run or a signal ended it. */
+static int run(const char *path)
+{
+    char command[COMMAND_BYTES];
+    int size = snprintf(command, sizeof command, "%s \"$1\"", editor_command());
+    if (size < 0 || (size_t)size >= sizeof command) {
+        errno = ENAMETOOLONG;
+        return -1;
+    }
+    const char *const words[] = {"sh", "-c", command, "sh", path, NULL};
+    posix_spawnattr_t attributes;
+    int cause = posix_spawnattr_init(&attributes);
+    if (cause != 0) {
+        errno = cause;
+        return -1;
+    }
+    /* Ctrl-C in the editor must not end this program. */
+    const struct sigaction ignore = {.sa_handler = SIG_IGN};
+    struct sigaction interrupt, quit;
+    sigset_t keys;
+    (void)sigemptyset(&keys);
+    (void)sigaddset(&keys, SIGINT);
+    (void)sigaddset(&keys, SIGQUIT);
+    (void)posix_spawnattr_setsigdefault(&attributes, &keys);
+    (void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGDEF);
+    (void)sigaction(SIGINT, &ignore, &interrupt);
+    (void)sigaction(SIGQUIT, &ignore, &quit);
+    pid_t child;
+    int status = -1;
+    cause = posix_spawn(&child, "/bin/sh", NULL, &attributes, (char **)(uintptr_t)words, environ);
+    while (cause == 0 && waitpid(child, &status, 0) < 0) {
+        cause = errno == EINTR ? 0 : errno;
+    }
+    (void)sigaction(SIGINT, &interrupt, NULL);
+    (void)sigaction(SIGQUIT, &quit, NULL);
+    (void)posix_spawnattr_destroy(&attributes);
+    errno = cause != 0 ? cause : EINTR;
+    return cause == 0 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+bool editor_edit(struct buffer *text, char problem[EDITOR_PROBLEM_BYTES])
+{
+    ASSERT(text != NULL && problem != NULL);
+    char path[PATH_BYTES];
+    if (!make_file(path, problem)) {
+        return false;
+    }
+    if (kept_file_write(path, buffer_slice(text)) != CONCLAVE_OK) {
+        snprintf(problem, EDITOR_PROBLEM_BYTES, "%s: %s", path, strerror(errno));
+        (void)unlink(path);
+        return false;
+    }
+    int status = run(path);
+    int cause = errno;
+    struct buffer edited;
+    buffer_init(&edited, text->limit);
+    enum conclave_code code = kept_file_read(path, &edited);
+    struct saved_text_problem encoding;
+    if (code != CONCLAVE_OK) {
+        char why[KEPT_FILE_WHY_BYTES];
+        snprintf(problem, EDITOR_PROBLEM_BYTES,
+                 "the text in %s cannot be read (the file is kept): %s", path,
+                 kept_file_why(code, &edited, why));
+    } else if (status != 0) {
+        bool changed = !slice_equal(buffer_slice(text), buffer_slice(&edited));
+        snprintf(problem, EDITOR_PROBLEM_BYTES, "the editor `%.100s` failed (%s %d)%s%s",
+                 editor_command(), status < 0 ? "error" : "exit status",
+                 status < 0 ? cause : status,
+                 changed ? ": the saved text is in " : ": set VISUAL or EDITOR to another",
+                 changed ? path : "");
+        if (!changed) {
+            (void)unlink(path);
+        }
+    } else if (!saved_text_decode(&edited, &encoding)) {
+        snprintf(problem, EDITOR_PROBLEM_BYTES, "%s:%d: %s", path, encoding.line, encoding.text);
+    } else {
+        saved_text_use_line_feeds(&edited);
+        (void)unlink(path);
+        buffer_close(text);
+        *text = edited;
+        return true;
+    }
+    buffer_close(&edited);
+    return false;
+}
+
+void editor_keep(const struct output *output, const char *folder, struct slice text)
+{
+    ASSERT(output != NULL && folder != NULL);
+    char directory[CLI_PATH_BYTES];
+    char path[CLI_PATH_BYTES + sizeof "/unsent.md"];
+    bool kept = kept_path(folder, directory, sizeof directory) == CONCLAVE_OK &&
+                kept_directory_make(directory) == CONCLAVE_OK;
+    snprintf(path, sizeof path, "%s/unsent.md", kept ? directory : "");
+    if (kept && kept_file_write(path, text) == CONCLAVE_OK) {
+        fprintf(output->error, "your text is kept, send it with --file %s\n", path);
+    } else {
+        fprintf(output->error, "your text was not sent:\n%.*s\n", (int)text.size,
+                (const char *)text.data);
+    }
+}

@@ -1,0 +1,88 @@
+/* See progress.h. */
+#include "terminal/progress.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "frame/format.h"
+
+#define BAR_COLUMNS       20u
+#define REDRAW_MS         100u
+#define ESTIMATE_AFTER_MS 1000u /* earlier estimates of the time left jump too much */
+#define ERASE_REST        "\033[K"
+
+/* Writes the time left at the average speed so far, rounded up to seconds. */
+static void write_time_left(uint64_t spent_ms, uint64_t done, uint64_t total,
+                            char text[FORMAT_DURATION_BYTES])
+{
+    ASSERT(done > 0 && done < total);
+    uint64_t left_ms = (uint64_t)((unsigned __int128)spent_ms * (total - done) / done);
+    format_duration((left_ms + 999u) / 1000u * 1000u, text);
+}
+
+static void draw(const struct progress *progress, uint64_t done, uint64_t count)
+{
+    struct output line = *progress->output;
+    uint64_t total = progress->total;
+    uint64_t spent_ms = progress->drawn_ms - progress->begun_ms;
+    char percent[16] = "";
+    char left[FORMAT_DURATION_BYTES] = "";
+    char figures[128] = "";
+    line.file = line.error;
+    line.color = line.error_color;
+    done = done < total ? done : total; /* a file may grow while it is read */
+    if (total > 0) {
+        snprintf(percent, sizeof percent, "%3u %%  ",
+                 (unsigned)((unsigned __int128)done * 100u / total));
+    }
+    if (done > 0 && done < total && spent_ms >= ESTIMATE_AFTER_MS) {
+        write_time_left(spent_ms, done, total, left);
+    }
+    if (progress->items != NULL) {
+        snprintf(figures, sizeof figures, "%s%" PRIu64 " %s%s%s%s", percent, count, progress->items,
+                 left[0] == '\0' ? "" : ", ", left, left[0] == '\0' ? "" : " left");
+    }
+    /* A line that wraps cannot be overwritten, so a narrow terminal gets less. */
+    size_t taken = strlen(progress->action) + 3;
+    size_t free_columns = line.width == 0      ? sizeof figures
+                          : line.width > taken ? line.width - taken
+                                               : 0;
+    fprintf(line.file, "\r%s  ", progress->action);
+    if (total > 0 && strlen(figures) + BAR_COLUMNS + 1 <= free_columns) {
+        output_bar(&line, done, total, BAR_COLUMNS, OUTPUT_ACCENT);
+    }
+    fprintf(line.file, "%.*s" ERASE_REST, (int)free_columns, figures);
+    fflush(line.file);
+}
+
+void progress_begin(struct progress *progress)
+{
+    ASSERT(progress != NULL && progress->output != NULL && progress->clock != NULL);
+    progress->visible = progress->output->error_terminal && !progress->output->quiet;
+    progress->begun_ms = clock_monotonic_ms(progress->clock);
+    progress->drawn_ms = progress->begun_ms;
+    if (progress->visible) {
+        draw(progress, 0, 0);
+    }
+}
+
+void progress_show(struct progress *progress, uint64_t done, uint64_t count)
+{
+    if (!progress->visible) {
+        return;
+    }
+    uint64_t now_ms = clock_monotonic_ms(progress->clock);
+    if (now_ms - progress->drawn_ms >= REDRAW_MS) {
+        progress->drawn_ms = now_ms;
+        draw(progress, done, count);
+    }
+}
+
+void progress_end(struct progress *progress)
+{
+    if (progress->visible) {
+        fputs("\r" ERASE_REST, progress->output->error);
+        fflush(progress->output->error);
+    }
+    progress->visible = false;
+}
