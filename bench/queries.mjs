@@ -15,7 +15,7 @@ voted today. A larger hive has a longer past and a larger present. The column "p
 A time is the sum for the node's event loop and for the command line or the gateway. Commands also have their memory (max RSS). Pages have the bytes
 of their requests to the HTTP API, which Chromium records, and which the gateway's cache does not answer.
 
-It needs chaos-clock.so of the release build, GNU time, and the packages of tests/web (tools/node-packages tests/web).
+It needs chaos-clock.so of the release build, GNU time, and the packages of tests/web (tools/dev/node-packages tests/web).
 
   --size N        the largest size (default 100, at most 150, because the number of open polls is limited). The middle size is its square root
   --port BASE     the cluster listens from this port on (default: a free one)

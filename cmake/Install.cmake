@@ -44,7 +44,7 @@ endforeach()
 
 # install_completion(SOURCE DIRECTORY NAME): if the file exists.
 function(install_completion SOURCE DIRECTORY NAME)
-    file(GLOB FOUND CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/completions/${SOURCE}")
+    file(GLOB FOUND CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/completions/${SOURCE}")
     if(FOUND)
         install(FILES ${FOUND} DESTINATION "${CMAKE_INSTALL_DATADIR}/${DIRECTORY}" RENAME ${NAME}
             COMPONENT runtime)

@@ -1,6 +1,6 @@
 # One program conclave-sim-mutant-N for each seeded bug: the simulator with the file that has MUTANT(N) compiled anew, with
 # CONCLAVE_MUTANT=N. The linker takes that object before it looks into the libraries. Never installed and not part of `all`: build the
-# target `mutants`, or run `tools/campaign --mutants`.
+# target `mutants`, or run `tools/dev/campaign --mutants`.
 #
 # number | file, or two with + | what the bug is
 set(MUTANTS
@@ -123,7 +123,7 @@ foreach(MUTANT IN LISTS MUTANTS)
             message(FATAL_ERROR "cmake/Mutants.cmake: ${SOURCE} has no MUTANT(${NUMBER})")
         endif()
     endforeach()
-    add_executable(${NAME} EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/tools/conclave-sim/main.c" ${SOURCES})
+    add_executable(${NAME} EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/tools/dev/conclave-sim/main.c" ${SOURCES})
     target_compile_definitions(${NAME} PRIVATE CONCLAVE_MUTANT=${NUMBER})
     # Analyzers read what is shipped: in a mutant, code that cannot be reached is the point.
     set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)

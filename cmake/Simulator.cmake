@@ -11,7 +11,7 @@ foreach(FUNCTION IN ITEMS crypto_sign_detached crypto_sign_verify_detached)
     target_link_options(conclave_sim INTERFACE "-Wl,--wrap=${FUNCTION}" "-Wl,--undefined=__wrap_${FUNCTION}")
 endforeach()
 
-add_executable(conclave-sim "${PROJECT_SOURCE_DIR}/tools/conclave-sim/main.c")
+add_executable(conclave-sim "${PROJECT_SOURCE_DIR}/tools/dev/conclave-sim/main.c")
 target_link_libraries(conclave-sim PRIVATE conclave_sim)
 
 # What each program is linked from: tests/process/test_sim_objects.sh compares them.

@@ -6,7 +6,7 @@
 #   tests/web                              test_*.mjs scripts that also start the web gateway and real browsers (label `process`)
 #   tests/mcp                              test_*.mjs scripts that connect AI agents' clients (label `process`)
 #   tests/chaos                            test_*.sh  scripts that simulate the failure of whole hosts (label `chaos`, Chaos.cmake)
-#   tests/fuzz                             fuzz_*.c   libFuzzer harnesses (preset `fuzz`), which tools/fuzz runs, not ctest.
+#   tests/fuzz                             fuzz_*.c   libFuzzer harnesses (preset `fuzz`), which tools/dev/fuzz runs, not ctest.
 #                                          Each is linked with the other files there and with conclave_cli
 # Helpers are tests/support/*.c and tests/unit/support/*.c; programs named test_sim* are also linked with the simulator (Simulator.cmake). A script
 # that exits with 77 counts as skipped.
@@ -109,8 +109,8 @@ foreach(SOURCE IN LISTS TEST_SOURCES)
     schedule_test(${NAME})
 endforeach()
 
-# Checks that the generated tables of the documentation and the shell completions are up to date. `tools/reference --update` generates them.
-file(GLOB REFERENCE_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave-reference/*.c")
+# Checks that the generated tables of the documentation and the shell completions are up to date. `tools/dev/reference --update` generates them.
+file(GLOB REFERENCE_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/dev/conclave-reference/*.c")
 add_executable(conclave-reference ${REFERENCE_SOURCES})
 target_link_libraries(conclave-reference PRIVATE conclave_cli conclave_web conclave_schema)
 add_test(NAME reference COMMAND conclave-reference "${PROJECT_SOURCE_DIR}")

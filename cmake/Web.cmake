@@ -11,7 +11,7 @@ if(NOT EXISTS "${PAGES_FILE}")
     file(GLOB_RECURSE PAGES_SOURCES CONFIGURE_DEPENDS "${PAGES_DIR}/*.js" "${PAGES_DIR}/*.mjs" "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html")
     list(FILTER PAGES_SOURCES EXCLUDE REGEX "/node_modules/")
     add_custom_command(OUTPUT "${PAGES_INSTALLED}"
-        COMMAND "${PROJECT_SOURCE_DIR}/tools/node-packages" "${PAGES_DIR}"
+        COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/node-packages" "${PAGES_DIR}"
         COMMAND "${CMAKE_COMMAND}" -E touch "${PAGES_INSTALLED}"
         DEPENDS "${PAGES_DIR}/package-lock.json"
         COMMENT "Installing what the web pages are built with")

@@ -18,7 +18,7 @@ static const char *seeds_directory;
 
 /* Options for speed: a quarantine that fits into the processor's cache, and allocation traces of
  * two frames, the fewest with which a leak is reported. They allow several times as many runs a
- * second. `tools/fuzz --show` uses larger values, which it sets in ASAN_OPTIONS. */
+ * second. `tools/dev/fuzz --show` uses larger values, which it sets in ASAN_OPTIONS. */
 const char *__asan_default_options(void);
 const char *__asan_default_options(void)
 {

@@ -95,7 +95,7 @@ run --node-id 2 --data-dir "$data" --bootstrap "$genesis"
 check 'a node that is not in the genesis' said 2 "conclaved: --node-id: node id 2 is not in $genesis, whose nodes are 1"
 # conclave init does not create such a genesis, so the test's own client does.
 packages=$(cd "$(dirname "$0")" && pwd)/second-client
-"$packages/../../../tools/node-packages" "$packages"
+"$packages/../../../tools/dev/node-packages" "$packages"
 mkdir "$directory/far"
 node --input-type=module - "$packages/client.mjs" "$base" >"$directory/far/genesis" <<'SCRIPT'
 const [client, base] = process.argv.slice(2);

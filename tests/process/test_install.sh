@@ -37,8 +37,8 @@ for page in "$source_dir"/docs/man/*.[1-8]; do
 done
 for pair in conclave.bash:bash-completion/completions/conclave _conclave:zsh/site-functions/_conclave \
     conclave.fish:fish/vendor_completions.d/conclave.fish; do
-    cmp -s "$source_dir/tools/completions/${pair%%:*}" "$prefix/share/${pair#*:}" ||
-        fail "share/${pair#*:} is not tools/completions/${pair%%:*}"
+    cmp -s "$source_dir/tools/conclave/completions/${pair%%:*}" "$prefix/share/${pair#*:}" ||
+        fail "share/${pair#*:} is not tools/conclave/completions/${pair%%:*}"
 done
 
 # Prints the completions of the last word. Pass the words as bash splits a line, which it also does at : and = (COMP_WORDBREAKS).

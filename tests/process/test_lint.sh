@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests that tools/lint reports every kind of fault with its file and line, and finds no fault in a clean tree.
+# Tests that tools/dev/lint reports every kind of fault with its file and line, and finds no fault in a clean tree.
 set -euo pipefail
 export LC_ALL=C # bash warns if the locale is not installed, which ssh may have passed on
 
@@ -29,7 +29,7 @@ expect() {
 
 run() {
     status=0
-    output=$("$source_dir/tools/lint" "$tree" 2>&1) || status=$?
+    output=$("$source_dir/tools/dev/lint" "$tree" 2>&1) || status=$?
 }
 
 # A tree in which everything is allowed, with near misses of each rule.
@@ -74,7 +74,10 @@ put src/common/auth/dots.c '#include "../base/slice.h"'
 put src/common/auth/gone.c '#include "common/base/gone.h"'
 put src/common/auth/public.c '#include "conclave/limits.h"'
 put src/common/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(a, ",");' 'p = alloca(1);'
-put src/newlayer/a.c
+put src/node/newlayer/a.c
+put src/sixth/a.c
+put src/node/daemon/front.c '#include "client/view/view.h"'
+put src/client/view/view.h
 put src/common/schema/schema.h
 put src/governance/command.h '#include "common/schema/schema.h"'
 put src/proof/audit/count.c '#include "governance/command.h"'
@@ -90,7 +93,7 @@ printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client
 run
 expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include base'
 expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
-expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*nothing of src/'
+expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*no other folder of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
 expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*common/kv/kv_lmdb\.h'
 expect 'uv.h in api' '^src/node/rpc/loop\.c:2: <uv\.h> may appear only in src/common/net src/node/daemon'
@@ -104,7 +107,9 @@ expect 'strcpy' '^src/common/auth/calls\.c:2: strcpy\(\) is forbidden'
 expect 'sprintf' '^src/common/auth/calls\.c:3: sprintf\(\) is forbidden'
 expect 'strtok' '^src/common/auth/calls\.c:4: strtok\(\) is forbidden'
 expect 'alloca' '^src/common/auth/calls\.c:5: alloca\(\) is forbidden'
-expect 'folder without a row' '^src/newlayer/a\.c:1: .*no row'
+expect 'folder without a row' '^src/node/newlayer/a\.c:1: .*no row'
+expect 'a sixth folder' '^src/sixth/a\.c:1: .*not one of the five'
+expect 'node on client, whatever its row says' '^src/node/daemon/front\.c:2: src/node/ may not include'
 expect 'an independent check on a description' '^tests/sim/sim_model\.c:2: .*brings in src/common/schema'
 expect 'the same through another header' '^src/proof/audit/count\.c:2: .*governance/command\.h. brings in src/common/schema'
 expect 'line length' '^src/common/base/wide\.c:2: the line has 101 columns'
@@ -114,7 +119,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/lint: 26 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 26 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"

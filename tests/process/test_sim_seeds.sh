@@ -9,7 +9,7 @@ directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 failures=0
 for nodes in 3 5; do
-    if tools/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --seeds "${CONCLAVE_SIM_SEEDS:-1000}" \
+    if tools/dev/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --seeds "${CONCLAVE_SIM_SEEDS:-1000}" \
         --out "$directory/$nodes"; then
         printf 'ok - %d nodes\n' "$nodes"
     else

@@ -514,7 +514,8 @@ static void completions_are_up_to_date(void **state)
         {"bash", "conclave.bash"}, {"zsh", "_conclave"}, {"fish", "conclave.fish"}};
     for (size_t i = 0; i < COUNT(files); i++) {
         char path[512];
-        snprintf(path, sizeof path, "%s/tools/completions/%s", CONCLAVE_SOURCE_DIR, files[i][1]);
+        snprintf(path, sizeof path, "%s/tools/conclave/completions/%s", CONCLAVE_SOURCE_DIR,
+                 files[i][1]);
         FILE *file = fopen(path, "r");
         assert_non_null(file);
         static char installed[200000];
@@ -529,8 +530,9 @@ static void completions_are_up_to_date(void **state)
         assert_true(args_parse(&cli.args, words, 1, tables, 1));
         assert_int_equal(cli_find_group("completion")->commands[0].run(&cli), 0);
         if (strcmp(captured_text(&captured), installed) != 0) {
-            fail_msg("tools/completions/%s is not what the program prints: conclave completion %s "
-                     ">tools/completions/%s",
+            fail_msg("tools/conclave/completions/%s is not what the program prints: conclave "
+                     "completion %s "
+                     ">tools/conclave/completions/%s",
                      files[i][1], files[i][0], files[i][1]);
         }
         args_close(&cli.args);

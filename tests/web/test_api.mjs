@@ -63,7 +63,7 @@ function checker(description) {
 }
 
 test('the HTTP API', { timeout: 600_000 }, async (t) => {
-  await run(path.join(sourceDirectory, 'tools/node-packages'), [packages]);
+  await run(path.join(sourceDirectory, 'tools/dev/node-packages'), [packages]);
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = await fill(cluster.data, cluster.portBase + 101);
   await fillOptions(team);

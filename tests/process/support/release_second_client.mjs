@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 export const releaseSource = path.join(process.env.CONCLAVE_OLD_BIN_DIR, 'source');
 const load = (file) => import(pathToFileURL(path.join(releaseSource, 'tests/process', file)));
 
-// It uses the packages that tools/node-packages installed for the current client.
+// It uses the packages that tools/dev/node-packages installed for the current client.
 const packages = path.join(releaseSource, 'tests/process/second-client/node_modules');
 if (!fs.existsSync(packages)) {
   fs.rmSync(packages, { force: true });

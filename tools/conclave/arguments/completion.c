@@ -1,5 +1,6 @@
-/* conclave completion: generates shell completions from the table of commands. tools/completions/
- * has copies of the output, which tools/reference writes and a test compares. */
+/* conclave completion: generates shell completions from the table of commands.
+ * tools/conclave/completions/ has copies of the output, which tools/dev/reference writes and a test
+ * compares. */
 #include <stdlib.h>
 #include <string.h>
 

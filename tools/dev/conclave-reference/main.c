@@ -1,9 +1,9 @@
 /* conclave-reference: compares the generated parts of the documentation, and the completions, with
- * what the program has now, or writes them (--update). tools/reference builds and runs it.
+ * what the program has now, or writes them (--update). tools/dev/reference builds and runs it.
  *
- * A generated block stands between two comments of its file, `NAME: written by tools/reference` and
- * `NAME: end`. Exit status: 0 if all are up to date, 1 if not, 2 for wrong use and for a file that
- * cannot be read or written.
+ * A generated block stands between two comments of its file, `NAME: written by tools/dev/reference`
+ * and `NAME: end`. Exit status: 0 if all are up to date, 1 if not, 2 for wrong use and for a file
+ * that cannot be read or written.
  */
 #include <errno.h>
 #include <stdbool.h>
@@ -47,9 +47,9 @@ static const struct block blocks[] = {
     {"docs/man/conclave.1", manual_print, "people", false},
     {"docs/man/conclave.1", manual_print, "cluster", false},
     {"docs/man/conclave.1", manual_print, "proof", false},
-    {"tools/completions/conclave.bash", print_completion, "bash", true},
-    {"tools/completions/_conclave", print_completion, "zsh", true},
-    {"tools/completions/conclave.fish", print_completion, "fish", true},
+    {"tools/conclave/completions/conclave.bash", print_completion, "bash", true},
+    {"tools/conclave/completions/_conclave", print_completion, "zsh", true},
+    {"tools/conclave/completions/conclave.fish", print_completion, "fish", true},
 };
 
 /* Reads a file as text that ends with a NUL byte. */
@@ -80,7 +80,7 @@ static bool find_block(const struct block *block, const char *text, const char *
         *end = text + strlen(text);
         return true;
     }
-    (void)snprintf(mark, sizeof mark, " %s: written by tools/reference", block->name);
+    (void)snprintf(mark, sizeof mark, " %s: written by tools/dev/reference", block->name);
     const char *first = strstr(text, mark);
     first = first == NULL ? NULL : strchr(first, '\n');
     (void)snprintf(mark, sizeof mark, " %s: end", block->name);
@@ -103,7 +103,7 @@ static int settle(const struct block *block, const char *path, const char *text,
     const char *begin;
     const char *end;
     if (!find_block(block, text, &begin, &end)) {
-        (void)fprintf(stderr, "%s: there is no block \"%s: written by tools/reference\"\n",
+        (void)fprintf(stderr, "%s: there is no block \"%s: written by tools/dev/reference\"\n",
                       block->path, block->name);
         return 2;
     }
@@ -112,8 +112,8 @@ static int settle(const struct block *block, const char *path, const char *text,
         return 0;
     }
     if (!update) {
-        (void)fprintf(stderr, "%s: %s is out of date: run tools/reference --update\n", block->path,
-                      block->is_file ? "the file" : block->name);
+        (void)fprintf(stderr, "%s: %s is out of date: run tools/dev/reference --update\n",
+                      block->path, block->is_file ? "the file" : block->name);
         return 1;
     }
     struct buffer changed;
