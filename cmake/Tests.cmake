@@ -74,7 +74,7 @@ target_link_libraries(conclave_seeded_faults PRIVATE conclave_daemon PkgConfig::
 add_executable(conclaved-with-faults "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c")
 target_link_libraries(conclaved-with-faults PRIVATE conclave_seeded_faults conclave_daemon)
 
-file(GLOB TEST_SOURCES CONFIGURE_DEPENDS
+file(GLOB_RECURSE TEST_SOURCES CONFIGURE_DEPENDS
     "${TEST_DIR}/unit/test_*.c" "${TEST_DIR}/regress/test_*.c" "${TEST_DIR}/sim/test_*.c")
 if(CONCLAVE_SANITIZE) # this test replaces malloc, and so do the sanitizers
     list(FILTER TEST_SOURCES EXCLUDE REGEX "/test_kv_log_resources\\.c$")
