@@ -91,7 +91,7 @@ printf 'int x;\n' >"$tree/src/common/base/silent.c"
 mkdir -p "$tree/tests/client"
 printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client/package-lock.json"
 run
-expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include base'
+expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include common/base'
 expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
 expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*no other folder of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
@@ -119,7 +119,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/dev/lint: 26 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 28 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"
