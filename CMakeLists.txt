@@ -53,15 +53,16 @@ conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
+conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/history
-    DEPENDS conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
+    DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
-conclave_layer(client/mcp DEPENDS conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
+conclave_layer(client/mcp DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(client/fetch DEPENDS conclave_base ${CMAKE_DL_LIBS})
-conclave_layer(client/calendar DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
-conclave_layer(client/view DEPENDS conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
+conclave_layer(client/calendar DEPENDS conclave_answer conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
+conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/report
-    DEPENDS conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
+    DEPENDS conclave_answer conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
 conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(node/log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)

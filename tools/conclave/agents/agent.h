@@ -23,7 +23,7 @@
 #define AGENTS_AGENT_H
 
 #include "common/base/rate.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "frame/cli.h"
 #include "client/mcp/mcp.h"
 

@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "common/base/decimal.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #define PRECISE_MAX 9007199254740992.0 /* 2^53 */
 

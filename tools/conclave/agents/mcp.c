@@ -9,7 +9,7 @@
 #include "agents/arguments.h"
 #include "agents/contributing.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "terminal/passphrase.h"

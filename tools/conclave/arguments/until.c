@@ -8,7 +8,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #define DAY_MS 86400000ull
 

@@ -9,7 +9,7 @@
 #include "common/base/temporary_file.h"
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/repeats.h"
 #include "common/json/convert.h"
 

@@ -21,7 +21,7 @@
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
 #include "cluster/cluster_view.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "proof/record_ask.h"

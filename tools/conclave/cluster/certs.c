@@ -12,7 +12,7 @@
 #include "cluster/certs_list.h"
 #include "cluster/certs_make.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 /* --- Options --- */
 

@@ -9,7 +9,7 @@
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
 #include "cluster/certs_make.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "common/json/convert.h"
 

@@ -10,7 +10,7 @@
 #include "cluster/cluster_time.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

@@ -12,7 +12,7 @@
 
 #include "common/base/state_version.h"
 #include "cluster/cluster_nodes.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

@@ -19,7 +19,7 @@
 #include "cluster/cluster_start.h"
 #include "cluster/cluster_upgrade.h"
 #include "cluster/cluster_view.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "arguments/node_address.h"
 #include "frame/session.h"

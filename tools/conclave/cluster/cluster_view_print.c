@@ -5,7 +5,7 @@
 #include "common/base/clock.h"
 #include "common/base/duration.h"
 #include "cluster/cluster_view.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/text.h"
 #include "common/json/convert.h"
 

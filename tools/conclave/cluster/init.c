@@ -21,7 +21,7 @@
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "arguments/node_address.h"
 #include "common/json/convert.h"
 #include "people/key.h"

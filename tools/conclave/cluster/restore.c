@@ -20,7 +20,7 @@
 #include "cluster/backup.h"
 #include "cluster/init.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/progress.h"
 #include "frame/session.h"
 #include "common/json/convert.h"

@@ -6,7 +6,7 @@
 
 #include "client/library/connection.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "cluster/top.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 
 #define BAR_COLUMNS   10u

@@ -7,7 +7,7 @@
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"

@@ -6,7 +6,7 @@
 
 #include "client/calendar/calendar.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/out_file.h"
 #include "frame/session.h"
 #include "voting/todo.h"

@@ -6,7 +6,7 @@
 #include "common/base/decimal.h"
 #include "discussion/mention_warnings.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"

@@ -10,7 +10,7 @@
 #include "discussion/meeting_topics.h"
 #include "discussion/thread.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"

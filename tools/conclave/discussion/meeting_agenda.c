@@ -10,7 +10,7 @@
 
 #include "discussion/discussion.h"
 #include "discussion/meeting_topics.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/json_stream.h"
 #include "frame/own_clock.h"
 #include "frame/pages.h"

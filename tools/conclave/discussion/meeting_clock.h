@@ -6,7 +6,7 @@
 #define CONCLAVE_MEETING_CLOCK_H
 
 #include "client/calendar/zone.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "frame/cli.h"
 
 struct meeting_clock {

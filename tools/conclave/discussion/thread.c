@@ -6,7 +6,7 @@
 
 #include "common/base/duration.h"
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/own_clock.h"
 #include "common/json/convert.h"
 

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/message_times.h"
 #include "arguments/nearest.h"

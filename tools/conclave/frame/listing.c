@@ -3,7 +3,7 @@
 
 #include <stdarg.h>
 
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "arguments/past.h"
 #include "common/json/convert.h"
 

@@ -8,7 +8,7 @@
 
 #include "common/base/decimal.h"
 #include "common/base/duration.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #define TIME_DIGITS 13u /* milliseconds since 1970, for the years 2001 to 2286 */
 

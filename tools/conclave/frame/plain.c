@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "terminal/text.h"

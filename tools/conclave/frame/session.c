@@ -11,7 +11,7 @@
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/own_clock.h"
 #include "files/saved_text.h"

@@ -7,7 +7,7 @@
 
 #include "common/auth/key_file.h"
 #include "common/base/bounded_file.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "frame/cli.h"
 #include "terminal/passphrase.h"
 

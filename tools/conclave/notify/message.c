@@ -8,7 +8,7 @@
 
 #include "common/base/memory.h"
 #include "common/codec/text.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "voting/todo_item.h"
 

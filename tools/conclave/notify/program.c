@@ -15,7 +15,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 /* Returns a file with these contents, opened at its beginning, or -1 with errno. */
 static int make_input(struct slice input)

@@ -5,7 +5,7 @@
 #include "common/base/state_version.h"
 #include "common/codec/writer.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"

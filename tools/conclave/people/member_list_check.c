@@ -9,7 +9,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "people/member_list.h"

@@ -17,7 +17,7 @@
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "common/json/convert.h"
 #include "proof/receipt_print.h"

@@ -4,7 +4,7 @@
 
 #include "common/auth/set_aside.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"

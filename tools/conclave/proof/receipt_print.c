@@ -8,7 +8,7 @@
 #include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "common/codec/reply.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "voting/answer_line.h"
 

@@ -4,7 +4,7 @@
 #define CONCLAVE_RECORD_ASK_H
 
 #include "proof/audit/receipt.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "frame/session.h"
 
 /* Reads the cluster id that the user has given with --cluster or CONCLAVE_CLUSTER. Returns 0, or

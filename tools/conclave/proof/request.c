@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/message_times.h"
 #include "frame/session.h"
 #include "common/json/convert.h"

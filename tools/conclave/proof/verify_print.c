@@ -4,7 +4,7 @@
 
 #include "common/base/memory.h"
 #include "common/base/plural.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "proof/readable.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"

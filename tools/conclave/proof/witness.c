@@ -12,7 +12,7 @@
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "proof/witness_state.h"
 

@@ -5,7 +5,7 @@
 #include "common/codec/utf8.h"
 #include "frame/commands.h"
 #include "terminal/editor.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"
 #include "common/json/convert.h"

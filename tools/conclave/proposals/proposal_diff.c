@@ -13,7 +13,7 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/saved_text.h"
 #include "frame/session.h"
 #include "terminal/text.h"

@@ -6,7 +6,7 @@
 #include <conclave/limits.h>
 
 #include "common/base/slice.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "files/problems.h"
 
 struct proposal_replaces {

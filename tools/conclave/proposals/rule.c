@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "client/report/conditions.h"
 

@@ -7,7 +7,7 @@
 #include "common/base/decimal.h"
 #include "discussion/discussion.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/member_id.h"
 #include "terminal/prompt.h"
 #include "frame/own_clock.h"

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "client/report/step_text.h"
 
 #define TRACK_TEXT_BYTES STEP_TEXT_BYTES

@@ -9,7 +9,7 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/text.h"
 
 #define PROSE_LEAST  40u

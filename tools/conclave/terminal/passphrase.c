@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "common/base/decimal.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #define DESCRIPTOR_MAX 1000000u
 

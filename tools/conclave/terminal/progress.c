@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #define BAR_COLUMNS       20u
 #define REDRAW_MS         100u

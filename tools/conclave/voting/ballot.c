@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"

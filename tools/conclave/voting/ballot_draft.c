@@ -9,7 +9,7 @@
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 
 void draft_init(struct draft *draft, const char *poll)

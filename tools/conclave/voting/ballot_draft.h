@@ -5,7 +5,7 @@
 #include <jansson.h>
 
 #include "common/base/sha256.h"
-#include "frame/body.h"
+#include "client/answer/body.h"
 #include "frame/cli.h"
 #include "voting/option_answer.h"
 

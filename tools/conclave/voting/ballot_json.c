@@ -7,7 +7,7 @@
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "arguments/nearest.h"
 #include "terminal/text.h"
 #include "common/json/convert.h"

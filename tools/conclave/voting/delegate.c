@@ -5,7 +5,7 @@
 
 #include "common/base/clock.h"
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"

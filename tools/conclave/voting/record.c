@@ -8,7 +8,7 @@
 
 #include "common/base/memory.h"
 #include "common/codec/utf8.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "proposals/rule.h"
 #include "client/report/escape.h"

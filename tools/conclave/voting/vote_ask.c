@@ -8,7 +8,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "terminal/editor.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "terminal/prompt.h"
 #include "common/json/convert.h"
 #include "proposals/rule.h"

@@ -11,7 +11,7 @@
 
 #include "common/base/memory.h"
 #include "common/json/convert.h"
-#include "tools/conclave/frame/body.h"
+#include "client/answer/body.h"
 #include "tools/conclave/voting/ballot_draft.h"
 #include "tools/conclave/voting/question.h"
 

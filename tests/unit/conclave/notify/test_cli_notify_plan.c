@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tools/conclave/frame/format.h"
+#include "client/answer/format.h"
 #include "tools/conclave/notify/plan.h"
 
 #define TEXT_BYTES 512u

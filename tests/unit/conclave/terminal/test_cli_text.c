@@ -11,7 +11,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "tools/conclave/arguments/args.h"
-#include "tools/conclave/frame/format.h"
+#include "client/answer/format.h"
 #include "tools/conclave/frame/message_times.h"
 #include "tools/conclave/arguments/nearest.h"
 #include "tools/conclave/terminal/text.h"

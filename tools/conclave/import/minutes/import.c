@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "common/json/convert.h"

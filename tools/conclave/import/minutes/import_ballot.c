@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "common/codec/writer.h"
-#include "frame/format.h"
+#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "import/minutes/import.h"
 

@@ -1,5 +1,5 @@
 /* See format.h. */
-#include "frame/format.h"
+#include "client/answer/format.h"
 
 #include <ctype.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Writes the bodies of commands and the params of queries. See body.h. */
-#include "frame/body.h"
+#include "client/answer/body.h"
 
 #include <conclave/limits.h>
 
