@@ -34,8 +34,9 @@ if(PROJECT_IS_TOP_LEVEL) # a project that includes Conclave may have a newer com
     set(WERROR -Werror)
 endif()
 add_compile_definitions(_GNU_SOURCE CONCLAVE_VERSION="${PROJECT_VERSION}")
+# Rows of tables leave out the members that are zero.
 add_compile_options(
-    -Wall -Wextra -Wconversion -Wshadow ${WERROR} -Wformat=2 -Wvla -Wstrict-prototypes
+    -Wall -Wextra -Wno-missing-field-initializers -Wconversion -Wshadow ${WERROR} -Wformat=2 -Wvla -Wstrict-prototypes
     -Wmissing-prototypes -fno-common -fstack-protector-strong)
 add_link_options(-Wl,-z,relro,-z,now -Wl,--as-needed)
 

@@ -19,14 +19,37 @@ void body_close(struct body *body)
     buffer_close(&body->pairs);
 }
 
+static void release_body(void *body)
+{
+    body_close(body);
+}
+
+struct body *body_new(struct scope *scope)
+{
+    struct body *body = scope_allocate(scope, 1, sizeof *body);
+    if (body != NULL) {
+        body_init(body);
+    }
+    return scope_own(scope, body, release_body);
+}
+
+void body_append(struct body *body, const struct body *other)
+{
+    if (other == NULL) {
+        return;
+    }
+    buffer_append(&body->pairs, other->pairs.data, other->pairs.size);
+    body->count += other->count;
+    body->problem = body->problem == NULL ? other->problem : body->problem;
+    if (body->pairs.status == CONCLAVE_OK) {
+        body->pairs.status = other->pairs.status;
+    }
+}
+
 void body_copy(struct body *copy, const struct body *body)
 {
     body_init(copy);
-    if (body != NULL && body->pairs.size > 0) {
-        codec_write_raw(&copy->pairs, buffer_slice(&body->pairs));
-        copy->count = body->count;
-        copy->problem = body->problem;
-    }
+    body_append(copy, body);
 }
 
 void body_key(struct body *body, const char *key)

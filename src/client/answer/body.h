@@ -7,7 +7,7 @@
 
 #include <jansson.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/scope.h"
 
 struct body {
     struct buffer pairs;
@@ -17,6 +17,12 @@ struct body {
 
 void body_init(struct body *body);
 void body_close(struct body *body);
+
+/* Returns an empty body that the scope closes, or NULL if memory runs out. */
+struct body *body_new(struct scope *scope) MUST_USE;
+
+/* Adds the fields of `other` (NULL: none). */
+void body_append(struct body *body, const struct body *other);
 
 /* Starts `copy` with the fields of `body` (NULL: none). More fields can be added. */
 void body_copy(struct body *copy, const struct body *body);

@@ -11,7 +11,7 @@
 #include "common/json/convert.h"
 
 /* The queries for subjects such as "poll/lunch", by the prefix of the subject. */
-static const struct source {
+static const struct author_source {
     const char *prefix;
     const char *method;
     const char *key;  /* the field of the query for the subject's id */

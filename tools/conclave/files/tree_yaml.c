@@ -177,7 +177,7 @@ static bool take_event(struct reading *reading, const yaml_event_t *event)
 
 /* --- Reading --- */
 
-struct source {
+struct yaml_source {
     struct slice rest;
     bool adds_line_end;
 };
@@ -195,9 +195,9 @@ static bool ends_with_spaces(struct slice text)
 
 static size_t read_source(void *context, uint8_t *piece, size_t size)
 {
-    struct source *source = context;
+    struct yaml_source *source = context;
     if (source->rest.size == 0 && source->adds_line_end) {
-        *source = (struct source){.rest = slice_of_text("\n")};
+        *source = (struct yaml_source){.rest = slice_of_text("\n")};
     }
     size = source->rest.size < size ? source->rest.size : size;
     if (size > 0) {
@@ -217,7 +217,7 @@ bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limi
 {
     ASSERT(tree != NULL && limits != NULL && problems != NULL);
     struct reading reading = {.tree = tree, .problems = problems};
-    struct source source = {.rest = text, .adds_line_end = ends_with_spaces(text)};
+    struct yaml_source source = {.rest = text, .adds_line_end = ends_with_spaces(text)};
     yaml_event_t event;
     size_t before = problems_count(problems);
     if (!yaml_syntax_check_comments(text, problems) ||

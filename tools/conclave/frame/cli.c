@@ -164,10 +164,11 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
         message = located;
     }
     hint = hint == NULL ? hint_for(cli, code, text) : hint;
+    cli->status = conclave_code_exit_status(code);
     (void)fflush(cli->output.file);
     if (cli->output.json) {
         report_json(cli, code, message, hint, reply);
-        return conclave_code_exit_status(code);
+        return cli->status;
     }
     bool color = cli->output.error_color;
     char *safe = text_safe_copy(slice_of_text(message), TEXT_ONE_LINE);
@@ -187,7 +188,7 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
     }
     memory_free(safe);
     memory_free(safe_hint);
-    return conclave_code_exit_status(code);
+    return cli->status;
 }
 
 int cli_error(struct cli *cli, enum conclave_code code, const char *hint, const char *format, ...)
@@ -219,6 +220,11 @@ int cli_failure_hinted(struct cli *cli, const char *hint, const json_t *reply)
                   cli->output.json ? failure->message
                                    : message_times(failure->message, message, sizeof message),
                   hint, reply);
+}
+
+int cli_no_memory(struct cli *cli)
+{
+    return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
 }
 
 int cli_usage(struct cli *cli, const char *format, ...)
@@ -493,6 +499,9 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
         return status;
     }
     status = command->run(cli);
+    if (status == 0 && cli->scope.failed) {
+        status = cli_no_memory(cli);
+    }
     if (status == 0) {
         receipts_after_command(cli);
     }
@@ -555,6 +564,11 @@ static int dispatch(struct cli *cli, int argc, char **argv)
     return run_command(cli, DEFAULT_TIMEOUT_MS);
 }
 
+void cli_release(struct cli *cli)
+{
+    scope_clear(&cli->scope);
+}
+
 int cli_main(int argc, char **argv)
 {
     struct cli cli = {0};
@@ -574,6 +588,7 @@ int cli_main(int argc, char **argv)
     conclave_close(cli.client);
     (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */
     memory_free(cli.endpoint_text);
+    cli_release(&cli);
     json_decref(cli.member_ids);
     json_decref(cli.output.warnings);
     args_close(&cli.args);

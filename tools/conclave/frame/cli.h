@@ -12,6 +12,7 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
+#include "client/answer/pager.h"
 #include "common/auth/auth.h"
 #include "arguments/args.h"
 #include "terminal/output.h"
@@ -57,6 +58,9 @@ struct cli {
     const struct command *command;
     struct args args;
     struct output output;
+    struct scope scope;    /* owns answers and texts until the command ends */
+    struct source cluster; /* use it through cli_source */
+    int status;            /* the exit status of the last failure that was reported */
     bool stale;
     uint64_t timeout_ms;
     char *endpoint_text; /* the memory that `endpoints` points into */
@@ -86,6 +90,10 @@ struct cli {
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };
 
+/* Releases the answers and texts of a run. cli_main calls it, and so do tests with their own `cli`.
+ */
+void cli_release(struct cli *cli);
+
 /* Runs the program with main's arguments. Returns the exit status. */
 int cli_main(int argc, char **argv);
 
@@ -99,6 +107,9 @@ int cli_error(struct cli *cli, enum conclave_code code, const char *hint, const 
  * The caller keeps the reference to `reply`. */
 int cli_failure(struct cli *cli, const json_t *reply);
 int cli_failure_hinted(struct cli *cli, const char *hint, const json_t *reply);
+
+/* Reports that memory ran out. Returns the exit status. */
+int cli_no_memory(struct cli *cli);
 
 /* Prints an error about wrong usage, and refers to the command's help. Returns the exit status. */
 int cli_usage(struct cli *cli, const char *format, ...) __attribute__((format(printf, 2, 3)));

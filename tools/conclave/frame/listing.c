@@ -40,6 +40,19 @@ void listing_table_init(struct output_table *table, const struct listing_column 
     }
 }
 
+void listing_add_row(struct output_table *table, const struct listing_column *columns,
+                     struct answer item, void *context)
+{
+    struct scope row = {.parent = item.scope};
+    item.scope = &row;
+    for (const struct listing_column *column = columns; column->header != NULL; column++) {
+        output_table_styled(table, column->style == NULL ? OUTPUT_PLAIN : column->style(item),
+                            column->template == NULL ? column->text(item, context)
+                                                     : answer_format(item, column->template));
+    }
+    scope_clear(&row);
+}
+
 void listing_say_more(const struct output *output, const char *format, ...)
 {
     char text[LINE_BYTES];
@@ -77,7 +90,13 @@ static void print_page(struct printer *printer, json_t *page, bool is_last)
         return;
     }
     for (size_t i = 0; i < json_array_size(items); i++) {
-        listing->add_row(&printer->table, json_array_get(items, i), listing->context);
+        if (listing->add_row != NULL) {
+            listing->add_row(&printer->table, json_array_get(items, i), listing->context);
+        } else {
+            listing_add_row(&printer->table, listing->columns,
+                            answer_borrow(&printer->cli->scope, json_array_get(items, i)),
+                            listing->context);
+        }
     }
     bool waits = printer->page_count++ == 0 && printer->table.text_bytes < FIRST_ROWS_BYTES;
     if (!is_last && !waits) {
@@ -199,7 +218,7 @@ static int take_wishes(struct cli *cli, const struct listing *listing, struct pa
 
 int listing_run(struct cli *cli, const struct listing *listing, struct body *params)
 {
-    ASSERT(cli != NULL && listing != NULL && listing->add_row != NULL);
+    ASSERT(cli != NULL && listing != NULL);
     struct pages pages;
     struct wishes wishes = {.since_ms = 0};
     struct printer printer = {.cli = cli, .listing = listing};
@@ -213,4 +232,12 @@ int listing_run(struct cli *cli, const struct listing *listing, struct body *par
     listing_table_init(&printer.table, listing->columns);
     print_pages(&printer, &pages, &wishes);
     return finish(&printer, &wishes, pages_close(&pages));
+}
+
+int listing_show(struct cli *cli, const struct listing *listing, const struct param *params)
+{
+    struct body body;
+    body_init(&body);
+    params_write(params, &body);
+    return listing_run(cli, listing, &body);
 }

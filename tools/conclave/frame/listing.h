@@ -17,6 +17,10 @@
 struct listing_column {
     const char *header; /* NULL: the end of the columns */
     unsigned flags;     /* of enum output_column */
+    /* The cells come from the template, or from `text` if it is NULL. */
+    const char *template;
+    const char *(*text)(struct answer item, void *context);
+    enum output_style (*style)(struct answer item); /* NULL: plain */
 };
 
 struct listing {
@@ -58,6 +62,14 @@ struct listing {
     {                                                                                      \
         .name = "after", .argument = "ID", .help = "Sort by id, and start after this item" \
     }
+
+/* Prints the list for these params (NULL: none). Returns the exit status. */
+int listing_show(struct cli *cli, const struct listing *listing, const struct param *params)
+    MUST_USE;
+
+/* Adds the row of an item to a table with these columns. */
+void listing_add_row(struct output_table *table, const struct listing_column *columns,
+                     struct answer item, void *context);
 
 /* Takes the params of the query (NULL: none). Returns the exit status. */
 int listing_run(struct cli *cli, const struct listing *listing, struct body *params) MUST_USE;

@@ -178,6 +178,77 @@ static int finish_body(struct cli *cli, struct body *body, struct buffer *packed
     return 0;
 }
 
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    struct cli *cli = context;
+    if (cli->client == NULL && (cli->status = session_connect(cli)) != 0) {
+        return CONCLAVE_CONFIG;
+    }
+    struct conclave_bytes bytes = {.size = 0};
+    enum conclave_code code = conclave_query(cli->client, method, params.data, params.size, &bytes);
+    *answer = slice_of(bytes.data, bytes.size);
+    return code;
+}
+
+static void report_failure(void *context, enum conclave_code code, const char *problem)
+{
+    struct cli *cli = context;
+    if (problem != NULL) {
+        bool has_hint = code != CONCLAVE_USAGE && code != CONCLAVE_INTERNAL;
+        cli->status = cli_error(cli, code, has_hint ? NULL : "", "%s", problem);
+    } else if (cli->client != NULL) { /* otherwise session_connect has reported why */
+        cli->status = cli_failure(cli, NULL);
+    }
+}
+
+static bool flush_output(void *context)
+{
+    const struct cli *cli = context;
+    return cli->output.file == NULL || output_flush(&cli->output);
+}
+
+struct source *cli_source(struct cli *cli)
+{
+    ASSERT(cli != NULL);
+    cli->cluster = (struct source){.context = cli,
+                                   .send = send_query,
+                                   .report = report_failure,
+                                   .wants_page = flush_output,
+                                   .scope = &cli->scope,
+                                   .is_stale = cli->stale,
+                                   .code = cli->cluster.code};
+    return &cli->cluster;
+}
+
+struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields)
+{
+    struct body body;
+    json_t *reply;
+    body_init(&body);
+    params_write(fields, &body);
+    cli->status = session_submit(cli, kind, &body, &reply);
+    if (cli->status == 0 && (reply = scope_json(&cli->scope, reply)) == NULL) {
+        cli->status = cli_no_memory(cli);
+    }
+    return answer_borrow(&cli->scope, reply);
+}
+
+bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
+{
+    if (answer.json != NULL && cli->output.json) {
+        output_json(&cli->output, schema, json_incref(answer.json));
+        cli->status = 0;
+    }
+    return answer.json == NULL || cli->output.json;
+}
+
+int cli_done(struct cli *cli, struct answer reply, const char *line)
+{
+    return reply.json == NULL ? cli->status
+                              : session_done(cli, json_incref(reply.json), "%s", line);
+}
+
 json_t *session_query(struct cli *cli, const char *method, struct body *params, int *status)
 {
     ASSERT(cli != NULL && method != NULL && status != NULL);

@@ -36,6 +36,32 @@ int session_unlock_key(struct cli *cli, const char *path, struct key_file *file,
 /* Reads a key file, and unlocks it if it is locked. */
 int session_open_key(struct cli *cli, const char *path, struct key_file *file) MUST_USE;
 
+/* Returns the source of the command's queries. It connects when it is first used, applies --stale,
+ * prints failures, and stores their exit status in cli->status. It flushes the output before each
+ * page of a list, and ends the list if the output cannot be written. */
+struct source *cli_source(struct cli *cli);
+
+/* Sends a query, as source_ask does. The answer belongs to cli->scope:
+ *
+ *     struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)));
+ *     if (cli_printed(cli, "poll", poll)) {
+ *         return cli->status;
+ *     }
+ */
+#define cli_ask(cli_, ...) source_ask(cli_source(cli_), __VA_ARGS__)
+
+/* Signs and submits a command. Returns the reply with the added key `request`. If the command was
+ * not accepted, prints why, sets cli->status, and returns a missing answer. */
+struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
+
+/* Returns true if nothing is left to print: after a failure, and with --json, for which it prints
+ * the answer as the object `schema`. cli->status is then the exit status. */
+bool cli_printed(struct cli *cli, const char *schema, struct answer answer) MUST_USE;
+
+/* Prints the result of cli_submit: with --json the reply, else `line` as session_done does. Prints
+ * nothing after a failure. Returns the exit status. */
+int cli_done(struct cli *cli, struct answer reply, const char *line) MUST_USE;
+
 /* Sends a query and frees its params (NULL: none). Applies --stale. Returns the answer as a new
  * reference, or NULL with `status` set. */
 json_t *session_query(struct cli *cli, const char *method, struct body *params, int *status)

@@ -74,7 +74,7 @@ static void set_number(json_t *object, const char *key, uint64_t number)
 }
 
 /* Returns the command's body as JSON, with the hash of each rationale. */
-static json_t *body_json(const struct audit_receipt *proven)
+static json_t *signed_body_json(const struct audit_receipt *proven)
 {
     json_t *body = convert_to_json(proven->envelope.body);
     size_t i;
@@ -134,7 +134,7 @@ static void add_command_json(json_t *object, const struct audit_receipt *proven)
         (void)json_object_set_new(object, "author", text_json(proven->envelope.author));
         (void)json_object_set_new(object, "command_kind", text_json(proven->envelope.kind));
         (void)json_object_set_new(object, "nonce", hex_json(proven->envelope.nonce));
-        (void)json_object_set_new(object, "command", body_json(proven));
+        (void)json_object_set_new(object, "command", signed_body_json(proven));
     }
 }
 
@@ -189,7 +189,7 @@ static void print_json(const struct output *output, const struct audit_receipt *
 
 static void print_answers(const struct output *output, const struct audit_receipt *proven)
 {
-    json_t *body = body_json(proven);
+    json_t *body = signed_body_json(proven);
     size_t i;
     const json_t *answer;
     json_array_foreach(json_object_get(body, "answers"), i, answer)

@@ -17,7 +17,7 @@
 #define NO_FAILURE UINT64_MAX
 
 /* The node has the items 1 to `count`, with the ids p1, p2 and so on. */
-struct source {
+struct list_source {
     uint64_t count;
     uint64_t page_items;  /* the most items in a page */
     uint64_t fails_after; /* the page after this item is refused */
@@ -27,7 +27,7 @@ static enum conclave_code answer_page(void *context, struct slice method, struct
                                       struct buffer *answer)
 {
     (void)method;
-    const struct source *source = context;
+    const struct list_source *source = context;
     const char *what;
     json_t *params = convert_packed_to_json(packed);
     const char *after = convert_text(params, "after");
@@ -81,7 +81,7 @@ struct result {
 
 /* Runs a list with the options in `words`. Writes to `file`, or to the result's text if it is NULL.
  * The caller frees the text. */
-static struct result run(struct source source, enum form form, const char *words, FILE *file)
+static struct result run(struct list_source source, enum form form, const char *words, FILE *file)
 {
     static const struct args_option options[] = {LISTING_OPTIONS("", ""), LISTING_AFTER_OPTION,
                                                  ARGS_END};
@@ -126,7 +126,8 @@ static struct result run(struct source source, enum form form, const char *words
     return result;
 }
 
-static void expect(struct source source, enum form form, const char *words, const char *expected)
+static void expect(struct list_source source, enum form form, const char *words,
+                   const char *expected)
 {
     struct result result = run(source, form, words, NULL);
     assert_int_equal(result.status, 0);
@@ -137,10 +138,10 @@ static void expect(struct source source, enum form form, const char *words, cons
 static void json_is_one_object_for_all_pages(void **state)
 {
     (void)state;
-    expect((struct source){0, 1, NO_FAILURE}, JSON, "",
+    expect((struct list_source){0, 1, NO_FAILURE}, JSON, "",
            "{\n  \"schema\": \"conclave.polls.v1\",\n  \"index\": \"100\",\n  \"items\": [],\n"
            "  \"more\": false\n}\n");
-    expect((struct source){9, 1, NO_FAILURE}, JSON, "--after p3 --limit 2",
+    expect((struct list_source){9, 1, NO_FAILURE}, JSON, "--after p3 --limit 2",
            "{\n  \"schema\": \"conclave.polls.v1\",\n  \"items\": [\n"
            "    {\n      \"id\": \"p4\",\n      \"time\": \"4\"\n    },\n"
            "    {\n      \"id\": \"p5\",\n      \"time\": \"5\"\n    }\n"
@@ -150,13 +151,13 @@ static void json_is_one_object_for_all_pages(void **state)
 static void a_failure_leaves_no_complete_answer(void **state)
 {
     (void)state;
-    struct result result = run((struct source){9, 2, 4}, JSON, "", NULL);
+    struct result result = run((struct list_source){9, 2, 4}, JSON, "", NULL);
     assert_int_equal(result.status, 3);
     assert_non_null(strstr(result.text, "\"p4\""));
     assert_null(json_loads(result.text, JSON_DISABLE_EOF_CHECK, NULL));
     free(result.text);
     for (int json = 0; json <= 1; json++) { /* on the first page, and while sorting */
-        result = run((struct source){9, 2, json ? 0 : 4}, json ? JSON : TERMINAL, "", NULL);
+        result = run((struct list_source){9, 2, json ? 0 : 4}, json ? JSON : TERMINAL, "", NULL);
         assert_int_equal(result.status, 3);
         assert_string_equal(result.text, "");
         free(result.text);
@@ -170,7 +171,7 @@ static void reading_stops_if_the_output_fails(void **state)
         FILE *full = fopen("/dev/full", "we");
         assert_non_null(full);
         assert_int_equal(
-            run((struct source){9, 2, NO_FAILURE}, json ? JSON : PIPE, "--all", full).requests,
+            run((struct list_source){9, 2, NO_FAILURE}, json ? JSON : PIPE, "--all", full).requests,
             json ? 1 : 2);
     }
 }
@@ -178,15 +179,15 @@ static void reading_stops_if_the_output_fails(void **state)
 static void later_rows_stay_aligned(void **state)
 {
     (void)state;
-    expect((struct source){11, 1, NO_FAILURE}, PIPE, "--after p7",
+    expect((struct list_source){11, 1, NO_FAILURE}, PIPE, "--after p7",
            "ID      N\np8      8\np9      9\np10    10\np11    11\n");
-    expect((struct source){0, 2, NO_FAILURE}, PIPE, "", "none\n");
+    expect((struct list_source){0, 2, NO_FAILURE}, PIPE, "", "none\n");
 }
 
 static void a_pipe_gets_every_row_and_nothing_else(void **state)
 {
     (void)state;
-    struct result result = run((struct source){25, 1000, NO_FAILURE}, PIPE, "", NULL);
+    struct result result = run((struct list_source){25, 1000, NO_FAILURE}, PIPE, "", NULL);
     assert_int_equal(result.size, (1 + 25) * strlen("p25  25\n"));
     assert_string_equal(strstr(result.text, "p25"), "p25  25\n");
     free(result.text);
@@ -195,7 +196,7 @@ static void a_pipe_gets_every_row_and_nothing_else(void **state)
 static void an_old_cluster_is_sorted_by_the_client(void **state)
 {
     (void)state;
-    const struct source source = {1200, 300, NO_FAILURE};
+    const struct list_source source = {1200, 300, NO_FAILURE};
     expect(source, PIPE, "--limit 3", "ID        N\np2        2\np1200  1200\np1199  1199\n");
     expect(source, PIPE, "--since 1970-01-01T00:00:01.199Z",
            "ID        N\np1200  1200\np1199  1199\n");

@@ -1,0 +1,113 @@
+/* See pager.h. */
+#include "client/answer/pager.h"
+
+#include <conclave/limits.h>
+#include <string.h>
+
+#include "common/base/decimal.h"
+#include "common/json/convert.h"
+#include "common/schema/schema.h"
+
+struct pager pager_begin(struct source *source, const char *cursor,
+                         const struct source_query *query)
+{
+    ASSERT(source != NULL && cursor != NULL && query != NULL);
+    struct scope *owner = query->scope == NULL ? source->scope : query->scope;
+    struct pager pager = {.wanted = PAGER_ALL,
+                          .page_items = LIMIT_PAGE_ITEMS,
+                          .params = body_new(owner),
+                          .source = source,
+                          .query = *query,
+                          .cursor = cursor};
+    pager.query.params = NULL;
+    pager.query.scope = scope_child(owner);
+    pager.page = answer_borrow(owner, NULL);
+    if (pager.params == NULL || pager.query.scope == NULL) {
+        source->code = pager.code = CONCLAVE_NO_MEMORY;
+        if (!query->is_quiet) {
+            source->report(source->context, pager.code, conclave_code_text(pager.code));
+        }
+        return pager;
+    }
+    params_write(query->params, pager.params);
+    return pager;
+}
+
+bool pager_is_numbered(const char *method)
+{
+    const struct schema_query *schema = schema_find_query(slice_of_text(method));
+    ASSERT(schema != NULL);
+    const struct schema_field *field = schema->fields();
+    while (field->name != NULL && strcmp(field->name, "after") != 0) {
+        field++;
+    }
+    return field->name != NULL && schema_is_number(field->type);
+}
+
+static struct param after_param(const struct pager *pager, const char *after)
+{
+    uint64_t number;
+    return after != NULL && pager_is_numbered(pager->query.method) &&
+                   decimal_parse_u64(after, &number)
+               ? param_number("after", number)
+               : param_text("after", after);
+}
+
+/* Replaces the current page by the next one. */
+static void read_page(struct pager *pager)
+{
+    struct source_query query = pager->query;
+    struct body params; /* written first, because `after` may point into the current page */
+    uint64_t limit = pager->wanted < pager->page_items ? pager->wanted : pager->page_items;
+    body_copy(&params, pager->params);
+    params_write(PARAMS(after_param(pager, pager->after), param_number("limit", limit)), &params);
+    scope_clear(query.scope);
+    query.params = PARAMS(param_body(&params));
+    pager->page = source_run(pager->source, &query);
+    body_close(&params);
+    pager->code = pager->source->code;
+    pager->page_items = LIMIT_PAGE_ITEMS;
+    pager->next_item = 0;
+}
+
+bool pager_next(struct pager *pager)
+{
+    const struct source *source = pager->source;
+    if (pager->code != CONCLAVE_OK || pager->is_last ||
+        (source->wants_page != NULL && !source->wants_page(source->context))) {
+        return false;
+    }
+    read_page(pager);
+    size_t count = answer_count(pager->page, "items");
+    if (pager->wanted != PAGER_ALL) {
+        pager->wanted -= count < pager->wanted ? count : pager->wanted;
+    }
+    /* The cursor has its own reference, because the caller may remove items from the page. */
+    struct answer next =
+        answer_borrow(pager->query.scope, convert_next_page(pager->page.json, pager->cursor));
+    pager->after = json_string_value(answer_keep(next.scope, next).json);
+    if (pager->after == NULL && json_is_string(next.json)) {
+        pager->code = CONCLAVE_NO_MEMORY; /* the owner of the scope reports it */
+    }
+    pager->is_last = pager->wanted == 0 || pager->after == NULL;
+    return pager->code == CONCLAVE_OK;
+}
+
+bool pager_next_item(struct pager *pager, struct answer *item)
+{
+    while (pager->next_item >= answer_count(pager->page, "items")) {
+        if (!pager_next(pager)) {
+            return false;
+        }
+    }
+    *item = answer_item(answer_at(pager->page, "items"), pager->next_item++);
+    return true;
+}
+
+void pager_rewind(struct pager *pager)
+{
+    pager->after = NULL;
+    pager->wanted = PAGER_ALL;
+    pager->is_last = false;
+    pager->page.json = NULL;
+}

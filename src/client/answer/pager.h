@@ -1,0 +1,60 @@
+/* Reads a list from the cluster one page at a time, so that memory does not grow with the list.
+ * This is the iterator over pages of all front ends:
+ *
+ *     struct pager polls = pager_open(source, "id", "poll.list", PARAMS(...));
+ *     pager_foreach (poll, &polls) {
+ *         ...
+ *     }
+ *     return polls.code == CONCLAVE_OK;
+ *
+ * Each page has a scope of its own, so an item and its texts are valid only until the next page.
+ * answer_keep keeps an item for longer. There is nothing to close, and the caller may stop early.
+ * Each page is a query of its own, so a later page can reflect a later log index. */
+#ifndef ANSWER_PAGER_H
+#define ANSWER_PAGER_H
+
+#include "client/answer/source.h"
+
+#define PAGER_ALL UINT64_MAX
+
+struct pager {
+    /* The caller may change these before a page is read. */
+    const char *after;   /* where the next page begins; NULL: at the start of the list */
+    uint64_t wanted;     /* the most items that are still to be read, or PAGER_ALL */
+    uint64_t page_items; /* the most items of the next page; LIMIT_PAGE_ITEMS after each page */
+    struct body *params; /* without `after` and `limit`; NULL if memory ran out */
+    bool is_last;        /* no page follows the current one */
+
+    struct answer page;      /* the current page, with its `items` */
+    size_t next_item;        /* of pager_next_item, in the current page */
+    enum conclave_code code; /* the reason why the list ended early, or OK */
+
+    struct source *source;
+    struct source_query query;
+    const char *cursor;
+};
+
+/* Prepares to read a list. A page begins after the field `cursor` of the previous page's last item.
+ * The other arguments are those of source_ask. Copies the params. */
+#define pager_open(source_, cursor_, ...) \
+    pager_begin(source_, cursor_, &(struct source_query){.method = __VA_ARGS__})
+
+struct pager pager_begin(struct source *source, const char *cursor,
+                         const struct source_query *query) MUST_USE;
+
+/* Releases the current page, and reads the next one, which may be empty. Returns false at the end
+ * of the list, and after a failure. */
+bool pager_next(struct pager *pager) MUST_USE;
+
+/* Sets `item` to the next item, and reads a page if necessary. Returns as pager_next does. */
+bool pager_next_item(struct pager *pager, struct answer *item) MUST_USE;
+
+#define pager_foreach(item_, pager_) for (struct answer item_; pager_next_item(pager_, &item_);)
+
+/* Starts again with the first item, and with all items wanted. */
+void pager_rewind(struct pager *pager);
+
+/* Returns whether the param `after` of a query is a number instead of a text. */
+bool pager_is_numbered(const char *method);
+
+#endif

@@ -1,0 +1,82 @@
+/* See source.h. */
+#include "client/answer/source.h"
+
+#include <conclave/limits.h>
+
+#include "common/json/convert.h"
+
+/* Sends the query once. Returns the answer as a new reference, or NULL. Sets `source->code`, and
+ * `problem` for a failure that does not come from `send`. */
+static json_t *send_once(struct source *source, const struct source_query *query, bool is_stale,
+                         const char **problem)
+{
+    struct body params;
+    struct buffer packed;
+    struct slice bytes = {.size = 0};
+    body_init(&params);
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    params_write(query->params, &params);
+    if (is_stale) {
+        body_bool(&params, "stale", true);
+    }
+    *problem = NULL;
+    source->code = body_finish(&params, &packed);
+    if (source->code == CONCLAVE_OK) {
+        source->code = source->send(source->context, query->method, buffer_slice(&packed), &bytes);
+    } else {
+        *problem = params.problem == NULL
+                       ? conclave_code_text(source->code)
+                       : scope_format(query->scope, "the JSON has %s", params.problem);
+    }
+    buffer_close(&packed);
+    body_close(&params);
+    if (source->code != CONCLAVE_OK) {
+        return NULL;
+    }
+    json_t *answer = convert_packed_to_json(bytes);
+    if (!json_is_object(answer)) {
+        json_decref(answer);
+        source->code = CONCLAVE_INTERNAL;
+        *problem =
+            scope_format(query->scope, "the node's answer to %s is not valid", query->method);
+        return NULL;
+    }
+    return answer;
+}
+
+/* Asks a node for its own state. Returns NULL if that fails, or if the state is too old. */
+static json_t *try_own_state(struct source *source, const struct source_query *query)
+{
+    const char *problem;
+    struct answer answer = answer_borrow(query->scope, send_once(source, query, true, &problem));
+    /* Answers about one object have the log index in `applied`, and others in `index`. */
+    if (answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index") <
+        query->since_index) {
+        json_decref(answer.json);
+        return NULL;
+    }
+    return answer.json;
+}
+
+struct answer source_run(struct source *source, const struct source_query *given)
+{
+    ASSERT(source != NULL && given != NULL && given->method != NULL);
+    struct source_query query = *given;
+    query.scope = query.scope == NULL ? source->scope : query.scope;
+    bool is_stale = source->is_stale && !query.is_fresh;
+    const char *problem = NULL;
+    json_t *json = query.since_index > 0 && !is_stale ? try_own_state(source, &query) : NULL;
+    if (json == NULL) {
+        json = send_once(source, &query, is_stale, &problem);
+    }
+    if (json != NULL && (json = scope_json(query.scope, json)) == NULL) {
+        source->code = CONCLAVE_NO_MEMORY;
+        problem = conclave_code_text(source->code);
+    }
+    bool is_expected = query.is_quiet ||
+                       (query.may_be_missing && source->code == CONCLAVE_NOT_FOUND);
+    if (json == NULL && !is_expected) {
+        source->report(source->context, source->code, problem);
+    }
+    return answer_borrow(query.scope, json);
+}
