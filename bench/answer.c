@@ -1,4 +1,4 @@
-/* Reads the answers of nodes: docs/PROTOCOL.md, "Connections" and "Reply". */
+/* Reads the answers of nodes: docs/reference/PROTOCOL.md, "Connections" and "Reply". */
 #include "answer.h"
 
 #include <arpa/inet.h>

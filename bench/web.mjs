@@ -181,7 +181,7 @@ async function measureBallots(cluster, port, clients, options) {
   return ballots;
 }
 
-// Sends a ballot again until it is accepted, as docs/HTTP.md recommends.
+// Sends a ballot again until it is accepted, as docs/reference/HTTP.md recommends.
 async function submitAgain(client, ballot) {
   for (;;) {
     try {

@@ -6,6 +6,6 @@ target_link_options(conclave_generator INTERFACE ${TEST_LINKER} "-Wl,--wrap=cryp
 add_executable(conclave-generate)
 target_link_libraries(conclave-generate PRIVATE conclave_generator)
 
-# The quick share. docs/HACKING.md has the long run.
+# The quick share. docs/internals/HACKING.md has the long run.
 add_test(NAME generator COMMAND conclave-generate --seeds 60 --all-kinds)
 set_tests_properties(generator PROPERTIES TIMEOUT 900 LABELS process PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")

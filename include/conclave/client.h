@@ -15,9 +15,9 @@
  *       conclave_close(client);
  *   }
  *
- * Bodies, params and results are MessagePack, as defined in docs/PROTOCOL.md. No function raises a
- * signal, such as SIGPIPE. No function blocks longer than its timeout, except while the system
- * resolves the host name of an endpoint. */
+ * Bodies, params and results are MessagePack, as defined in docs/reference/PROTOCOL.md. No function
+ * raises a signal, such as SIGPIPE. No function blocks longer than its timeout, except while the
+ * system resolves the host name of an endpoint. */
 #ifndef CONCLAVE_CLIENT_H
 #define CONCLAVE_CLIENT_H
 

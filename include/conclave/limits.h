@@ -168,7 +168,8 @@
 #define LIMIT_NOT_AFTER_AHEAD_MS (24ull * 3600u * 1000u)
 /* Expired entries of the table of replies that a batch removes at most. */
 #define LIMIT_REPLIES_EXPIRED_PER_BATCH 4096u
-/* From version 5 on: the share of one author who is no chair (docs/SECURITY.md, "Shares"). */
+/* From version 5 on: the share of one author who is no chair (docs/operating/SECURITY.md,
+ * "Shares"). */
 #define LIMIT_SHARE_PROPOSALS           200u  /* submitted, and still on their tracks */
 #define LIMIT_SHARE_APPLICANT_PROPOSALS 20u   /* the same for an applicant */
 #define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks given to one member */

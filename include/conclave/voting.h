@@ -1,6 +1,6 @@
 /* Casts ballots and reads tallies without MessagePack, which is enough for most programs. For all
  * other commands and queries, use conclave_submit and conclave_query (client.h) with the bodies and
- * params in docs/PROTOCOL.md. docs/examples/vote.c is a complete program. */
+ * params in docs/reference/PROTOCOL.md. docs/examples/vote.c is a complete program. */
 #ifndef CONCLAVE_VOTING_H
 #define CONCLAVE_VOTING_H
 
@@ -60,8 +60,8 @@ struct conclave_tally {
     uint64_t score_sum;                     /* the sum of score times weight */
     uint64_t ballots;                       /* valid ballots, with or without this question */
     uint64_t roll_heads;                    /* members who may vote */
-    char outcome[32];                       /* "passed", "failed", ... (docs/SEMANTICS.md) */
-    char text[256];                         /* the arithmetic, such as "22/29 >= 80/100: no" */
+    char outcome[32]; /* "passed", "failed", ... (docs/reference/SEMANTICS.md) */
+    char text[256];   /* the arithmetic, such as "22/29 >= 80/100: no" */
 };
 
 /* Reads the tally of a question. The tally includes every ballot acknowledged before the call.

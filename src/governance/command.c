@@ -20,7 +20,7 @@
  * which is stored in the state and hashed into the transparency log. Nodes of two releases that
  * check in different orders would get different states from the same log. So the order must never
  * change under a released state machine version, and a new check needs a new version
- * (docs/ARCHITECTURE.md, "What must never change").
+ * (docs/internals/ARCHITECTURE.md, "What must never change").
  *
  * A refusal by checks 1 to 7 is counted and sent to the client, but not stored in the table of
  * replies. In particular, a command with a wrong signature must not use up a nonce of the member
@@ -234,7 +234,7 @@ static enum conclave_code repeat(struct model_context *context, const struct env
     return CONCLAVE_OK;
 }
 
-/* Applies cluster.restore, which follows the last entry of a backup (docs/RECORD.md,
+/* Applies cluster.restore, which follows the last entry of a backup (docs/reference/RECORD.md,
  * "Restoring"). */
 static enum conclave_code apply_restore(struct model_context *context,
                                         const struct envelope *envelope, struct slice bytes)

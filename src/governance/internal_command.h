@@ -1,9 +1,9 @@
 /* Internal commands ("notices" in the protocol): facts that the leader writes into the log without
  * a member's signature, such as the loss of a node's log.
  *
- * Batches of version 2 contain them, each packed as [type, ...]. docs/PROTOCOL.md, "Batches", has
- * the fields of each type. They are applied after the polls that the batch closes, and before its
- * commands.
+ * Batches of version 2 contain them, each packed as [type, ...]. docs/reference/PROTOCOL.md,
+ * "Batches", has the fields of each type. They are applied after the polls that the batch closes,
+ * and before its commands.
  *
  * The leader may be wrong or late. So every node checks an internal command against the state at
  * its place in the log. If the command is invalid or outdated there, it has no effect and is

@@ -20,10 +20,11 @@
  * All releases must decide an old log alike, because nodes compare the digests of their states and
  * the roots of their Merkle trees. Under a released state machine version these must never change:
  * the order of checks, the records and the order in which they are written, and the replies. New
- * behaviour needs a new version (common/base/state_version.h). docs/ARCHITECTURE.md, "What must
- * never change", has the whole list.
+ * behaviour needs a new version (common/base/state_version.h). docs/internals/ARCHITECTURE.md,
+ * "What must never change", has the whole list.
  *
- * docs/PROTOCOL.md describes the commands and their fields, docs/SEMANTICS.md the rules of voting.
+ * docs/reference/PROTOCOL.md describes the commands and their fields, docs/reference/SEMANTICS.md
+ * the rules of voting.
  *
  * The state is compact. Members and polls are numbered in log order, a poll's roll is an array in
  * chunks, and a ballot is a small record with the answers and its place in the log. Rationales and
@@ -51,7 +52,7 @@ struct model_decided {
     struct slice nonce;
     struct slice envelope_hash; /* SHA-256 of the envelope */
     struct slice signature;
-    struct slice reply; /* a packed map (docs/PROTOCOL.md, "Reply") */
+    struct slice reply; /* a packed map (docs/reference/PROTOCOL.md, "Reply") */
 };
 
 /* A signature that the state machine is about to check (member/member_signature.h). */
@@ -71,7 +72,8 @@ struct model_sink {
     void (*begin)(void *context, uint64_t time_ms, const struct batch *batch);
     /* Called for each command when it is decided. */
     void (*reply)(void *context, const struct model_decided *decided);
-    /* Called for each event that subscribers receive: a packed map (docs/PROTOCOL.md, "Events"). */
+    /* Called for each event that subscribers receive: a packed map (docs/reference/PROTOCOL.md,
+     * "Events"). */
     void (*event)(void *context, struct slice event);
     /* Returns true if the signature passes the check, because the caller knows that or takes the
      * check over. After false the state machine checks by itself. May be NULL. */
@@ -223,7 +225,7 @@ struct model_log {
     uint64_t now_ms; /* the log time that an entry written now would get; 0: unknown */
 };
 
-/* Answers a query (docs/PROTOCOL.md, "Methods") by appending one packed map to `answer`.
+/* Answers a query (docs/reference/PROTOCOL.md, "Methods") by appending one packed map to `answer`.
  *
  * The first pair of the map is the log index that the answer reflects. Its key is `index`, or
  * `applied` if the map describes something that has an `index` of its own, such as a member or a

@@ -3,7 +3,7 @@
  * A file passes for a backup only if its last line is the checksum of everything before it. The
  * harness computes the checksum with libsodium's one-shot hash. It also adds a valid checksum to
  * lines of the input, so that the entries are read. Every entry must be within the limits. An entry
- * that is written again as in docs/RECORD.md must be read as the same entry.
+ * that is written again as in docs/reference/RECORD.md must be read as the same entry.
  *
  * fuzz: -max_len=2000
  */

@@ -1,8 +1,8 @@
 /* The interface of all harnesses in tests/fuzz.
  *
  * A harness is a file fuzz_NAME.c that defines the three functions below. libFuzzer's entry points
- * are in harness.c. A harness may also define LLVMFuzzerCustomMutator. docs/HACKING.md, "Fuzzing",
- * explains how to add a harness, run it, and replay its findings.
+ * are in harness.c. A harness may also define LLVMFuzzerCustomMutator. docs/internals/HACKING.md,
+ * "Fuzzing", explains how to add a harness, run it, and replay its findings.
  *
  * A harness checks more than the absence of crashes: decoded data that is written again is decoded
  * as the same data, two readers of the same bytes agree, and the cuts of a stream do not matter. It

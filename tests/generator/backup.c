@@ -1,4 +1,4 @@
-/* See backup.h. docs/RECORD.md has the formats of exports and backups. */
+/* See backup.h. docs/reference/RECORD.md has the formats of exports and backups. */
 #include "generator/backup.h"
 
 #include <inttypes.h>

@@ -1,4 +1,4 @@
-/* Writes answers that fit the questions of a poll (docs/PROTOCOL.md, "ballot.cast"). */
+/* Writes answers that fit the questions of a poll (docs/reference/PROTOCOL.md, "ballot.cast"). */
 #ifndef TESTS_GENERATOR_BALLOTS_H
 #define TESTS_GENERATOR_BALLOTS_H
 

@@ -1,5 +1,5 @@
 /* One generated history: a log of commands by all kinds of members, and the state that it leads to.
- * docs/HACKING.md, "The generator of histories", says how to run it.
+ * docs/internals/HACKING.md, "The generator of histories", says how to run it.
  *
  * history.c plays the leader: it stamps batches, closes polls and runs timers. commands.c chooses
  * commands and authors, and draft.h writes their bodies. At the end records.c reads the whole

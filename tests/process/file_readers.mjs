@@ -1,4 +1,4 @@
-// Tests the files that commands read: YAML 1.2, the line of each error, and the limits in docs/LIMITS.md.
+// Tests the files that commands read: YAML 1.2, the line of each error, and the limits in docs/reference/LIMITS.md.
 import assert from 'node:assert/strict';
 import crypto from 'node:crypto';
 import fs from 'node:fs';

@@ -1,12 +1,12 @@
-// Runs the marked commands of docs/DEPLOYING.md and docs/OPERATIONS.md on a live cluster, and compares their output with the documents.
-// "The runbook" in docs/HACKING.md explains the marks.
+// Runs the marked commands of docs/operating/DEPLOYING.md and docs/operating/OPERATIONS.md on a live cluster, and compares their output with the documents.
+// "The runbook" in docs/internals/HACKING.md explains the marks.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
 
-const documents = ['docs/DEPLOYING.md', 'docs/OPERATIONS.md'];
+const documents = ['docs/operating/DEPLOYING.md', 'docs/operating/OPERATIONS.md'];
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
 // Returns [{task, file, steps: [{command, status, each, prints, hidden, line}]}] in the order of the document.
@@ -143,7 +143,7 @@ test('the commands that sentences mention exist', async () => {
 
 test('each alert has a task', () => {
   const rules = read('cluster/prometheus/rules.yml');
-  const headings = read('docs/OPERATIONS.md').match(/^### .*$/gm).join('\n');
+  const headings = read('docs/operating/OPERATIONS.md').match(/^### .*$/gm).join('\n');
   const alerts = new Set([...rules.matchAll(/alert: (\w+)/g)].map((match) => match[1]));
   assert.ok(alerts.size >= 8);
   for (const alert of alerts) assert.match(headings, new RegExp(`\\b${alert}\\b`));

@@ -2,7 +2,7 @@
 // which are verified offline, altered, and audited after a change of the leader, and a witness that
 // follows the log. Then operators forge the log in several ways, finally by rewriting all nodes
 // with all keys. The test checks signatures and hashes with Node.js's functions, and formats with
-// docs/RECORD.md.
+// docs/reference/RECORD.md.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import crypto from 'node:crypto';

@@ -1,4 +1,4 @@
-// Tests a client in another language that was written from docs/PROTOCOL.md alone. It lists polls
+// Tests a client in another language that was written from docs/reference/PROTOCOL.md alone. It lists polls
 // and casts a signed ballot. Also tests the answers to invalid requests.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';

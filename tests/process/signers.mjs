@@ -37,7 +37,7 @@ class Record {
     await this.ok('vote', poll, 'q=yes', '--yes', '--no-receipt');
   }
 
-  // Replaces a failed node as docs/OPERATIONS.md describes.
+  // Replaces a failed node as docs/operating/OPERATIONS.md describes.
   async replace(dead, id) {
     const node = new JoiningNode(this.t, this.cluster, id);
     this.joined[id] = node;
@@ -118,7 +118,7 @@ test('all founding nodes are replaced', { timeout: 600_000 }, async (t) => {
     assert.match(result.error, /signature of signer set \d+ does not verify/);
   });
 
-  await t.test('somebody else\'s verifier, written from docs/RECORD.md, agrees', async () => {
+  await t.test('somebody else\'s verifier, written from docs/reference/RECORD.md, agrees', async () => {
     const program = path.join(cluster.directory, 'receipt');
     const built = await run('go', ['build', '-o', program, path.join(sourceDirectory, 'tests/process/record/receipt.go')],
       { environment: { GO111MODULE: 'off', GOPATH: '/usr/share/gocode', GOCACHE: path.join(cluster.directory, 'go') } });

@@ -60,7 +60,7 @@ for file in "$unit" "$work/unpacked/usr/lib/sysusers.d/conclave.conf" "$work/unp
     "$work/unpacked/usr/share/man/man1/conclave.1.gz" "$work/unpacked/usr/share/doc/conclave/copyright" \
     "$work/unpacked/usr/share/doc/conclave/examples/prometheus/rules.yml" "$work/unpacked/usr/bin/conclave-local" \
     "$work/unpacked/usr/share/zsh/vendor-completions/_conclave" \
-    "$work/unpacked/usr/share/doc/conclave/docs/PROTOCOL.md" "$work/development/usr/share/doc/libconclave-dev/examples/vote.c" \
+    "$work/unpacked/usr/share/doc/conclave/docs/reference/PROTOCOL.md" "$work/development/usr/share/doc/libconclave-dev/examples/vote.c" \
     "$work/development/usr/include/conclave/client.h" "$work/development/usr/lib/pkgconfig/conclave.pc"; do
     [[ -s $file ]] || fail "there is no ${file#"$work"/}"
 done

@@ -30,7 +30,7 @@ const cases = [
   [['poll', 'open', 'new', '--question', 'q,title=Q?', '--for', '1h'], 2, /the poll has no title: use --title TEXT /],
   [['poll', 'open', 'new', '--title', 'T', '--question', 'q', '--for', '1h'], 6, /question "q" has neither a proposal nor a title/],
   [['poll', 'open', 'new', '--title', 'T', '--question', 'q,titel=Q?', '--for', '1h'], 2, /the parts are policy, proposal, supersedes and title/],
-  [['policy', 'put', 'odd', 'odd.yaml'], 2, /unknown field "titel" .*\nhint: docs\/PROTOCOL\.md has the fields of policy\.put/],
+  [['policy', 'put', 'odd', 'odd.yaml'], 2, /unknown field "titel" .*\nhint: docs\/reference\/PROTOCOL\.md has the fields of policy\.put/],
   [open('--for', '1h', '--winners', '2'), 2, /--winners is for a question with options: add them with --option/],
   [['poll', 'open', 'new', '--title', 'T', '--option', 'a red fox', '--for', '1h'], 2, /--option a red fox: it must begin with an id .*, such as fox='A red fox'/],
   [['delegate', 'ada', '--end'], 2, /name a delegate, or use --nobody or --end, but only one of these/],
@@ -147,7 +147,7 @@ test('mistakes in commands are explained', { timeout: 1_500_000 }, async (t) => 
   });
 });
 
-// Makes the mistakes whose messages the table "What a message means" in docs/OPERATIONS.md explains. Every message in it must occur.
+// Makes the mistakes whose messages the table "What a message means" in docs/operating/OPERATIONS.md explains. Every message in it must occur.
 test('the messages that the runbook explains are the current ones', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3);
   const secret = await Cluster.start(t, 3, { tls: true });
@@ -174,7 +174,7 @@ test('the messages that the runbook explains are the current ones', { timeout: 6
     cluster.conclave(['poll', 'close', 'tea'], { key: here('stranger.key') }),
     cluster.conclave(['poll', 'close', 'tea'], { key: ada }),
   ])).flat().map(({ out, error }) => out + error).join('\n').replace(/\d+/g, 'N');
-  const [, section] = fs.readFileSync(path.join(sourceDirectory, 'docs/OPERATIONS.md'), 'utf8').split('### What a message means\n');
+  const [, section] = fs.readFileSync(path.join(sourceDirectory, 'docs/operating/OPERATIONS.md'), 'utf8').split('### What a message means\n');
   const explained = [...section.split('\n### ')[0].matchAll(/^\| `([^`]+)` \|/gm)].map((match) => match[1]);
   assert.ok(explained.length >= 10);
   for (const message of explained) assert.ok(said.includes(message.replace(/\d+/g, 'N')), `"${message}" is not said:\n${said}`);

@@ -24,7 +24,8 @@ static struct replica_status status_of(struct world *world, unsigned node)
     return status;
 }
 
-/* Sends [1, 4, term, granted, pre-vote] (docs/PROTOCOL.md) for the term after the node's own. */
+/* Sends [1, 4, term, granted, pre-vote] (docs/reference/PROTOCOL.md) for the term after the node's
+ * own. */
 static void answer_pre_vote(struct world *world, unsigned node, bool granted)
 {
     uint64_t term = status_of(world, node).term;

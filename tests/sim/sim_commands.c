@@ -1,4 +1,4 @@
-/* Bodies of commands, written from docs/PROTOCOL.md. */
+/* Bodies of commands, written from docs/reference/PROTOCOL.md. */
 #include "sim/sim_commands.h"
 
 #include <stdio.h>

@@ -1,4 +1,5 @@
-/* Counts questions with options by docs/SEMANTICS.md from the ballots, in the simplest way. */
+/* Counts questions with options by docs/reference/SEMANTICS.md from the ballots, in the simplest
+ * way. */
 #include "sim/sim_recount.h"
 
 /* The voters without a ballot. */

@@ -1,4 +1,4 @@
-/* Delegations: random commands, and an independent implementation of docs/SEMANTICS.md,
+/* Delegations: random commands, and an independent implementation of docs/reference/SEMANTICS.md,
  * "Delegation".
  *
  * Members delegate for all polls, for a category or for one poll, often until the very end of a

@@ -1,4 +1,4 @@
-/* Random commands about delegations, written from docs/PROTOCOL.md. */
+/* Random commands about delegations, written from docs/reference/PROTOCOL.md. */
 #include "sim/sim_delegation.h"
 #include "sim/sim_write.h"
 

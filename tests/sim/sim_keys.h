@@ -1,5 +1,5 @@
 /* Members with several keys, who add, replace and remove them: commands, and a model of the rules
- * that was written from docs/PROTOCOL.md and docs/MEMBERS.md.
+ * that was written from docs/reference/PROTOCOL.md and docs/guides/MEMBERS.md.
  *
  *   I7  a command has an effect only if it was signed with a key in force at its place in the log
  */

@@ -8,8 +8,8 @@
 #define SIM_ROOT_BYTES 32u
 
 /* Reads all `size` leaves of a running node and compares each with the model's decision
- * (docs/RECORD.md, "Leaves"). Computes their root as in RFC 6962. Returns false if there is no leaf
- * or an invariant is broken. */
+ * (docs/reference/RECORD.md, "Leaves"). Computes their root as in RFC 6962. Returns false if there
+ * is no leaf or an invariant is broken. */
 bool sim_leaves_check(struct sim *sim, unsigned node, uint64_t size, uint8_t root[SIM_ROOT_BYTES]);
 
 #endif

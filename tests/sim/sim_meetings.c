@@ -1,5 +1,5 @@
 /* Sends random commands about meetings, and decides them by an independent implementation of
- * docs/MEETINGS.md.
+ * docs/guides/MEETINGS.md.
  *
  * A run lasts some minutes of simulated time. So a meeting can end during a run, and a repeated
  * meeting then waits for its next occurrence. */

@@ -37,7 +37,7 @@ void sim_membership_close(struct sim *sim);
 const char *sim_membership_command(struct sim *sim, struct buffer *body);
 
 /* Decides node.add, node.update, node.remove, node.lead and the replacement settings of
- * cluster.set, written independently from docs/PROTOCOL.md. */
+ * cluster.set, written independently from docs/reference/PROTOCOL.md. */
 const char *sim_membership_decide(struct sim *sim, const msgpack_object *kind,
                                   const msgpack_object *body);
 

@@ -26,7 +26,7 @@
 void sim_model_open(struct sim *sim)
 {
     struct sim_model *model = sim->model = sim_checked(calloc(1, sizeof *sim->model));
-    /* The presets of docs/SEMANTICS.md that the simulator uses. */
+    /* The presets of docs/reference/SEMANTICS.md that the simulator uses. */
     static const struct sim_policy presets[] = {
         {"simple-majority",
          {.base = 'd', .pass = {1, 2}, .quorum = 'h', .quorum_share = {1, 2}, .max = 1}},

@@ -1,8 +1,8 @@
-/* An independent implementation of docs/PROTOCOL.md and docs/SEMANTICS.md, which reads only the
- * bytes of log entries. It shares no code with src/governance, src/governance/tally or
- * src/common/codec, and unpacks with msgpack-c. It keeps everything in plain arrays, and counts
- * every tally from the ballots. Every node must give the same results for an index as this model
- * (I2, I6, I9).
+/* An independent implementation of docs/reference/PROTOCOL.md and docs/reference/SEMANTICS.md,
+ * which reads only the bytes of log entries. It shares no code with src/governance,
+ * src/governance/tally or src/common/codec, and unpacks with msgpack-c. It keeps everything in
+ * plain arrays, and counts every tally from the ballots. Every node must give the same results for
+ * an index as this model (I2, I6, I9).
  */
 #ifndef TESTS_SIM_MODEL_H
 #define TESTS_SIM_MODEL_H

@@ -1,4 +1,4 @@
-/* Random policies, questions and answers with options, written from docs/SEMANTICS.md. */
+/* Random policies, questions and answers with options, written from docs/reference/SEMANTICS.md. */
 #include <stdio.h>
 
 #include "sim/sim_commands.h"

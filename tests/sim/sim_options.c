@@ -7,7 +7,7 @@
 
 void sim_options_begin(struct sim_model *model)
 {
-    /* as docs/SEMANTICS.md has them */
+    /* as docs/reference/SEMANTICS.md has them */
     static const struct sim_policy presets[] = {
         {"approval", {.approval = true, .base = 'd', .pass = {1, 2}, .max = 1}},
         {"ranked", {.ranked = true, .none = true, .pass = {1, 2}, .max = 1}},

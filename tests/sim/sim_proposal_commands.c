@@ -1,4 +1,4 @@
-/* Random commands about proposals, written from docs/PROTOCOL.md. */
+/* Random commands about proposals, written from docs/reference/PROTOCOL.md. */
 #include <stdio.h>
 
 #include "sim/sim_delegation.h"

@@ -1,8 +1,8 @@
 /* The transparency log in the simulator: what nodes sign and store, and its invariants.
  *
  * Each node has a key and a small file (replica_host's `keep`). The checks are written
- * independently from docs/RECORD.md and share no code with src/proof/record. They compute the
- * number of leaves, the roots and the required signers.
+ * independently from docs/reference/RECORD.md and share no code with src/proof/record. They compute
+ * the number of leaves, the roots and the required signers.
  *
  * - All signatures for one size are for the same root.
  * - Only committed leaves are signed or final.

@@ -1,4 +1,4 @@
-/* Counts by docs/SEMANTICS.md from the ballots, in the simplest way. */
+/* Counts by docs/reference/SEMANTICS.md from the ballots, in the simplest way. */
 #include "sim/sim_recount.h"
 
 static void raise(uint64_t sum[2], uint64_t weight)

@@ -40,7 +40,7 @@ struct sim_gates sim_recount_gates(const struct sim_rule *rule, const struct sim
 void sim_contest_count(const struct sim_poll *poll, unsigned question, const struct sim_sums *sums,
                        struct sim_figures *figures);
 
-/* Returns whether the question can close early: docs/SEMANTICS.md, "Early close with
+/* Returns whether the question can close early: docs/reference/SEMANTICS.md, "Early close with
  * options". */
 bool sim_contest_settled(const struct sim_poll *poll, unsigned question,
                          const struct sim_sums *sums, const struct sim_figures *figures);

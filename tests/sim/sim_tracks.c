@@ -1,4 +1,4 @@
-/* An independent implementation of docs/TRACKS.md. See sim_tracks.h. */
+/* An independent implementation of docs/guides/TRACKS.md. See sim_tracks.h. */
 #include "sim/sim_tracks.h"
 
 #include <inttypes.h>

@@ -1,5 +1,5 @@
 /* Proposals that travel along a track: random commands, and an independent implementation of
- * docs/TRACKS.md.
+ * docs/guides/TRACKS.md.
  *
  * The chair creates versions of a track with random steps. Members submit proposals on it, and
  * review, discuss, revise and work at random, even if they have no right to. When a vote begins,

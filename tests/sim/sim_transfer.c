@@ -1,5 +1,5 @@
-/* Counts single transferable votes by docs/SEMANTICS.md, "STV", with a separate paper for each
- * voter. */
+/* Counts single transferable votes by docs/reference/SEMANTICS.md, "STV", with a separate paper for
+ * each voter. */
 #include "sim/sim_recount.h"
 
 #define UNITS 100000u

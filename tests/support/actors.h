@@ -1,5 +1,5 @@
 /* Members of test clusters: keys made from a seed, and the commands that they sign. Written from
- * docs/PROTOCOL.md.
+ * docs/reference/PROTOCOL.md.
  */
 #ifndef TESTS_SUPPORT_ACTORS_H
 #define TESTS_SUPPORT_ACTORS_H

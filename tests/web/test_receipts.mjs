@@ -1,5 +1,5 @@
 // Tests the code with which the page /verify checks receipts, without a browser. The receipts are from clusters of several releases, and one is made
-// here from docs/RECORD.md, for a log whose signers were replaced. Hashes and signatures are computed by Node.js.
+// here from docs/reference/RECORD.md, for a log whose signers were replaced. Hashes and signatures are computed by Node.js.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import crypto from 'node:crypto';

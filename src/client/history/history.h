@@ -1,5 +1,5 @@
 /* Notices, before a client sends a command, that a cluster has lost or changed its history.
- * docs/RECORD.md, "Forks", is the contract.
+ * docs/reference/RECORD.md, "Forks", is the contract.
  *
  * A client remembers the newest final checkpoint of each cluster id. It keeps it as a receipt,
  * usually of the genesis command, because a receipt can be verified without any other file. Only

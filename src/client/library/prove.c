@@ -1,4 +1,4 @@
-/* Proves the client's identity to a node: docs/PROTOCOL.md, "Sessions". */
+/* Proves the client's identity to a node: docs/reference/PROTOCOL.md, "Sessions". */
 #include <stdio.h>
 
 #include "common/auth/statement.h"

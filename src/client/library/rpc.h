@@ -1,4 +1,4 @@
-/* MessagePack-RPC over a connection: docs/PROTOCOL.md, "Connections". */
+/* MessagePack-RPC over a connection: docs/reference/PROTOCOL.md, "Connections". */
 #ifndef CLIENT_RPC_H
 #define CLIENT_RPC_H
 

@@ -11,8 +11,8 @@
 
 #define NOT_AFTER_AHEAD_MS (3600u * 1000u)
 
-/* Creates a nonce as docs/PROTOCOL.md recommends: 8 bytes of big-endian time, then 8 random bytes.
- * If log time was set back, these 8 bytes are a counter of 2 bytes and the epoch. */
+/* Creates a nonce as docs/reference/PROTOCOL.md recommends: 8 bytes of big-endian time, then 8
+ * random bytes. If log time was set back, these 8 bytes are a counter of 2 bytes and the epoch. */
 static void make_nonce(struct conclave_client *client, uint8_t nonce[CONCLAVE_NONCE_BYTES],
                        uint64_t now_ms)
 {

@@ -1,5 +1,5 @@
 /* Casts ballots and reads tallies: converts between C structs and the messages of
- * docs/PROTOCOL.md. */
+ * docs/reference/PROTOCOL.md. */
 #include <conclave/voting.h>
 #include <stdio.h>
 

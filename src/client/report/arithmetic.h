@@ -8,7 +8,7 @@
 #include "client/report/sentence.h"
 
 /* Returns one text for each condition of a question, or NULL if memory runs out. The first text is
- * always the turnout. docs/PROTOCOL.md, "tally", describes `tally`. */
+ * always the turnout. docs/reference/PROTOCOL.md, "tally", describes `tally`. */
 json_t *arithmetic_make(const json_t *tally) MUST_USE;
 
 /* Returns the smallest whole number that reaches the share n/d of `of`, or that exceeds it if

@@ -23,8 +23,8 @@ struct condition {
     char note[CONDITION_NOTE_BYTES]; /* for example "yes / (yes + no)"; may have text of users */
 };
 
-/* Reads the conditions of a question from its tally (docs/PROTOCOL.md, "tally"), in the order in
- * which they are checked. Returns their number. */
+/* Reads the conditions of a question from its tally (docs/reference/PROTOCOL.md, "tally"), in the
+ * order in which they are checked. Returns their number. */
 size_t conditions_read(const json_t *tally, struct condition conditions[CONDITIONS_MAX]);
 
 /* Returns the formula of the share that a question needs: "yes / (yes + no)". */

@@ -1,4 +1,4 @@
-/* Makes the JSON object of a report. See report.h and docs/REPORTS.md. */
+/* Makes the JSON object of a report. See report.h and docs/guides/REPORTS.md. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -2,7 +2,7 @@
  *
  * The results depend only on the texts. A measure that does not suit a text is ignored. For
  * example, a rationale in another language than the proposal is never called vague.
- * docs/SEMANTICS.md, "Quality of rationales", describes the measures. */
+ * docs/reference/SEMANTICS.md, "Quality of rationales", describes the measures. */
 #ifndef REPORT_QUALITY_H
 #define REPORT_QUALITY_H
 

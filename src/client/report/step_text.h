@@ -6,9 +6,9 @@
 
 #define STEP_TEXT_BYTES 512u
 
-/* Writes the state of a proposal's step (docs/PROTOCOL.md, "step"), such as "in technical review
- * since Monday, 1 of 2 approvals, due Friday". `since` is the part " since Monday", and `due` the
- * part ", due Friday". Both may be empty. Writes "" if the proposal has no step. */
+/* Writes the state of a proposal's step (docs/reference/PROTOCOL.md, "step"), such as "in technical
+ * review since Monday, 1 of 2 approvals, due Friday". `since` is the part " since Monday", and
+ * `due` the part ", due Friday". Both may be empty. Writes "" if the proposal has no step. */
 void step_text(const json_t *step, const char *since, const char *due, char text[STEP_TEXT_BYTES]);
 
 /* Writes the name of a step as words: "technical review". */

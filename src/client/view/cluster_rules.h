@@ -1,4 +1,4 @@
-/* The state machine versions of the nodes (docs/ARCHITECTURE.md, "Versions"). */
+/* The state machine versions of the nodes (docs/internals/ARCHITECTURE.md, "Versions"). */
 #ifndef VIEW_CLUSTER_RULES_H
 #define VIEW_CLUSTER_RULES_H
 

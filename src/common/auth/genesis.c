@@ -1,4 +1,4 @@
-/* Reads a genesis command. docs/PROTOCOL.md, "Kinds of commands", has the format.
+/* Reads a genesis command. docs/reference/PROTOCOL.md, "Kinds of commands", has the format.
  *
  * The texts of errors here must never change: state machine versions 2 and 3 store them in the
  * reply of a refused cluster.restore. */

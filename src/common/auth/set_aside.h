@@ -1,6 +1,6 @@
 /* The warrant that sets a part of a log entry aside: a chair's command cluster.set-aside, with the
- * endorsements of the signers. docs/CONSENSUS.md, "Halting", is the contract. The log has a warrant
- * as an internal command:
+ * endorsements of the signers. docs/internals/CONSENSUS.md, "Halting", is the contract. The log has
+ * a warrant as an internal command:
  *
  *   [6, command: bin, [[node id, signature: bin 64], ...]]
  *

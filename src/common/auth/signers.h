@@ -1,4 +1,5 @@
-/* Signer sets: which nodes' keys count for checkpoints. docs/RECORD.md, "Signers", is the contract.
+/* Signer sets: which nodes' keys count for checkpoints. docs/reference/RECORD.md, "Signers", is the
+ * contract.
  *
  * Set 0 is that of the genesis command. Each later set is endorsed by a majority of an earlier one,
  * or by a chair. The set with its endorsement is called a link. The log has it as an internal

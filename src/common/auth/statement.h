@@ -1,6 +1,6 @@
 /* The texts that keys sign, other than commands. Each text begins with its own line. So a signature
  * for one text is never valid for another one, or for a command, which begins with the header of an
- * array. docs/PROTOCOL.md, "Statements", describes them. */
+ * array. docs/reference/PROTOCOL.md, "Statements", describes them. */
 #ifndef AUTH_STATEMENT_H
 #define AUTH_STATEMENT_H
 

@@ -3,7 +3,7 @@
  * A regular file that is too large is refused by its size, before any of it is read. Other input is
  * read until it passes the limit. Only its first BOUNDED_FILE_MEMORY_BYTES are in memory until its
  * end is known, and the rest waits in a temporary file. So a refusal takes little memory under any
- * limit. docs/LIMITS.md has the limits of all readers.
+ * limit. docs/reference/LIMITS.md has the limits of all readers.
  */
 #ifndef BASE_BOUNDED_FILE_H
 #define BASE_BOUNDED_FILE_H

@@ -3,9 +3,8 @@
  *
  * 2  the first version
  * 3  batches of version 2 with internal commands ("notices"); cluster.upgrade, which raises the
- *    version (docs/ARCHITECTURE.md, "Versions"); cluster.archive; forced node.remove when one voter
- *    is left
- * 4  votes and proposals:
+ *    version (docs/internals/ARCHITECTURE.md, "Versions"); cluster.archive; forced node.remove when
+ * one voter is left 4  votes and proposals:
  *    - only a question on the same matter that passes supersedes a decision; imported minutes
  *      correct imported ones with any outcome (governance/poll/supersede.h)
  *    - a proposal can replace others (governance/poll/replace.h)

@@ -1,4 +1,4 @@
-/* The formats of commands and batches (docs/PROTOCOL.md, "Commands" and "Batches").
+/* The formats of commands and batches (docs/reference/PROTOCOL.md, "Commands" and "Batches").
  *
  * An author signs the envelope of a command. A log entry contains a batch:
  *

@@ -1,6 +1,7 @@
 /* The parts of a log entry: what a chair can set aside if the nodes cannot apply it
- * (docs/CONSENSUS.md, "Halting"). A part is named by its kind and its position among the parts of
- * that kind in the entry, from 0: "command:2". The name "entry" stands for everything else.
+ * (docs/internals/CONSENSUS.md, "Halting"). A part is named by its kind and its position among the
+ * parts of that kind in the entry, from 0: "command:2". The name "entry" stands for everything
+ * else.
  */
 #ifndef CODEC_PART_H
 #define CODEC_PART_H

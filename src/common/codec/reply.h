@@ -1,4 +1,4 @@
-/* Replies to commands, as nodes send them (docs/PROTOCOL.md, "Reply").
+/* Replies to commands, as nodes send them (docs/reference/PROTOCOL.md, "Reply").
  *
  * From state machine version 4 on, the replicated state stores a refusal without its sentence. A
  * node that answers a client adds the sentence as `message`. A client that has a stored reply can

@@ -38,7 +38,8 @@
     C(cluster_archive, CLUSTER_ARCHIVE, "cluster.archive", STATE_VERSION_3, CHAIRS, \
       .summary = "Allow old log entries to be archived", \
       .details = \
-          "Every node may [archive](OPERATIONS.md#archive-the-log-has-grown-large) the entries " \
+          "Every node may [archive](../operating/OPERATIONS.md#archive-the-log-has-grown-large) " \
+          "the entries " \
           "before this one. `before` must not be later than the command's own entry, and must be " \
           "later than the former value (`bad_value`). This cannot be revoked.", \
       .result = "{before}", .example = "{'before': 3}") \

@@ -55,7 +55,7 @@
       .details = "`at` must be later than log time, and at most 100 years ahead. A monthly " \
                  "meeting begins on a day from 1 to 28. A topic that begins with `proposal/`, " \
                  "`poll/`, `decision/` or `meeting/` must exist. `zone` and `local` need state " \
-                 "machine version 5: see [time zones](MEETINGS.md#time-zones).", \
+                 "machine version 5: see [time zones](../guides/MEETINGS.md#time-zones).", \
       .example = "{'id': 'retreat', 'title': 'Retreat', 'at': 1800000000000, 'for_ms': 7200000, " \
                  "'agenda': ['proposal/P-001', 'Holidays']}") \
     C(meeting_cancel, MEETING_CANCEL, "meeting.cancel", STATE_VERSION_4, CHAIRS, \
@@ -65,7 +65,7 @@
     C(meeting_set_occurrence, MEETING_SET_OCCURRENCE, "meeting.set-occurrence", STATE_VERSION_5, \
       CHAIRS, .summary = "Cancel, move or restore one occurrence of a meeting that repeats", \
       .details = "The occurrence must not have ended: see " \
-                 "[single occurrences](MEETINGS.md#single-occurrences).", \
+                 "[single occurrences](../guides/MEETINGS.md#single-occurrences).", \
       .example = "{'id': 'weekly', 'day': '2027-01-14', 'status': 'cancelled'}") \
     C(meeting_update, MEETING_UPDATE, "meeting.update", STATE_VERSION_4, CHAIRS, \
       .summary = "Change a meeting that is not over", \

@@ -1,4 +1,4 @@
-/* See parts.h. docs/PROTOCOL.md explains the fields. */
+/* See parts.h. docs/reference/PROTOCOL.md explains the fields. */
 #include "common/schema/parts.h"
 
 /* clang-format off */

@@ -3,7 +3,7 @@
  * A description has the fields with their types and limits, who may use it, and texts for people.
  * The following are made from the descriptions: the decoders of bodies and params, the role table,
  * plain commands of the command line with their help, the tables of the documentation, and the
- * fuzzers' seeds. docs/HACKING.md, "Adding a command", shows an example.
+ * fuzzers' seeds. docs/internals/HACKING.md, "Adding a command", shows an example.
  *
  * Each subject has a file with its descriptions (member.h, poll.h, ...). They are X macros, like
  * CONCLAVE_CODES in conclave/codes.h:

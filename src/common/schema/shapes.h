@@ -1,4 +1,4 @@
-/* The shapes of objects in answers, in the notation of docs/PROTOCOL.md. See schema.h.
+/* The shapes of objects in answers, in the notation of docs/reference/PROTOCOL.md. See schema.h.
  *
  * S(name, text): the text is Markdown. It begins with the notation, or with "nil" if the object can
  * be missing. */
@@ -66,7 +66,7 @@
             "nil or the class or role that reviews, approvals, needed, objections, allowed, " \
             "concerns: open ones, tasks: unfinished ones, poll: id or nil, report_due}`; nil on " \
             "the track `direct`. Times and numbers that its kind does not have are 0. " \
-            "[TRACKS](TRACKS.md#what-chairs-do) has the values of `stuck`") \
+            "[TRACKS](../guides/TRACKS.md#what-chairs-do) has the values of `stuck`") \
     S(track, "`{id, version, author, index, time, track: track map with all defaults}`; only " \
              "`direct` has no steps") \
     S(verdict, \

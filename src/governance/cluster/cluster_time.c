@@ -1,4 +1,5 @@
-/* cluster.time sets log time back when it is ahead of the clocks (docs/PROTOCOL.md, "Log time").
+/* cluster.time sets log time back when it is ahead of the clocks (docs/reference/PROTOCOL.md, "Log
+ * time").
  *
  * Log time is the greatest timestamp of the batches so far, less an offset, and cluster.time
  * changes only the offset. So a batch that was stamped earlier and is still on its way does not

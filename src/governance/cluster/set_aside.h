@@ -1,4 +1,4 @@
-/* Sets parts of a log entry aside (docs/CONSENSUS.md, "Halting").
+/* Sets parts of a log entry aside (docs/internals/CONSENSUS.md, "Halting").
  *
  * A warrant (common/auth/set_aside.h) enters the log after the entry that it names, and has no
  * effect there. Before a node applies the named entry, it adds the warrant to the entry's own

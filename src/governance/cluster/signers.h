@@ -1,6 +1,6 @@
-/* The signer set: the nodes whose signatures make a checkpoint final (docs/RECORD.md, "Signers").
- * From STATE_VERSION_4 on it follows the voters. Under earlier versions, it is always the nodes of
- * genesis.
+/* The signer set: the nodes whose signatures make a checkpoint final (docs/reference/RECORD.md,
+ * "Signers"). From STATE_VERSION_4 on it follows the voters. Under earlier versions, it is always
+ * the nodes of genesis.
  *
  * The happy path: a node that joined after genesis sends its key to the leader, and an internal
  * command stores the key. The wanted set is the wanted voters whose keys are known. If it differs

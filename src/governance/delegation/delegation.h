@@ -1,5 +1,5 @@
 /* Delegations: a member names another member whose ballot counts for them too, in polls where they
- * do not vote themselves (docs/SEMANTICS.md, "Delegation").
+ * do not vote themselves (docs/reference/SEMANTICS.md, "Delegation").
  *
  * A delegation has a scope: all polls, those of a category, or one poll. A member has at most one
  * for each scope. The votes are carried when a poll closes (poll/closing.h).

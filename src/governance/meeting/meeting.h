@@ -1,4 +1,4 @@
-/* Meetings: their times and agendas (docs/MEETINGS.md).
+/* Meetings: their times and agendas (docs/guides/MEETINGS.md).
  *
  * A meeting that repeats is one record. Its next occurrence is calculated from the first one and
  * log time, so it needs no timer. An index lists the meetings that are not over, in the order of

@@ -1,7 +1,8 @@
 /* A policy is the rule by which a question is decided. It exists as a struct, as the map that
  * clients read and write, and as a record.
  *
- * docs/PROTOCOL.md, "policy map", lists the keys, and docs/SEMANTICS.md explains them.
+ * docs/reference/PROTOCOL.md, "policy map", lists the keys, and docs/reference/SEMANTICS.md
+ * explains them.
  */
 #ifndef GOVERNANCE_POLICY_H
 #define GOVERNANCE_POLICY_H

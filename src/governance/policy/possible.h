@@ -1,6 +1,6 @@
-/* Refuses policies that can never work (docs/SEMANTICS.md, "What can never work"): no question
- * could pass under them, or no rationale could be written. This check exists from STATE_VERSION_4
- * on.
+/* Refuses policies that can never work (docs/reference/SEMANTICS.md, "What can never work"): no
+ * question could pass under them, or no rationale could be written. This check exists from
+ * STATE_VERSION_4 on.
  */
 #ifndef GOVERNANCE_POSSIBLE_H
 #define GOVERNANCE_POSSIBLE_H

@@ -1,5 +1,5 @@
 /* The index of the decisions in force: those that passed and were not superseded
- * (docs/SEMANTICS.md, "What holds today"). Only state machine version 4 has it. */
+ * (docs/reference/SEMANTICS.md, "What holds today"). Only state machine version 4 has it. */
 #ifndef GOVERNANCE_IN_FORCE_H
 #define GOVERNANCE_IN_FORCE_H
 

@@ -1,5 +1,5 @@
 /* The hash of everything that a poll asks, which a ballot can name to show what its voter read
- * (docs/SEMANTICS.md, "Votes of models"). */
+ * (docs/reference/SEMANTICS.md, "Votes of models"). */
 #ifndef GOVERNANCE_POLL_ASKED_H
 #define GOVERNANCE_POLL_ASKED_H
 

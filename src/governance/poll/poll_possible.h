@@ -1,6 +1,6 @@
-/* Refuses polls that can never work (docs/SEMANTICS.md, "What can never work"): their roll could
- * not pass a question, or their ballots would be too large. This check exists from STATE_VERSION_4
- * on.
+/* Refuses polls that can never work (docs/reference/SEMANTICS.md, "What can never work"): their
+ * roll could not pass a question, or their ballots would be too large. This check exists from
+ * STATE_VERSION_4 on.
  */
 #ifndef GOVERNANCE_POLL_POSSIBLE_H
 #define GOVERNANCE_POLL_POSSIBLE_H

@@ -1,6 +1,6 @@
 /* Replacing: a vote on a proposal also decides about the proposals that it replaces
- * (docs/SEMANTICS.md, "Replacing a proposal"). The functions do nothing before state machine
- * version 4. */
+ * (docs/reference/SEMANTICS.md, "Replacing a proposal"). The functions do nothing before state
+ * machine version 4. */
 #ifndef GOVERNANCE_REPLACE_H
 #define GOVERNANCE_REPLACE_H
 

@@ -1,5 +1,5 @@
-/* Superseding: a question may replace the decision in force on its matter (docs/SEMANTICS.md,
- * "Superseding").
+/* Superseding: a question may replace the decision in force on its matter
+ * (docs/reference/SEMANTICS.md, "Superseding").
  *
  * The record SUPERSEDES of a decision has its links to later questions. In state machine versions 2
  * and 3 any decision can be superseded once, with any outcome of the later question.

@@ -1,5 +1,5 @@
 /* Adds open polls to a member's to-do list: those without the member's ballot, and for chairs those
- * that will probably miss a quorum (docs/SEMANTICS.md, "Quorum"). */
+ * that will probably miss a quorum (docs/reference/SEMANTICS.md, "Quorum"). */
 #include <inttypes.h>
 #include <stdio.h>
 

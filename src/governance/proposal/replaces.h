@@ -1,5 +1,5 @@
-/* The proposals that a proposal replaces if it is accepted (docs/SEMANTICS.md, "Replacing a
- * proposal"). Each revision has its own list. */
+/* The proposals that a proposal replaces if it is accepted (docs/reference/SEMANTICS.md, "Replacing
+ * a proposal"). Each revision has its own list. */
 #ifndef GOVERNANCE_REPLACES_H
 #define GOVERNANCE_REPLACES_H
 

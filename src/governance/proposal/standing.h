@@ -1,5 +1,6 @@
-/* The standing of accepted proposals: in force, or replaced by another one (docs/SEMANTICS.md,
- * "Replacing a proposal"). Only state machine version 4 has these records. */
+/* The standing of accepted proposals: in force, or replaced by another one
+ * (docs/reference/SEMANTICS.md, "Replacing a proposal"). Only state machine version 4 has these
+ * records. */
 #ifndef GOVERNANCE_STANDING_H
 #define GOVERNANCE_STANDING_H
 

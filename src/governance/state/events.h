@@ -1,6 +1,6 @@
-/* Events for subscribed clients (docs/PROTOCOL.md, "Events"). Each function packs one event, passes
- * it to the sink, adds it to the events that the batch stores, and returns only failures
- * (store_failed). */
+/* Events for subscribed clients (docs/reference/PROTOCOL.md, "Events"). Each function packs one
+ * event, passes it to the sink, adds it to the events that the batch stores, and returns only
+ * failures (store_failed). */
 #ifndef GOVERNANCE_EVENTS_H
 #define GOVERNANCE_EVENTS_H
 

@@ -1,6 +1,6 @@
-/* Shares: how much of a common limit each author uses (docs/SECURITY.md, "Shares"). They exist from
- * state machine version 5 on. Under earlier versions these functions write nothing, so all counts
- * are 0.
+/* Shares: how much of a common limit each author uses (docs/operating/SECURITY.md, "Shares"). They
+ * exist from state machine version 5 on. Under earlier versions these functions write nothing, so
+ * all counts are 0.
  *
  * A share is a counter. Its key is SHARE, the kind u8, the author u32, and then the scope of the
  * kind. An item that can end, such as an unfinished task, has a key of its own whose value is the

@@ -1,5 +1,5 @@
-/* Follows the delegations of voters without a ballot, when a poll closes (docs/SEMANTICS.md,
- * "Delegation"). */
+/* Follows the delegations of voters without a ballot, when a poll closes
+ * (docs/reference/SEMANTICS.md, "Delegation"). */
 #ifndef TALLY_CARRY_H
 #define TALLY_CARRY_H
 

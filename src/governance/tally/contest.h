@@ -1,10 +1,10 @@
 /* Counts questions with several options, which are called contests here: approval, score, ranked
  * and stv. Pure functions on integers, like tally.h.
  *
- * docs/SEMANTICS.md, "Several options", is the contract. The totals of a contest are struct tally
- * (voters who answered or abstained, for quorum and base) and struct contest_sums (the figures of
- * the options). Both are exact sums, so a revote removes the earlier answer and adds the new one.
- * Only stv also needs every ballot at the close (stv.h).
+ * docs/reference/SEMANTICS.md, "Several options", is the contract. The totals of a contest are
+ * struct tally (voters who answered or abstained, for quorum and base) and struct contest_sums (the
+ * figures of the options). Both are exact sums, so a revote removes the earlier answer and adds the
+ * new one. Only stv also needs every ballot at the close (stv.h).
  *
  * An option is named by its place in the listed order, from 0. `none` has the place after the last
  * option. contest_set.h has sets of options, and their greatest number. */

@@ -1,5 +1,5 @@
 /* Counts a single transferable vote: The Scottish Local Government Elections Order 2007, rules 45
- * to 52 (a weighted inclusive Gregory count). docs/SEMANTICS.md, "STV", has the steps.
+ * to 52 (a weighted inclusive Gregory count). docs/reference/SEMANTICS.md, "STV", has the steps.
  *
  * A vote is STV_UNITS units. The only division rounds down, and `lost` shows what it drops. So at
  * every stage votes + spent + lost = valid x STV_UNITS.

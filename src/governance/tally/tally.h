@@ -1,10 +1,10 @@
 /* Counts votes and decides questions. Pure functions on integers, without I/O, clocks or floats.
  *
- * docs/SEMANTICS.md is the contract. A tally has the totals of the answers to one question, and a
- * fixed size. Adding and removing an answer are exact inverses. So a revote removes the earlier
- * answer, and adds the new one. Shares are compared by cross-multiplication with 128 bits. Totals
- * cannot overflow, because LIMIT_MEMBERS x LIMIT_WEIGHT x LIMIT_SCORE is 10^18. Additions are
- * checked in spite of that.
+ * docs/reference/SEMANTICS.md is the contract. A tally has the totals of the answers to one
+ * question, and a fixed size. Adding and removing an answer are exact inverses. So a revote removes
+ * the earlier answer, and adds the new one. Shares are compared by cross-multiplication with 128
+ * bits. Totals cannot overflow, because LIMIT_MEMBERS x LIMIT_WEIGHT x LIMIT_SCORE is 10^18.
+ * Additions are checked in spite of that.
  */
 #ifndef TALLY_TALLY_H
 #define TALLY_TALLY_H

@@ -487,7 +487,7 @@ struct replica_status {
     uint64_t failed_queries; /* queries that a bug has kept from being answered */
     struct replica_catchup catchup;
     uint64_t messages_malformed, messages_dropped;
-    /* how often each mitigation acted (M1 to M8 of docs/CONSENSUS.md, index 1 to 8) */
+    /* how often each mitigation acted (M1 to M8 of docs/internals/CONSENSUS.md, index 1 to 8) */
     uint64_t mitigations[9];
 };
 void replica_status(struct replica *replica, struct replica_status *status);

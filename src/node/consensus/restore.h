@@ -1,5 +1,5 @@
 /* Creates a node of a restored cluster: its log is built from a backup and the command that founds
- * the cluster (common/auth/genesis.h). docs/RECORD.md, "Restoring". */
+ * the cluster (common/auth/genesis.h). docs/reference/RECORD.md, "Restoring". */
 #ifndef CONSENSUS_RESTORE_H
 #define CONSENSUS_RESTORE_H
 

@@ -71,7 +71,8 @@ static bool read_msgid(struct slice bytes, uint64_t *msgid)
     return found;
 }
 
-/* Answers as docs/PROTOCOL.md, "Connections", says: [1, msgid, [code, message, details], nil]. */
+/* Answers as docs/reference/PROTOCOL.md, "Connections", says: [1, msgid, [code, message, details],
+ * nil]. */
 static void answer_busy(struct net_connection *connection, uint64_t msgid)
 {
     struct buffer answer;

@@ -227,11 +227,12 @@ static enum conclave_code open_survivors(struct recover *recover, int count, cha
             return CONCLAVE_CONFIG;
         }
         if (survivor->kept.diverged) {
-            settings_error_set(&recover->error,
-                               "%s: this node's record differs from what another node of the "
-                               "cluster has signed (docs/RECORD.md): leave it out, and keep it as "
-                               "evidence",
-                               survivor->path);
+            settings_error_set(
+                &recover->error,
+                "%s: this node's record differs from what another node of the "
+                "cluster has signed (docs/reference/RECORD.md): leave it out, and keep it as "
+                "evidence",
+                survivor->path);
             return CONCLAVE_CONFIG;
         }
         if (recover->longest == NULL || recover_survivor_longer(survivor, recover->longest)) {

@@ -114,7 +114,7 @@ static enum conclave_code other_record(struct reading *reading, const char *what
     settings_error_set(reading->error,
                        "%s: its log is another than %s, at entry %" PRIu64
                        ": take another survivor, and keep this directory as evidence "
-                       "(docs/RECORD.md)",
+                       "(docs/reference/RECORD.md)",
                        reading->record->survivor->path, what, reading->index);
     return CONCLAVE_NOT_PROVEN;
 }

@@ -148,7 +148,7 @@ bool access_check(struct api_request *request)
         struct answer_error error;
         answer_error_set(&error, CONCLAVE_PROOF_NEEDED,
                          "%s is for members in this cluster: prove that you are one with `prove` "
-                         "on this connection (docs/PROTOCOL.md, \"Sessions\")",
+                         "on this connection (docs/reference/PROTOCOL.md, \"Sessions\")",
                          request->method->name);
         answer_refuse(request, &error);
     }

@@ -1,4 +1,4 @@
-/* Writes responses. docs/PROTOCOL.md, "Connections", describes them. */
+/* Writes responses. docs/reference/PROTOCOL.md, "Connections", describes them. */
 #include "node/rpc/answer.h"
 
 #include <stdarg.h>

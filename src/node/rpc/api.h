@@ -12,7 +12,7 @@
  * be known on others (a linearizable read and a second lookup precede `unknown_author`); and a
  * connection that closes early (its requests are dropped, but submitted commands continue).
  *
- * Single-threaded. docs/PROTOCOL.md is the contract with clients.
+ * Single-threaded. docs/reference/PROTOCOL.md is the contract with clients.
  */
 #ifndef API_API_H
 #define API_API_H

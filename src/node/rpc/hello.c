@@ -1,4 +1,4 @@
-/* Answers `hello`. docs/PROTOCOL.md, "Methods", describes it. */
+/* Answers `hello`. docs/reference/PROTOCOL.md, "Methods", describes it. */
 #include "node/rpc/hello.h"
 
 #include "node/rpc/access.h"

@@ -1,5 +1,5 @@
 /* Answers `prove`, by which a member signs the challenge of `hello` to get a session.
- * docs/PROTOCOL.md, "Sessions", describes it. */
+ * docs/reference/PROTOCOL.md, "Sessions", describes it. */
 #ifndef API_PROVE_H
 #define API_PROVE_H
 

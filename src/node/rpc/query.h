@@ -1,5 +1,5 @@
 /* Answers queries: after a linearizable read, or directly if the client asks for stale data.
- * docs/PROTOCOL.md, "Methods", describes them. */
+ * docs/reference/PROTOCOL.md, "Methods", describes them. */
 #ifndef API_QUERY_H
 #define API_QUERY_H
 

@@ -57,10 +57,10 @@ static bool is_plain(struct slice name)
 static void refuse_method(struct api_request *request, struct slice name)
 {
     struct answer_error error;
-    answer_error_set(&error, CONCLAVE_UNKNOWN_METHOD,
-                     "there is no method \"%.*s\" here: see \"Methods\" in docs/PROTOCOL.md",
-                     is_plain(name) ? (int)name.size : 3,
-                     is_plain(name) ? (const char *)name.data : "...");
+    answer_error_set(
+        &error, CONCLAVE_UNKNOWN_METHOD,
+        "there is no method \"%.*s\" here: see \"Methods\" in docs/reference/PROTOCOL.md",
+        is_plain(name) ? (int)name.size : 3, is_plain(name) ? (const char *)name.data : "...");
     if (is_plain(name)) {
         answer_error_add_text(&error, "method", name);
     }

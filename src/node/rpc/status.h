@@ -1,4 +1,4 @@
-/* Answers `status`, this node's own view. docs/PROTOCOL.md, "Shapes", describes it. */
+/* Answers `status`, this node's own view. docs/reference/PROTOCOL.md, "Shapes", describes it. */
 #ifndef API_STATUS_H
 #define API_STATUS_H
 

@@ -1,4 +1,4 @@
-/* Admits commands. docs/PROTOCOL.md, "Commands" and `submit`, describes the method. */
+/* Admits commands. docs/reference/PROTOCOL.md, "Commands" and `submit`, describes the method. */
 #ifndef API_SUBMIT_H
 #define API_SUBMIT_H
 

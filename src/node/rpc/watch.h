@@ -1,5 +1,5 @@
-/* Watchers: connections that receive events. docs/PROTOCOL.md, `watch` and "Events", describes
- * them. */
+/* Watchers: connections that receive events. docs/reference/PROTOCOL.md, `watch` and "Events",
+ * describes them. */
 #ifndef API_WATCH_H
 #define API_WATCH_H
 

@@ -1,4 +1,4 @@
-/* Computes the hash of a poll's questions (docs/SEMANTICS.md, "Votes of models"). */
+/* Computes the hash of a poll's questions (docs/reference/SEMANTICS.md, "Votes of models"). */
 #include "proof/audit/rights.h"
 #include "common/auth/auth.h"
 #include "common/codec/writer.h"

@@ -170,8 +170,8 @@ enum conclave_code audit_finish(struct audit *audit) MUST_USE;
 
 /* --- Reading the result, after the last entry --- */
 
-/* Queries the final state of the log like a node (docs/PROTOCOL.md, "Methods"). `params` is a
- * packed map. Appends the packed answer. Returns NOT_FOUND and other errors of the method. */
+/* Queries the final state of the log like a node (docs/reference/PROTOCOL.md, "Methods"). `params`
+ * is a packed map. Appends the packed answer. Returns NOT_FOUND and other errors of the method. */
 enum conclave_code audit_query(const struct audit *audit, const char *method, struct slice params,
                                struct buffer *answer) MUST_USE;
 

@@ -1,5 +1,6 @@
-/* The auditor's own delegations: who votes for members without a ballot (docs/SEMANTICS.md,
- * "Delegation"). Shares no code with src/governance or src/governance/tally. */
+/* The auditor's own delegations: who votes for members without a ballot
+ * (docs/reference/SEMANTICS.md, "Delegation"). Shares no code with src/governance or
+ * src/governance/tally. */
 #ifndef AUDIT_CARRY_H
 #define AUDIT_CARRY_H
 

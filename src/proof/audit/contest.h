@@ -1,6 +1,6 @@
 /* The auditor's own count of questions with several options: approval, score, ranked and stv
- * (docs/SEMANTICS.md, "Several options"). It counts single ballots, and shares no code with
- * src/governance/tally. */
+ * (docs/reference/SEMANTICS.md, "Several options"). It counts single ballots, and shares no code
+ * with src/governance/tally. */
 #ifndef AUDIT_CONTEST_H
 #define AUDIT_CONTEST_H
 

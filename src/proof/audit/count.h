@@ -1,5 +1,5 @@
-/* The auditor's own count: implements docs/SEMANTICS.md again, as simply as possible, from single
- * ballots. It shares no code with src/governance/tally, and keeps no running totals. */
+/* The auditor's own count: implements docs/reference/SEMANTICS.md again, as simply as possible,
+ * from single ballots. It shares no code with src/governance/tally, and keeps no running totals. */
 #ifndef AUDIT_COUNT_H
 #define AUDIT_COUNT_H
 

@@ -1,4 +1,5 @@
-/* Writes the auditor's count in the form of the answer to decision.get (docs/PROTOCOL.md). */
+/* Writes the auditor's count in the form of the answer to decision.get
+ * (docs/reference/PROTOCOL.md). */
 #include "proof/audit/figures.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Checks that each step of a proposal ended when it could, and for the reported reason
- * (docs/TRACKS.md, "Steps").
+ * (docs/guides/TRACKS.md, "Steps").
  *
  * The replayed state machine reports each step that it ends or begins (replay.h). The auditor finds
  * the reason in its own records of comments, tasks, polls and deadlines. If a step ended too early,
@@ -10,7 +10,7 @@
 #include "proof/audit/core.h"
 #include "common/base/memory.h"
 
-/* The internal command [TIMERS, most] (docs/PROTOCOL.md, "Batches"). */
+/* The internal command [TIMERS, most] (docs/reference/PROTOCOL.md, "Batches"). */
 #define TIMERS      5u
 #define TIMERS_MOST 1000u
 

@@ -1,6 +1,6 @@
-/* The kinds of commands that the auditor knows, and who may send each (docs/PROTOCOL.md, "Kinds of
- * commands"). The table is the auditor's own. tests/unit/proof/audit/test_audit_kinds.c compares it
- * with src/common/schema, so a new command cannot pass the audit unchecked. */
+/* The kinds of commands that the auditor knows, and who may send each (docs/reference/PROTOCOL.md,
+ * "Kinds of commands"). The table is the auditor's own. tests/unit/proof/audit/test_audit_kinds.c
+ * compares it with src/common/schema, so a new command cannot pass the audit unchecked. */
 #ifndef AUDIT_KINDS_H
 #define AUDIT_KINDS_H
 

@@ -1,5 +1,5 @@
-/* Tracks which decision superseded which, independently of the state machine (docs/PROTOCOL.md,
- * "decision").
+/* Tracks which decision superseded which, independently of the state machine
+ * (docs/reference/PROTOCOL.md, "decision").
  *
  * A question may name a decision to supersede. The outcome of the question decides whether it does:
  *

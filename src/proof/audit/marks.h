@@ -1,4 +1,5 @@
-/* Reads answers, vetoes and reviews about options (docs/SEMANTICS.md, "Several options"). */
+/* Reads answers, vetoes and reviews about options (docs/reference/SEMANTICS.md, "Several options").
+ */
 #ifndef AUDIT_MARKS_H
 #define AUDIT_MARKS_H
 

@@ -1,7 +1,7 @@
-/* The auditor's calculation of when a meeting takes place (docs/MEETINGS.md). It uses integers
- * alone, because the C library's dates depend on the machine's time zone files. It shares no code
- * with the state machine, and has other algorithms: it numbers the occurrences, and tries the
- * offsets around a local time.
+/* The auditor's calculation of when a meeting takes place (docs/guides/MEETINGS.md). It uses
+ * integers alone, because the C library's dates depend on the machine's time zone files. It shares
+ * no code with the state machine, and has other algorithms: it numbers the occurrences, and tries
+ * the offsets around a local time.
  *
  * Times are in milliseconds, and days count from 1970-01-01 in the meeting's zone. */
 #ifndef AUDIT_MEETING_SERIES_H

@@ -1,6 +1,6 @@
-/* Verifies a receipt or a checkpoint, given only the cluster's id. docs/RECORD.md, "Receipts", is
- * the contract; proof/record/receipt.h has the calculations. This code uses neither files nor the
- * network. */
+/* Verifies a receipt or a checkpoint, given only the cluster's id. docs/reference/RECORD.md,
+ * "Receipts", is the contract; proof/record/receipt.h has the calculations. This code uses neither
+ * files nor the network. */
 #ifndef AUDIT_RECEIPT_H
 #define AUDIT_RECEIPT_H
 

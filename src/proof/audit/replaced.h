@@ -1,5 +1,5 @@
-/* Tracks which proposal replaced which, independently of the state machine (docs/SEMANTICS.md,
- * "Replacing a proposal").
+/* Tracks which proposal replaced which, independently of the state machine
+ * (docs/reference/SEMANTICS.md, "Replacing a proposal").
  *
  * A proposal may name others that it replaces. If it passes, the decisions that accepted them are
  * superseded. If it does not, they are upheld, unless it had no quorum or was cancelled. If

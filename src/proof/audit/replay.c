@@ -93,7 +93,7 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
     }
 }
 
-/* Appends the leaf of a command. docs/RECORD.md, "Leaves", has the format. */
+/* Appends the leaf of a command. docs/reference/RECORD.md, "Leaves", has the format. */
 static void on_reply(void *context, const struct model_decided *decided)
 {
     struct replaying *replaying = context;

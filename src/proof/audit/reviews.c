@@ -1,5 +1,5 @@
 /* Checks who reviews a proposal, and counts the approvals and objections of its present step
- * (docs/TRACKS.md, "Reviews"). journey.c compares the counts with the ends of steps. */
+ * (docs/guides/TRACKS.md, "Reviews"). journey.c compares the counts with the ends of steps. */
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
 

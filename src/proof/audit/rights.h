@@ -1,7 +1,8 @@
-/* Authorization, checked by the auditor: who may do what, and in which order (docs/PROTOCOL.md,
- * "Kinds of commands"; docs/DISCUSSION.md; docs/TASKS.md; docs/MEETINGS.md). It keeps a short
- * record of each proposal, comment, task and meeting from the accepted commands in log order,
- * without their texts. It shares no code with src/governance.
+/* Authorization, checked by the auditor: who may do what, and in which order
+ * (docs/reference/PROTOCOL.md, "Kinds of commands"; docs/guides/DISCUSSION.md;
+ * docs/guides/TASKS.md; docs/guides/MEETINGS.md). It keeps a short record of each proposal,
+ * comment, task and meeting from the accepted commands in log order, without their texts. It shares
+ * no code with src/governance.
  *
  * Rules about the form of a command (lengths, missing fields) are not repeated here. */
 #ifndef AUDIT_RIGHTS_H
@@ -183,7 +184,7 @@ struct audit_authorship *audit_authorship_find(const struct audit_rights *rights
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id);
 struct audit_subject audit_subject_find(const struct audit_rights *rights, struct slice reference);
 
-/* Checks a delegation.set (docs/SEMANTICS.md, "Delegation"). */
+/* Checks a delegation.set (docs/reference/SEMANTICS.md, "Delegation"). */
 enum conclave_code audit_delegation_take(const struct audit_action *action) MUST_USE;
 
 /* Check and record a command about proposals, comments, tasks or meetings. */

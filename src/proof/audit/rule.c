@@ -6,7 +6,7 @@
 #define HALF_OF_HEADS .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}
 #define RULES_OPTIONS 4u /* first state machine version with questions with several options */
 
-/* The presets of docs/SEMANTICS.md, "Presets". */
+/* The presets of docs/reference/SEMANTICS.md, "Presets". */
 static const struct audit_policy presets[] = {
     {"expert-review",
      1,

@@ -1,5 +1,6 @@
-/* The auditor's own policies, read from the log (docs/PROTOCOL.md, "policy map"), and the presets
- * of docs/SEMANTICS.md. It shares no code with src/governance or src/governance/tally. */
+/* The auditor's own policies, read from the log (docs/reference/PROTOCOL.md, "policy map"), and the
+ * presets of docs/reference/SEMANTICS.md. It shares no code with src/governance or
+ * src/governance/tally. */
 #ifndef AUDIT_RULE_H
 #define AUDIT_RULE_H
 

@@ -1,5 +1,5 @@
-/* The auditor's own calculation of log time (docs/PROTOCOL.md, "Log time"): the latest timestamp of
- * an entry, minus the amounts by which chairs have set it back. */
+/* The auditor's own calculation of log time (docs/reference/PROTOCOL.md, "Log time"): the latest
+ * timestamp of an entry, minus the amounts by which chairs have set it back. */
 #ifndef AUDIT_TIMES_H
 #define AUDIT_TIMES_H
 

@@ -1,7 +1,8 @@
 /* See tracks.h. */
 #include "proof/audit/tracks.h"
 
-#define BODY_PLACE 6u /* index of the body in an envelope (docs/PROTOCOL.md, "Commands") */
+#define BODY_PLACE \
+    6u /* index of the body in an envelope (docs/reference/PROTOCOL.md, "Commands") */
 
 #define DAYS(count) (UINT64_C(86400000) * (count))
 

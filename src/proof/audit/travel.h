@@ -1,5 +1,5 @@
-/* Checks the steps that proposals took on their tracks (docs/TRACKS.md), with the auditor's own
- * record of moves by chairs. Each step must begin and end once, in the order of the track. */
+/* Checks the steps that proposals took on their tracks (docs/guides/TRACKS.md), with the auditor's
+ * own record of moves by chairs. Each step must begin and end once, in the order of the track. */
 #ifndef AUDIT_TRAVEL_H
 #define AUDIT_TRAVEL_H
 

@@ -1,6 +1,6 @@
 /* Backup files: the lines of an export, and a last line with the SHA-256 of all bytes before it:
  * {"schema":"conclave.sha256.v1","bytes":"<number>","sha256":"<hexadecimal>"}, in exactly this
- * form. docs/RECORD.md, "Backups", is the contract. */
+ * form. docs/reference/RECORD.md, "Backups", is the contract. */
 #ifndef BACKUP_BACKUP_FILE_H
 #define BACKUP_BACKUP_FILE_H
 

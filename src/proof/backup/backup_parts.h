@@ -1,6 +1,6 @@
 /* Incremental backups: a directory of parts, 000001.backup and so on. Each part has the entries
  * since the part before, and that part's checksum. The file `latest` names the newest part, so that
- * its loss is noticed. docs/RECORD.md, "Incremental backups", is the contract.
+ * its loss is noticed. docs/reference/RECORD.md, "Incremental backups", is the contract.
  *
  * A path names such a backup in two ways: the directory means all parts, and the file of a part
  * means the parts up to that one.

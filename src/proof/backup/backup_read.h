@@ -1,5 +1,5 @@
-/* Reads the log entries of a backup, to create a log from them (docs/RECORD.md, "Backups"). Checks
- * only their form, because the caller knows the checksum of a verified file. */
+/* Reads the log entries of a backup, to create a log from them (docs/reference/RECORD.md,
+ * "Backups"). Checks only their form, because the caller knows the checksum of a verified file. */
 #ifndef BACKUP_BACKUP_READ_H
 #define BACKUP_BACKUP_READ_H
 

@@ -1,5 +1,5 @@
-/* Writes the lines of an export or a backup from the nodes' answers (docs/RECORD.md, "Backups").
- * Errors of all functions: NO_MEMORY; IO, with errno set. */
+/* Writes the lines of an export or a backup from the nodes' answers (docs/reference/RECORD.md,
+ * "Backups"). Errors of all functions: NO_MEMORY; IO, with errno set. */
 #ifndef BACKUP_BACKUP_WRITE_H
 #define BACKUP_BACKUP_WRITE_H
 

@@ -7,7 +7,7 @@
  * The leader signs as the log: plain Ed25519, with the origin as key name. Every node with the same
  * root, including the leader, adds a cosignature with the key name origin/<node id>. Both use the
  * node's key in the genesis command. A checkpoint is final when the log has signed it and a
- * majority of the genesis nodes have cosigned it. docs/RECORD.md, "Checkpoints", is the
+ * majority of the genesis nodes have cosigned it. docs/reference/RECORD.md, "Checkpoints", is the
  * contract.
  */
 #ifndef RECORD_CHECKPOINT_H

@@ -1,4 +1,4 @@
-/* Leaves of the transparency log. docs/RECORD.md, "Leaves", is the contract.
+/* Leaves of the transparency log. docs/reference/RECORD.md, "Leaves", is the contract.
  *
  *   command  [1, 1, index, position, time, code: str, envelope: bin 32, signature: bin 64 or 0,
  *             reply: bin 32]

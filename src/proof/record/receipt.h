@@ -7,7 +7,7 @@
  * the leaf by the inclusion proof, the genesis command by the cluster id, which is its hash, and
  * the command and the reply by the digests in the leaf. The links lead from the nodes of genesis to
  * the signers of the checkpoint, and are verified by their signatures (common/auth/signers.h).
- * docs/RECORD.md, "Receipts", is the contract.
+ * docs/reference/RECORD.md, "Receipts", is the contract.
  */
 #ifndef RECORD_RECEIPT_H
 #define RECORD_RECEIPT_H

@@ -1,6 +1,6 @@
 // The people of a run: voters and a chair. Each does one thing at a time, on a connection that is
 // replaced when a node fails. Everything they do is written to the history, one JSON object a line
-// (docs/HACKING.md).
+// (docs/internals/HACKING.md).
 //
 // A command is sent again, byte for byte, to any node, until it is answered or its time is over. In
 // that case its outcome is `unknown`. A read without an answer has no outcome and is left out.

@@ -2,7 +2,7 @@
 // description. end(world, plan, what) repairs it as an operator would, and returns when all nodes
 // that should run are running. `plan.random` is the fault's own random stream.
 //
-// All faults are within the fault model (docs/FAULT_MODEL.md): fewer than half of the disks lie or
+// All faults are within the fault model (docs/operating/FAULT_MODEL.md): fewer than half of the disks lie or
 // are damaged in a run, and a node whose disk has lost synced data never returns.
 import { sleep, until } from './time.mjs';
 

@@ -1,4 +1,4 @@
-// Replays the log by docs/PROTOCOL.md alone: which polls were open at which time, which ballots
+// Replays the log by docs/reference/PROTOCOL.md alone: which polls were open at which time, which ballots
 // were valid, and the resulting tallies. It supports the polls of a chaos run: one question "q"
 // with simple-majority, and ballots that may be replaced.
 

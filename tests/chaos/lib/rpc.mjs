@@ -1,4 +1,4 @@
-// MessagePack-RPC with a node over TLS 1.3, and signed commands, written from docs/PROTOCOL.md. An
+// MessagePack-RPC with a node over TLS 1.3, and signed commands, written from docs/reference/PROTOCOL.md. An
 // endpoint is {host, port, secureContext}.
 import { createHash, createPrivateKey, createPublicKey, randomBytes, sign } from 'node:crypto';
 import { createRequire } from 'node:module';

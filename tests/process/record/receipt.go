@@ -1,4 +1,4 @@
-// Somebody else's verifier of receipts, written from docs/RECORD.md: Go's sumdb packages, Ed25519 and SHA-256.
+// Somebody else's verifier of receipts, written from docs/reference/RECORD.md: Go's sumdb packages, Ed25519 and SHA-256.
 //
 //	receipt CLUSTER-ID FILE...
 //

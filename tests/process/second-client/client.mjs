@@ -1,4 +1,4 @@
-// A small client of Conclave, written only from docs/PROTOCOL.md: MessagePack-RPC over TCP, and signed commands. It tests that the page is
+// A small client of Conclave, written only from docs/reference/PROTOCOL.md: MessagePack-RPC over TCP, and signed commands. It tests that the page is
 // complete and that the cluster follows it.
 import { createHash, randomBytes } from 'node:crypto';
 import net from 'node:net';

@@ -74,7 +74,7 @@ export function sealed(lines) {
 
 export const parsed = (text) => text.trimEnd().split('\n').map((line) => JSON.parse(line));
 
-// Fields without a signature (docs/RECORD.md, "What is never proven"). `verify` says so, and no
+// Fields without a signature (docs/reference/RECORD.md, "What is never proven"). `verify` says so, and no
 // other changed field may pass.
 const unsigned = [
   /^entry \w+\.term$/,

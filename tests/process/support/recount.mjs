@@ -1,5 +1,5 @@
 // An independent count: reads an exported log, decodes the commands, and counts the accepted
-// ballots. It shares no code with the cluster. The envelope's format is from docs/PROTOCOL.md, and
+// ballots. It shares no code with the cluster. The envelope's format is from docs/reference/PROTOCOL.md, and
 // npm's @msgpack/msgpack decodes it.
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -29,7 +29,7 @@ export function commandsOf(exported) {
 }
 
 // Returns the index of the last entry whose leaves are all among the first `size` leaves of the log
-// (docs/RECORD.md, "Leaves").
+// (docs/reference/RECORD.md, "Leaves").
 export function lastEntryWithin(exported, size) {
   let leaves = 0;
   let index = 0;

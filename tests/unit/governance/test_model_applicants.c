@@ -1,6 +1,6 @@
 /* Tests the rights of applicants and historic members, and how a vote on the track `membership`
- * admits an applicant. The expected codes and dates are written by hand from docs/PROTOCOL.md and
- * docs/TRACKS.md. */
+ * admits an applicant. The expected codes and dates are written by hand from
+ * docs/reference/PROTOCOL.md and docs/guides/TRACKS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Takes a proposal through the whole preset `charter`. The times and results stand in a table that
- * was written by hand from docs/TRACKS.md. */
+ * was written by hand from docs/guides/TRACKS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

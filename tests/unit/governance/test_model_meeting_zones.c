@@ -1,6 +1,6 @@
-/* Tests the time zones of meetings and their single occurrences (docs/MEETINGS.md). The auditor
- * checks every command too. Expected times are from Python's zoneinfo, or from the C library, which
- * gets the zones as POSIX rules and so needs no time zone files. */
+/* Tests the time zones of meetings and their single occurrences (docs/guides/MEETINGS.md). The
+ * auditor checks every command too. Expected times are from Python's zoneinfo, or from the C
+ * library, which gets the zones as POSIX rules and so needs no time zone files. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

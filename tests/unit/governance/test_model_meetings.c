@@ -1,5 +1,5 @@
 /* Tests meetings: their occurrences, the rules of their commands, their lists, and their items in
- * to-do lists. The rules are in docs/MEETINGS.md. The expected dates are from a calendar. */
+ * to-do lists. The rules are in docs/guides/MEETINGS.md. The expected dates are from a calendar. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

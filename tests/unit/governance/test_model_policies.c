@@ -34,7 +34,7 @@ static void expect_policy(const char *id, const char *policy)
 #define OPTIONAL_RATIONALE \
     "'rationale': {'mode': 'optional', 'min': 0, 'max': 8192, 'sections': []}"
 
-/* Compares the presets with the table in docs/SEMANTICS.md. */
+/* Compares the presets with the table in docs/reference/SEMANTICS.md. */
 static void presets(void **state)
 {
     (void)state;

@@ -163,7 +163,7 @@ static void many_revisions(void **state)
 }
 
 /* For each outcome, holds a poll with one ballot and compares the proposal's stage with the table
- * in docs/SEMANTICS.md. */
+ * in docs/reference/SEMANTICS.md. */
 static void stages_after_a_vote(void **state)
 {
     (void)state;

@@ -2,8 +2,8 @@
  *
  * A run with a fixed seed admits and changes members, opens, closes and cancels polls, and casts
  * ballots: valid, invalid, repeated, changed, late, and by strangers. One of the two stores is
- * LMDB. Then an independent implementation, written from docs/SEMANTICS.md without code of the
- * state machine or src/governance/tally, decides which ballots count. Every figure and every
+ * LMDB. Then an independent implementation, written from docs/reference/SEMANTICS.md without code
+ * of the state machine or src/governance/tally, decides which ballots count. Every figure and every
  * outcome must be the same.
  */
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* Tests proposals that replace others, and what is in force. The expected values are those of
- * docs/SEMANTICS.md, "Replacing a proposal" and "What holds today". */
+ * docs/reference/SEMANTICS.md, "Replacing a proposal" and "What holds today". */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* Tests node keys and signer sets in the transparency log: the effects of the internal commands and
  * of cluster.signers, and which ones are ignored or refused. The signed texts are written by hand
- * from docs/RECORD.md, "Signers". */
+ * from docs/reference/RECORD.md, "Signers". */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

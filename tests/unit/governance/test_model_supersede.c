@@ -1,5 +1,5 @@
 /* Tests superseding: which decisions a question may replace, and the effects of a failed attempt.
- * The expected links and stages are those of docs/SEMANTICS.md, "Superseding". */
+ * The expected links and stages are those of docs/reference/SEMANTICS.md, "Superseding". */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,7 +1,7 @@
 /* Counts the results of a run of the state machine a second time, using only the commands.
  *
- * The rules are written from docs/SEMANTICS.md and share no code with the state machine or
- * src/governance/tally.
+ * The rules are written from docs/reference/SEMANTICS.md and share no code with the state machine
+ * or src/governance/tally.
  */
 #ifndef TESTS_UNIT_SUPPORT_MODEL_RECOUNT_H
 #define TESTS_UNIT_SUPPORT_MODEL_RECOUNT_H

@@ -1,4 +1,4 @@
-// Makes bearer tokens for the HTTP API, as docs/HTTP.md describes them.
+// Makes bearer tokens for the HTTP API, as docs/reference/HTTP.md describes them.
 import { sign } from 'node:crypto';
 
 // Returns the header that lets a member read until `notAfter`. `cluster` is the cluster's id, 16 bytes.

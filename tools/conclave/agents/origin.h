@@ -1,4 +1,5 @@
-/* Says in a ballot which model casts it: the field `by` of ballot.cast (docs/SEMANTICS.md).
+/* Says in a ballot which model casts it: the field `by` of ballot.cast
+ * (docs/reference/SEMANTICS.md).
  *
  *   model      the model in the member's record
  *   version    the option --model-version of `conclave mcp`

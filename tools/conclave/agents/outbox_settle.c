@@ -150,7 +150,7 @@ uint64_t outbox_undecided_since(struct agent *agent, const struct outbox_entry *
         return 0;
     }
     json_t *answer = ask_request(agent, envelope.nonce, result);
-    /* The nonce begins with the time of signing (docs/PROTOCOL.md, "Commands"). */
+    /* The nonce begins with the time of signing (docs/reference/PROTOCOL.md, "Commands"). */
     for (size_t i = 0; i < sizeof signed_ms; i++) {
         signed_ms = signed_ms << 8u | envelope.nonce.data[i];
     }

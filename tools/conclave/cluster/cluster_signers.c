@@ -1,5 +1,5 @@
 /* conclave cluster signers: shows the nodes whose signatures make a checkpoint final, and replaces
- * them if too few are left. See docs/RECORD.md, "Signers". */
+ * them if too few are left. See docs/reference/RECORD.md, "Signers". */
 #include "cluster/cluster_signers.h"
 
 #include <inttypes.h>

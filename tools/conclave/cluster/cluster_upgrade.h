@@ -1,5 +1,5 @@
 /* conclave cluster upgrade, which puts a later state machine version in force
- * (docs/ARCHITECTURE.md, "Versions"). */
+ * (docs/internals/ARCHITECTURE.md, "Versions"). */
 #ifndef CONCLAVE_CLUSTER_UPGRADE_H
 #define CONCLAVE_CLUSTER_UPGRADE_H
 

@@ -30,7 +30,7 @@ complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subco
 complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from open' -l category -x -d 'The poll\'s category, for which members can have a delegate'
 complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from open' -l delegation -d 'Let delegates vote for members who do not vote themselves. These votes do not count for the quorum, unless the poll\'s --file says `delegation: {quorum: true}`'
 complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from open' -l delegation-steps -x -d 'Also let delegates pass votes on, up to N steps (default 1)'
-complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from open' -l file -rF -d 'Read the poll from a YAML or JSON file, in the format of poll.open in docs/PROTOCOL.md; `for` and `until` are possible too'
+complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from open' -l file -rF -d 'Read the poll from a YAML or JSON file, in the format of poll.open in docs/reference/PROTOCOL.md; `for` and `until` are possible too'
 complete -c conclave -n '__fish_seen_subcommand_from poll' -a close -d 'Close a poll now and decide it (chairs only)'
 complete -c conclave -n '__fish_seen_subcommand_from poll; and __fish_seen_subcommand_from close' -l yes -s y -d 'Do not ask for confirmation'
 complete -c conclave -n '__fish_seen_subcommand_from poll' -a cancel -d 'Cancel a poll without a decision (chairs only)'

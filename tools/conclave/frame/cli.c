@@ -109,7 +109,7 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
         return "name your key file with --key FILE or CONCLAVE_KEY";
     case CONCLAVE_FORK:
         return "keep your receipts, and tell the chairs. `conclave audit` shows which of your "
-               "ballots are affected; \"Forks\" in docs/RECORD.md says how to go on";
+               "ballots are affected; \"Forks\" in docs/reference/RECORD.md says how to go on";
     case CONCLAVE_NOT_CHAIR:
         return "sign with a chair's key: --key FILE";
     case CONCLAVE_NOT_ON_ROLL:

@@ -403,7 +403,7 @@ static const char *field_hint(const struct cli *cli, const char *kind, const jso
                               char text[HINT_BYTES])
 {
     if (json_object_get(reply, "reason") != NULL) {
-        (void)snprintf(text, HINT_BYTES, "docs/PROTOCOL.md has the fields of %s", kind);
+        (void)snprintf(text, HINT_BYTES, "docs/reference/PROTOCOL.md has the fields of %s", kind);
         return text;
     }
     const struct schema_command *schema = schema_find_command(slice_of_text(kind));

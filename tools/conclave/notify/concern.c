@@ -63,7 +63,7 @@ static bool add_author(struct cli *cli, const char *method, struct body *params,
     return added;
 }
 
-/* Adds the owner of a subject's thread (docs/DISCUSSION.md). The subject is "proposal/ID",
+/* Adds the owner of a subject's thread (docs/guides/DISCUSSION.md). The subject is "proposal/ID",
  * "poll/ID", "decision/POLL/QUESTION" or "meeting/ID". */
 static bool add_owner(struct cli *cli, const char *subject, json_t *ids)
 {

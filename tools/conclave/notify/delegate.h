@@ -1,4 +1,5 @@
-/* Tells members whose ballot counts for them if they do not vote (docs/SEMANTICS.md, "Delegation").
+/* Tells members whose ballot counts for them if they do not vote (docs/reference/SEMANTICS.md,
+ * "Delegation").
  */
 #ifndef NOTIFY_DELEGATE_H
 #define NOTIFY_DELEGATE_H

@@ -132,10 +132,11 @@ static const struct args_option notify_options[] = {
 static const struct command notify_commands[] = {
     {.summary = "Tell members what waits for them, as soon as it does",
      .usage = "(--command COMMAND | --mail ADDRESS | --webhook URL | --config FILE)",
-     .details = "Runs until it is stopped. Sends each item of the to-do list once when it is new, "
-                "and again a day and an hour before its deadline. Without --config, it notifies "
-                "the member whose key is used. docs/NOTIFICATIONS.md describes the messages, the "
-                "file, and what is guaranteed.",
+     .details =
+         "Runs until it is stopped. Sends each item of the to-do list once when it is new, "
+         "and again a day and an hour before its deadline. Without --config, it notifies "
+         "the member whose key is used. docs/guides/NOTIFICATIONS.md describes the messages, the "
+         "file, and what is guaranteed.",
      .examples = "conclave notify --command 'notify-send Conclave \"$CONCLAVE_TEXT\"'\n"
                  "conclave notify --mail ada@example.org --quiet-hours 22:00-07:00\n"
                  "conclave notify --webhook https://example.org/hook --secret hook.secret\n"

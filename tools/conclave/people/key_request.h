@@ -4,8 +4,8 @@
  *     conclave-key~1~MEMBER~KEY~PROOF~NAME
  *
  * KEY and PROOF are base64url without padding, and NAME is percent-encoded (RFC 3986, section 2.1).
- * PROOF is the signature of member.add-key (docs/PROTOCOL.md, "Statements"), so the request has no
- * secrets. */
+ * PROOF is the signature of member.add-key (docs/reference/PROTOCOL.md, "Statements"), so the
+ * request has no secrets. */
 #ifndef CONCLAVE_KEY_REQUEST_H
 #define CONCLAVE_KEY_REQUEST_H
 

@@ -9,7 +9,7 @@
  *   conclave.end.v1         the number of entries; a file without this line was cut off
  *
  * `verify --export` reads this format. MessagePack has only the entries, as in the answers of
- * log.read (docs/PROTOCOL.md, "entry"), one value after the other.
+ * log.read (docs/reference/PROTOCOL.md, "entry"), one value after the other.
  */
 #include <inttypes.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Writes the lines of an export or a backup from the nodes' answers, one page at a time.
- * docs/RECORD.md describes the format. */
+ * docs/reference/RECORD.md describes the format. */
 #ifndef CONCLAVE_EXPORT_LINES_H
 #define CONCLAVE_EXPORT_LINES_H
 

@@ -69,7 +69,8 @@ static bool print_set_aside(const struct output *output, const char *hex)
     return true;
 }
 
-/* Prints an internal command of the leader. docs/PROTOCOL.md, "Batches", has the types. */
+/* Prints an internal command of the leader. docs/reference/PROTOCOL.md, "Batches", has the types.
+ */
 static void print_internal_command(const struct output *output, const json_t *internal_command)
 {
     const json_t *fields = json_object_get(internal_command, "fields");

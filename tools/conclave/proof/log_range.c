@@ -5,8 +5,9 @@
  * only grows. So an entry with log time S or later has a timestamp of at least S, and an entry with
  * log time U or earlier has a timestamp of at most U plus the current offset.
  *
- * The exception is a leader that lags while log time is ahead of the clocks (docs/PROTOCOL.md, "Log
- * time"). A period that begins or ends among its entries can miss some of them. */
+ * The exception is a leader that lags while log time is ahead of the clocks
+ * (docs/reference/PROTOCOL.md, "Log time"). A period that begins or ends among its entries can miss
+ * some of them. */
 #include "proof/log_range.h"
 
 #include "arguments/past.h"

@@ -144,9 +144,10 @@ static const struct command policy_commands[] = {
     {.verb = "put",
      .summary = "Create a policy, or its next version (chairs only)",
      .usage = "ID FILE",
-     .details = "FILE (- for standard input) has the fields of a policy (docs/PROTOCOL.md) in "
-                "YAML or JSON, or the output of `conclave policy show --json`. Existing "
-                "polls keep the version that was valid when they opened.",
+     .details =
+         "FILE (- for standard input) has the fields of a policy (docs/reference/PROTOCOL.md) in "
+         "YAML or JSON, or the output of `conclave policy show --json`. Existing "
+         "polls keep the version that was valid when they opened.",
      .examples = "conclave policy put hive-60 policy.json\n"
                  "echo '{\"method\":\"score\",\"min\":1,\"max\":10,\"pass\":[60,100,\">=\"]}' | "
                  "conclave policy put hive-60 -\n",

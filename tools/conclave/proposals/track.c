@@ -190,9 +190,10 @@ static const struct command track_commands[] = {
     {.verb = "put",
      .summary = "Create a track, or its next version (chairs only)",
      .usage = "ID FILE",
-     .details = "FILE (- for standard input) has the track in YAML or JSON (docs/TRACKS.md), or "
-                "the output of `conclave track show --json`. Times are durations such as 5d, or "
-                "milliseconds. Proposals that are on the track keep their version.",
+     .details =
+         "FILE (- for standard input) has the track in YAML or JSON (docs/guides/TRACKS.md), or "
+         "the output of `conclave track show --json`. Times are durations such as 5d, or "
+         "milliseconds. Proposals that are on the track keep their version.",
      .examples = "conclave track put quick quick.yaml\n",
      .words_min = 2,
      .words_max = 2,

@@ -317,7 +317,7 @@ static const struct args_option open_options[] = {
     {.name = "file",
      .argument = "FILE",
      .help = "Read the poll from a YAML or JSON file, in the format of poll.open in "
-             "docs/PROTOCOL.md; `for` and `until` are possible too"},
+             "docs/reference/PROTOCOL.md; `for` and `until` are possible too"},
     ARGS_END};
 
 static const struct args_option close_options[] = {

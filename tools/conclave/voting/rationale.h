@@ -1,5 +1,5 @@
 /* Checks a rationale against the rules of the question's policy, before the ballot is sent. The
- * cluster applies the same rules (src/governance/poll/ballot_check.c; docs/SEMANTICS.md,
+ * cluster applies the same rules (src/governance/poll/ballot_check.c; docs/reference/SEMANTICS.md,
  * "Rationale"). */
 #ifndef CONCLAVE_RATIONALE_H
 #define CONCLAVE_RATIONALE_H

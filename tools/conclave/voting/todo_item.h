@@ -1,7 +1,7 @@
 /* Describes the items of the to-do list (the query `todo`) for people: what to do, until when, and
  * the command that settles it.
  *
- * To add a kind, add its row to the table in todo_item.c, and one to docs/MEMBERS.md. */
+ * To add a kind, add its row to the table in todo_item.c, and one to docs/guides/MEMBERS.md. */
 #ifndef CONCLAVE_TODO_ITEM_H
 #define CONCLAVE_TODO_ITEM_H
 

@@ -1,4 +1,4 @@
-/* Prints the tables of docs/AGENTS.md: the tools and prompts of `conclave mcp`. */
+/* Prints the tables of docs/guides/AGENTS.md: the tools and prompts of `conclave mcp`. */
 #include <string.h>
 
 #include "agents/agent.h"

@@ -1,4 +1,4 @@
-/* Prints the table of routes in docs/HTTP.md. */
+/* Prints the table of routes in docs/reference/HTTP.md. */
 #include <string.h>
 
 #include "reference.h"

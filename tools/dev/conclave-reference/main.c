@@ -33,14 +33,14 @@ static void print_completion(FILE *file, const char *shell)
 }
 
 static const struct block blocks[] = {
-    {"docs/PROTOCOL.md", protocol_print, "commands", false},
-    {"docs/PROTOCOL.md", protocol_print, "methods", false},
-    {"docs/PROTOCOL.md", protocol_print, "shapes", false},
-    {"docs/PROTOCOL.md", protocol_print, "events", false},
-    {"docs/PROTOCOL.md", protocol_print, "roles", false},
-    {"docs/HTTP.md", http_print, "routes", false},
-    {"docs/AGENTS.md", agents_print, "tools", false},
-    {"docs/AGENTS.md", agents_print, "prompts", false},
+    {"docs/reference/PROTOCOL.md", protocol_print, "commands", false},
+    {"docs/reference/PROTOCOL.md", protocol_print, "methods", false},
+    {"docs/reference/PROTOCOL.md", protocol_print, "shapes", false},
+    {"docs/reference/PROTOCOL.md", protocol_print, "events", false},
+    {"docs/reference/PROTOCOL.md", protocol_print, "roles", false},
+    {"docs/reference/HTTP.md", http_print, "routes", false},
+    {"docs/guides/AGENTS.md", agents_print, "tools", false},
+    {"docs/guides/AGENTS.md", agents_print, "prompts", false},
     {"docs/man/conclave.1", manual_print, "voting", false},
     {"docs/man/conclave.1", manual_print, "proposals", false},
     {"docs/man/conclave.1", manual_print, "discussion", false},

@@ -1,4 +1,4 @@
-/* The tables of docs/PROTOCOL.md, in Markdown. */
+/* The tables of docs/reference/PROTOCOL.md, in Markdown. */
 #include "reference.h"
 
 #include <inttypes.h>

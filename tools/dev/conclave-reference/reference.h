@@ -6,13 +6,14 @@
 
 #include <stdio.h>
 
-/* Prints a table of docs/PROTOCOL.md: "commands", "methods", "shapes", "events" or "roles". */
+/* Prints a table of docs/reference/PROTOCOL.md: "commands", "methods", "shapes", "events" or
+ * "roles". */
 void protocol_print(FILE *file, const char *table);
 
-/* Prints the table "routes" of docs/HTTP.md. */
+/* Prints the table "routes" of docs/reference/HTTP.md. */
 void http_print(FILE *file, const char *table);
 
-/* Prints the tables "tools" and "prompts" of docs/AGENTS.md. */
+/* Prints the tables "tools" and "prompts" of docs/guides/AGENTS.md. */
 void agents_print(FILE *file, const char *table);
 
 /* docs/man/conclave.1: the plain commands of a section of the help, such as "people". */

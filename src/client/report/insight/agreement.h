@@ -1,5 +1,5 @@
-/* Compares how the voters of several polls answered the same questions. docs/INSIGHT.md describes
- * the methods, with examples counted by hand. */
+/* Compares how the voters of several polls answered the same questions. docs/guides/INSIGHT.md
+ * describes the methods, with examples counted by hand. */
 #ifndef REPORT_INSIGHT_AGREEMENT_H
 #define REPORT_INSIGHT_AGREEMENT_H
 

@@ -34,8 +34,8 @@ struct answer_codes {
     bool failed;      /* memory ran out */
 };
 
-/* Begins to number the answers to a question. `tally` is its tally (docs/PROTOCOL.md). Returns
- * false if memory runs out. Call answer_codes_close in any case. */
+/* Begins to number the answers to a question. `tally` is its tally (docs/reference/PROTOCOL.md).
+ * Returns false if memory runs out. Call answer_codes_close in any case. */
 bool answer_codes_open(struct answer_codes *codes, const json_t *tally) MUST_USE;
 void answer_codes_close(struct answer_codes *codes);
 

@@ -12,7 +12,7 @@
 
 /* Adds the fields `findings`, `more` and `independence.text` to an insight, which must have its
  * other fields. The insight comes from `conclave insight`, or is the field `insight` of a report.
- * Returns false if memory runs out. docs/INSIGHT.md describes the fields. */
+ * Returns false if memory runs out. docs/guides/INSIGHT.md describes the fields. */
 bool findings_add(json_t *insight) MUST_USE;
 
 /* Returns the sentence about the effective number of independent voters as a new JSON string, or

@@ -3,8 +3,8 @@
  * be read, and answers that were changed to the leading one.
  *
  * The facts are counts, and say nothing about intentions. Each comes with the number of questions
- * or words that it is based on, and with a command that shows its data. docs/INSIGHT.md describes
- * the object and the methods. */
+ * or words that it is based on, and with a command that shows its data. docs/guides/INSIGHT.md
+ * describes the object and the methods. */
 #ifndef REPORT_INSIGHT_INSIGHT_H
 #define REPORT_INSIGHT_INSIGHT_H
 

@@ -37,7 +37,7 @@ bool votes_open(struct votes *votes) MUST_USE;
 void votes_close(struct votes *votes);
 
 /* Adds a question with the answers in `ballots`, which are the ballots of its poll. `tally` is the
- * tally of the question (docs/PROTOCOL.md). Returns false if memory runs out. */
+ * tally of the question (docs/reference/PROTOCOL.md). Returns false if memory runs out. */
 bool votes_add(struct votes *votes, const char *poll, const json_t *tally, const json_t *ballots)
     MUST_USE;
 

@@ -1,4 +1,5 @@
-/* Reads the result of a question with several options from its tally (docs/PROTOCOL.md, "tally").
+/* Reads the result of a question with several options from its tally (docs/reference/PROTOCOL.md,
+ * "tally").
  *
  * words.h explains the result in sentences. The command line also draws it. Options are named by
  * their ids, and "none of these" by the id `none`. */

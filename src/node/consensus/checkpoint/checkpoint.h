@@ -1,4 +1,4 @@
-/* Checkpoints of the transparency log: signed tree heads. docs/RECORD.md, "Checkpoints".
+/* Checkpoints of the transparency log: signed tree heads. docs/reference/RECORD.md, "Checkpoints".
  *
  * The happy path is: the tree has grown and a checkpoint is due (checkpoint_pace.h) -> the leader
  * signs the root -> host->keep makes the signed root durable, and only then the signature is sent

@@ -1,5 +1,5 @@
-/* Keeps the set of nodes that sign checkpoints up to date. docs/RECORD.md, "Signers", has the
- * rules; governance/cluster/signers.h is the replicated part. Nothing here runs before
+/* Keeps the set of nodes that sign checkpoints up to date. docs/reference/RECORD.md, "Signers", has
+ * the rules; governance/cluster/signers.h is the replicated part. Nothing here runs before
  * STATE_VERSION_4.
  *
  * The happy path is: a new node sends its key to all others -> the leader writes the key into the

@@ -1,5 +1,5 @@
 /* Halting: what a node does if it cannot apply a committed entry because of a bug.
- * docs/CONSENSUS.md, "Halting", has the rules and the reasons.
+ * docs/internals/CONSENSUS.md, "Halting", has the rules and the reasons.
  *
  * A node never skips such an entry by itself, because a release without the bug would apply it and
  * compute other leaves. It stops applying, and stays in Raft, so that the log can still grow.

@@ -32,7 +32,7 @@ bool membership_leaves_one_voter(const struct raft_configuration *configuration,
 
 /* Returns the id of a voter that may not have received the configuration which made it a voter, or
  * 0. `except_id` is skipped. Until that voter has the configuration, or loses its vote, the leader
- * begins no other configuration change (mitigation M3, docs/CONSENSUS.md). */
+ * begins no other configuration change (mitigation M3, docs/internals/CONSENSUS.md). */
 uint64_t membership_unaware(const struct replica *replica, uint64_t except_id);
 
 /* Returns true if the server has all committed entries. Without them it must not get a vote,

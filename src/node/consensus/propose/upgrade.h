@@ -1,5 +1,6 @@
-/* Upgrades of the state machine version (docs/ARCHITECTURE.md, "Versions"): which commands ask for
- * one, which version each node supports, and when the leader accepts such a command.
+/* Upgrades of the state machine version (docs/internals/ARCHITECTURE.md, "Versions"): which
+ * commands ask for one, which version each node supports, and when the leader accepts such a
+ * command.
  *
  * Releases without state machine versions do not announce one, so a silent node supports only the
  * first version. A node that is not connected cannot be asked. So the leader accepts a

@@ -193,8 +193,8 @@ int driver_step(struct replica *replica, struct raft_event *event)
     if (rv != 0) {
         return rv;
     }
-    /* Fault V of the core (docs/CONSENSUS.md): a follower that learns a later term from a candidate
-     * continues to follow the leader of the earlier term. */
+    /* Fault V of the core (docs/internals/CONSENSUS.md): a follower that learns a later term from a
+     * candidate continues to follow the leader of the earlier term. */
     if (raft_current_term(&replica->raft) != term && !is_append(event)) {
         driver_forget_leader(replica);
     }
@@ -233,9 +233,9 @@ void driver_must_step(struct replica *replica, struct raft_event *event, const c
 }
 
 /* Makes a candidate that was not elected begin with a pre-vote again. Fault U of the core
- * (docs/CONSENSUS.md): such a candidate starts the next term without a pre-vote, and keeps the
- * permission to disrupt a leader that it may have had. So the terms of an isolated node grow, and
- * it deposes the leader when it returns. */
+ * (docs/internals/CONSENSUS.md): such a candidate starts the next term without a pre-vote, and
+ * keeps the permission to disrupt a leader that it may have had. So the terms of an isolated node
+ * grow, and it deposes the leader when it returns. */
 static void force_pre_vote(struct raft *raft, uint64_t now_ms)
 {
     if (raft->state == RAFT_CANDIDATE && now_ms >= raft_timeout(raft)) {
@@ -310,8 +310,8 @@ void driver_tick(struct replica *replica)
     restart_late_timer(replica);
     bool leader_is_silent = replica->now_ms >= raft_timeout(&replica->raft);
     step_timeout(replica);
-    /* Fault T of the core (docs/CONSENSUS.md): a server without a vote has no election timeout, so
-     * it would follow a dead leader for ever, and its clients would wait. */
+    /* Fault T of the core (docs/internals/CONSENSUS.md): a server without a vote has no election
+     * timeout, so it would follow a dead leader for ever, and its clients would wait. */
     if (leader_is_silent && phase_allows(replica, PHASE_STEPS)) {
         driver_forget_leader(replica);
     }

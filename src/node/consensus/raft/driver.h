@@ -1,8 +1,8 @@
 /* Drives the Raft core: performs a raft_step and turns its update into effects, in the order that
  * Raft needs for safety: term and vote are durable before any message is sent.
  *
- * M1 to M8 and the letters in comments refer to faults of the library: docs/CONSENSUS.md lists
- * them.
+ * M1 to M8 and the letters in comments refer to faults of the library: docs/internals/CONSENSUS.md
+ * lists them.
  */
 #ifndef CONSENSUS_DRIVER_H
 #define CONSENSUS_DRIVER_H

@@ -125,7 +125,7 @@ struct message_read_ask {
     uint64_t term;  /* answer only: term of the leader */
 };
 
-/* See docs/RECORD.md, "Checkpoints". */
+/* See docs/reference/RECORD.md, "Checkpoints". */
 struct message_checkpoint {
     uint64_t size;
     struct slice root;      /* MERKLE_HASH_BYTES */

@@ -1,4 +1,4 @@
-/* Queries of the transparency log: docs/PROTOCOL.md, "Methods", record.*. */
+/* Queries of the transparency log: docs/reference/PROTOCOL.md, "Methods", record.*. */
 #ifndef CONSENSUS_RECORD_H
 #define CONSENSUS_RECORD_H
 

@@ -29,7 +29,7 @@ static void assert_bytes(struct conclave_bytes bytes, const uint8_t *expected, s
     assert_memory_equal(bytes.data, expected, size);
 }
 
-/* Checks a received command against docs/PROTOCOL.md. */
+/* Checks a received command against docs/reference/PROTOCOL.md. */
 static void assert_command(struct fake_node *node, size_t n, const uint8_t nonce[16])
 {
     struct codec_tree params;

@@ -1,5 +1,6 @@
 /* Tests conclave_follow with scripted nodes: pages of stored events, then live events, over lost
- * connections and with a node that is behind. The answers are written from docs/PROTOCOL.md. */
+ * connections and with a node that is behind. The answers are written from
+ * docs/reference/PROTOCOL.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Tests key files, ballots and tallies of libconclave. The expected values are the first key of RFC
- * 8032, and MessagePack written by hand from docs/PROTOCOL.md. */
+ * 8032, and MessagePack written by hand from docs/reference/PROTOCOL.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -252,8 +252,8 @@ static void write_votes(struct buffer *buffer, const char *name, uint64_t heads,
     codec_write_u64(buffer, weight);
 }
 
-/* Writes the fields of a `tally` answer (docs/PROTOCOL.md) that the client reads, without the
- * outcome if `outcome` is NULL. */
+/* Writes the fields of a `tally` answer (docs/reference/PROTOCOL.md) that the client reads, without
+ * the outcome if `outcome` is NULL. */
 static void write_tally(struct buffer *buffer, const char *state, const char *outcome)
 {
     codec_write_map(buffer, 3);

@@ -2,9 +2,9 @@
  * a signature get different states. If this test fails with another version of libsodium, nodes
  * that are built with it must not join a cluster.
  *
- * The rule (docs/PROTOCOL.md, "Keys") is: S is below the order of the group; the key A and the
- * point R are encoded canonically and do not have small order; and [S]B = R + [h]A holds without
- * the cofactor. The vectors were computed with plain integers from the curve of RFC 8032,
+ * The rule (docs/reference/PROTOCOL.md, "Keys") is: S is below the order of the group; the key A
+ * and the point R are encoded canonically and do not have small order; and [S]B = R + [h]A holds
+ * without the cofactor. The vectors were computed with plain integers from the curve of RFC 8032,
  * section 5.1. All of them satisfy the equation with the cofactor 8, so a lenient library accepts
  * them all. */
 #include <setjmp.h>

@@ -1,5 +1,5 @@
-/* Tests commands and batches: the bytes in docs/PROTOCOL.md, and variants of them that must be
- * refused. */
+/* Tests commands and batches: the bytes in docs/reference/PROTOCOL.md, and variants of them that
+ * must be refused. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Tests commands and batches with bytes written by hand from the MessagePack specification and
- * docs/PROTOCOL.md. */
+ * docs/reference/PROTOCOL.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Tests which members' to-do lists are read again after an event. The expected members follow from
- * the table of to-do items in docs/MEMBERS.md. */
+ * the table of to-do items in docs/guides/MEMBERS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -65,8 +65,8 @@ static void other_events_concern_everybody(void **state)
     expect(json_pack("{s:s}", "type", "event.of.a.later.release"), NULL);
 }
 
-/* The owners of threads are listed in docs/DISCUSSION.md. A poll and a meeting may have the same
- * id. */
+/* The owners of threads are listed in docs/guides/DISCUSSION.md. A poll and a meeting may have the
+ * same id. */
 static void comments_concern_the_owner_of_the_thread(void **state)
 {
     (void)state;

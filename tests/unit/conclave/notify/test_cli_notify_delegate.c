@@ -18,7 +18,8 @@ static void expect(const char *delegations, const char *poll, const char *delega
     json_decref(about);
 }
 
-/* The examples follow the table of scopes in docs/SEMANTICS.md: the narrowest scope holds alone. */
+/* The examples follow the table of scopes in docs/reference/SEMANTICS.md: the narrowest scope holds
+ * alone. */
 static void the_narrowest_scope_holds_alone(void **state)
 {
     (void)state;

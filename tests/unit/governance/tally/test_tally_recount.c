@@ -1,10 +1,11 @@
 /* Compares random polls with a second implementation that shares no code with src/governance/tally.
  *
  * The recount keeps every voter's last ballot in an array and counts in simple loops with 128-bit
- * integers, as docs/SEMANTICS.md says. The first test compares every figure of the verdict after
- * each ballot and revote of a random poll. The second test checks that a poll is settled exactly if
- * every possible continuation has the same outcome. In a continuation, each voter without a ballot
- * casts any allowed ballot or none. The seeds are fixed, so that failures can be repeated. */
+ * integers, as docs/reference/SEMANTICS.md says. The first test compares every figure of the
+ * verdict after each ballot and revote of a random poll. The second test checks that a poll is
+ * settled exactly if every possible continuation has the same outcome. In a continuation, each
+ * voter without a ballot casts any allowed ballot or none. The seeds are fixed, so that failures
+ * can be repeated. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

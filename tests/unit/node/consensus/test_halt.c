@@ -1,5 +1,5 @@
-/* Tests halting and setting aside on virtual clusters with seeded faults (docs/CONSENSUS.md,
- * "Halting"). */
+/* Tests halting and setting aside on virtual clusters with seeded faults
+ * (docs/internals/CONSENSUS.md, "Halting"). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
-/* Tests that a halt ends for every node, despite floods, restarts and crashes (docs/CONSENSUS.md,
- * "Halting"). */
+/* Tests that a halt ends for every node, despite floods, restarts and crashes
+ * (docs/internals/CONSENSUS.md, "Halting"). */
 #include "node/consensus/core.h"
 #include "unit/support/halt_fixture.h"
 

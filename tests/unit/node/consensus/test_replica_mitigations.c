@@ -1,7 +1,7 @@
-/* Tests the mitigations for the Raft library's faults (docs/CONSENSUS.md has the list). Each test
- * gives a real replica the input that triggers the fault. Where possible it also gives the same
- * message to the core directly, to show the fault itself. If the library is fixed one day, that
- * half of the test fails.
+/* Tests the mitigations for the Raft library's faults (docs/internals/CONSENSUS.md has the list).
+ * Each test gives a real replica the input that triggers the fault. Where possible it also gives
+ * the same message to the core directly, to show the fault itself. If the library is fixed one day,
+ * that half of the test fails.
  */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* Tests clients' connections between net and api: bytes are passed on, the end of a connection is
  * reported once, and a connection above the limit gets an answer. Requests and answers are written
- * by hand from docs/PROTOCOL.md. The method "nope" needs no replica. */
+ * by hand from docs/reference/PROTOCOL.md. The method "nope" needs no replica. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -318,7 +318,7 @@ static void test_query(void **state)
     assert_true(fixture_silent(fixture, 1));
 }
 
-/* Expects every query of docs/PROTOCOL.md to exist and to be linearizable. */
+/* Expects every query of docs/reference/PROTOCOL.md to exist and to be linearizable. */
 static void test_all_queries(void **state)
 {
     struct api_fixture *fixture = *state;

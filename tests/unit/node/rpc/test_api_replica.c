@@ -1,5 +1,5 @@
 /* Tests the api with a real replica: one node with in-memory backends and a test clock, from a
- * client's bytes to the log and back. The expected answers are from docs/PROTOCOL.md.
+ * client's bytes to the log and back. The expected answers are from docs/reference/PROTOCOL.md.
  */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,5 @@
-/* Tests the auditor's count with the examples of docs/SEMANTICS.md, which were counted by hand. */
+/* Tests the auditor's count with the examples of docs/reference/SEMANTICS.md, which were counted by
+ * hand. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -190,7 +191,7 @@ static void test_figures(void **state)
     assert_int_equal(figures.approvals, 0); /* a review needs a ballot */
 }
 
-/* The examples of docs/SEMANTICS.md, "Early close". */
+/* The examples of docs/reference/SEMANTICS.md, "Early close". */
 static void test_settled(void **state)
 {
     (void)state;

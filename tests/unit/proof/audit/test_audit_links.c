@@ -1,6 +1,6 @@
 /* Tests the auditor's links between decisions. Each test has one decision and later questions that
  * name it in `supersedes`, each with the ballots of four members. The expected links are written by
- * hand from docs/PROTOCOL.md ("decision"). */
+ * hand from docs/reference/PROTOCOL.md ("decision"). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
-/* Tests the verification of receipts. The receipt is built here as docs/RECORD.md describes, from
- * signed commands and the nodes' keys. After any alteration, it must prove the same as before, or
- * nothing, and then there is an error message. */
+/* Tests the verification of receipts. The receipt is built here as docs/reference/RECORD.md
+ * describes, from signed commands and the nodes' keys. After any alteration, it must prove the same
+ * as before, or nothing, and then there is an error message. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -365,8 +365,8 @@ static void write_set(struct buffer *buffer, uint64_t number, const unsigned *id
     }
 }
 
-/* Adds a link as in docs/RECORD.md: a set of three nodes, beginning with `first`, signed by
- * `signers`.
+/* Adds a link as in docs/reference/RECORD.md: a set of three nodes, beginning with `first`, signed
+ * by `signers`.
  */
 static void add_link(uint64_t number, unsigned first, const unsigned *signers, unsigned count)
 {

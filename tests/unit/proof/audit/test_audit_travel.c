@@ -1,5 +1,5 @@
 /* Tests the auditor's check of how proposals travel along their tracks: with histories written by
- * hand from docs/TRACKS.md, and with random ones of the state machine. */
+ * hand from docs/guides/TRACKS.md, and with random ones of the state machine. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Tests leaves without a command, and their order in the tree. The bytes are written by hand from
- * docs/RECORD.md, "Leaves", and the MessagePack specification. */
+ * docs/reference/RECORD.md, "Leaves", and the MessagePack specification. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -48,7 +48,7 @@ async function deliver(pending) {
 }
 
 /** Signs a ballot, stores it in the browser, and sends it.
- * @param {Omit<Pending, 'command'>} ballot @param {Record<string, any>[]} answers as in docs/PROTOCOL.md */
+ * @param {Omit<Pending, 'command'>} ballot @param {Record<string, any>[]} answers as in docs/reference/PROTOCOL.md */
 export async function cast(ballot, answers) {
   const command = await sign('ballot.cast', { poll: ballot.poll, answers });
   deliver(keepPending(ballot, command));

@@ -3,7 +3,7 @@
 //   conclave-key~1~MEMBER~KEY~PROOF~NAME
 //
 // KEY and PROOF are base64url without padding, NAME is percent-encoded. The proof is the new key's signature over the statement
-// that docs/PROTOCOL.md describes, so nobody can add a key that somebody else has.
+// that docs/reference/PROTOCOL.md describes, so nobody can add a key that somebody else has.
 import { get } from './api.js';
 import { fromBase64, toBase64 } from './keys.js';
 import { urlOf } from './root.js';

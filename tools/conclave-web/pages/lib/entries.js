@@ -103,7 +103,7 @@ export function problemsOf(questions, entries) {
   return problems;
 }
 
-/** Returns the `answers` of a ballot (docs/PROTOCOL.md). @param {Question[]} questions @param {Entries} entries */
+/** Returns the `answers` of a ballot (docs/reference/PROTOCOL.md). @param {Question[]} questions @param {Entries} entries */
 export function answersOf(questions, entries) {
   return questions.filter(({ question }) => isAnswered(entries[question])).map((question) => {
     const entry = entries[question.question];

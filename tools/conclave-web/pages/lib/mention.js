@@ -1,4 +1,4 @@
-// Suggests members after a typed "@". docs/DISCUSSION.md defines mentions.
+// Suggests members after a typed "@". docs/guides/DISCUSSION.md defines mentions.
 import { get } from './api.js';
 import { membersSpelled } from './member_id.js';
 

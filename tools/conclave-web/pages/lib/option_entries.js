@@ -14,7 +14,7 @@ export function entryOf({ method }, answer) {
   return method === 'ranked' || method === 'stv' ? answer.map((/** @type {string | string[]} */ place) => [place].flat()) : answer;
 }
 
-/** Returns the answer `a` of a ballot (docs/PROTOCOL.md). @param {Question} question @param {Entry['a']} a */
+/** Returns the answer `a` of a ballot (docs/reference/PROTOCOL.md). @param {Question} question @param {Entry['a']} a */
 export function answerOf({ method, options }, a) {
   if (a === 'abstain') return a;
   if (method === 'score') return Object.fromEntries(options.map((/** @type {{id: string}} */ { id }) => [id, Number(a[id])]));

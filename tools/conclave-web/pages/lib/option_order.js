@@ -1,5 +1,5 @@
 // The order in which a voter sees the options of a question. People and models favour what stands first, so the order differs from voter to voter.
-// docs/SEMANTICS.md defines it, so that everybody can work it out again.
+// docs/reference/SEMANTICS.md defines it, so that everybody can work it out again.
 import { sha256, toHex } from './verify/bytes.js';
 
 const HEAD = 'conclave order v1\n';

@@ -1,5 +1,5 @@
 // Shows chairs the effects of a poll before they open it: who is on the roll, and which questions can never pass. The cluster repeats these
-// checks (docs/SEMANTICS.md, "What can never work").
+// checks (docs/reference/SEMANTICS.md, "What can never work").
 
 /** Returns the smallest whole number that is at least this fraction of `of`. @param {string[]} fraction @param {number} of */
 const leastOf = ([numerator, denominator], of) => Math.ceil((Number(numerator) * of) / Number(denominator));

@@ -1,4 +1,4 @@
-// The receipts of this browser's votes, in IndexedDB. docs/RECORD.md describes receipts.
+// The receipts of this browser's votes, in IndexedDB. docs/reference/RECORD.md describes receipts.
 import { get } from './api.js';
 import { storeAccess } from './database.js';
 

@@ -1,4 +1,4 @@
-// Describes rules and outcomes in plain words. docs/SEMANTICS.md defines them.
+// Describes rules and outcomes in plain words. docs/reference/SEMANTICS.md defines them.
 import { endWords } from './options.js';
 
 /** The policy map and the tally of a question, as the API answers them. @typedef {any} Rule @typedef {any} Tally */

@@ -1,4 +1,4 @@
-// Signs commands as docs/PROTOCOL.md describes them, and submits them.
+// Signs commands as docs/reference/PROTOCOL.md describes them, and submits them.
 import { encode } from '@msgpack/msgpack';
 import { get, problemOf, Problem, request } from './api.js';
 import { identity } from './keys.js';

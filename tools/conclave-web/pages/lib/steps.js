@@ -1,4 +1,4 @@
-// Describes in sentences what proposals wait for. docs/TRACKS.md defines their steps.
+// Describes in sentences what proposals wait for. docs/guides/TRACKS.md defines their steps.
 
 /** @typedef {import('./api.js').Answer} Proposal */
 

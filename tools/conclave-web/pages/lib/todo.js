@@ -1,4 +1,4 @@
-// Describes the items of the to-do list in plain words, each with its next action. docs/MEMBERS.md lists the kinds.
+// Describes the items of the to-do list in plain words, each with its next action. docs/guides/MEMBERS.md lists the kinds.
 import { pathOf } from './api.js';
 
 /** @typedef {{kind: string, id: string, on: string, title: string, detail: string, due: string}} Item */

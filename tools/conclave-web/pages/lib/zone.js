@@ -1,4 +1,4 @@
-// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows (docs/MEETINGS.md, "Time zones").
+// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows (docs/guides/MEETINGS.md, "Time zones").
 
 const DAY_S = 86_400;
 const YEAR_S = 31_556_952;

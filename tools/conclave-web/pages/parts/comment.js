@@ -1,4 +1,4 @@
-// A comment, with buttons for everything that its reader may do. docs/DISCUSSION.md has the rules.
+// A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the rules.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.js';
 import { get, pathOf } from '../lib/api.js';

@@ -6,7 +6,7 @@ import { plural } from '../lib/rule.js';
 import { dayAndTime } from '../lib/time.js';
 import { Empty, Loaded, Section } from './parts.js';
 
-/** Explains each `reason` for a missing forecast (docs/INSIGHT.md). @type {Record<string, string>} */
+/** Explains each `reason` for a missing forecast (docs/guides/INSIGHT.md). @type {Record<string, string>} */
 const REASONS = {
   too_few_polls: 'too few comparable polls have ended',
   no_better_than_guess: 'in earlier polls, it was not clearly better than the usual turnout',

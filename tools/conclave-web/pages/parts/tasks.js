@@ -1,4 +1,4 @@
-// A list of tasks, and the forms to finish and to add a task. docs/TASKS.md has the rules.
+// A list of tasks, and the forms to finish and to add a task. docs/guides/TASKS.md has the rules.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.js';
 import { pathOf } from '../lib/api.js';

@@ -9,7 +9,7 @@ import { Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.js';
 
 const APPLICANTS_STEP = 20;
 
-/** The to-do items that only chairs have, and the page on which a chair settles each of them. docs/MEMBERS.md lists the kinds.
+/** The to-do items that only chairs have, and the page on which a chair settles each of them. docs/guides/MEMBERS.md lists the kinds.
  * @type {Record<string, [string, (item: any) => string]>} */
 const KINDS = {
   quorum: ['too few have answered', (item) => `/chair/${pathOf('polls', item.id)}`],

@@ -9,7 +9,7 @@ import { ChairsOnly } from '../parts/chairs_only.js';
 import { Input } from '../parts/input.js';
 import { Loaded, Section } from '../parts/parts.js';
 
-/** Texts for the reasons why a proposal waits for a chair. docs/TRACKS.md lists them. @type {Record<string, string>} */
+/** Texts for the reasons why a proposal waits for a chair. docs/guides/TRACKS.md lists them. @type {Record<string, string>} */
 const STUCK = { no_reviewers: 'Fewer members may review it than must approve.', objections: 'There are too many objections, and it can no longer be revised.',
   no_poll: 'Its vote could not be opened.', no_quorum: 'Too few have voted.', cancelled: 'Its poll was cancelled.', late: 'The step takes too long.' };
 

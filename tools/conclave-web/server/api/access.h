@@ -1,11 +1,11 @@
 /* Decides who may read, by the role table (common/auth/roles.h).
  *
  * If only members may read, a request needs a bearer token that was signed with the member's key
- * (docs/HTTP.md, "Reading as a member"). The gateway queries the cluster's settings and the
- * member's status and keys, and keeps them for LIMIT_WEB_ACCESS_MS. Events and forwarded commands
- * tell it that members or settings may have changed. Each such change increases `generation`, and
- * data from an earlier generation is queried again. So a suspended member is refused as soon as the
- * event arrives.
+ * (docs/reference/HTTP.md, "Reading as a member"). The gateway queries the cluster's settings and
+ * the member's status and keys, and keeps them for LIMIT_WEB_ACCESS_MS. Events and forwarded
+ * commands tell it that members or settings may have changed. Each such change increases
+ * `generation`, and data from an earlier generation is queried again. So a suspended member is
+ * refused as soon as the event arrives.
  *
  * Threads verify the signatures of tokens (signer.h), once for each token. A wrong one costs the
  * client's address LIMIT_WEB_COST_WRONG requests. */

@@ -1,4 +1,4 @@
-/* Dispatches the requests of the HTTP API, which docs/HTTP.md describes. */
+/* Dispatches the requests of the HTTP API, which docs/reference/HTTP.md describes. */
 #include "server/api/api.h"
 
 #include "common/base/memory.h"

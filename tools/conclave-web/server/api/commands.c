@@ -183,8 +183,9 @@ void commands_answer(struct gateway *gateway, struct http_request *request)
         return;
     }
     if (body.size == 0 || envelope_kind(body).size == 0) {
-        problem_answer(request, CONCLAVE_BAD_REQUEST,
-                       "the body must be a signed command; docs/HTTP.md shows how to make one");
+        problem_answer(
+            request, CONCLAVE_BAD_REQUEST,
+            "the body must be a signed command; docs/reference/HTTP.md shows how to make one");
         return;
     }
     struct command *command = memory_allocate_zeroed(1, sizeof *command);

@@ -188,7 +188,7 @@ bool documents_params(const struct document *document, const struct http_request
 {
     if (!http_parameters(request, (void *)document, is_parameter)) {
         (void)snprintf(problem, ROUTES_PROBLEM_BYTES,
-                       "there is no such parameter here; docs/HTTP.md lists them");
+                       "there is no such parameter here; docs/reference/HTTP.md lists them");
         return false;
     }
     for (size_t i = 0; document->parameters[i] != NULL; i++) {

@@ -125,7 +125,7 @@ static void add_queries(json_t *paths)
         remove_field(schema, "challenge"); /* part of hello, but not of the HTTP API */
         add(paths, "get", route.path, summary,
             query->details != NULL ? query->details
-                                   : "The answer of this query, see docs/PROTOCOL.md.",
+                                   : "The answer of this query, see docs/reference/PROTOCOL.md.",
             parameters_of(&route),
             responses(query->result != NULL ? query->result : summary, "application/json", schema));
     }
@@ -141,7 +141,8 @@ static void add_others(json_t *paths)
 {
     json_t *text = json_pack("{s:s}", "type", "string");
     add(paths, "post", "commands", "Submit a signed command",
-        "The body is a command as docs/PROTOCOL.md defines it. The same bytes take effect only "
+        "The body is a command as docs/reference/PROTOCOL.md defines it. The same bytes take "
+        "effect only "
         "once, so send them again after 503 and 504. The problem of a refused command has its "
         "`reply`.",
         NULL, responses("The reply", "application/json", notation_schema("reply map")));
@@ -155,7 +156,8 @@ static void add_others(json_t *paths)
         json_pack("[o]", text_parameter("after", "The id of the last message")),
         responses("A stream of events", "text/event-stream", json_incref(text)));
     add(paths, "get", "reports", "Report on a period",
-        "What was decided, who voted, and what is late. Integers are numbers here. docs/REPORTS.md "
+        "What was decided, who voted, and what is late. Integers are numbers here. "
+        "docs/guides/REPORTS.md "
         "describes the fields.",
         json_pack("[o, o, o]",
                   text_parameter(
@@ -170,7 +172,7 @@ static void add_others(json_t *paths)
               "text/markdown", json_incref(text)));
     add(paths, "get", "insights", "Show how the votes of a poll came about",
         "Who answers like whom, similar reasons, changes to the leading answer, and the expected "
-        "turnout. Integers are numbers here. docs/INSIGHT.md describes the fields.",
+        "turnout. Integers are numbers here. docs/guides/INSIGHT.md describes the fields.",
         json_pack("[{s:s, s:s, s:b, s:s, s:{s:s}}]", "name", "poll", "in", "query", "required", 1,
                   "description", "The poll", "schema", "type", "string"),
         responses("The facts", "application/json", notation_schema("{}")));
@@ -266,7 +268,8 @@ static json_t *make(const char *root)
         REFERENCE "problem", "securitySchemes", "token", "type", "http", "scheme", "bearer",
         "description",
         "Needed if reads are for members: a statement that the member's key has signed. "
-        "docs/HTTP.md shows how to make it, and how to send it through a proxy that uses the "
+        "docs/reference/HTTP.md shows how to make it, and how to send it through a proxy that uses "
+        "the "
         "header Authorization itself.");
 }
 

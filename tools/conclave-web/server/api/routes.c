@@ -193,7 +193,7 @@ static bool is_known(void *context, const char *name, const char *value)
         }
     }
     (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES,
-                   "there is no parameter \"%.64s\" here; docs/HTTP.md lists them", name);
+                   "there is no parameter \"%.64s\" here; docs/reference/HTTP.md lists them", name);
     return http_parameter_is_ignorable(value);
 }
 

@@ -401,7 +401,7 @@ static bool read_request(struct http_request *request, uint64_t *index, uint64_t
         (void)snprintf(problem, sizeof problem, "the id of the last event is no log index");
     } else if (list != NULL && !types_parse(list, types, &unknown)) {
         (void)snprintf(problem, sizeof problem,
-                       "there is no type of event \"%.*s\"; docs/PROTOCOL.md lists them",
+                       "there is no type of event \"%.*s\"; docs/reference/PROTOCOL.md lists them",
                        unknown.size > 64 ? 64 : (int)unknown.size, (const char *)unknown.data);
     }
     if (problem[0] != '\0') {

@@ -2,7 +2,7 @@
  * https://html.spec.whatwg.org/#server-sent-events).
  *
  * A reader who reconnects sends the id of the last message as `Last-Event-ID` or `after`, and gets
- * everything after it, at any gateway. docs/HTTP.md describes the messages. */
+ * everything after it, at any gateway. docs/reference/HTTP.md describes the messages. */
 #ifndef WEB_LIVE_STREAM_H
 #define WEB_LIVE_STREAM_H
 

@@ -47,7 +47,7 @@ static void write_rank(const struct recording *recording, const struct contest_a
     }
 }
 
-/* Writes the answer of a ballot: see docs/PROTOCOL.md, `ballot.cast`. */
+/* Writes the answer of a ballot: see docs/reference/PROTOCOL.md, `ballot.cast`. */
 static void write_answer(const struct recording *recording, const struct bag_item *paper,
                          struct buffer *out)
 {

@@ -61,8 +61,8 @@ void recount_answer(const struct recount *recount, const struct bag_item *paper,
 /* Returns whether the paper ranks nobody, and so abstains. Approving nobody is an answer. */
 bool recount_abstains(const struct recount *recount, const struct bag_item *paper);
 
-/* Counts the papers. Returns the question as the query `tally` has it (docs/PROTOCOL.md), or NULL
- * if memory ran out. */
+/* Counts the papers. Returns the question as the query `tally` has it (docs/reference/PROTOCOL.md),
+ * or NULL if memory ran out. */
 json_t *recount_count(const struct recount *recount);
 
 /* Returns the map that policy.put needs for the rule of the count. */

@@ -1,5 +1,5 @@
 /* Writes the count of an election in the form of a question in the answer of the query `tally`
- * (docs/PROTOCOL.md), so that it is shown in the same way. */
+ * (docs/reference/PROTOCOL.md), so that it is shown in the same way. */
 #include <inttypes.h>
 
 #include "import/election/recount.h"

@@ -1,4 +1,4 @@
-// Signed notes with the size and the root of the log's Merkle tree (docs/RECORD.md, "Checkpoints"), and inclusion proofs.
+// Signed notes with the size and the root of the log's Merkle tree (docs/reference/RECORD.md, "Checkpoints"), and inclusion proofs.
 import { check, fromBase64, isEqual, isSigned, join, sha256 } from './bytes.js';
 
 const SIGNED = 1;

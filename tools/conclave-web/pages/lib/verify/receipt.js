@@ -1,4 +1,4 @@
-// Verifies receipts as described in docs/RECORD.md, without requests to any server.
+// Verifies receipts as described in docs/reference/RECORD.md, without requests to any server.
 import { check, fromBase64, isEqual, isSigned, NotProven, sha256, unpack, unpackShortest } from './bytes.js';
 import { isIncluded, openCheckpoint } from './checkpoint.js';
 import { firstSigners, nextSigners } from './signers.js';

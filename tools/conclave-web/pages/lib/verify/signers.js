@@ -1,4 +1,4 @@
-// Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links put in force (docs/RECORD.md, "Signers").
+// Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links put in force (docs/reference/RECORD.md, "Signers").
 import { encode } from '@msgpack/msgpack';
 import { check, isEqual, isSigned, join, sha256, toHex, unpack, unpackShortest } from './bytes.js';
 
