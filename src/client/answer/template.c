@@ -4,6 +4,7 @@
 
 #include "client/answer/answer.h"
 #include "client/answer/path.h"
+#include "client/answer/phrase.h"
 
 static void add_plain(struct builder *text, struct answer value)
 {
@@ -22,6 +23,11 @@ static void add_time(struct builder *text, struct answer value)
 static void add_duration(struct builder *text, struct answer value)
 {
     builder_add(text, scope_duration(text->scope, answer_u64(value, "")));
+}
+
+static void add_number(struct builder *text, struct answer value)
+{
+    builder_add(text, phrase_number(text->scope, answer_u64(value, "")));
 }
 
 static void add_count(struct builder *text, struct answer value)
@@ -57,6 +63,7 @@ static const struct form {
     {"", add_plain},
     {":time", add_time},         /* 2026-08-01 12:00:00Z */
     {":duration", add_duration}, /* 1d 3h */
+    {":number", add_number},     /* 12,345 */
     {":count", add_count},       /* the number of items */
     {":list", add_list},         /* a, b */
     {":quoted", add_quoted},     /* "a", "b" */

@@ -11,6 +11,12 @@
 
 #define PHRASE_BYTES 160u
 
+/* client/answer/phrase.h has functions with these names, which return texts of a scope. */
+#define phrase_number phrase_write_number
+#define phrase_count  phrase_write_count
+#define phrase_units  phrase_write_units
+#define phrase_share  phrase_write_share
+
 /* Writes "12,345". */
 void phrase_number(uint64_t number, char text[PHRASE_BYTES]);
 
