@@ -44,14 +44,18 @@ static json_t *send_once(struct source *source, const struct source_query *query
     return answer;
 }
 
+/* Returns the log index of an answer's state. Answers about one object have it in `applied`. */
+static uint64_t index_of(struct answer answer)
+{
+    return answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index");
+}
+
 /* Asks a node for its own state. Returns NULL if that fails, or if the state is too old. */
 static json_t *try_own_state(struct source *source, const struct source_query *query)
 {
     const char *problem;
     struct answer answer = answer_borrow(query->scope, send_once(source, query, true, &problem));
-    /* Answers about one object have the log index in `applied`, and others in `index`. */
-    if (answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index") <
-        query->since_index) {
+    if (index_of(answer) < query->since_index) {
         json_decref(answer.json);
         return NULL;
     }
@@ -63,6 +67,7 @@ struct answer source_run(struct source *source, const struct source_query *given
     ASSERT(source != NULL && given != NULL && given->method != NULL);
     struct source_query query = *given;
     query.scope = query.scope == NULL ? source->scope : query.scope;
+    query.since_index = query.since_index == 0 ? source->first_index : query.since_index;
     bool is_stale = source->is_stale && !query.is_fresh;
     const char *problem = NULL;
     json_t *json = query.since_index > 0 && !is_stale ? try_own_state(source, &query) : NULL;
@@ -73,7 +78,11 @@ struct answer source_run(struct source *source, const struct source_query *given
         source->code = CONCLAVE_NO_MEMORY;
         problem = conclave_code_text(source->code);
     }
+    if (source->follows_first && source->first_index == 0) {
+        source->first_index = index_of(answer_borrow(query.scope, json));
+    }
     bool is_expected = query.is_quiet ||
+                       (query.may_be_archived && source->code == CONCLAVE_ARCHIVED) ||
                        (query.may_be_missing && source->code == CONCLAVE_NOT_FOUND);
     if (json == NULL && !is_expected) {
         source->report(source->context, source->code, problem);

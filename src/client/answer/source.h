@@ -24,6 +24,10 @@ struct source {
     struct scope *scope;     /* owns the answers */
     bool is_stale;           /* any node may answer from its own state, as with --stale */
     enum conclave_code code; /* the result of the last query */
+    /* Makes the log index of the first answer the `since_index` of all later queries, so that work
+     * with many queries asks the leader only once. */
+    bool follows_first;
+    uint64_t first_index; /* 0 until there is such an answer */
 };
 
 struct source_query {
@@ -33,9 +37,10 @@ struct source_query {
     /* The log index of an earlier answer, or 0. A node that has applied the log up to there may
      * answer without asking the leader, because its answer is not older than the earlier one. */
     uint64_t since_index;
-    bool is_fresh;       /* ignores `is_stale` of the source */
-    bool is_quiet;       /* reports no failure, so the caller handles `code` */
-    bool may_be_missing; /* does not report CONCLAVE_NOT_FOUND */
+    bool is_fresh;        /* ignores `is_stale` of the source */
+    bool is_quiet;        /* reports no failure, so the caller handles `code` */
+    bool may_be_missing;  /* does not report CONCLAVE_NOT_FOUND */
+    bool may_be_archived; /* does not report CONCLAVE_ARCHIVED */
 };
 
 /* The arguments after the source are the method, the params, and options of struct source_query. */
