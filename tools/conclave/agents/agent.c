@@ -101,6 +101,33 @@ void agent_take_error(struct agent *agent, struct mcp_result *result)
     rewind(errors);
 }
 
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    struct agent *agent = context;
+    agent->is_cut_off = false;
+    return cli_source(agent->cli)->send(agent->cli, method, params, answer);
+}
+
+static void report_failure(void *context, enum conclave_code code, const char *problem)
+{
+    struct agent *agent = context;
+    cli_source(agent->cli)->report(agent->cli, code, problem);
+    agent_take_error(agent, agent->result);
+}
+
+struct source *agent_source(struct agent *agent, struct mcp_result *result)
+{
+    agent->result = result;
+    agent->source = (struct source){.context = agent,
+                                    .send = send_query,
+                                    .report = report_failure,
+                                    .scope = &agent->scope,
+                                    .is_stale = agent->cli->stale,
+                                    .code = agent->source.code};
+    return &agent->source;
+}
+
 json_t *agent_ask(struct agent *agent, const char *method, struct body *params,
                   struct mcp_result *result)
 {

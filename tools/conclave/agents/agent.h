@@ -51,6 +51,10 @@ struct agent {
     json_t *texts;             /* cache: proposals of the poll that was read last (shown_read) */
     char *errors;              /* captured errors of the command line, as JSON (agent_take_error) */
     size_t errors_size;
+
+    struct scope scope; /* owns the answers and texts of the current call of a tool */
+    struct source source;
+    struct mcp_result *result; /* gets the failures of `source` */
 };
 
 /* A tool of the agent. Its arguments are fields of a query or command, and sometimes others. */
@@ -80,6 +84,9 @@ extern const struct agent_tool agent_contributing[];
 extern const size_t agent_contributing_count;
 extern const struct mcp_prompt agent_prompts[];
 extern const size_t agent_prompts_count;
+
+/* Returns the source of a tool's queries. A failure that it reports sets `result` to the error. */
+struct source *agent_source(struct agent *agent, struct mcp_result *result);
 
 /* Sends a query, and frees `params`, which may be NULL. Returns the answer as a new reference. On
  * failure returns NULL and sets `result` to the error. */

@@ -111,6 +111,7 @@ static void run_tool(void *context, const struct mcp_tool *tool, const struct mc
         agent_tool->run(context, agent_tool, &checked, result);
     }
     add_warnings(context, result);
+    scope_clear(&((struct agent *)context)->scope);
     json_decref(arguments);
     json_decref(schema);
 }

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <stdio.h>
 
 #include "common/json/convert.h"
 #include "server/api/api.h"
@@ -23,6 +24,7 @@ void job_open(struct api_job *job, struct gateway *gateway, const struct buffer 
 
 void job_close(struct api_job *job)
 {
+    scope_clear(&job->scope);
     buffer_close(&job->params);
     buffer_close(&job->answer);
 }
@@ -64,6 +66,42 @@ void job_fail(struct api_job *job, enum conclave_code code, const struct conclav
 {
     job->code = code;
     job->failure = *conclave_last_failure(client);
+}
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    struct api_job *job = context;
+    struct conclave_bytes bytes = {.size = 0};
+    enum conclave_code code = conclave_query(job->client, method, params.data, params.size, &bytes);
+    *answer = slice_of(bytes.data, bytes.size);
+    if (code == CONCLAVE_OK && job->index == 0) {
+        struct answer first = answer_own(&job->scope, convert_packed_to_json(*answer));
+        job->index = answer_u64(first, answer_has(first, "applied") ? "applied" : "index");
+    }
+    return code;
+}
+
+static void report_failure(void *context, enum conclave_code code, const char *problem)
+{
+    struct api_job *job = context;
+    if (problem == NULL) {
+        job_fail(job, code, job->client);
+    } else {
+        job->code = code;
+        (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", problem);
+    }
+}
+
+struct source *job_source(struct api_job *job, struct conclave_client *client)
+{
+    job->client = client;
+    job->source = (struct source){.context = job,
+                                  .send = send_query,
+                                  .report = report_failure,
+                                  .scope = &job->scope,
+                                  .code = job->source.code};
+    return &job->source;
 }
 
 json_t *job_query(struct api_job *job, struct conclave_client *client, const char *method,

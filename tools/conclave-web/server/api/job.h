@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/source.h"
 #include "server/gateway.h"
 
 struct api_job {
@@ -19,6 +19,11 @@ struct api_job {
     struct buffer answer;
     const char *type; /* media type of the answer */
     uint64_t index;   /* log index of the first query's state, or of the reply; 0: none */
+
+    /* Only for the job's thread. */
+    struct scope scope; /* owns the answers of `source`, until the job has run */
+    struct source source;
+    struct conclave_client *client;
 };
 
 /* Prepares a job. Takes the contents of `params`. */
@@ -37,6 +42,10 @@ void job_answer_json(struct api_job *job, json_t *json);
 
 /* Sets the code and the client's failure. */
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client);
+
+/* Returns the source of the job's queries. A failure that it reports sets `code` and `failure`. The
+ * first answer sets `index`. */
+struct source *job_source(struct api_job *job, struct conclave_client *client);
 
 /* Sends a query with packed params. Returns the answer as a new reference. If the query fails,
  * calls job_fail and returns NULL. */

@@ -144,8 +144,10 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     } else if (read->job.code == CONCLAVE_OK) {
         index_name = ask_query(read, client, link);
     }
+    scope_clear(&read->job.scope);
     if (read->job.code == CONCLAVE_OK) {
-        read->job.code = make_answer(read, link, index_name);
+        read->job.code = read->job.scope.failed ? CONCLAVE_NO_MEMORY
+                                                : make_answer(read, link, index_name);
     }
 }
 
