@@ -30,7 +30,7 @@ struct waiter {
 };
 
 /* What a path stands for: a query or a document. */
-struct source {
+struct read_target {
     struct route route;              /* of the query */
     const struct document *document; /* NULL: it is a query */
     const struct role_rule *rule;    /* who may read it */
@@ -39,7 +39,7 @@ struct source {
 /* A query or document in progress, and the requests that wait for its answer. */
 struct read {
     struct api_job job;
-    struct source source;
+    struct read_target source;
     uint64_t known;    /* the index that the gateway knew when it asked */
     uint64_t since_ms; /* when it asked */
     struct waiter *waiters;
@@ -294,7 +294,8 @@ static bool join(struct api *api, const char *target, struct waiter *waiter)
     return false;
 }
 
-static bool find_source(const struct http_request *request, const char *path, struct source *source)
+static bool find_source(const struct http_request *request, const char *path,
+                        struct read_target *source)
 {
     source->document = documents_find(path);
     if (source->document != NULL) {
@@ -308,7 +309,7 @@ static bool find_source(const struct http_request *request, const char *path, st
 
 /* Lets the request wait for an answer with at least the index `needed`. */
 static void ask(struct gateway *gateway, struct http_request *request, const char *path,
-                const struct source *source, uint64_t needed)
+                const struct read_target *source, uint64_t needed)
 {
     char problem[ROUTES_PROBLEM_BYTES];
     const char *target = http_target(request);
@@ -349,7 +350,7 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
 void reads_answer(struct gateway *gateway, struct http_request *request, const char *path)
 {
     struct api *api = gateway->api;
-    struct source source;
+    struct read_target source;
     const char *header = http_header(request, "Conclave-Index");
     uint64_t needed = 0;
     if (header != NULL && !decimal_parse_u64(header, &needed)) {
