@@ -18,5 +18,3 @@ target_link_libraries(conclave-sim PRIVATE conclave_sim)
 foreach(PROGRAM IN ITEMS conclave-sim conclaved)
     target_link_options(${PROGRAM} PRIVATE "-Wl,-Map=${PROJECT_BINARY_DIR}/${PROGRAM}.map")
 endforeach()
-
-include(Mutants)

@@ -1,15 +1,12 @@
 # Tests, by folder:
-#   tests/unit, tests/regress, tests/sim   test_*.c   one cmocka program each, linked with all layers and the helpers;
-#                                          programs named test_cli* are also linked with the command line, and those
-#                                          named test_web* with the web gateway
+#   tests/unit, tests/regress, tests/sim   test_*.c   cmocka tests (label `unit`, UnitTests.cmake)
 #   tests/process                          test_*.sh  scripts that start the real programs (label `process`)
 #   tests/web                              test_*.mjs scripts that also start the web gateway and real browsers (label `process`)
 #   tests/mcp                              test_*.mjs scripts that connect AI agents' clients (label `process`)
 #   tests/chaos                            test_*.sh  scripts that simulate the failure of whole hosts (label `chaos`, Chaos.cmake)
 #   tests/fuzz                             fuzz_*.c   libFuzzer harnesses (preset `fuzz`), which tools/dev/fuzz runs, not ctest.
 #                                          Each is linked with the other files there and with conclave_cli
-# Helpers are tests/support/*.c and tests/unit/support/*.c; programs named test_sim* are also linked with the simulator (Simulator.cmake). A script
-# that exits with 77 counts as skipped.
+# Helpers are tests/support/*.c and tests/unit/support/*.c. A script that exits with 77 counts as skipped.
 #
 # tests/run gives ctest two slots for each processor, and one more for test_sim_seeds, which uses the processors while the other tests wait. A unit
 # test takes two slots, because it computes all the time. A process test takes one, because it mostly waits for its cluster.
@@ -61,9 +58,14 @@ target_link_libraries(conclave_test_support ${SCOPE}
     conclave_daemon ${CONCLAVE_LAYERS} PkgConfig::CMOCKA PkgConfig::JANSSON
     PkgConfig::SODIUM)
 
+# Link the programs of the tests with lld, which takes half the time. Programs that are installed or measured use the default linker.
+include(CheckLinkerFlag)
+check_linker_flag(C -fuse-ld=lld CONCLAVE_HAS_LLD)
+set(TEST_LINKER "$<$<BOOL:${CONCLAVE_HAS_LLD}>:-fuse-ld=lld>")
+
 include(Simulator)
 
-# Seeded faults (src/common/base/seeded.h), for conclaved-with-faults and the programs named test_halt*. These objects are linked before the libraries,
+# Seeded faults (src/common/base/seeded.h), for conclaved-with-faults and the tests named test_halt*. These objects are linked before the libraries,
 # which also contain these files of src/. Never installed.
 add_library(conclave_seeded_faults OBJECT "${TEST_DIR}/faults/seeded.c"
     "${PROJECT_SOURCE_DIR}/src/governance/state/parts.c" "${PROJECT_SOURCE_DIR}/src/node/consensus/read/query.c"
@@ -74,40 +76,8 @@ target_link_libraries(conclave_seeded_faults PRIVATE conclave_daemon PkgConfig::
 add_executable(conclaved-with-faults "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c")
 target_link_libraries(conclaved-with-faults PRIVATE conclave_seeded_faults conclave_daemon)
 
-file(GLOB_RECURSE TEST_SOURCES CONFIGURE_DEPENDS
-    "${TEST_DIR}/unit/test_*.c" "${TEST_DIR}/regress/test_*.c" "${TEST_DIR}/sim/test_*.c")
-if(CONCLAVE_SANITIZE) # this test replaces malloc, and so do the sanitizers
-    list(FILTER TEST_SOURCES EXCLUDE REGEX "/test_kv_log_resources\\.c$")
-endif()
-# Link the many test programs with lld, which takes half the time. Programs that are installed or measured use the default linker.
-include(CheckLinkerFlag)
-check_linker_flag(C -fuse-ld=lld CONCLAVE_HAS_LLD)
-set(TEST_LINKER "$<$<BOOL:${CONCLAVE_HAS_LLD}>:-fuse-ld=lld>")
-foreach(SOURCE IN LISTS TEST_SOURCES)
-    cmake_path(GET SOURCE STEM NAME)
-    add_executable(${NAME} ${SOURCE})
-    if(NAME MATCHES "^test_web") # link conclave_web first, because conclave_monitoring has functions with the same names
-        target_link_libraries(${NAME} PRIVATE conclave_web)
-    endif()
-    target_link_libraries(${NAME} PRIVATE conclave_test_support)
-    target_link_options(${NAME} PRIVATE ${TEST_LINKER})
-    if(NAME MATCHES "^test_sim")
-        target_link_libraries(${NAME} PRIVATE conclave_sim)
-    endif()
-    if(NAME MATCHES "^test_web")
-        target_link_libraries(${NAME} PRIVATE conclave_web)
-    endif()
-    if(NAME MATCHES "^test_halt")
-        target_link_libraries(${NAME} PRIVATE conclave_seeded_faults)
-    endif()
-    if(NAME MATCHES "^test_cli")
-        target_link_libraries(${NAME} PRIVATE conclave_cli)
-    endif()
-    add_test(NAME ${NAME} COMMAND ${NAME})
-    set_tests_properties(${NAME} PROPERTIES
-        TIMEOUT 900 LABELS unit PROCESSORS 2 SKIP_RETURN_CODE 77 ENVIRONMENT "${TEST_ENVIRONMENT}")
-    schedule_test(${NAME})
-endforeach()
+include(UnitTests)
+include(Mutants)
 
 # Checks that the generated tables of the documentation and the shell completions are up to date. `tools/dev/reference --update` generates them.
 file(GLOB REFERENCE_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/dev/conclave-reference/*.c")

@@ -7,7 +7,7 @@
  * seeds begin under an earlier state machine version. Some use ids, labels and titles of the
  * maximum length.
  *
- * usage: test_model_areas_random [FIRST_SEED LAST_SEED] */
+ * CONCLAVE_SOAK_FIRST and CONCLAVE_SOAK_SEEDS choose other seeds. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -17,6 +17,7 @@
 
 #include <cmocka.h>
 
+#include "support/tier.h"
 #include "governance/state/head.h"
 #include "support/scratch.h"
 #include "unit/support/long_names.h"
@@ -628,7 +629,7 @@ static void begin(unsigned version, const char *directory)
     polls = comments = tasks = 0;
 }
 
-static uint64_t first_seed = 1, last_seed = 4;
+static uint64_t first_seed, last_seed;
 
 static void random_commands(void **state)
 {
@@ -683,12 +684,10 @@ static void random_commands(void **state)
     }
 }
 
-int main(int count, char **arguments)
+int main(void)
 {
-    if (count == 3) {
-        first_seed = strtoull(arguments[1], NULL, 10);
-        last_seed = strtoull(arguments[2], NULL, 10);
-    }
+    first_seed = tier_first_seed();
+    last_seed = first_seed + tier_seeds(4, 16) - 1;
     const struct CMUnitTest tests[] = {cmocka_unit_test(random_commands)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

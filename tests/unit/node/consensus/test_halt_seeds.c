@@ -3,7 +3,7 @@
  * submit and a chair tries to set aside whatever any node is halted at.
  *
  * No final checkpoint may ever be contradicted, and in the end all nodes and an auditor agree.
- * `test_halt_seeds FIRST COUNT` runs other seeds. */
+ * CONCLAVE_SOAK_FIRST and CONCLAVE_SOAK_SEEDS choose other seeds. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,12 +14,13 @@
 
 #include "node/consensus/core.h"
 #include "faults/seeded.h"
+#include "support/tier.h"
 #include "unit/support/halt_world.h"
 
 #define ROUNDS     60u
 #define LEAVES_MAX 4096u
 
-static uint64_t first_seed = 1, seed_count = 12;
+static uint64_t first_seed, seed_count;
 
 static struct run {
     struct world *world;
@@ -204,13 +205,11 @@ static void seeds(void **state)
     assert_true(seed_count < 12 || (reached.amended > 0 && reached.killed_with_promise > 0));
 }
 
-int main(int count, char **arguments)
+int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(seeds)};
-    if (count == 3) {
-        first_seed = strtoull(arguments[1], NULL, 10);
-        seed_count = strtoull(arguments[2], NULL, 10);
-    }
+    first_seed = tier_first_seed();
+    seed_count = tier_seeds(12, 100);
     assert_int_equal(auth_init(), CONCLAVE_OK);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
