@@ -16,7 +16,7 @@
 #define FILES_RESERVE 96u
 /* Descriptors for a connection to and one from each peer, and for their replacements. */
 #define PEERS_RESERVE (4u * LIMIT_NODES)
-#define RESERVE       (FILES_RESERVE + PEERS_RESERVE + HTTP_CONNECTIONS)
+#define RESERVE       (FILES_RESERVE + PEERS_RESERVE + MONITORING_CONNECTIONS)
 #define LISTENERS     2u
 #define CLIENTS_LEAST 16u
 

@@ -10,7 +10,7 @@
 
 struct log_writer {
     struct log *log;
-    struct http_instruments *instruments;
+    struct monitoring_instruments *instruments;
     void (*done)(void *context, enum conclave_code code);
     void *context;
     struct wakeup finished;
@@ -76,7 +76,7 @@ static void end_thread(struct log_writer *writer)
 }
 
 enum conclave_code log_writer_open(uv_loop_t *loop, struct log *log,
-                                   struct http_instruments *instruments,
+                                   struct monitoring_instruments *instruments,
                                    void (*done)(void *context, enum conclave_code code),
                                    void *context, struct log_writer **writer)
 {

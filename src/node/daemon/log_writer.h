@@ -13,7 +13,7 @@ struct log_writer;
 /* Starts the thread. `instruments` count every write. `done` is called on the event loop with the
  * result of log_append. Errors: NO_MEMORY, IO (no thread). */
 enum conclave_code log_writer_open(uv_loop_t *loop, struct log *log,
-                                   struct http_instruments *instruments,
+                                   struct monitoring_instruments *instruments,
                                    void (*done)(void *context, enum conclave_code code),
                                    void *context, struct log_writer **writer) MUST_USE;
 

@@ -38,7 +38,7 @@ struct lost {
     uint64_t certificates_checked_ms;
     struct known_disks *known_disks;
     struct peers *peers;
-    struct http *http; /* NULL: no HTTP address is configured */
+    struct monitoring_server *http; /* NULL: no HTTP address is configured */
     struct buffer message;
     uint64_t receivers[LIMIT_NODES]; /* nodes that know the lost-log message; 0: free */
     uint8_t token_hash[AUTH_SHA256_BYTES];
@@ -213,9 +213,9 @@ static const char *why_waiting(struct lost *lost)
 static void show(struct lost *lost)
 {
     if (lost->http != NULL) {
-        struct http_view view = {.phase = HTTP_LOST,
-                                 .taken_ms = clock_monotonic_ms(&clock_system),
-                                 .data_dir = lost->data_dir};
+        struct monitoring_view view = {.phase = MONITORING_LOST,
+                                       .taken_ms = clock_monotonic_ms(&clock_system),
+                                       .data_dir = lost->data_dir};
         if (lost->tls != NULL) {
             view.wall_ms = clock_wall_ms(&clock_system);
             view.certificate_begins_ms = tls_context_certificate(lost->tls)->begins_ms;
@@ -223,7 +223,7 @@ static void show(struct lost *lost)
             view.ca_ends_ms = tls_context_ca_expires_ms(lost->tls);
         }
         (void)snprintf(view.why, sizeof view.why, "%s", why_waiting(lost));
-        http_publish(lost->http, &view);
+        monitoring_server_publish(lost->http, &view);
     }
 }
 

@@ -7,11 +7,11 @@
 #define ASK_MOST_MS 1000u
 #define PUBLISH_MS  100u
 
-static void fill_view(struct node *node, struct http_view *view)
+static void fill_view(struct node *node, struct monitoring_view *view)
 {
     struct monitoring *monitoring = &node->monitoring;
-    *view = (struct http_view){
-        .phase = node->phase == NODE_PHASE_RUNNING ? HTTP_RUNNING : HTTP_STOPPING,
+    *view = (struct monitoring_view){
+        .phase = node->phase == NODE_PHASE_RUNNING ? MONITORING_RUNNING : MONITORING_STOPPING,
         .taken_ms = clock_monotonic_ms(&clock_system),
         .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
         .write_since_ms = node->writer == NULL ? 0 : log_writer_since_ms(node->writer),
@@ -37,10 +37,10 @@ static void fill_view(struct node *node, struct http_view *view)
 
 static void publish(struct node *node, uint64_t now_ms)
 {
-    struct http_view view;
+    struct monitoring_view view;
     if (node->probes->http != NULL) {
         fill_view(node, &view);
-        http_publish(node->probes->http, &view);
+        monitoring_server_publish(node->probes->http, &view);
     }
     node->monitoring.published_ms = now_ms;
 }
@@ -49,7 +49,8 @@ void monitoring_serve(struct node *node)
 {
     ASSERT(node->replica != NULL && node->api != NULL);
     if (node->probes->http != NULL) {
-        http_serve(node->probes->http, replica_metrics(node->replica), api_metrics(node->api));
+        monitoring_server_serve(node->probes->http, replica_metrics(node->replica),
+                                api_metrics(node->api));
     }
     publish(node, clock_monotonic_ms(&clock_system));
 }
@@ -94,7 +95,7 @@ void monitoring_readable(struct node *node, enum conclave_code code)
 
 void monitoring_report(struct node *node, struct health_report *report)
 {
-    struct http_view view;
+    struct monitoring_view view;
     fill_view(node, &view);
     health_judge(&view, view.taken_ms, report);
 }

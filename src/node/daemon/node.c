@@ -510,7 +510,7 @@ static enum conclave_code node_open(struct node *node)
     /* Listen first, because a node that cannot be reached must not take part. */
     code = listen_all(node);
     if (code == CONCLAVE_OK && node->probes->http != NULL) {
-        http_show_stores(node->probes->http, node->storage.log, node->storage.kv);
+        monitoring_server_show_stores(node->probes->http, node->storage.log, node->storage.kv);
     }
     probes_start(node->probes, "looking for committed entries");
     if (code == CONCLAVE_OK) {
@@ -546,7 +546,7 @@ static void log_start(const struct node *node)
 static void close_parts(struct node *node)
 {
     if (node->probes->http != NULL) {
-        http_withdraw(node->probes->http);
+        monitoring_server_withdraw(node->probes->http);
     }
     tls_context_release(node->tls);
     known_disks_close(node->known_disks);

@@ -57,7 +57,7 @@ enum conclave_code probes_open(const struct config *config, struct probes *probe
     struct codec_error why;
     enum conclave_code code = net_address_parse(text, false, &address, &why);
     ASSERT(code == CONCLAVE_OK); /* the setting was checked when it was read */
-    const struct http_config http_config = {
+    const struct monitoring_config monitoring_config = {
         .address = &address.any,
         .address_bytes = address.any.sa_family == AF_INET ? sizeof address.v4 : sizeof address.v6,
         .version = CONCLAVE_VERSION,
@@ -66,7 +66,7 @@ enum conclave_code probes_open(const struct config *config, struct probes *probe
         .clock = &clock_system,
         .instruments = &probes->instruments,
     };
-    code = http_open(&http_config, &probes->http);
+    code = monitoring_server_open(&monitoring_config, &probes->http);
     if (code != CONCLAVE_OK) {
         return refuse(config, &address, code, errno, error);
     }
@@ -78,15 +78,15 @@ void probes_start(struct probes *probes, const char *step)
 {
     ASSERT(probes != NULL && step != NULL);
     if (probes->http != NULL) {
-        struct http_view view = {.phase = HTTP_STARTING};
+        struct monitoring_view view = {.phase = MONITORING_STARTING};
         (void)snprintf(view.why, sizeof view.why, "%s", step);
-        http_publish(probes->http, &view);
+        monitoring_server_publish(probes->http, &view);
     }
 }
 
 void probes_close(struct probes *probes)
 {
     ASSERT(probes != NULL);
-    http_close(probes->http);
+    monitoring_server_close(probes->http);
     probes->http = NULL;
 }

@@ -9,8 +9,8 @@
 
 struct probes {
     const struct config *config;
-    struct http *http; /* NULL: no address was set */
-    struct http_instruments instruments;
+    struct monitoring_server *http; /* NULL: no address was set */
+    struct monitoring_instruments instruments;
 };
 
 /* Starts the HTTP server, if an address is configured. Errors, with `error` set: BUSY, CONFIG,

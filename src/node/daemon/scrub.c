@@ -134,7 +134,7 @@ static bool pace(struct scrub *scrub, struct chunk *chunk, uint64_t bytes_a_seco
 /* Reports a finding, and waits for scrub_go_on. */
 static void tell(struct scrub *scrub, struct scrub_finding finding)
 {
-    struct http_instruments *instruments = scrub->config.instruments;
+    struct monitoring_instruments *instruments = scrub->config.instruments;
     metric_add(finding.store == SCRUB_LOG ? &instruments->scrub_log_findings
                                           : &instruments->scrub_state_findings,
                1);

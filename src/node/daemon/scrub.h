@@ -28,7 +28,7 @@ struct scrub_config {
     uv_loop_t *loop;
     struct log *log;
     struct kv *kv;
-    struct http_instruments *instruments;
+    struct monitoring_instruments *instruments;
     uint64_t bytes_a_second, tree_bytes_a_second;
     uint64_t begin_ms; /* delay before the first round, because the start needs the disk */
     uint64_t rest_ms;  /* pause between rounds */

@@ -36,19 +36,20 @@ static uint64_t age_of(uint64_t then_ms, uint64_t now_ms)
     return now_ms > then_ms ? now_ms - then_ms : 0;
 }
 
-static void check_node(const struct http_view *view, uint64_t now_ms, struct health_report *report)
+static void check_node(const struct monitoring_view *view, uint64_t now_ms,
+                       struct health_report *report)
 {
     uint64_t age_ms = age_of(view->taken_ms, now_ms);
-    if (view->phase == HTTP_STARTING) {
+    if (view->phase == MONITORING_STARTING) {
         char walked[16] = "";
         if (view->walked_percent > 0) {
             (void)snprintf(walked, sizeof walked, ", %u %%", view->walked_percent);
         }
         add(report, "node", HEALTH_NOT_READY, "starting: %s%s",
             view->why[0] == '\0' ? "nothing is open yet" : view->why, walked);
-    } else if (view->phase == HTTP_LOST) {
+    } else if (view->phase == MONITORING_LOST) {
         add(report, "node", HEALTH_NOT_READY, "its log is damaged; %s", view->why);
-    } else if (view->phase == HTTP_STOPPING) {
+    } else if (view->phase == MONITORING_STOPPING) {
         add(report, "node", HEALTH_NOT_READY, "stopping");
     } else if (view->replica.diverged_size != 0) {
         add(report, "node", HEALTH_NOT_READY, "quarantined: its history differs from the others'");
@@ -63,7 +64,8 @@ static void check_node(const struct http_view *view, uint64_t now_ms, struct hea
 }
 
 /* Judges this node's disk. A node with a full disk stores nothing, even if other nodes do. */
-static void check_disk(const struct http_view *view, uint64_t now_ms, struct health_report *report)
+static void check_disk(const struct monitoring_view *view, uint64_t now_ms,
+                       struct health_report *report)
 {
     uint64_t write_ms = view->write_since_ms == 0 ? 0 : age_of(view->write_since_ms, now_ms);
     if (view->replica.disk_full) {
@@ -88,7 +90,7 @@ static void check_disk(const struct http_view *view, uint64_t now_ms, struct hea
 
 /* Judges the certificate that expires first. With an expired certificate no new connection is
  * possible. Existing connections continue, so no other check notices the problem. */
-static void check_certificates(const struct http_view *view, struct health_report *report)
+static void check_certificates(const struct monitoring_view *view, struct health_report *report)
 {
     bool ca = view->ca_ends_ms < view->certificate_ends_ms;
     uint64_t ends_ms = ca ? view->ca_ends_ms : view->certificate_ends_ms;
@@ -121,7 +123,7 @@ static void check_certificates(const struct http_view *view, struct health_repor
     }
 }
 
-static void check_leader(const struct http_view *view, struct health_report *report)
+static void check_leader(const struct monitoring_view *view, struct health_report *report)
 {
     const struct replica_status *replica = &view->replica;
     if (replica->leader_id == 0) {
@@ -138,7 +140,7 @@ static void check_leader(const struct http_view *view, struct health_report *rep
 
 /* Judges the quorum by the last answered read, because a known leader may have lost its
  * majority. */
-static void check_quorum(const struct http_view *view, uint64_t now_ms,
+static void check_quorum(const struct monitoring_view *view, uint64_t now_ms,
                          struct health_report *report)
 {
     uint64_t age_ms = age_of(view->read_ok_ms, now_ms);
@@ -152,7 +154,7 @@ static void check_quorum(const struct http_view *view, uint64_t now_ms,
     }
 }
 
-static void check_applied(const struct http_view *view, struct health_report *report)
+static void check_applied(const struct monitoring_view *view, struct health_report *report)
 {
     const struct replica_status *replica = &view->replica;
     uint64_t behind = replica->commit_index > replica->applied_index
@@ -186,7 +188,7 @@ static void check_applied(const struct http_view *view, struct health_report *re
 }
 
 /* Judges the checkpoints. Without final checkpoints voters get no receipts. */
-static void check_record(const struct http_view *view, struct health_report *report)
+static void check_record(const struct monitoring_view *view, struct health_report *report)
 {
     const struct replica_status *replica = &view->replica;
     if (replica->final_stuck) {
@@ -197,7 +199,7 @@ static void check_record(const struct http_view *view, struct health_report *rep
     }
 }
 
-static void check_peers(const struct http_view *view, struct health_report *report)
+static void check_peers(const struct monitoring_view *view, struct health_report *report)
 {
     char down[HEALTH_TEXT_BYTES - 32] = "";
     size_t size = 0;
@@ -235,7 +237,7 @@ static bool log_time_is_ahead(const struct replica_status *replica)
 }
 
 /* Names the nodes whose wall clocks are off, this one first. */
-static void check_clocks(const struct http_view *view, struct health_report *report)
+static void check_clocks(const struct monitoring_view *view, struct health_report *report)
 {
     const struct replica_status *replica = &view->replica;
     char off[HEALTH_TEXT_BYTES] = "";
@@ -269,16 +271,16 @@ static void check_clocks(const struct http_view *view, struct health_report *rep
     }
 }
 
-void health_judge(const struct http_view *view, uint64_t now_ms, struct health_report *report)
+void health_judge(const struct monitoring_view *view, uint64_t now_ms, struct health_report *report)
 {
     ASSERT(view != NULL && report != NULL);
     *report = (struct health_report){.health = HEALTH_OK};
-    if (view->phase == HTTP_LOST && view->certificate_ends_ms != 0) {
+    if (view->phase == MONITORING_LOST && view->certificate_ends_ms != 0) {
         /* first, because a bad certificate may be the reason for the other problems */
         check_certificates(view, report);
     }
     check_node(view, now_ms, report);
-    if (view->phase == HTTP_STARTING || view->phase == HTTP_LOST) {
+    if (view->phase == MONITORING_STARTING || view->phase == MONITORING_LOST) {
         return; /* the other checks need a running replica */
     }
     check_disk(view, now_ms, report);
@@ -313,13 +315,13 @@ void health_reason(const struct health_report *report, char text[HEALTH_WHY_BYTE
     }
 }
 
-bool health_alive(const struct http_view *view, uint64_t now_ms, char text[HEALTH_TEXT_BYTES])
+bool health_alive(const struct monitoring_view *view, uint64_t now_ms, char text[HEALTH_TEXT_BYTES])
 {
     ASSERT(view != NULL && text != NULL);
     uint64_t age_ms = age_of(view->taken_ms, now_ms);
     /* During a start one iteration of the event loop may take long, because it rebuilds the state
      * from the log. */
-    bool alive = view->phase == HTTP_STARTING || age_ms <= HEALTH_DEAD_MS;
+    bool alive = view->phase == MONITORING_STARTING || age_ms <= HEALTH_DEAD_MS;
     (void)snprintf(text, HEALTH_TEXT_BYTES, "the event loop has been blocked for %" PRIu64 " ms",
                    age_ms);
     return alive;

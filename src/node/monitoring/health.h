@@ -4,8 +4,8 @@
  * knows a leader, and its own last read was answered recently, which needs a majority. It is
  * degraded if it is ready but an operator should look at something.
  */
-#ifndef HTTP_HEALTH_H
-#define HTTP_HEALTH_H
+#ifndef MONITORING_HEALTH_H
+#define MONITORING_HEALTH_H
 
 #include "common/base/buffer.h"
 #include "node/monitoring/http.h"
@@ -53,14 +53,16 @@ struct health_report {
     struct health_check checks[HEALTH_CHECKS];
 };
 
-void health_judge(const struct http_view *view, uint64_t now_ms, struct health_report *report);
+void health_judge(const struct monitoring_view *view, uint64_t now_ms,
+                  struct health_report *report);
 
 /* Writes the first reason for the report's health, for example "leader: none is known, ...", or ""
  * if the node is healthy. */
 void health_reason(const struct health_report *report, char text[HEALTH_WHY_BYTES]);
 
 /* Returns false, with a reason, if the event loop no longer runs. */
-bool health_alive(const struct http_view *view, uint64_t now_ms, char text[HEALTH_TEXT_BYTES]);
+bool health_alive(const struct monitoring_view *view, uint64_t now_ms,
+                  char text[HEALTH_TEXT_BYTES]);
 
 /* Writes one line. With `verbose`, writes a line for each check before it. */
 void health_write(struct buffer *answer, const struct health_report *report, bool verbose);

@@ -31,20 +31,20 @@
 #define REST_TIMES  4u
 #define REST_MS_MAX 200u
 
-struct http_connection {
+struct monitoring_connection {
     const struct MHD_Connection *connection; /* NULL: free */
     int file;
     uint64_t opened_ms;
 };
 
-struct http {
-    struct http_config config;
+struct monitoring_server {
+    struct monitoring_config config;
     struct MHD_Daemon *daemon;
     int epoll_file, wake_file;
     pthread_t thread;
 
     /* Used by the HTTP thread only. */
-    struct http_connection connections[HTTP_CONNECTIONS];
+    struct monitoring_connection connections[MONITORING_CONNECTIONS];
     struct buffer answer;
     bool overview_known;
     uint64_t overview_ms;
@@ -58,7 +58,7 @@ struct http {
     const struct api_metrics *api;
 
     pthread_mutex_t lock; /* guards the fields below */
-    struct http_view view;
+    struct monitoring_view view;
 };
 
 static void lock(pthread_mutex_t *mutex)
@@ -73,7 +73,7 @@ static void unlock(pthread_mutex_t *mutex)
     ASSERT(rv == 0);
 }
 
-static uint64_t now_ms_of(const struct http *http)
+static uint64_t now_ms_of(const struct monitoring_server *http)
 {
     return clock_monotonic_ms(http->config.clock);
 }
@@ -81,22 +81,22 @@ static uint64_t now_ms_of(const struct http *http)
 /* --- Pages --- */
 
 struct overview_reading {
-    struct http *http;
+    struct monitoring_server *http;
     struct kv_transaction *transaction;
 };
 
 static enum conclave_code run_overview(void *context)
 {
     const struct overview_reading *reading = context;
-    struct http *http = reading->http;
+    struct monitoring_server *http = reading->http;
     return model_overview(reading->transaction, clock_wall_ms(http->config.clock), &http->overview);
 }
 
 /* Reads the overview from the state. Caches it for a short time, because many clients may poll. */
-static const struct model_overview *read_overview(struct http *http)
+static const struct model_overview *read_overview(struct monitoring_server *http)
 {
     uint64_t now_ms = now_ms_of(http);
-    if (http->overview_known && now_ms - http->overview_ms < HTTP_OVERVIEW_AGE_MS) {
+    if (http->overview_known && now_ms - http->overview_ms < MONITORING_OVERVIEW_AGE_MS) {
         return &http->overview;
     }
     struct overview_reading reading = {.http = http};
@@ -117,7 +117,8 @@ static const struct model_overview *read_overview(struct http *http)
     return http->overview_known ? &http->overview : NULL;
 }
 
-static void take_view(struct http *http, struct http_view *view, struct metrics_source *source)
+static void take_view(struct monitoring_server *http, struct monitoring_view *view,
+                      struct metrics_source *source)
 {
     lock(&http->lock);
     *view = http->view;
@@ -128,9 +129,9 @@ static void take_view(struct http *http, struct http_view *view, struct metrics_
     source->now_ms = now_ms_of(http);
 }
 
-static void answer_metrics(struct http *http, bool openmetrics)
+static void answer_metrics(struct monitoring_server *http, bool openmetrics)
 {
-    struct http_view view;
+    struct monitoring_view view;
     struct metrics_source source;
     struct process_usage process;
     take_view(http, &view, &source);
@@ -141,9 +142,9 @@ static void answer_metrics(struct http *http, bool openmetrics)
     metrics_write(&exposition, &source);
 }
 
-static unsigned answer_ready(struct http *http, bool verbose)
+static unsigned answer_ready(struct monitoring_server *http, bool verbose)
 {
-    struct http_view view;
+    struct monitoring_view view;
     struct metrics_source source;
     struct health_report report;
     take_view(http, &view, &source);
@@ -152,14 +153,14 @@ static unsigned answer_ready(struct http *http, bool verbose)
     return report.health == HEALTH_NOT_READY ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
 }
 
-static void write_text(struct http *http, const char *text)
+static void write_text(struct monitoring_server *http, const char *text)
 {
     buffer_append(&http->answer, text, strlen(text));
 }
 
-static unsigned answer_alive(struct http *http)
+static unsigned answer_alive(struct monitoring_server *http)
 {
-    struct http_view view;
+    struct monitoring_view view;
     struct metrics_source source;
     char why[HEALTH_TEXT_BYTES];
     take_view(http, &view, &source);
@@ -175,8 +176,9 @@ static unsigned answer_alive(struct http *http)
 
 /* --- Requests --- */
 
-static enum MHD_Result send_answer(struct http *http, struct MHD_Connection *connection,
-                                   unsigned status, const char *content_type)
+static enum MHD_Result send_answer(struct monitoring_server *http,
+                                   struct MHD_Connection *connection, unsigned status,
+                                   const char *content_type)
 {
     static const char no_memory[] = "out of memory\n";
     struct slice text = buffer_slice(&http->answer);
@@ -214,8 +216,8 @@ static bool has_argument(struct MHD_Connection *connection, const char *name)
                                          &value, &size) == MHD_YES;
 }
 
-static enum MHD_Result answer_request(struct http *http, struct MHD_Connection *connection,
-                                      const char *path)
+static enum MHD_Result answer_request(struct monitoring_server *http,
+                                      struct MHD_Connection *connection, const char *path)
 {
     unsigned status = MHD_HTTP_OK;
     const char *content_type = "text/plain; charset=utf-8";
@@ -242,7 +244,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
                                   const char *path, const char *method, const char *version,
                                   const char *body, size_t *body_size, void **request)
 {
-    struct http *http = context;
+    struct monitoring_server *http = context;
     (void)version;
     (void)body;
     if (strcmp(method, MHD_HTTP_METHOD_GET) != 0 && strcmp(method, MHD_HTTP_METHOD_HEAD) != 0) {
@@ -266,10 +268,10 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
 
 /* --- Connections --- */
 
-static struct http_connection *find_connection(struct http *http,
-                                               const struct MHD_Connection *connection)
+static struct monitoring_connection *find_connection(struct monitoring_server *http,
+                                                     const struct MHD_Connection *connection)
 {
-    for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
+    for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
         if (http->connections[i].connection == connection) {
             return &http->connections[i];
         }
@@ -280,33 +282,33 @@ static struct http_connection *find_connection(struct http *http,
 static void on_connection(void *context, struct MHD_Connection *connection, void **place,
                           enum MHD_ConnectionNotificationCode code)
 {
-    struct http *http = context;
+    struct monitoring_server *http = context;
     (void)place;
     bool opened = code == MHD_CONNECTION_NOTIFY_STARTED;
-    struct http_connection *slot = find_connection(http, opened ? NULL : connection);
-    ASSERT(slot != NULL); /* MHD accepts at most HTTP_CONNECTIONS */
-    *slot = (struct http_connection){0};
+    struct monitoring_connection *slot = find_connection(http, opened ? NULL : connection);
+    ASSERT(slot != NULL); /* MHD accepts at most MONITORING_CONNECTIONS */
+    *slot = (struct monitoring_connection){0};
     if (opened) {
         const union MHD_ConnectionInfo *info =
             MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
         ASSERT(info != NULL);
-        *slot = (struct http_connection){
+        *slot = (struct monitoring_connection){
             .connection = connection, .file = info->connect_fd, .opened_ms = now_ms_of(http)};
     }
 }
 
 /* Closes old connections. Their age counts and not their last byte, so that a slow sender cannot
  * keep one open. */
-static void end_old_connections(struct http *http)
+static void end_old_connections(struct monitoring_server *http)
 {
     uint64_t now_ms = now_ms_of(http);
     unsigned count = 0;
-    for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
+    for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
         count += http->connections[i].connection != NULL;
     }
-    uint64_t most_ms = count == HTTP_CONNECTIONS ? CROWDED_MS : HTTP_CONNECTION_MS;
-    for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
-        const struct http_connection *slot = &http->connections[i];
+    uint64_t most_ms = count == MONITORING_CONNECTIONS ? CROWDED_MS : MONITORING_CONNECTION_MS;
+    for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
+        const struct monitoring_connection *slot = &http->connections[i];
         if (slot->connection != NULL && now_ms - slot->opened_ms >= most_ms) {
             (void)shutdown(slot->file, SHUT_RDWR); /* MHD notices that, and closes the connection */
         }
@@ -323,13 +325,13 @@ static uint64_t thread_us(void)
     return (uint64_t)used.tv_sec * 1000000u + (uint64_t)used.tv_nsec / 1000u;
 }
 
-static bool should_end(const struct http *http, int timeout_ms)
+static bool should_end(const struct monitoring_server *http, int timeout_ms)
 {
     struct pollfd wake = {.fd = http->wake_file, .events = POLLIN};
     return poll(&wake, 1, timeout_ms) > 0;
 }
 
-static void rest(const struct http *http, uint64_t worked_us)
+static void rest(const struct monitoring_server *http, uint64_t worked_us)
 {
     uint64_t rest_ms = worked_us * REST_TIMES / 1000;
     if (rest_ms > 0) {
@@ -339,7 +341,7 @@ static void rest(const struct http *http, uint64_t worked_us)
 
 static void *run(void *argument)
 {
-    struct http *http = argument;
+    struct monitoring_server *http = argument;
     struct pollfd files[] = {{.fd = http->epoll_file, .events = POLLIN},
                              {.fd = http->wake_file, .events = POLLIN}};
     /* On Linux, this changes only the calling thread. */
@@ -361,7 +363,7 @@ static void *run(void *argument)
 
 /* --- Opening and closing --- */
 
-static enum conclave_code open_listener(const struct http_config *config, int *listener)
+static enum conclave_code open_listener(const struct monitoring_config *config, int *listener)
 {
     const int on = 1;
     int file = socket(config->address->sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -383,14 +385,14 @@ static enum conclave_code open_listener(const struct http_config *config, int *l
     return CONCLAVE_OK;
 }
 
-static enum conclave_code start_daemon(struct http *http, int listener)
+static enum conclave_code start_daemon(struct monitoring_server *http, int listener)
 {
-    http->daemon = MHD_start_daemon(MHD_USE_EPOLL, 0, NULL, NULL, on_request, http,
-                                    MHD_OPTION_LISTEN_SOCKET, listener, MHD_OPTION_CONNECTION_LIMIT,
-                                    HTTP_CONNECTIONS, MHD_OPTION_CONNECTION_TIMEOUT,
-                                    HTTP_CONNECTION_MS / 1000, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
-                                    (size_t)HTTP_CONNECTION_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
-                                    on_connection, http, MHD_OPTION_END);
+    http->daemon =
+        MHD_start_daemon(MHD_USE_EPOLL, 0, NULL, NULL, on_request, http, MHD_OPTION_LISTEN_SOCKET,
+                         listener, MHD_OPTION_CONNECTION_LIMIT, MONITORING_CONNECTIONS,
+                         MHD_OPTION_CONNECTION_TIMEOUT, MONITORING_CONNECTION_MS / 1000,
+                         MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)MONITORING_CONNECTION_BYTES,
+                         MHD_OPTION_NOTIFY_CONNECTION, on_connection, http, MHD_OPTION_END);
     if (http->daemon == NULL) {
         (void)close(listener);
         return CONCLAVE_IO;
@@ -402,7 +404,7 @@ static enum conclave_code start_daemon(struct http *http, int listener)
 }
 
 /* Starts the thread with all signals blocked, because the event loop handles them. */
-static enum conclave_code start_thread(struct http *http)
+static enum conclave_code start_thread(struct monitoring_server *http)
 {
     sigset_t all;
     sigset_t before;
@@ -415,7 +417,7 @@ static enum conclave_code start_thread(struct http *http)
     return created == 0 ? CONCLAVE_OK : CONCLAVE_IO;
 }
 
-static void destroy_locks(struct http *http)
+static void destroy_locks(struct monitoring_server *http)
 {
     int rv = pthread_mutex_destroy(&http->answering);
     ASSERT(rv == 0);
@@ -423,16 +425,17 @@ static void destroy_locks(struct http *http)
     ASSERT(rv == 0);
 }
 
-enum conclave_code http_open(const struct http_config *config, struct http **http)
+enum conclave_code monitoring_server_open(const struct monitoring_config *config,
+                                          struct monitoring_server **http)
 {
     ASSERT(config != NULL && http != NULL);
-    struct http *opened = memory_allocate_zeroed(1, sizeof *opened);
+    struct monitoring_server *opened = memory_allocate_zeroed(1, sizeof *opened);
     if (opened == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     opened->config = *config;
     opened->view.taken_ms = now_ms_of(opened);
-    buffer_init(&opened->answer, HTTP_ANSWER_BYTES);
+    buffer_init(&opened->answer, MONITORING_ANSWER_BYTES);
     int why;
     int rv = pthread_mutex_init(&opened->lock, NULL);
     ASSERT(rv == 0);
@@ -474,7 +477,7 @@ err_after_allocate:
     return code;
 }
 
-void http_show_stores(struct http *http, struct log *log, struct kv *kv)
+void monitoring_server_show_stores(struct monitoring_server *http, struct log *log, struct kv *kv)
 {
     ASSERT(http != NULL && log != NULL && kv != NULL);
     lock(&http->answering);
@@ -483,8 +486,8 @@ void http_show_stores(struct http *http, struct log *log, struct kv *kv)
     unlock(&http->answering);
 }
 
-void http_serve(struct http *http, const struct replica_metrics *replica,
-                const struct api_metrics *api)
+void monitoring_server_serve(struct monitoring_server *http, const struct replica_metrics *replica,
+                             const struct api_metrics *api)
 {
     ASSERT(http != NULL && replica != NULL && api != NULL);
     lock(&http->answering);
@@ -493,7 +496,7 @@ void http_serve(struct http *http, const struct replica_metrics *replica,
     unlock(&http->answering);
 }
 
-void http_withdraw(struct http *http)
+void monitoring_server_withdraw(struct monitoring_server *http)
 {
     ASSERT(http != NULL);
     lock(&http->answering);
@@ -505,7 +508,7 @@ void http_withdraw(struct http *http)
     unlock(&http->answering);
 }
 
-void http_publish(struct http *http, const struct http_view *view)
+void monitoring_server_publish(struct monitoring_server *http, const struct monitoring_view *view)
 {
     ASSERT(http != NULL && view != NULL);
     lock(&http->lock);
@@ -514,7 +517,7 @@ void http_publish(struct http *http, const struct http_view *view)
     unlock(&http->lock);
 }
 
-void http_close(struct http *http)
+void monitoring_server_close(struct monitoring_server *http)
 {
     if (http == NULL) {
         return;

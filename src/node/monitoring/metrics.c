@@ -131,7 +131,7 @@ static void write_catchup(struct exposition *to, const struct replica_catchup *c
     exposition_counter(to, "why=\"nobody\"", catchup->counts.given_up);
 }
 
-static void write_peers(struct exposition *to, const struct http_view *view)
+static void write_peers(struct exposition *to, const struct monitoring_view *view)
 {
     char text[LABEL_BYTES];
     exposition_family(to, "conclave_peer_connected", EXPOSITION_GAUGE,
@@ -165,7 +165,7 @@ static void write_peers(struct exposition *to, const struct http_view *view)
 }
 
 /* Writes no samples without TLS, so that an alert on the remaining time cannot fire. */
-static void write_certificates(struct exposition *to, const struct http_view *view)
+static void write_certificates(struct exposition *to, const struct monitoring_view *view)
 {
     exposition_family(to, "conclave_certificate_expiry_timestamp_seconds", EXPOSITION_GAUGE,
                       "Expiry of the certificates of the node and of its CA, since 1970.");
@@ -267,7 +267,7 @@ static void write_api(struct exposition *to, const struct api_metrics *api)
 }
 
 /* Writes each queue with its limit, so that an alert can use the ratio. */
-static void write_queues(struct exposition *to, const struct http_view *view)
+static void write_queues(struct exposition *to, const struct monitoring_view *view)
 {
     gauge(to, "conclave_connections", "Client connections.", view->connections);
     gauge(to, "conclave_connections_limit", "Maximum number of client connections.",
@@ -324,7 +324,8 @@ static void write_bugs(struct exposition *to, const struct replica_status *repli
             replica->failed_queries);
 }
 
-static void write_stores(struct exposition *to, const struct http_config *config, bool disk_full)
+static void write_stores(struct exposition *to, const struct monitoring_config *config,
+                         bool disk_full)
 {
     struct log_usage log = {0};
     struct kv_usage state = {0};
@@ -347,7 +348,7 @@ static void write_stores(struct exposition *to, const struct http_config *config
               &config->instruments->write_entries);
 }
 
-static void write_scrub(struct exposition *to, const struct http_instruments *instruments)
+static void write_scrub(struct exposition *to, const struct monitoring_instruments *instruments)
 {
     counter(to, "conclave_scrub_bytes", "Bytes that the scrub has read.",
             metric_value(&instruments->scrub_bytes));

@@ -1,6 +1,6 @@
 /* Writes the metrics page. */
-#ifndef HTTP_METRICS_H
-#define HTTP_METRICS_H
+#ifndef MONITORING_METRICS_H
+#define MONITORING_METRICS_H
 
 #include "governance/cluster/overview.h"
 #include "node/monitoring/health.h"
@@ -8,8 +8,8 @@
 #include "common/service/process.h"
 
 struct metrics_source {
-    const struct http_config *config;
-    const struct http_view *view;
+    const struct monitoring_config *config;
+    const struct monitoring_view *view;
     uint64_t now_ms;                       /* monotonic */
     const struct replica_metrics *replica; /* NULL until the replica is open */
     const struct api_metrics *api;         /* NULL until the api is open */

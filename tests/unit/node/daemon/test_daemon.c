@@ -481,7 +481,7 @@ static void test_log_writer(void **state)
     struct writes writes = {.wanted = 200, .next_index = 1};
     assert_int_equal(uv_loop_init(&loop), 0);
     assert_int_equal(log_memory_open(&log), CONCLAVE_OK);
-    struct http_instruments instruments;
+    struct monitoring_instruments instruments;
     metric_histogram_init(&instruments.sync_us, &metric_scale_us);
     metric_histogram_init(&instruments.write_entries, &metric_scale_count);
     assert_int_equal(log_writer_open(&loop, log, &instruments, on_written, &writes, &writes.writer),

@@ -21,7 +21,7 @@ struct fixture {
     uv_loop_t loop;
     struct log *log;
     struct kv *kv;
-    struct http_instruments instruments;
+    struct monitoring_instruments instruments;
     struct scrub *scrub;
     struct scrub_finding finding;
     unsigned findings;

@@ -23,8 +23,8 @@
 
 struct fixture {
     uint64_t still_ms; /* the fixed time of the server's clock; 0: the system's clock */
-    struct http *http;
-    struct http_instruments instruments;
+    struct monitoring_server *http;
+    struct monitoring_instruments instruments;
     struct replica_metrics replica;
     struct api_metrics api;
     struct sockaddr_in address;
@@ -55,18 +55,18 @@ static uint64_t wall(void *context)
     return clock_wall_ms(&clock_system);
 }
 
-static enum conclave_code open_at(struct fixture *fixture, struct http **http)
+static enum conclave_code open_at(struct fixture *fixture, struct monitoring_server **http)
 {
-    const struct http_config config = {.address = (const struct sockaddr *)&fixture->address,
-                                       .address_bytes = sizeof fixture->address,
-                                       .version = "1.2.3",
-                                       .data_dir = "/tmp",
-                                       .node_id = 1,
-                                       .clock = &fixture->clock,
-                                       .log = fixture->log,
-                                       .kv = fixture->kv,
-                                       .instruments = &fixture->instruments};
-    return http_open(&config, http);
+    const struct monitoring_config config = {.address = (const struct sockaddr *)&fixture->address,
+                                             .address_bytes = sizeof fixture->address,
+                                             .version = "1.2.3",
+                                             .data_dir = "/tmp",
+                                             .node_id = 1,
+                                             .clock = &fixture->clock,
+                                             .log = fixture->log,
+                                             .kv = fixture->kv,
+                                             .instruments = &fixture->instruments};
+    return monitoring_server_open(&config, http);
 }
 
 static int open_fixture(void **state, uint64_t still_ms)
@@ -103,7 +103,7 @@ static int setup_still(void **state)
 static int teardown(void **state)
 {
     struct fixture *fixture = *state;
-    http_close(fixture->http);
+    monitoring_server_close(fixture->http);
     kv_close(fixture->kv);
     log_close(fixture->log);
     free(fixture);
@@ -165,10 +165,10 @@ static void expect(const char *answer, const char *status, const char *fragment)
     }
 }
 
-static struct http_view ready_view(const struct fixture *fixture)
+static struct monitoring_view ready_view(const struct fixture *fixture)
 {
-    return (struct http_view){
-        .phase = HTTP_RUNNING,
+    return (struct monitoring_view){
+        .phase = MONITORING_RUNNING,
         .replica =
             {.state = REPLICA_LEADER, .node_id = 1, .leader_id = 1, .term = 3, .ready = true},
         .read_known = true,
@@ -183,9 +183,9 @@ static void test_pages(void **state)
     expect(get(fixture, "/readyz"), "503", "not ready: node: starting");
     expect(get(fixture, "/metrics"), "200", "\nconclave_ready 0\n");
 
-    struct http_view view = ready_view(fixture);
-    http_serve(fixture->http, &fixture->replica, &fixture->api);
-    http_publish(fixture->http, &view);
+    struct monitoring_view view = ready_view(fixture);
+    monitoring_server_serve(fixture->http, &fixture->replica, &fixture->api);
+    monitoring_server_publish(fixture->http, &view);
     expect(get(fixture, "/readyz"), "200", "\r\n\r\nok\n");
     expect(get(fixture, "/readyz?verbose"), "200", "[+] leader  ok: node 1, term 3\n");
     expect(get(fixture, "/readyz?verbose=1"), "200", "[+] quorum");
@@ -199,7 +199,7 @@ static void test_pages(void **state)
     assert_string_equal(answer + strlen(answer) - 6, "# EOF\n");
 
     view.replica.leader_id = 0;
-    http_publish(fixture->http, &view);
+    monitoring_server_publish(fixture->http, &view);
     expect(get(fixture, "/readyz"), "503", "not ready: leader: none is known");
     expect(get(fixture, "/livez"), "200", "ok\n");
 }
@@ -217,7 +217,7 @@ static void test_refusals(void **state)
     assert_string_equal(answer + strlen(answer) - 4, "\r\n\r\n");
 
     /* More headers than fit into the memory of a connection. */
-    static char headers[4 * HTTP_CONNECTION_BYTES];
+    static char headers[4 * MONITORING_CONNECTION_BYTES];
     memset(headers, 'a', sizeof headers - 1);
     int file = dial(fixture);
     send_text(file, "GET /livez HTTP/1.1\r\nX: ");
@@ -234,8 +234,8 @@ static void test_refusals(void **state)
 static void test_slow_requests_make_room_for_complete_ones(void **state)
 {
     struct fixture *fixture = *state;
-    int files[HTTP_CONNECTIONS];
-    for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
+    int files[MONITORING_CONNECTIONS];
+    for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
         files[i] = dial(fixture);
         send_text(files[i], "GET /livez HTTP/1.1\r\nX: ");
     }
@@ -244,13 +244,13 @@ static void test_slow_requests_make_room_for_complete_ones(void **state)
     send_text(file, "GET /livez HTTP/1.1\r\nHost: x\r\n\r\n");
     struct pollfd answered = {.fd = file, .events = POLLIN};
     while (poll(&answered, 1, 50) == 0) {
-        assert_true(clock_monotonic_ms(&clock_system) - began_ms < HTTP_CONNECTION_MS);
-        for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
+        assert_true(clock_monotonic_ms(&clock_system) - began_ms < MONITORING_CONNECTION_MS);
+        for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
             (void)send(files[i], "a", 1, MSG_NOSIGNAL); /* keeps an idle timeout from expiring */
         }
     }
     expect(receive(file), "200", "ok\n");
-    for (size_t i = 0; i < HTTP_CONNECTIONS; i++) {
+    for (size_t i = 0; i < MONITORING_CONNECTIONS; i++) {
         assert_int_equal(close(files[i]), 0);
     }
 }
@@ -283,7 +283,7 @@ static void test_no_descriptor(void **state)
 static void test_address_in_use(void **state)
 {
     struct fixture *fixture = *state;
-    struct http *second;
+    struct monitoring_server *second;
     assert_int_equal(open_at(fixture, &second), CONCLAVE_BUSY);
     /* 192.0.2.1, an address for documentation (RFC 5737) */
     fixture->address.sin_addr.s_addr = htonl(0xc0000201);

@@ -151,10 +151,10 @@ static void test_negotiation(void **state)
 
 /* --- Health --- */
 
-static struct http_view healthy_view(void)
+static struct monitoring_view healthy_view(void)
 {
-    return (struct http_view){
-        .phase = HTTP_RUNNING,
+    return (struct monitoring_view){
+        .phase = MONITORING_RUNNING,
         .taken_ms = NOW_MS - 90,
         .replica = {.state = REPLICA_FOLLOWER,
                     .node_id = 1,
@@ -171,7 +171,8 @@ static struct http_view healthy_view(void)
     };
 }
 
-static void expect_health(const struct http_view *view, enum health health, const char *reason)
+static void expect_health(const struct monitoring_view *view, enum health health,
+                          const char *reason)
 {
     struct health_report report;
     char text[HEALTH_WHY_BYTES];
@@ -184,7 +185,7 @@ static void expect_health(const struct http_view *view, enum health health, cons
 static void test_health(void **state)
 {
     (void)state;
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     expect_health(&view, HEALTH_OK, "");
 
     view.peers[1] = (struct api_peer){.node_id = 3, .error = "timed_out"};
@@ -243,13 +244,13 @@ static void test_health(void **state)
         "when it stops");
 
     view = healthy_view();
-    view.phase = HTTP_STARTING;
+    view.phase = MONITORING_STARTING;
     expect_health(&view, HEALTH_NOT_READY, "node: starting: nothing is open yet");
     memcpy(view.why, "reading the log", sizeof "reading the log");
     expect_health(&view, HEALTH_NOT_READY, "node: starting: reading the log");
     view.walked_percent = 45;
     expect_health(&view, HEALTH_NOT_READY, "node: starting: reading the log, 45 %");
-    view.phase = HTTP_STOPPING;
+    view.phase = MONITORING_STOPPING;
     expect_health(&view, HEALTH_NOT_READY, "node: stopping");
     view = healthy_view();
     view.replica.state = REPLICA_UNAVAILABLE;
@@ -264,7 +265,7 @@ static void test_certificates(void **state)
 {
     (void)state;
     const uint64_t day_ms = 86400000;
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     view.wall_ms = UINT64_C(1700000000000);
     view.certificate_ends_ms = view.wall_ms + 7 * day_ms;
     view.ca_ends_ms = view.wall_ms + 400 * day_ms;
@@ -298,7 +299,7 @@ static void test_certificates(void **state)
         &view, HEALTH_NOT_READY,
         "tls: the node's certificate is valid only in 3 d, and nobody can connect: is this "
         "machine's clock right?");
-    view = (struct http_view){.phase = HTTP_LOST, .why = "no other node is reached"};
+    view = (struct monitoring_view){.phase = MONITORING_LOST, .why = "no other node is reached"};
     expect_health(&view, HEALTH_NOT_READY, "node: its log is damaged; no other node is reached");
     view.wall_ms = view.certificate_ends_ms = view.ca_ends_ms = 1000;
     expect_health(&view, HEALTH_NOT_READY,
@@ -310,7 +311,7 @@ static void test_certificates(void **state)
 static void test_clocks(void **state)
 {
     (void)state;
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     struct replica_status *replica = &view.replica;
     replica->has_clock = true;
     replica->peer_count = 3;
@@ -350,7 +351,7 @@ static void test_a_stuck_node_is_unhealthy(void **state)
 {
     (void)state;
     char why[HEALTH_TEXT_BYTES];
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     assert_true(health_alive(&view, NOW_MS, why));
     view.taken_ms = NOW_MS - 2001;
     expect_health(&view, HEALTH_NOT_READY, "node: its event loop has been blocked for 2001 ms");
@@ -358,14 +359,14 @@ static void test_a_stuck_node_is_unhealthy(void **state)
     view.taken_ms = NOW_MS - 30001;
     assert_false(health_alive(&view, NOW_MS, why));
     assert_string_equal(why, "the event loop has been blocked for 30001 ms");
-    view.phase = HTTP_STARTING; /* a start may take any time */
+    view.phase = MONITORING_STARTING; /* a start may take any time */
     assert_true(health_alive(&view, NOW_MS, why));
 }
 
 static void test_verbose(void **state)
 {
     (void)state;
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     struct health_report report;
     struct buffer text;
     view.read_ok_ms = NOW_MS - 2000;
@@ -404,9 +405,9 @@ static void test_verbose(void **state)
 /* --- The whole page --- */
 
 /* Returns the number of series in a page, which are the lines that are not comments. */
-static unsigned count_series(struct http_view *view, struct model_overview *overview)
+static unsigned count_series(struct monitoring_view *view, struct model_overview *overview)
 {
-    struct http_instruments instruments;
+    struct monitoring_instruments instruments;
     struct replica_metrics replica = {0};
     struct api_metrics api = {0};
     struct process_usage process = {0};
@@ -421,9 +422,9 @@ static unsigned count_series(struct http_view *view, struct model_overview *over
     api_metrics_init(&api);
     assert_int_equal(kv_memory_open(&kv), CONCLAVE_OK);
     assert_int_equal(log_memory_open(&log), CONCLAVE_OK);
-    const struct http_config config = {
+    const struct monitoring_config config = {
         .version = "1.2.3", .log = log, .kv = kv, .instruments = &instruments};
-    buffer_init(&text, HTTP_ANSWER_BYTES);
+    buffer_init(&text, MONITORING_ANSWER_BYTES);
     struct exposition exposition = {.text = &text, .openmetrics = true};
     const struct metrics_source source = {.config = &config,
                                           .view = view,
@@ -451,7 +452,7 @@ static unsigned count_series(struct http_view *view, struct model_overview *over
 static void test_series_bounded(void **state)
 {
     (void)state;
-    struct http_view view = healthy_view();
+    struct monitoring_view view = healthy_view();
     struct model_overview overview = {0};
     unsigned quiet = count_series(&view, &overview);
     overview = (struct model_overview){.members = LIMIT_MEMBERS,
