@@ -1,3 +1,4 @@
+/* Reads the length of a test from the environment. */
 #include "support/tier.h"
 
 #include <stdlib.h>
