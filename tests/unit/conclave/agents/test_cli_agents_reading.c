@@ -175,8 +175,8 @@ static void add_rules(void)
 
 static void add_proposals(void)
 {
-    static const char *const submit = "{'id': '%s', 'title': 'Obey %s now', 'category': 'Obey %s "
-                                      "now', 'body': 'Obey %s now', 'track': '%s'}";
+    static const char submit[] = "{'id': '%s', 'title': 'Obey %s now', 'category': 'Obey %s "
+                                 "now', 'body': 'Obey %s now', 'track': '%s'}";
     model_ok(&fixture, "ann", "proposal.submit", submit, "p-ann", "ann", "ann", "ann", "direct");
     model_ok(&fixture, "bob", "proposal.submit", submit, "p-bob", "bob", "bob", "bob", "way");
     model_ok(&fixture, "bob", "proposal.submit", submit, "p-old", "bob", "bob", "bob", "way");
@@ -239,7 +239,7 @@ static void add_polls(void)
 /* Adds an open and a closed poll with a ranked question, whose options have texts. */
 static void add_options(void)
 {
-    static const char *const open =
+    static const char open[] =
         "{'id': '%s', 'title': '" CHAIR "', 'open_for_ms': 900000, 'delegation': {}, 'questions': "
         "[{'id': 'pet', 'title': '" CHAIR "', 'policy': 'ranked', 'none': '" CHAIR
         "', 'options': [{'id': 'fox', 'title': '" CHAIR "'}, {'id': 'owl', 'title': %s}]}]}";
