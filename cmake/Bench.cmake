@@ -41,7 +41,7 @@ if(BUILD_TESTING)
     target_compile_definitions(conclaved-without-record PRIVATE CONCLAVE_WITHOUT_RECORD)
     target_include_directories(conclaved-without-record PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-record PRIVATE conclave_daemon)
-    # conclaved-without-signatures: a node that takes every command's signature for valid. It is the liar of test_lying_node.sh, and tells
+    # conclaved-without-signatures: a node that takes every command's signature for valid. It is the liar of test_lying_node.mjs, and tells
     # bench/compare what the rest costs. Never installed.
     add_executable(conclaved-without-signatures "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c"
         "${PROJECT_SOURCE_DIR}/src/node/daemon/verifier.c")

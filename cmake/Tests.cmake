@@ -1,12 +1,12 @@
 # Tests, by folder:
-#   tests/unit, tests/regress, tests/sim   test_*.c   cmocka tests (label `unit`, UnitTests.cmake)
-#   tests/process                          test_*.sh  scripts that start the real programs (label `process`)
-#   tests/web                              test_*.mjs scripts that also start the web gateway and real browsers (label `process`)
-#   tests/mcp                              test_*.mjs scripts that connect AI agents' clients (label `process`)
-#   tests/chaos                            test_*.sh  scripts that simulate the failure of whole hosts (label `chaos`, Chaos.cmake)
-#   tests/fuzz                             fuzz_*.c   libFuzzer harnesses (preset `fuzz`), which tools/dev/fuzz runs, not ctest.
-#                                          Each is linked with the other files there and with conclave_cli
-# Helpers are tests/support/*.c and tests/unit/support/*.c. A script that exits with 77 counts as skipped.
+#   tests/unit, tests/regress, tests/sim   test_*.c     cmocka tests (label `unit`, UnitTests.cmake)
+#   tests/process                          test_*.sh,   scripts that start the real programs (label `process`, ScriptTests.cmake)
+#   tests/web                              test_*.mjs   the same, with the web gateway and real browsers
+#   tests/mcp                                           the same, with the clients of AI agents
+#   tests/chaos                                         scripts that simulate the failure of whole hosts (label `chaos`, Chaos.cmake)
+#   tests/fuzz                             fuzz_*.c     libFuzzer harnesses, which tools/dev/fuzz runs, not ctest.
+#                                                       Each is linked with the other files there and with conclave_cli
+# Helpers are tests/support/*.c and tests/unit/support/*.c.
 #
 # tests/run gives ctest two slots for each processor, and one more for test_sim_seeds, which uses the processors while the other tests wait. A unit
 # test takes two slots, because it computes all the time. A process test takes one, because it mostly waits for its cluster.
@@ -26,7 +26,7 @@ function(schedule_test NAME)
     if(NAME IN_LIST LONG_TESTS)
         set_tests_properties(${NAME} PROPERTIES COST 1000)
     endif()
-    if(NAME IN_LIST LONE_TESTS)
+    if(NAME IN_LIST LONE_TESTS OR NAME MATCHES "^chaos/")
         set_tests_properties(${NAME} PROPERTIES RUN_SERIAL ON)
     endif()
 endfunction()
@@ -35,7 +35,7 @@ set(TEST_DIR "${PROJECT_SOURCE_DIR}/tests")
 set(TEST_ENVIRONMENT
     "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}"
     "CONCLAVE_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
-    "CONCLAVE_RECEIPTS=off" # keeps receipts out of the user's home; test_receipts.sh sets a folder of its own
+    "CONCLAVE_RECEIPTS=off" # keeps receipts out of the user's home; test_receipts.mjs sets a folder of its own
     "UBSAN_OPTIONS=print_stacktrace=1"
     "ASAN_OPTIONS=detect_leaks=1:detect_stack_use_after_return=1:strict_string_checks=1"
     "TSAN_OPTIONS=halt_on_error=1")
@@ -90,16 +90,16 @@ set_tests_properties(reference PROPERTIES TIMEOUT 60 LABELS unit)
 add_executable(record-samples "${TEST_DIR}/process/record/samples.c")
 target_link_libraries(record-samples PRIVATE conclave_record conclave_auth)
 
-# Rewrites stored logs, for test_forgery.sh. Not installed.
+# Rewrites stored logs, for test_forgery.mjs. Not installed.
 add_executable(forge "${TEST_DIR}/process/forgery/forge.c")
 target_link_libraries(forge PRIVATE conclave_log conclave_codec)
 
-# Kills the program that loads it, for test_cut_off.sh. Not installed.
+# Kills the program that loads it, for test_cut_off.mjs. Not installed.
 add_library(test-cut-off MODULE "${TEST_DIR}/process/support/cut_off.c")
 set_target_properties(test-cut-off PROPERTIES PREFIX "")
 target_link_libraries(test-cut-off PRIVATE ${CMAKE_DL_LIBS})
 
-# conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/common/base/state_version.h). test_upgrade.sh founds a cluster with
+# conclaved-rules-2 and conclave-rules-2 support only state machine versions up to 2 (src/common/base/state_version.h). test_upgrade.mjs founds a cluster with
 # them, upgrades it and rolls it back. Every source file that uses STATE_VERSION_MAX is compiled again with the value 2. These objects are linked
 # before the library, which also contains the file, so that the linker takes them.
 file(GLOB_RECURSE DAEMON_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/src/*.c")
@@ -119,42 +119,18 @@ target_compile_definitions(conclave-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2
 target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)
 
-# The command line with the seeded bug 227 in its auditor, which forgets added keys and counts each answer twice. For test_disputed.sh.
+# The command line with the seeded bug 227 in its auditor, which forgets added keys and counts each answer twice. For test_disputed.mjs.
 add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/proof/audit/people.c" "${PROJECT_SOURCE_DIR}/src/proof/audit/count.c")
 target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=227)
 target_include_directories(conclave-wrong-auditor PRIVATE "${PROJECT_SOURCE_DIR}/src")
 set_target_properties(conclave-wrong-auditor PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 target_link_libraries(conclave-wrong-auditor PRIVATE conclave_cli)
 
-file(GLOB TEST_SCRIPTS CONFIGURE_DEPENDS "${TEST_DIR}/process/test_*.sh")
-foreach(SCRIPT IN LISTS TEST_SCRIPTS)
-    cmake_path(GET SCRIPT STEM NAME)
-    add_test(NAME process/${NAME} COMMAND bash "${SCRIPT}")
-    set_tests_properties(process/${NAME} PROPERTIES
-        TIMEOUT 1800 LABELS process COST 10 SKIP_RETURN_CODE 77
-        ENVIRONMENT "${TEST_ENVIRONMENT}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}")
-    schedule_test(process/${NAME})
-endforeach()
-set_tests_properties(process/test_sim_seeds PROPERTIES TIMEOUT 3600) # it may get no processor before the others end
-
 # A server for the official conformance suite of the Model Context Protocol, which also tests `conclave mcp`. Not installed.
 add_executable(mcp-conformance-server "${TEST_DIR}/mcp/conformance_server.c")
 target_link_libraries(mcp-conformance-server PRIVATE conclave_mcp)
 
-# Tests of the web pages in real browsers, and of `conclave mcp` with the official clients.
-foreach(FOLDER web mcp)
-    file(GLOB SCRIPTS CONFIGURE_DEPENDS "${TEST_DIR}/${FOLDER}/test_*.mjs")
-    foreach(SCRIPT IN LISTS SCRIPTS)
-        cmake_path(GET SCRIPT STEM NAME)
-        cmake_path(GET SCRIPT FILENAME FILE)
-        add_test(NAME ${FOLDER}/${NAME} COMMAND "${TEST_DIR}/${FOLDER}/run" "${FILE}")
-        set_tests_properties(${FOLDER}/${NAME} PROPERTIES
-            TIMEOUT 1800 LABELS process COST 10 SKIP_RETURN_CODE 77
-            ENVIRONMENT "${TEST_ENVIRONMENT}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}")
-        schedule_test(${FOLDER}/${NAME})
-    endforeach()
-endforeach()
-
+include(ScriptTests)
 include(Chaos)
 include(Generator)
 

@@ -10,4 +10,4 @@ if ! "${as[@]}" true 2>/dev/null; then
     echo "test_disk_full: skipped: this kernel or container does not let us make mount namespaces" >&2
     exit 77
 fi
-exec "${as[@]}" "$directory/support/node-test" disk_full.mjs
+exec "${as[@]}" "$directory/run" disk_full.mjs

@@ -1,6 +1,6 @@
 /* A node that was added and removed again before it was in the Raft configuration stayed in the
  * list of peers, because no change of the configuration followed. The other nodes reported it as
- * not reached until the next change. Found by tests/process/release_client.mjs. */
+ * not reached until the next change. Found by tests/process/test_release_client.mjs. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Makes the data directories of a small cluster with every kind of stored data. Every later build
-// must be able to read them (tests/process/stored.mjs). `node tests/process/stored/make.mjs NAME`
+// must be able to read them (tests/process/test_stored.mjs). `node tests/process/stored/make.mjs NAME`
 // writes NAME.tar.xz into this directory. After the name there may be:
 //
 // - `restored`: the cluster was backed up, destroyed and restored, and the archive has the backup,

@@ -1,5 +1,5 @@
 // Tests the conclave command of any version with the flags and the JSON output of the release: the life of a proposal, from the members' keys
-// to the decision, its receipts and the audit. release_client.mjs runs this scenario with the release's program and with the new one.
+// to the decision, its receipts and the audit. test_release_client.mjs runs this scenario with the release's program and with the new one.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,6 @@
 // Tests docs/examples/nats: each event is stored exactly once, although the feeder and the queue are killed again and again.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import test from 'node:test';
@@ -9,6 +9,7 @@ import { callPatiently } from './support/chair.mjs';
 import { binaryDirectory, Cluster, sourceDirectory, until } from './support/cluster.mjs';
 
 const example = path.join(sourceDirectory, 'docs/examples/nats');
+execFileSync(path.join(sourceDirectory, 'tools/dev/node-packages'), [example]);
 const { connect } = createRequire(path.join(example, 'feed.mjs'))('nats');
 
 const KILLS = 5;

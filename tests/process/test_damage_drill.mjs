@@ -3,7 +3,7 @@
 // votes, and has the same digest as the others. At the end, every acknowledged ballot is counted
 // once.
 //
-//   CONCLAVE_DRILL_PLACES=50 CONCLAVE_DRILL_SEED=7 tests/process/test_damage_drill.sh
+//   CONCLAVE_DRILL_PLACES=50 CONCLAVE_DRILL_SEED=7 tests/process/run test_damage_drill.mjs
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -76,7 +76,7 @@ test('conclave top', { timeout: 1_500_000 }, async (t) => {
     const { items, member } = await cluster.json(['todo'], { key: ada });
     assert.equal(member, 'ada');
     assert.deepEqual(items.map(({ kind, id, command }) => [kind, id, command]), [['vote', 'walk', 'conclave vote walk']]);
-    // `conclave` alone shows the list to a person. Programs get the usage error of test_wrong_words.sh.
+    // `conclave` alone shows the list to a person. Programs get the usage error of test_wrong_words.mjs.
     const command = `export CONCLAVE_ENDPOINTS=${cluster.endpoints()} CONCLAVE_KEY=${ada}; ${binaryDirectory}/conclave; ${binaryDirectory}/conclave status; read -r line`;
     const terminal = await Terminal.open(inner, cluster.directory, command, 100, 30);
     await terminal.shows(/vote +A walk\n +conclave vote walk\n`conclave help`[^]*\n1 thing waits for you, due in 1 h \d+ min .*: conclave todo/);

@@ -1,6 +1,6 @@
 // Tests that programs written against a release work with new nodes, the new conclave and the new libconclave. support/release_scenario.mjs
 // runs with the release's conclave on a cluster of the release, with the release's conclave on new nodes, and with the new conclave. Whatever the
-// first run printed must be in the output of the others. support/release-test names the release.
+// first run printed must be in the output of the others. `run --release` names the release.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';

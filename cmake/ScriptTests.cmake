@@ -1,0 +1,41 @@
+# The tests that are scripts: test_*.sh and test_*.mjs in tests/process, tests/web, tests/mcp and tests/chaos. The test of FOLDER/test_NAME.* is
+# FOLDER/test_NAME. A script that exits with 77 counts as skipped.
+
+# add_script_test(NAME LABEL COMMAND...)
+function(add_script_test NAME LABEL)
+    add_test(NAME ${NAME} COMMAND ${ARGN})
+    set_tests_properties(${NAME} PROPERTIES
+        TIMEOUT 1800 LABELS ${LABEL} COST 10 SKIP_RETURN_CODE 77 ENVIRONMENT "${TEST_ENVIRONMENT}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}")
+    schedule_test(${NAME})
+endfunction()
+
+# add_script_tests(FOLDER LABEL RUNNER [EXCEPTION...]): adds the scripts of a folder. tests/RUNNER/run installs the npm packages of a test_*.mjs and
+# starts it.
+function(add_script_tests FOLDER LABEL RUNNER)
+    file(GLOB SCRIPTS CONFIGURE_DEPENDS "${TEST_DIR}/${FOLDER}/test_*.sh" "${TEST_DIR}/${FOLDER}/test_*.mjs")
+    foreach(SCRIPT IN LISTS SCRIPTS)
+        cmake_path(GET SCRIPT STEM NAME)
+        if(NAME IN_LIST ARGN)
+            continue()
+        elseif(SCRIPT MATCHES "\\.sh$")
+            add_script_test(${FOLDER}/${NAME} ${LABEL} bash "${SCRIPT}")
+        else()
+            cmake_path(RELATIVE_PATH SCRIPT BASE_DIRECTORY "${TEST_DIR}/${RUNNER}")
+            add_script_test(${FOLDER}/${NAME} ${LABEL} "${TEST_DIR}/${RUNNER}/run" "${SCRIPT}")
+        endif()
+    endforeach()
+endfunction()
+
+add_script_tests(process process process test_poisoned test_release_client)
+add_script_tests(web process web)
+add_script_tests(mcp process mcp)
+add_script_tests(chaos chaos process)
+
+# The tests that need the programs of a release. A release is named by its latest state machine version (tests/process/support/release).
+foreach(VERSION 3 4)
+    add_script_test(process/test_release_client_${VERSION} process "${TEST_DIR}/process/run" --release ${VERSION} test_release_client.mjs)
+    add_script_test(process/test_upgrade_release_${VERSION} process "${TEST_DIR}/process/run" --release ${VERSION} test_upgrade.mjs)
+endforeach()
+add_script_test(process/test_poisoned process "${TEST_DIR}/process/run" --release 4 test_poisoned.mjs)
+
+set_tests_properties(process/test_sim_seeds PROPERTIES TIMEOUT 3600) # it may get no processor before the others end
