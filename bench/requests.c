@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "client/library/ballot_body.h"
 #include "common/base/clock.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
@@ -175,28 +176,37 @@ static void write_ranking(struct buffer *envelope, unsigned options, uint32_t nu
     }
 }
 
+struct planned_ballot {
+    const struct ballot_plan *plan;
+    uint32_t number;
+    char question[16];
+};
+
+static enum conclave_code fill_answer(void *context, size_t index,
+                                      struct ballot_body_answer *answer)
+{
+    static const char *const choices[] = {"yes", "no", "yes", "abstain"};
+    struct planned_ballot *ballot = context;
+    uint32_t i = (uint32_t)index;
+    (void)snprintf(ballot->question, sizeof ballot->question, "q%u", i + 1);
+    answer->question = ballot->question;
+    if (ballot->plan->options > 0) {
+        write_ranking(&answer->choice, ballot->plan->options, ballot->number + i);
+    } else {
+        codec_write_text(&answer->choice, choices[(ballot->number + i) % 4]);
+    }
+    return CONCLAVE_OK;
+}
+
 static void write_ballot(struct buffer *envelope, const char *poll, const struct ballot_plan *plan,
                          uint32_t number)
 {
-    static const char *const answers[] = {"yes", "no", "yes", "abstain"};
-    codec_write_map(envelope, 2);
-    codec_write_text(envelope, "poll");
-    codec_write_text(envelope, poll);
-    codec_write_text(envelope, "answers");
-    codec_write_array(envelope, plan->questions);
-    for (unsigned i = 0; i < plan->questions; i++) {
-        char question[16];
-        (void)snprintf(question, sizeof question, "q%u", i + 1);
-        codec_write_map(envelope, 2);
-        codec_write_text(envelope, "q");
-        codec_write_text(envelope, question);
-        codec_write_text(envelope, "a");
-        if (plan->options > 0) {
-            write_ranking(envelope, plan->options, number + i);
-        } else {
-            codec_write_text(envelope, answers[(number + i) % 4]);
-        }
-    }
+    struct planned_ballot planned = {.plan = plan, .number = number};
+    const struct ballot_body ballot = {.poll = poll,
+                                       .answer_count = plan->questions,
+                                       .fill_answer = fill_answer,
+                                       .context = &planned};
+    ballot_body_write(&ballot, envelope);
 }
 
 /* Appends a linearizable read. */

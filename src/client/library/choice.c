@@ -31,7 +31,7 @@ static uint32_t count_parts(struct slice text, char separator)
 
 /* Returns the text before the next separator, without spaces around it, and removes it from `rest`.
  */
-static struct slice take_part(struct slice *rest, char separator)
+static struct slice consume_part(struct slice *rest, char separator)
 {
     size_t size = 0;
     while (size < rest->size && rest->data[size] != (uint8_t)separator) {
@@ -55,13 +55,13 @@ static void write_list(struct slice text, struct buffer *body)
     uint32_t ranks = count_parts(text, ',');
     codec_write_array(body, ranks);
     for (uint32_t i = 0; i < ranks; i++) {
-        struct slice rank = take_part(&text, ',');
+        struct slice rank = consume_part(&text, ',');
         uint32_t equal = count_parts(rank, '=');
         if (equal > 1) {
             codec_write_array(body, equal);
         }
         for (uint32_t j = 0; j < equal; j++) {
-            codec_write_string(body, take_part(&rank, '='));
+            codec_write_string(body, consume_part(&rank, '='));
         }
     }
 }
@@ -72,15 +72,15 @@ static void write_pairs(struct slice text, struct buffer *body)
     uint32_t count = count_parts(text, ',');
     codec_write_map(body, count);
     for (uint32_t i = 0; i < count; i++) {
-        struct slice value = take_part(&text, ',');
+        struct slice value = consume_part(&text, ',');
         struct slice pair = value;
         uint64_t score;
         for (uint32_t colons = count_parts(pair, ':'); colons > 1; colons--) {
-            (void)take_part(&value, ':');
+            (void)consume_part(&value, ':');
         }
         size_t size = (size_t)(value.data - pair.data);
         codec_write_string(body, slice_of(pair.data, size > 0 ? size - 1 : pair.size));
-        value = take_part(&value, ','); /* without spaces */
+        value = consume_part(&value, ','); /* without spaces */
         if (parse_number(value, &score)) {
             codec_write_u64(body, score);
         } else {

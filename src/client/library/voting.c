@@ -3,42 +3,39 @@
 #include <conclave/voting.h>
 #include <stdio.h>
 
+#include "client/library/ballot_body.h"
 #include "client/library/choice.h"
 #include "client/library/client.h"
 #include "common/codec/writer.h"
 
 /* --- ballots --- */
 
-static void write_optional(struct buffer *body, const char *name, const char *value)
-{
-    if (value != NULL) {
-        codec_write_text(body, name);
-        codec_write_text(body, value);
-    }
-}
+/* The arguments of conclave_vote. */
+struct vote {
+    struct conclave_client *client;
+    const char *poll;
+    const struct conclave_answer *answers;
+    enum conclave_code code; /* of a failed query (choice.h), or OK */
+};
 
-/* Writes an answer. Returns OK, or the code of a failed query (choice.h). */
-static enum conclave_code write_answer(struct conclave_client *client, const char *poll,
-                                       const struct conclave_answer *answer, struct buffer *body)
+static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
-    enum conclave_code code = CONCLAVE_OK;
-    codec_write_map(body, 1u + (answer->choice != NULL) + (answer->why != NULL) + answer->veto +
-                              (answer->review != NULL));
-    write_optional(body, "q", answer->question);
+    struct vote *vote = context;
+    const struct conclave_answer *answer = &vote->answers[index];
+    ASSERT(answer->question != NULL);
+    out->question = answer->question;
+    out->why = answer->why;
     if (answer->choice != NULL) {
-        codec_write_text(body, "a");
-        code = choice_write(client, poll, answer->question, answer->choice, body);
+        vote->code =
+            choice_write(vote->client, vote->poll, answer->question, answer->choice, &out->choice);
     }
-    write_optional(body, "why", answer->why);
     if (answer->review != NULL) {
-        codec_write_text(body, "review");
-        choice_write_review(answer->review, body);
+        choice_write_review(answer->review, &out->review);
     }
     if (answer->veto) {
-        codec_write_text(body, "veto");
-        codec_write_bool(body, true);
+        codec_write_bool(&out->veto, true);
     }
-    return code;
+    return vote->code;
 }
 
 /* Returns true if the node refuses the command with this code however often it is sent. */
@@ -89,18 +86,16 @@ enum conclave_code conclave_vote(struct conclave_client *client, const struct co
 {
     ASSERT(client != NULL && key != NULL && poll != NULL);
     ASSERT(answers != NULL || answer_count == 0);
+    struct vote vote = {client, poll, answers, CONCLAVE_OK};
+    const struct ballot_body ballot = {.poll = poll,
+                                       .answer_count = answer_count,
+                                       .fill_answer = fill_answer,
+                                       .context = &vote,
+                                       .is_veto_last = true};
     struct buffer body;
     buffer_init(&body, LIMIT_FRAME_BYTES);
-    codec_write_map(&body, 2);
-    codec_write_text(&body, "poll");
-    codec_write_text(&body, poll);
-    codec_write_text(&body, "answers");
-    codec_write_array(&body, (uint32_t)answer_count);
-    enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0; code == CONCLAVE_OK && i < answer_count; i++) {
-        ASSERT(answers[i].question != NULL);
-        code = write_answer(client, poll, &answers[i], &body);
-    }
+    ballot_body_write(&ballot, &body);
+    enum conclave_code code = vote.code;
     if (code == CONCLAVE_OK && body.status != CONCLAVE_OK) {
         code = body.status;
         client_clear_failure(client);
@@ -216,8 +211,10 @@ enum conclave_code conclave_read_tally(struct conclave_client *client, const cha
     *tally = (struct conclave_tally){.open = false};
     buffer_init(&params, LIMIT_QUERY_BYTES);
     codec_write_map(&params, 2);
-    write_optional(&params, "poll", poll);
-    write_optional(&params, "question", question);
+    codec_write_text(&params, "poll");
+    codec_write_text(&params, poll);
+    codec_write_text(&params, "question");
+    codec_write_text(&params, question);
     enum conclave_code code = params.status;
     if (code != CONCLAVE_OK) {
         client_clear_failure(client);

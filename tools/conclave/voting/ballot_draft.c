@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/library/ballot_body.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
@@ -225,78 +226,50 @@ bool draft_set_reviews(struct draft_answer *answer, const json_t *question, cons
 
 /* --- Writing --- */
 
-/* Writes a key and its value. */
-static void write_json(struct buffer *buffer, const char *key, const json_t *value)
+static void write_json(struct buffer *buffer, const json_t *value)
 {
     const char *what;
-    codec_write_text(buffer, key);
     bool written = convert_to_msgpack(buffer, value, &what);
     ASSERT(written); /* options, vetoes and reviews have texts and whole numbers only */
 }
 
-static void write_answer(const struct draft_answer *answer, struct buffer *buffer)
+static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
+    const struct draft *const *draft = context;
+    const struct draft_answer *answer = &(*draft)->answers[index];
     uint64_t score;
-    uint32_t count = 1u + (answer->choice[0] != '\0') + (answer->why != NULL) + answer->veto +
-                     (answer->review[0] != '\0');
-    codec_write_map(buffer, count);
-    codec_write_text(buffer, "q");
-    codec_write_text(buffer, answer->question);
+    out->question = answer->question;
+    out->why = answer->why;
     if (answer->options != NULL) {
-        write_json(buffer, "a", answer->options);
+        write_json(&out->choice, answer->options);
+    } else if (decimal_parse_u64(answer->choice, &score)) {
+        codec_write_u64(&out->choice, score);
     } else if (answer->choice[0] != '\0') {
-        codec_write_text(buffer, "a");
-        if (decimal_parse_u64(answer->choice, &score)) {
-            codec_write_u64(buffer, score);
-        } else {
-            codec_write_text(buffer, answer->choice);
-        }
-    }
-    if (answer->why != NULL) {
-        codec_write_text(buffer, "why");
-        codec_write_text(buffer, answer->why);
+        codec_write_text(&out->choice, answer->choice);
     }
     if (answer->vetoes != NULL) {
-        write_json(buffer, "veto", answer->vetoes);
+        write_json(&out->veto, answer->vetoes);
     } else if (answer->veto) {
-        codec_write_text(buffer, "veto");
-        codec_write_bool(buffer, true);
+        codec_write_bool(&out->veto, true);
     }
     if (answer->reviews != NULL) {
-        write_json(buffer, "review", answer->reviews);
+        write_json(&out->review, answer->reviews);
     } else if (answer->review[0] != '\0') {
-        codec_write_text(buffer, "review");
-        codec_write_text(buffer, answer->review);
+        codec_write_text(&out->review, answer->review);
     }
-}
-
-static void write_by(const struct draft_by *by, struct buffer *buffer)
-{
-    codec_write_map(buffer, by->version[0] == '\0' ? 3 : 4);
-    codec_write_text(buffer, "model");
-    codec_write_text(buffer, by->model);
-    if (by->version[0] != '\0') {
-        codec_write_text(buffer, "version");
-        codec_write_text(buffer, by->version);
-    }
-    codec_write_text(buffer, "prompt");
-    codec_write_bytes(buffer, slice_of(by->prompt, sizeof by->prompt));
-    codec_write_text(buffer, "question");
-    codec_write_bytes(buffer, slice_of(by->question, sizeof by->question));
+    return CONCLAVE_OK;
 }
 
 void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *body)
 {
     ASSERT(draft != NULL && body != NULL);
-    body_text(body, "poll", draft->poll);
-    body_key(body, "answers");
-    codec_write_array(&body->pairs, (uint32_t)draft->answer_count);
-    for (size_t i = 0; i < draft->answer_count; i++) {
-        write_answer(&draft->answers[i], &body->pairs);
-    }
-    body_u64(body, "claimed_at", claimed_ms);
-    if (draft->by.model[0] != '\0') {
-        body_key(body, "by");
-        write_by(&draft->by, &body->pairs);
-    }
+    const struct ballot_body_by by = {draft->by.model, draft->by.version, draft->by.prompt,
+                                      draft->by.question};
+    const struct ballot_body ballot = {.poll = draft->poll,
+                                       .answer_count = draft->answer_count,
+                                       .fill_answer = fill_answer,
+                                       .context = &draft,
+                                       .claimed_ms = &claimed_ms,
+                                       .by = by.model[0] == '\0' ? NULL : &by};
+    body->count += ballot_body_write_fields(&ballot, &body->pairs);
 }

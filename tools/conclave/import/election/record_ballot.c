@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "client/library/ballot_body.h"
 #include "common/codec/writer.h"
 #include "import/election/record.h"
 
@@ -98,28 +99,35 @@ void record_write_member(const void *context, size_t i, struct body *body)
     auth_key_wipe(&key);
 }
 
+struct recorded_ballot {
+    const struct recording *recording;
+    const struct bag_item *paper;
+};
+
+static enum conclave_code fill_answer(void *context, size_t index,
+                                      struct ballot_body_answer *answer)
+{
+    const struct recorded_ballot *ballot = context;
+    ASSERT(index == 0);
+    answer->question = RECORD_QUESTION;
+    write_answer(ballot->recording, ballot->paper, &answer->choice);
+    return CONCLAVE_OK;
+}
+
 void record_write_ballot(const void *context, size_t i, struct body *body)
 {
     const struct recording *recording = context;
-    const struct bag_item *paper = bag_at(&recording->recount->papers, i);
+    struct recorded_ballot recorded = {recording, bag_at(&recording->recount->papers, i)};
     uint8_t sha256[AUTH_SHA256_BYTES];
-    auth_sha256(paper->source, sha256);
-    body_text(body, "poll", recording->id);
-    body_key(body, "answers");
-    codec_write_array(&body->pairs, 1);
-    codec_write_map(&body->pairs, 2);
-    codec_write_text(&body->pairs, "q");
-    codec_write_text(&body->pairs, RECORD_QUESTION);
-    codec_write_text(&body->pairs, "a");
-    write_answer(recording, paper, &body->pairs);
-    body_key(body, "imported");
-    codec_write_map(&body->pairs, 3);
-    codec_write_text(&body->pairs, "file");
-    codec_write_text(&body->pairs, recording->file);
-    codec_write_text(&body->pairs, "sha256");
-    codec_write_bytes(&body->pairs, slice_of(sha256, sizeof sha256));
-    codec_write_text(&body->pairs, "bytes");
-    codec_write_bytes(&body->pairs, paper->source);
+    auth_sha256(recorded.paper->source, sha256);
+    const struct ballot_body_imported imported = {recording->file, sha256, recorded.paper->source,
+                                                  NULL};
+    const struct ballot_body ballot = {.poll = recording->id,
+                                       .answer_count = 1,
+                                       .fill_answer = fill_answer,
+                                       .context = &recorded,
+                                       .imported = &imported};
+    body->count += ballot_body_write_fields(&ballot, &body->pairs);
 }
 
 void record_sign_ballot(const void *context, size_t i, char author[LIMIT_ID_BYTES + 1],

@@ -1,6 +1,7 @@
 /* Ballots of imported minutes. */
 #include <string.h>
 
+#include "client/library/ballot_body.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
 #include "common/json/convert.h"
@@ -11,52 +12,40 @@
 
 /* Writes one answer in the format of ballot.cast. `reasons`: include comments that are not needed
  * for a veto. */
-static void write_answer(const struct import *import, const struct minutes_ballot *ballot,
-                         const struct minutes_answer *answer, bool reasons, struct buffer *out)
-{
-    const struct minutes_question *question = &import->minutes.questions[answer->question];
-    const struct tally_rule rule = import_rule(import, question);
-    bool counts = import_is_veto(&rule, ballot, answer);
-    bool explicit = counts && rule.trigger == TALLY_TRIGGER_EXPLICIT;
-    bool reason = answer->why != NULL && (reasons || counts);
-    codec_write_map(out, 2u + (reason ? 1u : 0u) + (explicit ? 1u : 0u));
-    codec_write_text(out, "q");
-    codec_write_text(out, question->id);
-    codec_write_text(out, "a");
-    if (answer->choice == MINUTES_SCORED) {
-        codec_write_u64(out, answer->score);
-    } else {
-        codec_write_text(out, answer->choice == MINUTES_YES  ? "yes"
-                              : answer->choice == MINUTES_NO ? "no"
-                                                             : "abstain");
-    }
-    if (reason) {
-        codec_write_text(out, "why");
-        codec_write_text(out, answer->why);
-    }
-    if (explicit) {
-        codec_write_text(out, "veto");
-        codec_write_bool(out, true);
-    }
-}
+struct imported_ballot {
+    const struct import *import;
+    const struct minutes_ballot *ballot;
+    bool has_reasons; /* include comments that are not needed for a veto */
+    uint32_t next;    /* index in ballot->answers */
+};
 
-static void write_imported(const struct minutes_ballot *ballot, struct buffer *out)
+/* Fills in the next answer that is not left out. */
+static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
-    char file[LIMIT_TITLE_BYTES + 1];
-    char timestamp[TIMESTAMP_BYTES + 1];
-    minutes_copy_line(ballot->file, file, sizeof file);
-    minutes_copy_line(ballot->timestamp, timestamp, sizeof timestamp);
-    codec_write_map(out, timestamp[0] == '\0' ? 3 : 4);
-    codec_write_text(out, "file");
-    codec_write_text(out, file);
-    codec_write_text(out, "sha256");
-    codec_write_bytes(out, slice_of(ballot->sha256, sizeof ballot->sha256));
-    codec_write_text(out, "bytes");
-    codec_write_bytes(out, buffer_slice(&ballot->bytes));
-    if (timestamp[0] != '\0') {
-        codec_write_text(out, "timestamp");
-        codec_write_text(out, timestamp);
+    struct imported_ballot *imported = context;
+    const struct minutes_ballot *ballot = imported->ballot;
+    ASSERT(index <= imported->next);
+    while (ballot->answers[imported->next].choice == MINUTES_LEFT_OUT) {
+        imported->next++;
     }
+    const struct minutes_answer *answer = &ballot->answers[imported->next++];
+    const struct minutes_question *question =
+        &imported->import->minutes.questions[answer->question];
+    const struct tally_rule rule = import_rule(imported->import, question);
+    bool is_veto = import_is_veto(&rule, ballot, answer);
+    out->question = question->id;
+    out->why = imported->has_reasons || is_veto ? answer->why : NULL;
+    if (answer->choice == MINUTES_SCORED) {
+        codec_write_u64(&out->choice, answer->score);
+    } else {
+        codec_write_text(&out->choice, answer->choice == MINUTES_YES  ? "yes"
+                                       : answer->choice == MINUTES_NO ? "no"
+                                                                      : "abstain");
+    }
+    if (is_veto && rule.trigger == TALLY_TRIGGER_EXPLICIT) {
+        codec_write_bool(&out->veto, true);
+    }
+    return CONCLAVE_OK;
 }
 
 /* Packs the body of a ballot. Without `reasons` it has only the comments that justify a veto. The
@@ -65,30 +54,26 @@ static enum conclave_code pack_with(const struct import *import,
                                     const struct minutes_ballot *ballot, bool reasons,
                                     struct buffer *packed)
 {
-    uint32_t count = 0;
+    char file[LIMIT_TITLE_BYTES + 1];
+    char timestamp[TIMESTAMP_BYTES + 1];
     uint64_t claimed_ms;
-    struct body body;
+    minutes_copy_line(ballot->file, file, sizeof file);
+    minutes_copy_line(ballot->timestamp, timestamp, sizeof timestamp);
+    struct imported_ballot context = {.import = import, .ballot = ballot, .has_reasons = reasons};
+    const struct ballot_body_imported original = {file, ballot->sha256,
+                                                  buffer_slice(&ballot->bytes), timestamp};
+    struct ballot_body body = {
+        .poll = import->poll,
+        .fill_answer = fill_answer,
+        .context = &context,
+        .claimed_ms = format_parse_time(ballot->timestamp, &claimed_ms) ? &claimed_ms : NULL,
+        .imported = &original};
     for (uint32_t i = 0; i < ballot->answer_count; i++) {
-        count += ballot->answers[i].choice != MINUTES_LEFT_OUT;
+        body.answer_count += ballot->answers[i].choice != MINUTES_LEFT_OUT;
     }
-    body_init(&body);
-    body_text(&body, "poll", import->poll);
-    body_key(&body, "answers");
-    codec_write_array(&body.pairs, count);
-    for (uint32_t i = 0; i < ballot->answer_count; i++) {
-        if (ballot->answers[i].choice != MINUTES_LEFT_OUT) {
-            write_answer(import, ballot, &ballot->answers[i], reasons, &body.pairs);
-        }
-    }
-    if (format_parse_time(ballot->timestamp, &claimed_ms)) {
-        body_u64(&body, "claimed_at", claimed_ms);
-    }
-    body_key(&body, "imported");
-    write_imported(ballot, &body.pairs);
     buffer_clear(packed);
-    enum conclave_code code = body_finish(&body, packed);
-    body_close(&body);
-    return code;
+    ballot_body_write(&body, packed);
+    return packed->status;
 }
 
 static enum conclave_code pack(const struct import *import, const struct minutes_ballot *ballot,

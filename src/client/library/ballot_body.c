@@ -1,0 +1,138 @@
+/* See ballot_body.h. */
+#include "client/library/ballot_body.h"
+
+#include "common/codec/writer.h"
+
+/* Stores `code` in the buffer, unless it has an earlier failure. */
+static void keep_failure(struct buffer *out, enum conclave_code code)
+{
+    if (out->status == CONCLAVE_OK) {
+        out->status = code;
+    }
+}
+
+static const char *null_if_empty(const char *text)
+{
+    return text != NULL && text[0] == '\0' ? NULL : text;
+}
+
+/* Writes a field, unless `text` is NULL. */
+static void write_text(struct buffer *out, const char *key, const char *text)
+{
+    if (text != NULL) {
+        codec_write_text(out, key);
+        codec_write_text(out, text);
+    }
+}
+
+static void write_bytes(struct buffer *out, const char *key, struct slice bytes)
+{
+    codec_write_text(out, key);
+    codec_write_bytes(out, bytes);
+}
+
+/* Writes a field, unless `value` is empty. */
+static void write_packed(struct buffer *out, const char *key, const struct buffer *value)
+{
+    keep_failure(out, value->status);
+    if (value->size > 0) {
+        codec_write_text(out, key);
+        codec_write_raw(out, buffer_slice(value));
+    }
+}
+
+static void write_answer(struct buffer *out, const struct ballot_body_answer *answer,
+                         bool is_veto_last)
+{
+    ASSERT(answer->question != NULL);
+    codec_write_map(out, 1u + (answer->choice.size > 0) + (answer->why != NULL) +
+                             (answer->veto.size > 0) + (answer->review.size > 0));
+    write_text(out, "q", answer->question);
+    write_packed(out, "a", &answer->choice);
+    write_text(out, "why", answer->why);
+    if (!is_veto_last) {
+        write_packed(out, "veto", &answer->veto);
+    }
+    write_packed(out, "review", &answer->review);
+    if (is_veto_last) {
+        write_packed(out, "veto", &answer->veto);
+    }
+}
+
+static void write_answers(struct buffer *out, const struct ballot_body *ballot)
+{
+    struct ballot_body_answer answer;
+    buffer_init(&answer.choice, out->limit);
+    buffer_init(&answer.veto, out->limit);
+    buffer_init(&answer.review, out->limit);
+    codec_write_text(out, "answers");
+    codec_write_array(out, (uint32_t)ballot->answer_count);
+    for (size_t i = 0; out->status == CONCLAVE_OK && i < ballot->answer_count; i++) {
+        answer.question = NULL;
+        answer.why = NULL;
+        buffer_clear(&answer.choice);
+        buffer_clear(&answer.veto);
+        buffer_clear(&answer.review);
+        keep_failure(out, ballot->fill_answer(ballot->context, i, &answer));
+        if (out->status == CONCLAVE_OK) {
+            write_answer(out, &answer, ballot->is_veto_last);
+        }
+    }
+    buffer_close(&answer.choice);
+    buffer_close(&answer.veto);
+    buffer_close(&answer.review);
+}
+
+static void write_imported(struct buffer *out, const struct ballot_body_imported *imported)
+{
+    const char *timestamp = null_if_empty(imported->timestamp);
+    ASSERT(imported->file != NULL && imported->sha256 != NULL);
+    codec_write_text(out, "imported");
+    codec_write_map(out, 3u + (timestamp != NULL));
+    write_text(out, "file", imported->file);
+    write_bytes(out, "sha256", slice_of(imported->sha256, SHA256_BYTES));
+    write_bytes(out, "bytes", imported->bytes);
+    write_text(out, "timestamp", timestamp);
+}
+
+static void write_by(struct buffer *out, const struct ballot_body_by *by)
+{
+    const char *version = null_if_empty(by->version);
+    ASSERT(by->model != NULL && by->prompt != NULL && by->question != NULL);
+    codec_write_text(out, "by");
+    codec_write_map(out, 3u + (version != NULL));
+    write_text(out, "model", by->model);
+    write_text(out, "version", version);
+    write_bytes(out, "prompt", slice_of(by->prompt, SHA256_BYTES));
+    write_bytes(out, "question", slice_of(by->question, SHA256_BYTES));
+}
+
+static uint32_t count_fields(const struct ballot_body *ballot)
+{
+    return 2u + (ballot->claimed_ms != NULL) + (ballot->imported != NULL) + (ballot->by != NULL);
+}
+
+uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out)
+{
+    ASSERT(ballot != NULL && ballot->poll != NULL && out != NULL);
+    write_text(out, "poll", ballot->poll);
+    write_answers(out, ballot);
+    if (ballot->claimed_ms != NULL) {
+        codec_write_text(out, "claimed_at");
+        codec_write_u64(out, *ballot->claimed_ms);
+    }
+    if (ballot->imported != NULL) {
+        write_imported(out, ballot->imported);
+    }
+    if (ballot->by != NULL) {
+        write_by(out, ballot->by);
+    }
+    return count_fields(ballot);
+}
+
+void ballot_body_write(const struct ballot_body *ballot, struct buffer *out)
+{
+    codec_write_map(out, count_fields(ballot));
+    uint32_t written = ballot_body_write_fields(ballot, out);
+    ASSERT(written == count_fields(ballot));
+}
