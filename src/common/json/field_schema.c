@@ -3,19 +3,17 @@
 
 #define PRECISE_MAX (1ull << 53u) /* JSON parsers may round larger numbers */
 
-/* Returns the values that a field of type SCHEMA_WORD can have, as an array. Takes them from the
- * field's help text, which lists them: "open, closed or cancelled". */
-static json_t *words_of(const char *help)
+json_t *field_schema_words(const char *list)
 {
     json_t *words = json_array();
-    for (help += strspn(help, ", "); *help != '\0'; help += strspn(help, ", ")) {
-        size_t size = strcspn(help, ", ");
-        if (!slice_is_text(slice_of(help, size), "or")) {
-            (void)json_array_append_new(words, json_stringn(help, size));
-        }
-        help += size;
+    while (*list != '\0') {
+        const char *comma = strstr(list, ", ");
+        const char *end = comma != NULL ? comma : strstr(list, " or ");
+        size_t size = end != NULL ? (size_t)(end - list) : strlen(list);
+        (void)json_array_append_new(words, json_stringn(list, size));
+        list += size + (end == NULL ? 0 : strlen(comma != NULL ? ", " : " or "));
     }
-    return words;
+    return json_pack("{s:s, s:o}", "type", "string", "enum", words);
 }
 
 static json_t *number_schema(const struct schema_field *field)
@@ -36,7 +34,7 @@ json_t *field_schema(const struct schema_field *field)
     case SCHEMA_FLAG:
         return json_pack("{s:s}", "type", "boolean");
     case SCHEMA_WORD:
-        return json_pack("{s:s, s:o}", "type", "string", "enum", words_of(field->help));
+        return field_schema_words(field->help);
     case SCHEMA_BYTES:
         return json_pack("{s:s, s:s, s:I, s:I}", "type", "string", "pattern", "^([0-9a-f]{2})*$",
                          "minLength", 2 * (json_int_t)field->min, "maxLength",

@@ -10,4 +10,7 @@
 /* Returns the JSON Schema of a field's value, as a new reference. */
 json_t *field_schema(const struct schema_field *field) MUST_USE;
 
+/* Returns the JSON Schema of a text that is one of a list of words: "open, closed or cancelled". */
+json_t *field_schema_words(const char *list) MUST_USE;
+
 #endif

@@ -1,0 +1,60 @@
+/* Ballots, in commands and in answers. See rows.h. */
+#include "common/schema/answers/rows.h"
+
+/* clang-format off */
+#define VERDICT WORD("approve or object")
+#define VETO    ONE_OF(OR(FLAG), OR(LIST(ID)))
+#define REVIEW  ONE_OF(OR(VERDICT), OR(BY_KEY(VERDICT)))
+
+const struct shape shapes_of_ballots[] = {
+    BODY("ballot.cast",
+        F("answers", LIST(NAMED("answer")), ""),
+        MAY("imported", OBJECT(F("file", TEXT, ""), F("sha256", BYTES(32), ""),
+                               F("bytes", ANY_BYTES, ""), MAY("timestamp", TEXT, "")), ""),
+        MAY("by", OBJECT(F("model", TEXT, ""), MAY("version", TEXT, ""), F("prompt", BYTES(32), ""),
+                         F("question", BYTES(32), "")), "")),
+    SHAPE("answer",
+        "A ballot must answer or review at least one question. It replaces the member's earlier "
+        "ballot whole, if all questions in either allow a `revote` (else `ballot_final`).",
+        F("q", ID, "The question"),
+        MAY("a", NAMED("choice"), "May be omitted with `review`"),
+        MAY("why", TEXT, "The rationale, or a veto's justification"),
+        MAY("veto", VETO, "An explicit veto, or the vetoed options"),
+        MAY("review", REVIEW, "For experts; with options a map by option")),
+    ALIAS("choice",
+        "`abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); "
+        "options, best first; or the scores of all options. For `ranked`, equal options are an "
+        "array, and `none` can be ranked: `[\"b\",[\"a\",\"c\"],\"none\"]`.",
+        ONE_OF(OR(WORD("yes, no or abstain")), OR(NUMBER), OR(LIST(ONE_OF(OR(ID), OR(LIST(ID))))),
+               OR(BY_KEY(NUMBER)))),
+    RESULT("ballot.cast",
+        F("ballot", NUMBER, "Counts the member's ballots in the poll"),
+        F("answered", NUMBER, "Questions")),
+
+    ANSWER("ballot.get", APPLIED_INDEX, ALL_OF("ballot")),
+    ANSWER("ballot.list", PAGE(NAMED("ballot"))),
+    SHAPE("ballot", "",
+        F("poll", ID, ""),
+        F("member", ID, ""),
+        F("ballot", NUMBER, ""),
+        F("index", NUMBER, ""),
+        F("position", NUMBER, ""),
+        F("time", TIME, ""),
+        F("claimed_at", NULLABLE(TIME), ""),
+        F("weight", NUMBER, ""),
+        F("imported", NULLABLE(OBJECT(
+            F("file", TEXT, ""), F("sha256", BYTES(32), ""), F("timestamp", NULLABLE(TEXT), ""))),
+          ""),
+        F("by", NULLABLE(OBJECT(F("model", TEXT, ""), F("version", NULLABLE(TEXT), ""),
+                                F("prompt", BYTES(32), ""), F("question", BYTES(32), ""))), ""),
+        F("answers", LIST(NAMED("cast_answer")), "")),
+    SHAPE("cast_answer", "",
+        F("q", ID, ""),
+        F("a", NULLABLE(NAMED("choice")), ""),
+        F("veto", VETO, "Also a score that counts as one"),
+        F("review", NULLABLE(REVIEW), ""),
+        F("why", NULLABLE(TEXT), "")),
+
+    END_OF_SHAPES
+};
+/* clang-format on */

@@ -1,0 +1,85 @@
+/* Answers, described as data: rows of fields with types.
+ *
+ * The rows are in answers/, a file for each subject, and answers/rows.h has their notation. The
+ * following are made from them: OpenAPI, the tables of docs/reference/PROTOCOL.md and the types of
+ * the web pages. Tests hold real answers against them, and the paths that front ends read.
+ *
+ * The state machine does not use these rows, so a change here changes no answer.
+ */
+#ifndef SCHEMA_SHAPE_H
+#define SCHEMA_SHAPE_H
+
+#include <stddef.h>
+
+enum shape_form {
+    SHAPE_ID,
+    SHAPE_TEXT,
+    SHAPE_FLAG,
+    SHAPE_NUMBER,      /* unsigned; in JSON a string of decimal digits */
+    SHAPE_SIGNED,      /* the same, but it can be negative */
+    SHAPE_TIME,        /* the same, in milliseconds since 1970 */
+    SHAPE_JSON_NUMBER, /* an integer that is a number in JSON; only in the gateway's own answers */
+    SHAPE_BYTES,       /* `size` bytes, or any number if it is 0; in JSON hexadecimal */
+    SHAPE_WORD,        /* one of the words in `text`: "open, closed or cancelled" */
+    SHAPE_NAMED,       /* the named shape `text` */
+    SHAPE_NULLABLE,    /* nil, or the type of the only field */
+    SHAPE_LIST,        /* an array of the type of the only field */
+    SHAPE_BY_KEY,      /* a map from any texts to the type of the only field */
+    SHAPE_TUPLE,       /* an array with one item for each field */
+    SHAPE_ONE_OF,      /* the type of any of the fields */
+    SHAPE_OBJECT,      /* a map with these fields */
+    SHAPE_PLAIN_ITEM,  /* a map with the `items` of the query `text` (schema.h) */
+    SHAPE_ANY_EVENT,   /* one of the events (schema.h) */
+    SHAPE_ANY_RESULT   /* the result of one of the commands */
+};
+
+enum shape_presence {
+    SHAPE_ALWAYS,
+    SHAPE_SOMETIMES,
+    SHAPE_DEFAULTED, /* a command may omit it, and an answer always has it */
+    SHAPE_INCLUDED   /* not a field: stands for all fields of its type */
+};
+
+struct shape_field {
+    const char *name;
+    const struct shape_type *type; /* NULL: the end of the fields */
+    enum shape_presence presence;
+    const char *help; /* Markdown, or "" if the name says enough */
+};
+
+struct shape_type {
+    enum shape_form form;
+    const char *text;
+    size_t size;
+    const struct shape_field *fields;
+};
+
+/* What a shape describes, and therefore what its name is. */
+enum shape_kind {
+    SHAPE_OF_VALUE,  /* a value that other shapes refer to: "tally" */
+    SHAPE_OF_ANSWER, /* the answer to a method: "poll.get" */
+    SHAPE_OF_RESULT, /* the result of a kind of command: "poll.open". Without one it is empty */
+    SHAPE_OF_BODY,   /* the fields in a command's body whose type schema.h cannot express */
+    SHAPE_OF_GATEWAY /* a named value that only the HTTP API has: "report" */
+};
+
+struct shape {
+    enum shape_kind kind;
+    const char *name; /* NULL: the end of a subject's shapes */
+    const char *help; /* sentences in Markdown, or "" */
+    const struct shape_type *type;
+};
+
+/* Returns the i-th shape, or NULL after the last one. */
+const struct shape *shape_get(size_t i);
+
+/* Returns the shape of this kind and name, or NULL. */
+const struct shape *shape_find(enum shape_kind kind, const char *name);
+
+/* Returns the shape that a type of the form SHAPE_NAMED refers to. It must exist. */
+const struct shape *shape_named(const char *name);
+
+/* Returns a field of a shape that is an object. Returns NULL if `shape` is NULL or lacks it. */
+const struct shape_field *shape_find_field(const struct shape *shape, const char *name);
+
+#endif
