@@ -1,5 +1,5 @@
 /* Tests the HTTP API without a cluster: which stored answers may be reused, routes, links to the
- * next page, the schemas that are made from the notation of PROTOCOL, and signatures. */
+ * next page, and signatures. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,7 +14,6 @@
 #include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "server/api/cache.h"
-#include "server/api/notation.h"
 #include "server/api/paging.h"
 #include "server/api/routes.h"
 #include "server/api/signer.h"
@@ -183,45 +182,6 @@ static void test_links(void **state)
                "</l?from=6>; rel=\"next\"");
 }
 
-/* --- Schemas --- */
-
-static void check_schema(const char *notation, const char *want)
-{
-    json_t *schema = notation_schema(notation);
-    json_t *expected = json_loads(want, 0, NULL);
-    assert_non_null(expected);
-    char *text = json_dumps(schema, JSON_COMPACT);
-    if (!json_equal(schema, expected)) {
-        fail_msg("%s: %s", notation, text);
-    }
-    free(text);
-    json_decref(schema);
-    json_decref(expected);
-}
-
-static void test_notation(void **state)
-{
-    (void)state;
-#define INTEGER "{\"$ref\":\"#/components/schemas/integer\"}"
-    check_schema("bool", "{\"type\":\"boolean\"}");
-    check_schema("bin 2 or nil",
-                 "{\"anyOf\":[{\"type\":\"string\",\"pattern\":\"^([0-9a-f]{4})$\"},"
-                 "{\"type\":\"null\"}]}");
-    check_schema("the reason", "{}");
-    check_schema("poll with its questions", "{\"$ref\":\"#/components/schemas/poll\"}");
-    check_schema("\"yes\" or \"no\"", "{\"type\":\"string\",\"enum\":[\"yes\",\"no\"]}");
-    check_schema("{items: [decision], more}",
-                 "{\"type\":\"object\",\"required\":[\"items\",\"more\"],\"properties\":{"
-                 "\"items\":{\"type\":\"array\",\"items\":{\"$ref\":"
-                 "\"#/components/schemas/decision\"}},\"more\":{\"type\":\"boolean\"}}}");
-    check_schema(
-        "{at: ms or 0 (none, yet), by?: nil, \"a\" or \"b\", next: [index, position]}",
-        "{\"type\":\"object\",\"required\":[\"at\",\"next\"],\"properties\":{\"at\":" INTEGER
-        ",\"by\":{\"anyOf\":[{\"type\":\"string\",\"enum\":[\"a\",\"b\"]},"
-        "{\"type\":\"null\"}]},\"next\":{\"type\":\"array\",\"prefixItems\":[" INTEGER
-        ",{}],\"items\":{}}}}");
-}
-
 /* --- Tokens --- */
 
 static void test_statement(void **state)
@@ -321,7 +281,6 @@ int main(void)
         cmocka_unit_test(test_ids_that_are_words),
 
         cmocka_unit_test(test_links),
-        cmocka_unit_test(test_notation),
         cmocka_unit_test(test_statement),
         cmocka_unit_test(test_signer),
     };

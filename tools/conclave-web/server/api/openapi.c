@@ -6,10 +6,53 @@
 #include <stdlib.h>
 
 #include "common/json/field_schema.h"
-#include "server/api/notation.h"
+#include "common/json/shape_schema.h"
 #include "server/api/routes.h"
 
-#define REFERENCE "#/components/schemas/"
+const struct openapi_route openapi_own_routes[] = {
+    {.path = "events",
+     .summary = "Follow the events",
+     .details = "One message for each log entry with events. Its id is the log index. The stream "
+                "goes on after the header `Last-Event-ID` or the parameter `after`.",
+     .parameters = {{"after", "The id of the last message", false},
+                    {"types",
+                     "Only messages with one of these types of events, separated by commas",
+                     false}},
+     .types = {"text/event-stream"}},
+    {.path = "reports",
+     .summary = "Report on a period",
+     .details = "What was decided, who voted, and what is late. Integers are numbers here.",
+     .parameters = {{"period",
+                     "day, week, month, quarter, all, one such as 2026-W52, or a range such as "
+                     "2026-12-01..2026-12-15",
+                     false},
+                    {"format", "json, html or markdown", false},
+                    {"zone",
+                     "The time zone of days and times, such as Europe/Berlin or -03:30; by default "
+                     "UTC",
+                     false}},
+     .shape = "report",
+     .types = {"text/html", "text/markdown"}},
+    {.path = "insights",
+     .summary = "Show how the votes of a poll came about",
+     .details = "Who answers like whom, similar reasons, changes to the leading answer, and the "
+                "expected turnout. Integers are numbers here.",
+     .parameters = {{"poll", "The poll", true}},
+     .shape = "insight"},
+    {.path = "calendar",
+     .summary = "Get meetings and deadlines",
+     .details = "Calendar programs can subscribe to this address.",
+     .parameters = {{"member", "Only the deadlines of this member", false},
+                    {"format", "ics or json", false}},
+     .shape = "calendar",
+     .types = {"text/calendar"}},
+    {.path = "health",
+     .summary = "Get the state of all nodes",
+     .details = "Answers also without a quorum. `status` is the answer of each node's own query, "
+                "and `warnings` name the command that helps.",
+     .shape = "health"},
+    {.path = NULL},
+};
 
 /* --- Parameters --- */
 
@@ -27,43 +70,38 @@ static json_t *parameters_of(const struct route *route)
     return parameters;
 }
 
-/* --- Answers --- */
-
-/* Returns the schema of an answer with a list, whose items have these fields. */
-static json_t *list_schema(const struct schema_field *fields)
+static json_t *own_parameters_of(const struct openapi_route *route)
 {
-    json_t *properties = json_object();
-    for (const struct schema_field *field = fields; field->name != NULL; field++) {
-        json_t *schema = field->type == SCHEMA_WORD ? json_pack("{s:s}", "type", "string")
-                         : schema_is_number(field->type)
-                             ? json_pack("{s:s}", "$ref", REFERENCE "integer")
-                         : field->type == SCHEMA_FLAG ? json_pack("{s:s}", "type", "boolean")
-                                                      : json_pack("{s:s}", "type", "string");
-        (void)json_object_set_new(schema, "description", json_string(field->help));
-        (void)json_object_set_new(properties, field->name, schema);
+    json_t *parameters = json_array();
+    for (const struct openapi_parameter *each = route->parameters; each->name != NULL; each++) {
+        (void)json_array_append_new(parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name",
+                                                          each->name, "in", "query", "required",
+                                                          each->required, "description", each->help,
+                                                          "schema", "type", "string"));
     }
-    return json_pack("{s:s, s:{s:{s:s, s:{s:s, s:o}}, s:{s:s}}, s:[s, s]}", "type", "object",
-                     "properties", "items", "type", "array", "items", "type", "object",
-                     "properties", properties, "more", "type", "boolean", "required", "items",
-                     "more");
+    return parameters;
+}
+
+/* --- Operations --- */
+
+/* Adds a media type to the `content` of an answer, and returns `content`. Takes `schema`. */
+static json_t *with_type(json_t *content, const char *type, json_t *schema)
+{
+    (void)json_object_set_new(content, type, json_pack("{s:o}", "schema", schema));
+    return content;
+}
+
+static json_t *as_json(json_t *schema)
+{
+    return with_type(json_object(), "application/json", schema);
 }
 
 /* Returns the responses of an operation: the answer, and all errors. */
-static json_t *responses(const char *description, const char *type, json_t *schema)
+static json_t *responses(json_t *content)
 {
-    return json_pack("{s:{s:s, s:{s:{s:o}}}, s:{s:s}, s:{s:s}}", "200", "description", description,
-                     "content", type, "schema", schema, "4XX", "$ref",
-                     "#/components/responses/Problem", "5XX", "$ref",
-                     "#/components/responses/Problem");
-}
-
-/* Adds another media type in which clients can get the answer. Takes the references, and returns
- * `answers`. */
-static json_t *or_as(json_t *answers, const char *type, json_t *schema)
-{
-    json_t *content = json_object_get(json_object_get(answers, "200"), "content");
-    (void)json_object_set_new(content, type, json_pack("{s:o}", "schema", schema));
-    return answers;
+    return json_pack("{s:{s:s, s:o}, s:{s:s}, s:{s:s}}", "200", "description", "The answer",
+                     "content", content, "4XX", "$ref", "#/components/responses/Problem", "5XX",
+                     "$ref", "#/components/responses/Problem");
 }
 
 /* Returns an id made from the path: "polls-poll-tally". */
@@ -83,9 +121,9 @@ static json_t *operation_id(const char *method, const char *path)
 }
 
 /* Adds an operation to the OpenAPI document, with the first part of its path as its tag. Takes the
- * references to the JSON values. */
-static void add(json_t *paths, const char *method, const char *path, const char *summary,
-                const char *description, json_t *parameters, json_t *answers)
+ * references to the JSON values, and returns the operation. */
+static json_t *add(json_t *paths, const char *method, const char *path, const char *summary,
+                   const char *description, json_t *parameters, json_t *content)
 {
     char whole[128];
     char dashed[128];
@@ -96,10 +134,11 @@ static void add(json_t *paths, const char *method, const char *path, const char 
         json_pack("{s:o, s:s, s:s, s:[s#], s:o, s:o}", "operationId", operation_id(method, dashed),
                   "summary", summary, "description", description, "tags",
                   tag == 0 ? "cluster" : path, tag == 0 ? (size_t)7 : tag, "parameters",
-                  parameters == NULL ? json_array() : parameters, "responses", answers);
+                  parameters == NULL ? json_array() : parameters, "responses", responses(content));
     json_t *item = json_object();
     (void)json_object_set_new(item, method, operation);
     (void)json_object_set_new(paths, whole, item);
+    return operation;
 }
 
 /* Removes a field that the gateway does not pass on. */
@@ -114,122 +153,69 @@ static void remove_field(json_t *schema, const char *name)
     }
 }
 
-static void add_queries(json_t *paths)
+json_t *openapi_answer_schema(json_t *named, const struct schema_query *query)
+{
+    json_t *schema = shape_schema_answer(named, query);
+    remove_field(schema, "challenge"); /* part of hello, but not of the HTTP API */
+    return schema;
+}
+
+static void add_queries(json_t *paths, json_t *named)
 {
     struct route route;
     for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
         const struct schema_query *query = route.query;
-        const char *summary = query->summary != NULL ? query->summary : query->rule.name;
-        json_t *schema = query->items != NULL ? list_schema(query->items())
-                                              : notation_schema(query->result);
-        remove_field(schema, "challenge"); /* part of hello, but not of the HTTP API */
-        add(paths, "get", route.path, summary,
+        (void)add(
+            paths, "get", route.path, query->summary != NULL ? query->summary : query->rule.name,
             query->details != NULL ? query->details
                                    : "The answer of this query, see docs/reference/PROTOCOL.md.",
-            parameters_of(&route),
-            responses(query->result != NULL ? query->result : summary, "application/json", schema));
+            parameters_of(&route), as_json(openapi_answer_schema(named, query)));
     }
 }
 
-static json_t *text_parameter(const char *name, const char *description)
+/* Returns the schema of a text. That of the stream of events describes the data of its messages. */
+static json_t *text_schema(json_t *named, const char *type)
 {
-    return json_pack("{s:s, s:s, s:s, s:{s:s}}", "name", name, "in", "query", "description",
-                     description, "schema", "type", "string");
+    if (strcmp(type, "text/event-stream") != 0) {
+        return json_pack("{s:s}", "type", "string");
+    }
+    return json_pack("{s:s, s:s, s:{s:[o, o]}}", "type", "string", "contentMediaType", type,
+                     "contentSchema", "oneOf", shape_schema_named(named, "event_message"),
+                     shape_schema_named(named, "reset_message"));
 }
 
-static void add_others(json_t *paths)
+static void add_own_routes(json_t *paths, json_t *named)
 {
-    json_t *text = json_pack("{s:s}", "type", "string");
-    add(paths, "post", "commands", "Submit a signed command",
-        "The body is a command as docs/reference/PROTOCOL.md defines it. The same bytes take "
-        "effect only "
-        "once, so send them again after 503 and 504. The problem of a refused command has its "
-        "`reply`.",
-        NULL, responses("The reply", "application/json", notation_schema("reply map")));
-    (void)json_object_set_new(json_object_get(json_object_get(paths, "/commands"), "post"),
-                              "requestBody",
-                              json_pack("{s:b, s:{s:{s:{s:s}}}}", "required", 1, "content",
-                                        "application/octet-stream", "schema", "type", "string"));
-    add(paths, "get", "events", "Follow the events",
-        "One message for each log entry with events. Its id is the log index. The stream goes on "
-        "after the header `Last-Event-ID` or the parameter `after`.",
-        json_pack("[o]", text_parameter("after", "The id of the last message")),
-        responses("A stream of events", "text/event-stream", json_incref(text)));
-    add(paths, "get", "reports", "Report on a period",
-        "What was decided, who voted, and what is late. Integers are numbers here. "
-        "docs/guides/REPORTS.md "
-        "describes the fields.",
-        json_pack("[o, o, o]",
-                  text_parameter(
-                      "period",
-                      "day, week, month, quarter, all, one such as 2026-W52, or a range such as "
-                      "2026-12-01..2026-12-15"),
-                  text_parameter("format", "json, html or markdown"),
-                  text_parameter("zone", "The time zone of days and times, such as Europe/Berlin "
-                                         "or -03:30; by default UTC")),
-        or_as(or_as(responses("The report", "application/json", notation_schema("{}")), "text/html",
-                    json_incref(text)),
-              "text/markdown", json_incref(text)));
-    add(paths, "get", "insights", "Show how the votes of a poll came about",
-        "Who answers like whom, similar reasons, changes to the leading answer, and the expected "
-        "turnout. Integers are numbers here. docs/guides/INSIGHT.md describes the fields.",
-        json_pack("[{s:s, s:s, s:b, s:s, s:{s:s}}]", "name", "poll", "in", "query", "required", 1,
-                  "description", "The poll", "schema", "type", "string"),
-        responses("The facts", "application/json", notation_schema("{}")));
-    add(paths, "get", "calendar", "Get meetings and deadlines",
-        "Calendar programs can subscribe to this address.",
-        json_pack("[o, o]", text_parameter("member", "Only the deadlines of this member"),
-                  text_parameter("format", "ics or json")),
-        or_as(responses("The calendar", "text/calendar", json_incref(text)), "application/json",
-              notation_schema("{items: [{uid, title, text, place: str, at, for_ms: ms, busy, "
-                              "cancelled: bool}]}")));
-    add(paths, "get", "health", "Get the state of all nodes",
-        "Answers also without a quorum. `status` is the answer of each node's own query, and "
-        "`warnings` name the command that helps.",
-        NULL,
-        responses("The nodes", "application/json",
-                  notation_schema(
-                      "{health: str, up, of: unsigned, cluster, name, leader: str or nil, nodes: "
-                      "[{node, address: str, up: bool, why, lag, clock_offset_ms: str or nil, "
-                      "status}], warnings: [{level, text, command, where: str, node: str or nil}], "
-                      "counts}")));
-    add(paths, "get", "openapi.json", "Get this description", "OpenAPI 3.1.", NULL,
-        responses("The description", "application/json", notation_schema("{}")));
-    json_decref(text);
+    for (const struct openapi_route *route = openapi_own_routes; route->path != NULL; route++) {
+        json_t *content = route->shape == NULL ? json_object()
+                                               : as_json(shape_schema_named(named, route->shape));
+        for (const char *const *type = route->types; *type != NULL; type++) {
+            (void)with_type(content, *type, text_schema(named, *type));
+        }
+        (void)add(paths, "get", route->path, route->summary, route->details,
+                  own_parameters_of(route), content);
+    }
+    (void)add(paths, "get", "openapi.json", "Get this description", "OpenAPI 3.1.", NULL,
+              as_json(json_pack("{s:s}", "type", "object")));
+}
+
+static void add_commands(json_t *paths, json_t *named)
+{
+    json_t *operation =
+        add(paths, "post", "commands", "Submit a signed command",
+            "The body is a command in MessagePack, as docs/reference/PROTOCOL.md defines it. The "
+            "same bytes take effect only once, so send them again after 503 and 504. The problem "
+            "of a refused command has its `reply`.",
+            NULL, as_json(shape_schema_named(named, "reply")));
+    json_t *bytes = json_pack("{s:s, s:s, s:o}", "type", "string", "contentMediaType",
+                              "application/msgpack", "contentSchema", shape_schema_command(named));
+    (void)json_object_set_new(
+        operation, "requestBody",
+        json_pack("{s:b, s:o}", "required", 1, "content",
+                  with_type(json_object(), "application/octet-stream", bytes)));
 }
 
 /* --- The document --- */
-
-static json_t *schemas(void)
-{
-    size_t count;
-    const struct schema_shape *shapes = schema_shapes(&count);
-    json_t *all = json_object();
-    for (size_t i = 0; i < count; i++) {
-        (void)json_object_set_new(all, shapes[i].name, notation_schema(shapes[i].text));
-    }
-    (void)json_object_set_new(
-        all, "integer",
-        json_pack("{s:s, s:s, s:s}", "type", "string", "pattern", "^-?[0-9]+$", "description",
-                  "An integer, as decimal digits, because it can exceed 2^53"));
-    (void)json_object_set_new(
-        all, "meeting", notation_schema(schema_find_query(slice_of_text("meeting.get"))->result));
-    (void)json_object_set_new(all, "event",
-                              notation_schema("{type: str, index, time, position: unsigned}"));
-    (void)json_object_set_new(all, "reply",
-                              notation_schema("{code: str, message: str, index, position: "
-                                              "unsigned, time, result, reason?: str, details?}"));
-    (void)json_object_set_new(
-        all, "problem",
-        json_pack("{s:s, s:[s, s, s, s, s], s:{s:{s:s}, s:{s:s}, s:{s:s}, s:{s:s}, s:{s:s}, "
-                  "s:{s:s}, s:{s:s}, s:{s:s}}}",
-                  "type", "object", "required", "type", "title", "status", "code", "retryable",
-                  "properties", "type", "type", "string", "title", "type", "string", "status",
-                  "type", "integer", "detail", "type", "string", "code", "type", "string",
-                  "retryable", "type", "boolean", "retry_after_ms", "type", "integer", "reply",
-                  "$ref", REFERENCE "reply"));
-    return all;
-}
 
 /* Returns the tags of all operations, each once. */
 static json_t *tags_of(const json_t *paths)
@@ -254,23 +240,24 @@ static json_t *tags_of(const json_t *paths)
 static json_t *make(const char *root)
 {
     json_t *paths = json_object();
-    add_queries(paths);
-    add_others(paths);
+    json_t *named = json_object();
+    add_queries(paths, named);
+    add_commands(paths, named);
+    add_own_routes(paths, named);
     return json_pack(
         "{s:s, s:{s:s, s:s, s:s}, s:[{s:s+}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "
-        "s:{s:{s:s, s:{s:{s:{s:s}}}}}, s:{s:{s:s, s:s, s:s}}}}",
+        "s:{s:{s:s, s:{s:{s:o}}}}, s:{s:{s:s, s:s, s:s}}}}",
         "openapi", "3.1.0", "info", "title", "Conclave", "version", CONCLAVE_VERSION, "description",
         "The HTTP API of a Conclave cluster. Integers in answers are strings of decimal digits, "
         "and times are milliseconds since 1970.",
         "servers", "url", root, "/api/v1", "security", "token", "tags", tags_of(paths), "paths",
-        paths, "components", "schemas", schemas(), "responses", "Problem", "description",
-        "The reason (RFC 9457)", "content", "application/problem+json", "schema", "$ref",
-        REFERENCE "problem", "securitySchemes", "token", "type", "http", "scheme", "bearer",
-        "description",
+        paths, "components", "schemas", named, "responses", "Problem", "description",
+        "The reason (RFC 9457)", "content", "application/problem+json", "schema",
+        shape_schema_named(named, "problem"), "securitySchemes", "token", "type", "http", "scheme",
+        "bearer", "description",
         "Needed if reads are for members: a statement that the member's key has signed. "
         "docs/reference/HTTP.md shows how to make it, and how to send it through a proxy that uses "
-        "the "
-        "header Authorization itself.");
+        "the header Authorization itself.");
 }
 
 bool openapi_print(FILE *file)
