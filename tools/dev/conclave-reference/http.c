@@ -25,10 +25,11 @@ void http_print(FILE *file, const char *table)
         (void)fprintf(file, " | `%s` |\n", route.query->rule.name);
     }
     (void)fprintf(
-        file, "| `reports` | `period`, `format`, `zone` | [a report](REPORTS.md) |\n"
-              "| `insights` | `poll` | [how the votes of a poll came about](INSIGHT.md) |\n"
-              "| `calendar` | `member`, `format` | meetings and deadlines as iCalendar or JSON "
-              "|\n"
-              "| `health` | | the state of all nodes, and warnings with the command that helps |\n"
-              "| `events` | `after`, `types` | [a stream](#events) |\n");
+        file,
+        "| `reports` | `period`, `format`, `zone` | [a report](../guides/REPORTS.md) |\n"
+        "| `insights` | `poll` | [how the votes of a poll came about](../guides/INSIGHT.md) |\n"
+        "| `calendar` | `member`, `format` | meetings and deadlines as iCalendar or JSON "
+        "|\n"
+        "| `health` | | the state of all nodes, and warnings with the command that helps |\n"
+        "| `events` | `after`, `types` | [a stream](#events) |\n");
 }

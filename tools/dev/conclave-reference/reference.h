@@ -13,6 +13,9 @@ void protocol_print(FILE *file, const char *table);
 /* Prints the table "routes" of docs/reference/HTTP.md. */
 void http_print(FILE *file, const char *table);
 
+/* Prints tools/conclave-web/pages/lib/answers.d.ts. */
+void types_print(FILE *file, const char *name);
+
 /* Prints the tables "tools" and "prompts" of docs/guides/AGENTS.md. */
 void agents_print(FILE *file, const char *table);
 

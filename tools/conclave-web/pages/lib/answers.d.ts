@@ -1,0 +1,3973 @@
+// The answers, events and commands of the HTTP API.
+// Written by tools/dev/reference from src/common/schema: do not edit.
+
+/** The answers by their path below /api/v1/. */
+export interface Paths {
+  '': HelloAnswer;
+  'status': StatusAnswer;
+  'record/checkpoint': RecordCheckpointAnswer;
+  'polls/{poll}/ballots/{member}': BallotGetAnswer;
+  'polls/{poll}/ballots': BallotListAnswer;
+  'cluster': ClusterGetAnswer;
+  'comments/count': CommentCountAnswer;
+  'comments/{comment}': CommentGetAnswer;
+  'comments': CommentListAnswer;
+  'comments/threads': CommentThreadsAnswer;
+  'delegations': DelegationListAnswer;
+  'log/events': EventListAnswer;
+  'meetings/{id}': MeetingGetAnswer;
+  'meetings': MeetingListAnswer;
+  'meetings/{id}/occurrences': MeetingOccurrencesAnswer;
+  'members/{id}': MemberGetAnswer;
+  'members': MemberListAnswer;
+  'nodes': NodeListAnswer;
+  'policies/{id}': PolicyGetAnswer;
+  'policies': PolicyListAnswer;
+  'decisions/{poll}/{question}': DecisionGetAnswer;
+  'decisions': DecisionListAnswer;
+  'polls/{id}': PollGetAnswer;
+  'polls': PollListAnswer;
+  'polls/{id}/roll': PollRollAnswer;
+  'polls/waiting': PollWaitingAnswer;
+  'polls/{poll}/tally': TallyAnswer;
+  'proposals/{id}': ProposalGetAnswer;
+  'proposals': ProposalListAnswer;
+  'log/entries': LogReadAnswer;
+  'record/leaves': RecordLeavesAnswer;
+  'record/proof': RecordProofAnswer;
+  'record/receipt': RecordReceiptAnswer;
+  'record/signers': RecordSignersAnswer;
+  'commands/{author}/{nonce}': RequestAnswer;
+  'tasks/{task}': TaskGetAnswer;
+  'tasks/{task}/history': TaskHistoryAnswer;
+  'tasks': TaskListAnswer;
+  'decisions/overdue': DecisionOverdueAnswer;
+  'todo': TodoAnswer;
+  'proposals/{id}/reviews': ProposalReviewsAnswer;
+  'proposals/{id}/steps': ProposalStepsAnswer;
+  'tracks/{id}': TrackGetAnswer;
+  'tracks': TrackListAnswer;
+  'commands/{author}/{nonce}/receipt': RecordReceiptAnswer;
+  'polls/{poll}/ballots/{member}/receipt': RecordReceiptAnswer;
+  'reports': Report;
+  'insights': Insight;
+  'calendar': Calendar;
+  'health': Health;
+}
+
+/** The bodies of commands by kind. */
+export interface Bodies {
+  'ballot.cast': BallotCastBody;
+  'cluster.archive': ClusterArchiveBody;
+  'cluster.set': ClusterSetBody;
+  'cluster.set-aside': ClusterSetAsideBody;
+  'cluster.signers': ClusterSignersBody;
+  'cluster.time': ClusterTimeBody;
+  'cluster.upgrade': ClusterUpgradeBody;
+  'genesis': GenesisBody;
+  'comment.acknowledge': CommentAcknowledgeBody;
+  'comment.add': CommentAddBody;
+  'comment.edit': CommentEditBody;
+  'comment.hide': CommentHideBody;
+  'comment.reopen': CommentReopenBody;
+  'comment.resolve': CommentResolveBody;
+  'comment.unhide': CommentUnhideBody;
+  'delegation.set': DelegationSetBody;
+  'delegation.end': DelegationEndBody;
+  'meeting.call': MeetingCallBody;
+  'meeting.cancel': MeetingCancelBody;
+  'meeting.set-occurrence': MeetingSetOccurrenceBody;
+  'meeting.update': MeetingUpdateBody;
+  'member.add-key': MemberAddKeyBody;
+  'member.admit': MemberAdmitBody;
+  'member.remove-key': MemberRemoveKeyBody;
+  'member.revoke': MemberRevokeBody;
+  'member.rotate-key': MemberRotateKeyBody;
+  'member.update': MemberUpdateBody;
+  'node.add': NodeAddBody;
+  'node.lead': NodeLeadBody;
+  'node.remove': NodeRemoveBody;
+  'node.update': NodeUpdateBody;
+  'policy.put': PolicyPutBody;
+  'poll.cancel': PollCancelBody;
+  'poll.close': PollCloseBody;
+  'poll.open': PollOpenBody;
+  'proposal.revise': ProposalReviseBody;
+  'proposal.submit': ProposalSubmitBody;
+  'proposal.transfer': ProposalTransferBody;
+  'proposal.withdraw': ProposalWithdrawBody;
+  'task.add': TaskAddBody;
+  'task.update': TaskUpdateBody;
+  'proposal.move': ProposalMoveBody;
+  'proposal.review': ProposalReviewBody;
+  'track.put': TrackPutBody;
+}
+
+/** The results of commands by kind. */
+export interface Results {
+  'ballot.cast': BallotCastResult;
+  'cluster.archive': ClusterArchiveResult;
+  'cluster.set': EmptyResult;
+  'cluster.set-aside': EmptyResult;
+  'cluster.signers': EmptyResult;
+  'cluster.time': ClusterTimeResult;
+  'cluster.upgrade': ClusterUpgradeResult;
+  'genesis': EmptyResult;
+  'comment.acknowledge': EmptyResult;
+  'comment.add': CommentAddResult;
+  'comment.edit': CommentEditResult;
+  'comment.hide': EmptyResult;
+  'comment.reopen': EmptyResult;
+  'comment.resolve': EmptyResult;
+  'comment.unhide': EmptyResult;
+  'delegation.set': EmptyResult;
+  'delegation.end': EmptyResult;
+  'meeting.call': EmptyResult;
+  'meeting.cancel': EmptyResult;
+  'meeting.set-occurrence': EmptyResult;
+  'meeting.update': EmptyResult;
+  'member.add-key': EmptyResult;
+  'member.admit': MemberAdmitResult;
+  'member.remove-key': EmptyResult;
+  'member.revoke': EmptyResult;
+  'member.rotate-key': MemberRotateKeyResult;
+  'member.update': EmptyResult;
+  'node.add': EmptyResult;
+  'node.lead': EmptyResult;
+  'node.remove': EmptyResult;
+  'node.update': EmptyResult;
+  'policy.put': PolicyPutResult;
+  'poll.cancel': EmptyResult;
+  'poll.close': PollCloseResult;
+  'poll.open': PollOpenResult;
+  'proposal.revise': ProposalReviseResult;
+  'proposal.submit': ProposalSubmitResult;
+  'proposal.transfer': EmptyResult;
+  'proposal.withdraw': EmptyResult;
+  'task.add': TaskAddResult;
+  'task.update': EmptyResult;
+  'proposal.move': EmptyResult;
+  'proposal.review': ProposalReviewResult;
+  'track.put': TrackPutResult;
+}
+
+export type HelloAnswer = {
+  reads: 'public' | 'members';
+  cluster: Hex;
+  name: string;
+  node: Integer;
+  version: string;
+  /** Always 1 */
+  protocol: Integer;
+  /** 0 if none is known, or the other nodes refuse this one */
+  leader: Integer;
+  nodes: Array<[node: Integer, peer: string, client: string]>;
+  /** Log time, against which `not_after` is checked */
+  time: Time;
+  /** The median of the voters' clocks, or 0; `time` may be ahead of it */
+  clock: Time;
+  /** The last 6 bytes of new nonces, or empty */
+  epoch: Hex;
+  /** With the parameter `words` */
+  words?: Catalogue;
+};
+
+export type StatusAnswer = {
+  cluster: Hex;
+  node: Integer;
+  /** The cluster's name */
+  name: string;
+  /** The program's version */
+  version: string;
+  state: 'leader' | 'follower' | 'candidate' | 'unavailable';
+  seat: 'voter' | 'standby' | 'none';
+  leader: Integer;
+  term: Integer;
+  commit: Integer;
+  applied: Integer;
+  /** The log's last index */
+  last: Integer;
+  /** Log time */
+  time: Time;
+  /** As in `hello` */
+  clock: Time;
+  /** This node's clock minus `clock`, if known */
+  clock_offset_ms: Integer | null;
+  /** The version in force */
+  rules: Integer;
+  /** The latest that the program knows */
+  rules_max: Integer;
+  ballot_checks: 'every_node' | 'receiver';
+  /** Of the state */
+  digest: Hex;
+  record: {
+    size: Integer;
+    root: Hex;
+    final: Integer;
+    disagreements: Integer;
+    diverged: {
+      size: Integer;
+      own: Hex;
+      other: Hex;
+    } | null;
+  };
+  halted: {
+    entry: Integer;
+    part: string;
+    cause: string;
+  } | null;
+  /** If the node is far behind */
+  catch_up: {
+    /** Nil while the node only applies entries */
+    source: Integer | null;
+    /** A log index */
+    begun: Integer;
+    /** A log index */
+    target: Integer;
+    /** Received */
+    bytes: Integer;
+    bytes_s: Integer;
+    left_s: Integer | null;
+  } | null;
+  health: 'ok' | 'degraded' | 'not ready';
+  /** The reason, or empty */
+  why: string;
+  ready: boolean;
+  /** Why another node refuses this one's disk, or empty */
+  refusal: string;
+  peers: Array<Peer>;
+  tls: {
+    certificate_ends: Time;
+    ca_ends: Time;
+  } | null;
+  /** Of clients */
+  connections: Integer;
+  /** Undecided commands */
+  in_flight: Integer;
+  uptime_ms: Integer;
+  /** The address of its metrics, or empty */
+  http: string;
+  /** In bytes, measured every 5 s */
+  disk: {
+    size: Integer;
+    free: Integer;
+  } | null;
+  /** A cumulative histogram; nil: all */
+  latency: Array<[microseconds: Integer | null, commands: Integer]>;
+};
+
+export type RecordCheckpointAnswer = {
+  size: Integer;
+  root: Hex;
+  /** The size of the newest final checkpoint, or 0 */
+  final: Integer;
+  note: string | null;
+  /** If the signers are not the nodes of genesis */
+  links?: Array<Hex>;
+};
+
+export type BallotGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  poll: string;
+  member: string;
+  ballot: Integer;
+  index: Integer;
+  position: Integer;
+  time: Time;
+  claimed_at: Time | null;
+  weight: Integer;
+  imported: {
+    file: string;
+    sha256: Hex;
+    timestamp: string | null;
+  } | null;
+  by: {
+    model: string;
+    version: string | null;
+    prompt: Hex;
+    question: Hex;
+  } | null;
+  answers: Array<CastAnswer>;
+};
+
+export type BallotListAnswer = {
+  items: Array<Ballot>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type ClusterGetAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  name: string;
+  cluster: Hex;
+  created: Time;
+  chair: string;
+  reads: 'public' | 'members';
+  auto_replace_s: Integer;
+  ballot_checks: 'every_node' | 'receiver';
+  /** Of `cluster.archive`, or 0 */
+  archive_before: Integer;
+  /** A key is nil until the log has it */
+  nodes: Array<[node: Integer, peer: string, client: string, key: Hex | null]>;
+  digest: Hex;
+  time: Time;
+  rules: Integer;
+  notices: {
+    found: Integer;
+    ignored: Integer;
+  };
+  counts: ClusterCounts;
+  /** Of the last `cluster.restore` */
+  restored: {
+    index: Integer;
+    clusters: Array<Hex>;
+    recovery?: {
+      node: Integer;
+      decided: Integer;
+      signed: Integer;
+    };
+  } | null;
+};
+
+export type CommentCountAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Visible ones */
+  comments: Integer;
+  hidden: Integer;
+  /** Open ones */
+  questions: Integer;
+  /** Open ones */
+  concerns: Integer;
+};
+
+export type CommentGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  comment: Integer;
+  on: string;
+  /** In the thread */
+  place: Integer;
+  author: string;
+  kind: 'comment' | 'question' | 'suggestion' | 'concern';
+  open: boolean;
+  reply_to: Integer | null;
+  voter: string | null;
+  index: Integer;
+  time: Time;
+  /** Counts its texts */
+  version: Integer;
+  /** 0: never */
+  edited: Time;
+  resolved: {
+    by: string;
+    time: Time;
+  } | null;
+  hidden: {
+    by: string;
+    time: Time;
+    reason: string;
+  } | null;
+  /** Nil if hidden */
+  body: string | null;
+  versions: Array<{
+    version: Integer;
+    time: Time;
+    index: Integer;
+    body: string | null;
+  }>;
+  /** Sentences */
+  warnings?: Array<string>;
+};
+
+export type CommentListAnswer = {
+  items: Array<Comment>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type CommentThreadsAnswer = {
+  items: Array<Thread>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type DelegationListAnswer = {
+  items: Array<Delegation>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type EventListAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  items: Array<Event>;
+  more: boolean;
+  /** The next page */
+  next: [index: Integer, position: Integer];
+  /** The time of the first stored events; 0 if all are stored */
+  stored_since: Time;
+};
+
+export type MeetingGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  title: string;
+  /** The first occurrence */
+  at: Time;
+  for_ms: Integer;
+  repeat: 'weekly' | 'monthly' | null;
+  place: string | null;
+  agenda: Array<string>;
+  author: string;
+  status: 'called' | 'cancelled';
+  reason: string | null;
+  /** The running or next occurrence */
+  next: Time | null;
+  /** Counts the changes */
+  sequence: Integer;
+  index: Integer;
+  time: Time;
+  changed: Time;
+  /** The occurrence before `next` */
+  previous?: Time | null;
+  zone?: Zone | null;
+  /** `at` in local time */
+  local?: Time;
+  /** Cancelled or moved ones */
+  exceptions?: Array<Occurrence>;
+};
+
+export type MeetingListAnswer = {
+  items: Array<Meeting>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type MeetingOccurrencesAnswer = {
+  items: Array<Occurrence>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type MemberGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  number: Integer;
+  name: string;
+  kind: 'model' | 'person' | 'service';
+  /** The oldest key in force */
+  key: Hex;
+  weight: Integer;
+  classes: Array<string>;
+  roles: Array<string>;
+  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  index: Integer;
+  /** Of the admission */
+  time: Time;
+  model: string | null;
+  keys: Array<MemberKey>;
+};
+
+export type MemberListAnswer = {
+  items: Array<Member>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type NodeListAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  auto_replace_s: Integer;
+  archive_before: Integer;
+  items: Array<Node>;
+};
+
+export type PolicyGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  version: Integer;
+  author: string;
+  index: Integer;
+  time: Time;
+  policy: PolicyMap;
+  /** With the parameter `words` */
+  words?: PolicyWords;
+};
+
+export type PolicyListAnswer = {
+  items: Array<Policy>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type DecisionGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  poll: string;
+  question: string;
+  /** `poll/question` */
+  id: string;
+  outcome: Outcome;
+  text: string;
+  tally: Tally;
+  index: Integer;
+  time: Time;
+  /** Of a cancellation, or empty */
+  reason: string;
+  closed_early: ClosedEarly | null;
+  delegation: Delegations | null;
+  /** A decision */
+  superseded_by: string | null;
+  /** Its proposal, if that replaced this one */
+  replaced_by: string | null;
+  /** Decisions that failed to supersede it; at most 100 */
+  upheld_by: Array<string>;
+  /** While the poll was open; at most 100 */
+  roll_changes: Array<{
+    member: string;
+    what:
+      | 'suspended'
+      | 'retired'
+      | 'active'
+      | 'weight'
+      | 'classes'
+      | 'roles'
+      | 'revoked'
+      | 'applicant'
+      | 'historic';
+    index: Integer;
+  }>;
+  /** With the parameter `words` */
+  words?: DecisionWords;
+};
+
+export type DecisionListAnswer = {
+  items: Array<Decision>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type PollGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  number: Integer;
+  title: string;
+  state: 'open' | 'closed' | 'cancelled';
+  /** Empty if a track opened it */
+  author: string;
+  opened_at: Time;
+  closes_at: Time;
+  closed_at: Time | null;
+  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
+  closed_early: ClosedEarly | null;
+  index: Integer;
+  roll: {
+    heads: Integer;
+    weight: Integer;
+  };
+  /** Voters with a valid ballot */
+  ballots: Integer;
+  /** Those of them in the electorate */
+  voted: Integer;
+  /** The most answers or weight that an open question lacks */
+  quorum_missing: Integer;
+  /** Equal for polls with the same roll */
+  roll_number: Integer;
+  /** Classes */
+  electorate: Array<string>;
+  imported: {
+    source: string;
+    sha256: Hex;
+  } | null;
+  category: string | null;
+  asked: Hex | null;
+  /** With the parameter `words` */
+  words?: PollWords;
+  /** Nil if delegations do not count */
+  delegation: Delegations | null;
+  questions: Array<Tally>;
+};
+
+export type PollListAnswer = {
+  items: Array<PollSummary>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type PollRollAnswer = {
+  items: Array<Voter>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type PollWaitingAnswer = {
+  items: Array<WaitingPoll>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type TallyAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  poll: string;
+  state: 'open' | 'closed' | 'cancelled';
+  closed_early: ClosedEarly | null;
+  questions: Array<Tally>;
+  /** With the parameter `words` */
+  words?: PollWords;
+};
+
+export type ProposalGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  number: Integer;
+  title: string;
+  category: string;
+  /** The present one */
+  author: string;
+  stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
+  revision: Integer;
+  sha256: Hex;
+  index: Integer;
+  time: Time;
+  revised: Time;
+  /** The latest one */
+  poll: string | null;
+  replaces: Array<string>;
+  /** If it is accepted, from version 4 on */
+  standing: Standing | null;
+  track: string;
+  /** Nil on the track `direct` */
+  step: Step | null;
+  /** With the parameter `words` */
+  words?: ProposalWords;
+  body: string | null;
+  history: Array<Revision>;
+};
+
+export type ProposalListAnswer = {
+  items: Array<Proposal>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type LogReadAnswer = {
+  items: Array<Entry>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+  /** The last applied index */
+  last: Integer;
+};
+
+export type RecordLeavesAnswer = {
+  items: Array<Hex>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+  size: Integer;
+};
+
+export type RecordProofAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  leaf?: Integer;
+  from?: Integer;
+  from_root?: Hex;
+  to: Integer;
+  root: Hex;
+  hashes: Array<Hex>;
+};
+
+export type RecordReceiptAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  leaf: Integer;
+  size: Integer;
+  receipt: string;
+};
+
+export type RecordSignersAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  rules: Integer;
+  number: Integer;
+  /** The set in force */
+  nodes: Array<[node: Integer, key: Hex, in_cluster: boolean]>;
+  /** Signatures for a final checkpoint */
+  needed: Integer;
+  /** The wanted set */
+  next: Array<[node: Integer, key: Hex, in_cluster: boolean]>;
+  /** Whether it is in force */
+  same: boolean;
+};
+
+export type RequestAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** `absent`: not in the log so far. `unknown`: so old that its reply may be dropped */
+  state: 'committed' | 'absent' | 'unknown';
+  /** If it is committed */
+  reply?: Reply;
+};
+
+export type TaskGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  task: Integer;
+  place: string;
+  on: string;
+  title: string;
+  status: 'open' | 'doing' | 'done' | 'dropped';
+  /** 0: none */
+  due: Time;
+  /** When `author` added it */
+  time: Time;
+  changed: Time;
+  changes: Integer;
+  owner: string;
+  author: string;
+};
+
+export type TaskHistoryAnswer = {
+  items: Array<TaskChange>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type TaskListAnswer = {
+  items: Array<Task>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type DecisionOverdueAnswer = {
+  items: Array<OverdueDecision>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type TodoAnswer = {
+  items: Array<TodoItem>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type ProposalReviewsAnswer = {
+  items: Array<Review>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type ProposalStepsAnswer = {
+  items: Array<PastStep>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type TrackGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  version: Integer;
+  author: string;
+  index: Integer;
+  time: Time;
+  track: TrackMap;
+  /** With the parameter `words` */
+  words?: TrackWords;
+};
+
+export type TrackListAnswer = {
+  items: Array<Track>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type Outcome =
+  | 'passed'
+  | 'failed'
+  | 'no_quorum'
+  | 'rejected_by_veto'
+  | 'to_revision'
+  | 'experts_missing'
+  | 'cancelled'
+  | 'tied';
+
+export type ReportDecision = {
+  /** `poll/question` */
+  id: string;
+  title: string;
+  /** Or empty */
+  proposal: string;
+  outcome: Outcome;
+  arithmetic: Array<string>;
+  opened: number;
+  closed: number;
+  voted: number;
+  of: number;
+  replaces: Array<string>;
+  /** From minutes, and counted in no other number */
+  imported: boolean;
+  /** If a rule for ties took part in the outcome */
+  tie?: string;
+  /** If the question has options */
+  winners?: Array<string>;
+  /** Likewise; empty unless the method is stv */
+  stages?: Array<string>;
+};
+
+export type ReportPoll = {
+  id: string;
+  title: string;
+  closes: number;
+  voted: number;
+  of: number;
+  quorum_missing: number;
+  /** The turnout; only of the first five polls */
+  expected: {
+    from: number;
+    likely: number;
+    to: number;
+  } | null;
+};
+
+export type ReportProposal = {
+  id: string;
+  title: string;
+  author: string;
+  stage: string;
+  track: string;
+  step: string;
+  /** A sentence */
+  state: string;
+  since: number;
+  /** 0: none */
+  due: number;
+  late: boolean;
+  stuck: boolean;
+};
+
+export type ReportPerson = {
+  id: string;
+  name: string;
+  ballots: number;
+  /** Polls with the member on the roll */
+  of: number;
+  reasons: number;
+  /** Ballots in polls that were still open */
+  open: number;
+  comments: number;
+  reviews: number;
+  proposals: number;
+  /** Finished ones */
+  tasks: number;
+};
+
+/** The report on a period. "Now" is the end of the log. */
+export type Report = {
+  period: {
+    /** day, week, month, quarter, all, or empty */
+    name: string;
+    since: number;
+    /** Not in the period */
+    until: number;
+    zone?: string;
+  };
+  /** The period before it */
+  before: {
+    since: number;
+    until: number;
+  };
+  /** The end of the log */
+  log: {
+    index: number;
+    time: number;
+  };
+  cluster: string;
+  /** Five sentences */
+  summary: Array<string>;
+  /** The oldest first */
+  decided: Array<ReportDecision>;
+  /** Decisions that lost their force */
+  superseded: Array<{
+    id: string;
+    title: string;
+    by: string;
+    time: number;
+  }>;
+  /** The soonest deadline first */
+  open: {
+    polls: Array<ReportPoll>;
+    proposals: Array<ReportProposal>;
+  };
+  tasks: {
+    /** In the period */
+    added: number;
+    /** In the period */
+    finished: number;
+    /** Now */
+    open: number;
+    /** Now */
+    overdue: number;
+    /** The overdue ones */
+    items: Array<{
+      id: number;
+      title: string;
+      on: string;
+      owner: string;
+      due: number;
+      status: string;
+    }>;
+  };
+  measures: Array<{
+    name: string;
+    unit: 'count' | 'percent' | 'ms';
+    now: number | null;
+    before: number | null;
+  }>;
+  /** Equal parts of the period */
+  activity: Array<{
+    since: number;
+    ballots: number | null;
+    comments: number;
+    proposals: number;
+    decisions: number;
+  }>;
+  /** The members who took part, by id */
+  people: Array<ReportPerson>;
+  rationales: {
+    ballots: number;
+    reasons: number;
+    complete: number;
+    short: number;
+    padded: number;
+    vague: number;
+    copied: number;
+    /** Ballots that the node cannot read */
+    archived: number;
+    /** Questions whose proposal it cannot read */
+    unknown_texts: number;
+    /** Similar texts */
+    copies: Array<{
+      poll: string;
+      question: string;
+      member: string;
+      of: string;
+      percent: number;
+    }>;
+  };
+  /** Null if nobody voted in the polls that closed */
+  insight: {
+    /** The last poll that closed */
+    poll: string;
+    since: number;
+    /** Compared ones */
+    polls: number;
+    /** All polls */
+    of: number;
+    questions: number;
+    pairs: {
+      /** Compared voters */
+      members: number;
+      /** All voters */
+      of: number;
+      /** With a question in common */
+      pairs: number;
+      stand_out: number;
+      /** Three or more with the same answers */
+      groups: Array<{
+        members: Array<string>;
+        /** Questions */
+        of: number;
+        /** Their average agreement */
+        average_tenths: number;
+      }>;
+      /** The 20 pairs whose agreement is least likely by chance */
+      items: Array<{
+        members: Array<string>;
+        same: number;
+        /** Questions */
+        of: number;
+        /** Their average agreement */
+        average_tenths: number;
+        stands_out: boolean;
+      }>;
+    };
+    majority: {
+      /** On which the voters differed */
+      questions: number;
+      members: number;
+      items: Array<{
+        member: string;
+        /** Questions */
+        of: number;
+        /** Their average agreement */
+        average_tenths: number;
+      }>;
+    };
+    independence: {
+      /** For a question, on average */
+      voters: number;
+      questions: number;
+      effective_tenths: number | null;
+      agreement_permille: number | null;
+      /** Why these two are null */
+      why: 'few_questions' | 'all_equal' | null;
+      /** The same as a sentence */
+      text: string;
+    };
+    findings: Array<{
+      about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+      text: string;
+      /** Commands that show the evidence */
+      show: Array<string>;
+    }>;
+    /** Findings without a sentence */
+    more: number;
+  } | null;
+  alerts: Array<{
+    level: 'critical' | 'warning';
+    text: string;
+    time: number;
+  }>;
+  /** Only in reports of the command line */
+  operations: {
+    /** The Prometheus server */
+    source: string;
+    /** Why nothing is known */
+    problem: string | null;
+    rows: Array<{
+      name: string;
+      text: string;
+      unit: 'ms' | 'permille';
+      value: number | null;
+      threshold: number;
+      level: 'ok' | 'warning' | 'critical' | 'unknown';
+    }>;
+  } | null;
+};
+
+export type Estimate = {
+  expected: {
+    from: number | null;
+    likely: number | null;
+    to: number | null;
+  } | null;
+  /** Why there is none */
+  reason: 'too_few_polls' | 'no_better_than_guess' | null;
+  /** Earlier estimates */
+  checked: number;
+  /** Those whose interval contained the outcome */
+  right: number;
+  /** The sum of their differences to the outcome */
+  error: number;
+  /** The same for a plain guess */
+  guess_error: number;
+};
+
+/** How the votes of a poll came about. */
+export type Insight = {
+  poll: string;
+  title: string;
+  state: 'open' | 'closed' | 'cancelled';
+  imported: boolean;
+  ballots: number;
+  since: number;
+  /** The polls that it is compared with, the latest first */
+  earlier: Array<string>;
+  /** Those whose ballots the node cannot read */
+  archived: Array<string>;
+  questions: number;
+  pairs: {
+    /** Compared voters */
+    members: number;
+    /** All voters */
+    of: number;
+    /** With a question in common */
+    pairs: number;
+    stand_out: number;
+    /** Three or more with the same answers */
+    groups: Array<{
+      members: Array<string>;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+    }>;
+    /** The 20 pairs whose agreement is least likely by chance */
+    items: Array<{
+      members: Array<string>;
+      same: number;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+      stands_out: boolean;
+    }>;
+  };
+  majority: {
+    /** On which the voters differed */
+    questions: number;
+    members: number;
+    items: Array<{
+      member: string;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+    }>;
+  };
+  independence: {
+    /** For a question, on average */
+    voters: number;
+    questions: number;
+    effective_tenths: number | null;
+    agreement_permille: number | null;
+    /** Why these two are null */
+    why: 'few_questions' | 'all_equal' | null;
+    /** The same as a sentence */
+    text: string;
+  };
+  findings: Array<{
+    about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+    text: string;
+    /** Commands that show the evidence */
+    show: Array<string>;
+  }>;
+  /** Findings without a sentence */
+  more: number;
+  /** Similar reasons */
+  reasons: {
+    reasons: number;
+    items: Array<{
+      question: string;
+      member: string;
+      of: string;
+      percent: number;
+      after: number | null;
+    }>;
+  };
+  /** Votes before the text could be read */
+  reading: {
+    /** Of all texts */
+    words: number;
+    /** Proposals that the node cannot read */
+    unknown_texts: number;
+    /** Why this is not known */
+    why: 'imported' | null;
+    items: Array<{
+      member: string;
+      person: boolean;
+      proposal: string;
+      words: number;
+      needed: number;
+      after: number;
+    }>;
+  };
+  /** Changes to the leading answer */
+  changes: {
+    /** Ballots that later ones replaced */
+    replaced: number;
+    /** The answers that they changed */
+    answers: number;
+    /** Why this is not known */
+    why: 'archived' | 'many' | 'not_stored' | null;
+    items: Array<{
+      question: string;
+      member: string;
+      from: string;
+      to: string;
+      same: number;
+      others: number;
+      after: number;
+      before_index: number;
+      index: number;
+    }>;
+  };
+  /** If the poll is open */
+  forecast: {
+    /** Of the last log entry */
+    time: number;
+    voted: number;
+    of: number;
+    /** Comparable ones */
+    earlier_polls: number;
+    /** In members */
+    turnout: Estimate;
+    /** When it is reached; a time is null if it is missed */
+    quorum: {
+      /** Members */
+      missing: number;
+      expected: {
+        from: number | null;
+        likely: number | null;
+        to: number | null;
+      } | null;
+      /** Why there is none */
+      reason: 'too_few_polls' | 'no_better_than_guess' | null;
+      /** Earlier estimates */
+      checked: number;
+      /** Those whose interval contained the outcome */
+      right: number;
+      /** The sum of their differences to the outcome */
+      error: number;
+      /** The same for a plain guess */
+      guess_error: number;
+    } | null;
+  } | null;
+};
+
+/** Milliseconds since 1970, as decimal digits */
+export type Time = string;
+
+/** An integer, as decimal digits, because it can exceed 2^53 */
+export type Integer = string;
+
+/** A meeting or a deadline. */
+export type CalendarItem = {
+  uid: string;
+  title: string;
+  text: string;
+  place: string;
+  at: Time;
+  for_ms: Integer;
+  busy: boolean;
+  cancelled: boolean;
+};
+
+export type Calendar = {
+  items: Array<CalendarItem>;
+};
+
+/** Bytes, in hexadecimal */
+export type Hex = string;
+
+export type Peer = {
+  node: Integer;
+  seat: 'voter' | 'standby' | 'none';
+  address: string;
+  connected: boolean;
+  /** Empty, or such as `refused`, `unauthorised`, `wrong_cluster`, `timed_out`, `closed`, `tls`, `certificate`, `log_lost` */
+  error: string;
+  /** A sentence, or empty */
+  reason: string;
+  /** How long ago */
+  last_seen_ms: Integer | null;
+  /** Its `rules_max` */
+  rules: Integer | null;
+  /** Its last index, on the leader */
+  match: Integer | null;
+  /** In entries */
+  lag: Integer | null;
+  clock_offset_ms: Integer | null;
+  /** Forged commands from it; 0 after a day without one */
+  forgeries: Integer;
+};
+
+/** A node's own view. */
+export type Status = {
+  cluster: Hex;
+  node: Integer;
+  /** The cluster's name */
+  name: string;
+  /** The program's version */
+  version: string;
+  state: 'leader' | 'follower' | 'candidate' | 'unavailable';
+  seat: 'voter' | 'standby' | 'none';
+  leader: Integer;
+  term: Integer;
+  commit: Integer;
+  applied: Integer;
+  /** The log's last index */
+  last: Integer;
+  /** Log time */
+  time: Time;
+  /** As in `hello` */
+  clock: Time;
+  /** This node's clock minus `clock`, if known */
+  clock_offset_ms: Integer | null;
+  /** The version in force */
+  rules: Integer;
+  /** The latest that the program knows */
+  rules_max: Integer;
+  ballot_checks: 'every_node' | 'receiver';
+  /** Of the state */
+  digest: Hex;
+  record: {
+    size: Integer;
+    root: Hex;
+    final: Integer;
+    disagreements: Integer;
+    diverged: {
+      size: Integer;
+      own: Hex;
+      other: Hex;
+    } | null;
+  };
+  halted: {
+    entry: Integer;
+    part: string;
+    cause: string;
+  } | null;
+  /** If the node is far behind */
+  catch_up: {
+    /** Nil while the node only applies entries */
+    source: Integer | null;
+    /** A log index */
+    begun: Integer;
+    /** A log index */
+    target: Integer;
+    /** Received */
+    bytes: Integer;
+    bytes_s: Integer;
+    left_s: Integer | null;
+  } | null;
+  health: 'ok' | 'degraded' | 'not ready';
+  /** The reason, or empty */
+  why: string;
+  ready: boolean;
+  /** Why another node refuses this one's disk, or empty */
+  refusal: string;
+  peers: Array<Peer>;
+  tls: {
+    certificate_ends: Time;
+    ca_ends: Time;
+  } | null;
+  /** Of clients */
+  connections: Integer;
+  /** Undecided commands */
+  in_flight: Integer;
+  uptime_ms: Integer;
+  /** The address of its metrics, or empty */
+  http: string;
+  /** In bytes, measured every 5 s */
+  disk: {
+    size: Integer;
+    free: Integer;
+  } | null;
+  /** A cumulative histogram; nil: all */
+  latency: Array<[microseconds: Integer | null, commands: Integer]>;
+};
+
+export type NodeHealth = {
+  node: string;
+  address: string;
+  up: boolean;
+  /** Why it does not answer */
+  why: string | null;
+  /** In log entries */
+  lag: Integer | null;
+  clock_offset_ms: Integer | null;
+  status: Status | null;
+};
+
+export type Warning = {
+  level: string;
+  node: string | null;
+  text: string;
+  /** The command that helps, or empty */
+  command: string;
+  /** Where to run it */
+  where: string;
+};
+
+export type ClusterCounts = {
+  members: Integer;
+  proposals: Integer;
+  polls: Integer;
+  /** All accepted ones */
+  ballots: Integer;
+  /** All decided ones */
+  commands: Integer;
+  refused: Integer;
+  seats_taken: Integer;
+};
+
+/** The state of all nodes. */
+export type Health = {
+  health: string;
+  /** Nodes that answer */
+  up: Integer;
+  /** All nodes */
+  of: Integer;
+  cluster: string | null;
+  name: string | null;
+  leader: string | null;
+  /** State machine versions */
+  rules: {
+    in_force: Integer | null;
+    /** The latest that all nodes support, if all answer */
+    ready: Integer | null;
+  };
+  nodes: Array<NodeHealth>;
+  warnings: Array<Warning>;
+  counts: ClusterCounts | null;
+};
+
+/** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
+export type ChoiceInput = 'yes' | 'no' | 'abstain' | number | Array<string | Array<string>> | Record<string, number>;
+
+/** A ballot must answer or review at least one question. It replaces the member's earlier ballot whole, if all questions in either allow a `revote` (else `ballot_final`). */
+export type AnswerInput = {
+  /** The question */
+  q: string;
+  /** May be omitted with `review` */
+  a?: ChoiceInput;
+  /** The rationale, or a veto's justification */
+  why?: string;
+  /** An explicit veto, or the vetoed options */
+  veto?: boolean | Array<string>;
+  /** For experts; with options a map by option */
+  review?: 'approve' | 'object' | Record<string, 'approve' | 'object'>;
+};
+
+/** Bytes, as MessagePack's type bin */
+export type Bytes = Uint8Array;
+
+/** Cast a ballot */
+export type BallotCastBody = {
+  /** The poll */
+  poll: string;
+  /** [answer] */
+  answers: Array<AnswerInput>;
+  /** The time of the vote on the voter's clock */
+  claimed_at?: number;
+  /** {file: str, sha256: bin 32, bytes: bin, timestamp?: str} */
+  imported?: {
+    file: string;
+    sha256: Bytes;
+    bytes: Bytes;
+    timestamp?: string;
+  };
+  /** {model: str, version?: str, prompt: bin 32, question: bin 32} */
+  by?: {
+    model: string;
+    version?: string;
+    prompt: Bytes;
+    question: Bytes;
+  };
+};
+
+/** Allow old log entries to be archived */
+export type ClusterArchiveBody = {
+  /** Entries before this one may be archived */
+  before: number;
+};
+
+/** Change read access, automatic replacement and the checks of ballots */
+export type ClusterSetBody = {
+  reads?: 'public' | 'members';
+  /** Seconds without contact until a voter is replaced; 0: never */
+  auto_replace_s?: number;
+  ballot_checks?: 'every_node' | 'receiver';
+};
+
+/** Set aside what the nodes cannot apply */
+export type ClusterSetAsideBody = {
+  /** The entry at which the nodes are halted */
+  entry: number;
+  /** Its faulty part, as `status` names it: command:0 */
+  part: string;
+};
+
+/** Put a signer set in force */
+export type ClusterSignersBody = {
+  /** The number of the signer set */
+  number: number;
+  /** [[node id, key: bin 32], ...] */
+  nodes: Array<[node: number, key: Bytes]>;
+};
+
+/** Set log time back */
+export type ClusterTimeBody = {
+  /** The new log time */
+  time: number;
+};
+
+/** Upgrade the state machine */
+export type ClusterUpgradeBody = {
+  /** The state machine version */
+  rules: number;
+};
+
+/** Found a cluster */
+export type GenesisBody = {
+  /** The cluster's name */
+  name: string;
+  /** [[node id, peer address, client address, key: bin 32], ...] */
+  nodes: Array<[node: number, peer: string, client: string, key: Bytes]>;
+  /** {id, key: bin 32, name?: str} */
+  chair: {
+    id: string;
+    key: Bytes;
+    name?: string;
+  };
+  /** The time of its creation */
+  created: number;
+  reads?: 'public' | 'members';
+  /** The first state machine version */
+  rules?: number;
+};
+
+/** Remove a comment from your to-do list without an answer */
+export type CommentAcknowledgeBody = {
+  /** The comment */
+  comment: number;
+};
+
+/** Comment on a proposal, poll, decision or meeting */
+export type CommentAddBody = {
+  /** Its subject: proposal/ID, poll/ID, decision/POLL/QUESTION or meeting/ID */
+  on: string;
+  /** The text, in Markdown */
+  body: string;
+  kind?: 'comment' | 'question' | 'suggestion' | 'concern';
+  /** The comment that it answers, on the same subject */
+  reply_to?: number;
+  /** On a poll: the voter whose reasons it answers */
+  voter?: string;
+};
+
+/** Change the text of your comment */
+export type CommentEditBody = {
+  /** The comment */
+  comment: number;
+  /** The new text */
+  body: string;
+};
+
+/** Hide the text of a comment */
+export type CommentHideBody = {
+  /** The comment */
+  comment: number;
+  /** The reason, which everybody can read */
+  reason: string;
+};
+
+/** Open a resolved question or concern again */
+export type CommentReopenBody = {
+  /** The question or concern */
+  comment: number;
+};
+
+/** Resolve a question or concern */
+export type CommentResolveBody = {
+  /** The question or concern */
+  comment: number;
+};
+
+/** Show a hidden comment again */
+export type CommentUnhideBody = {
+  /** The comment */
+  comment: number;
+};
+
+/** Let another member's ballot count for you when you do not vote */
+export type DelegationSetBody = {
+  /** The delegate; nil: nobody votes for you in this scope */
+  to: string | null;
+  /** Only in this poll */
+  poll?: string;
+  /** Only in polls of this category */
+  category?: string;
+  /** The last moment in force */
+  until?: number;
+};
+
+/** End a delegation, so that a wider one can hold again */
+export type DelegationEndBody = {
+  /** The delegation for this poll */
+  poll?: string;
+  /** The delegation for this category */
+  category?: string;
+};
+
+export type ZoneInput = {
+  name: string;
+  /** Seconds east of UTC */
+  offset: number;
+  changes?: Array<[from: number, offset: number]>;
+};
+
+/** Call a meeting */
+export type MeetingCallBody = {
+  /** The meeting's id */
+  id: string;
+  /** Its title */
+  title: string;
+  /** When it begins */
+  at: number;
+  /** How long it lasts */
+  for_ms: number;
+  repeat?: 'weekly' | 'monthly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** [str]: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
+  agenda?: Array<string>;
+  /** {name: str, offset: seconds east of UTC, changes?: [[ms, seconds]]} */
+  zone?: ZoneInput;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: number;
+};
+
+/** Cancel a meeting and all its repetitions */
+export type MeetingCancelBody = {
+  /** The meeting */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Cancel, move or restore one occurrence of a meeting that repeats */
+export type MeetingSetOccurrenceBody = {
+  /** The meeting */
+  id: string;
+  /** The regular day of the occurrence in the meeting's time zone, such as 2027-01-14 */
+  day: string;
+  status: 'cancelled' | 'moved' | 'regular';
+  /** When it begins, if it is moved */
+  at?: number;
+  /** Why it is cancelled or moved */
+  reason?: string;
+};
+
+/** Change a meeting that is not over */
+export type MeetingUpdateBody = {
+  /** The meeting */
+  id: string;
+  /** The new title */
+  title?: string;
+  /** When it begins */
+  at?: number;
+  /** How long it lasts */
+  for_ms?: number;
+  repeat?: 'weekly' | 'monthly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** [str]: all its topics, as in meeting.call */
+  agenda?: Array<string>;
+  /** {name: str, offset: seconds east of UTC, changes?: [[ms, seconds]]} */
+  zone?: ZoneInput;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: number;
+};
+
+/** Add a key of your own, for another device */
+export type MemberAddKeyBody = {
+  /** The new public key (Ed25519) */
+  key: Bytes;
+  /** The new key's signature over the statement for new keys */
+  proof: Bytes;
+  /** The key's name, such as laptop */
+  name?: string;
+};
+
+/** Admit a member */
+export type MemberAdmitBody = {
+  /** The member's id */
+  id: string;
+  /** The member's public key (Ed25519) */
+  key: Bytes;
+  /** Name for people */
+  name?: string;
+  kind?: 'model' | 'person' | 'service';
+  /** The weight of the member's vote */
+  weight?: number;
+  /** The member's classes */
+  classes?: Array<string>;
+  /** The member's roles */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** The model that the member is */
+  model?: string;
+};
+
+/** Remove one of a member's keys permanently */
+export type MemberRemoveKeyBody = {
+  /** The public key to remove */
+  key: Bytes;
+  /** The key's owner; by default the author */
+  id?: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Revoke all keys of a member permanently */
+export type MemberRevokeBody = {
+  /** The member */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Replace your own key */
+export type MemberRotateKeyBody = {
+  /** The new public key */
+  key: Bytes;
+  /** The new key's signature over the rotation statement */
+  proof: Bytes;
+};
+
+/** Change a member */
+export type MemberUpdateBody = {
+  /** The member */
+  id: string;
+  /** Name for people */
+  name?: string;
+  /** The weight of the member's vote */
+  weight?: number;
+  /** All classes of the member */
+  classes?: Array<string>;
+  /** All roles of the member */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** Classes to add */
+  add_classes?: Array<string>;
+  /** Classes to remove */
+  remove_classes?: Array<string>;
+  /** Roles to add */
+  add_roles?: Array<string>;
+  /** Roles to remove */
+  remove_roles?: Array<string>;
+  /** The model that the member is */
+  model?: string;
+};
+
+/** Add a node */
+export type NodeAddBody = {
+  /** The node's id */
+  id: number;
+  /** Its address for other nodes */
+  peer: string;
+  /** Its address for clients */
+  client: string;
+  /** The SHA-256 of a join token */
+  token: Bytes;
+  role: 'voter' | 'standby';
+  /** The node that is removed when the new one votes */
+  replaces?: number;
+};
+
+/** Transfer leadership to a voter */
+export type NodeLeadBody = {
+  /** The voter that becomes the leader */
+  id: number;
+};
+
+/** Remove a node */
+export type NodeRemoveBody = {
+  /** The node */
+  id: number;
+  /** Allow that only one voter remains */
+  force?: boolean;
+};
+
+/** Change a node's role or addresses */
+export type NodeUpdateBody = {
+  /** The node */
+  id: number;
+  role?: 'voter' | 'standby';
+  /** Change the role even if no majority would be up */
+  force?: boolean;
+  /** Allow the standby to replace a failed voter */
+  spare?: boolean;
+  /** Its new address for other nodes */
+  peer?: string;
+  /** Its new address for clients */
+  client?: string;
+};
+
+export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
+
+/** Answers have all defaults. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
+export type PolicyMapInput = {
+  title?: string;
+  /** The proposals for which it is meant */
+  for?: string;
+  /** The last three need options and version 4 */
+  method: MethodInput;
+  /** Only score, and required there */
+  min?: number;
+  /** Likewise; above `min`, at most 1000 */
+  max?: number;
+  /** Only yesno and approval; default `decisive` */
+  base?: 'decisive' | 'cast' | 'eligible';
+  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  pass?: [numerator: number, denominator: number, comparison: '>' | '>='];
+  /** Only approval: options on one ballot, 1 to 32 */
+  most?: number;
+  /** Only ranked, and required there */
+  unranked?: 'last' | 'skip';
+  /** Only ranked: `none` can be ranked (default) */
+  none?: boolean;
+  /** Only with options; default `said`; stv needs `listed` */
+  tie?: 'said' | 'listed';
+  quorum?: [numerator: number, denominator: number, of: 'heads' | 'weight'];
+  veto?: {
+    class: string;
+    trigger: 'explicit' | [by: 'score', at_most: number];
+    /** Least bytes; default 0 */
+    justification?: number;
+    share_of: 'roll' | 'answered';
+    /** A share of heads above 0 */
+    reject: [numerator: number, denominator: number];
+    /** Likewise; at most `reject` */
+    revise: [numerator: number, denominator: number];
+  };
+  experts?: {
+    domain: string;
+    /** At least */
+    approvals: number;
+    /** At most */
+    objections: number;
+  };
+  /** Default: optional */
+  rationale?: {
+    mode: 'none' | 'optional' | 'required';
+    /** Bytes; default 0 */
+    min?: number;
+    /** Default 8192 */
+    max?: number;
+    /** Titles that must occur */
+    sections?: Array<string>;
+  };
+  /** Default `allowed` */
+  revote?: 'allowed' | 'final';
+  /** Whether models' ballots need `by`; version 4 */
+  by?: 'optional' | 'required';
+  /** Needs `final`. All questions of a poll must have it */
+  early_close?: {
+    min_open_ms: number;
+  };
+};
+
+/** Make a policy, or the next version of one */
+export type PolicyPutBody = {
+  /** The policy's id */
+  id: string;
+  /** policy map */
+  policy: PolicyMapInput;
+};
+
+/** Cancel a poll without a decision */
+export type PollCancelBody = {
+  /** The poll */
+  id: string;
+  /** The reason, stored in the log */
+  reason: string;
+};
+
+/** Close a poll now and decide it */
+export type PollCloseBody = {
+  /** The poll */
+  id: string;
+};
+
+/** A poll has at most 512 options, and asks about at most 64 proposals. A proposal can be in one open poll at a time. Its stage must be `submitted` or `revision`, or the question must supersede the decision about it. */
+export type QuestionInput = {
+  id: string;
+  proposal?: string;
+  /** Required, or that of the proposal */
+  title?: string;
+  /** The poll copies its current version */
+  policy: string;
+  /** The `poll/question` [in force](SEMANTICS.md#superseding); before version 4 any decided one */
+  supersedes?: string;
+  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved */
+  options?: Array<{
+    id: string;
+    title?: string;
+    proposal?: string;
+  }>;
+  /** Default 1; at most the number of options, and fewer for stv */
+  winners?: number;
+  /** Default "None of these" */
+  none?: string;
+  /** How clients show options; default `shuffled` */
+  order?: 'shuffled' | 'fixed';
+};
+
+/** Makes a poll count delegations. It can be empty. */
+export type DelegationRuleInput = {
+  /** 1 (default) to 5 */
+  steps?: number;
+  /** Default false */
+  quorum?: boolean;
+};
+
+/** Open a poll */
+export type PollOpenBody = {
+  /** The poll's id */
+  id: string;
+  /** The poll's title */
+  title: string;
+  /** [question] */
+  questions: Array<QuestionInput>;
+  /** The last moment for ballots */
+  closes_at?: number;
+  /** How long the poll is open */
+  open_for_ms?: number;
+  /** The classes whose members may vote */
+  classes?: Array<string>;
+  /** {source: str, sha256: bin 32} */
+  imported?: {
+    source: string;
+    sha256: Bytes;
+  };
+  /** The category, for delegations */
+  category?: string;
+  /** {steps: 1 to 5 (1), quorum: bool (false)} */
+  delegation?: DelegationRuleInput;
+};
+
+/** Revise a proposal */
+export type ProposalReviseBody = {
+  /** The proposal */
+  id: string;
+  /** The new title */
+  title?: string;
+  /** The new category */
+  category?: string;
+  /** The new text */
+  body?: string;
+  /** [id] */
+  replaces?: Array<string>;
+};
+
+/** Submit a proposal */
+export type ProposalSubmitBody = {
+  /** The proposal's id */
+  id: string;
+  /** The title */
+  title: string;
+  /** The category */
+  category?: string;
+  /** The text */
+  body: string;
+  /** [id] */
+  replaces?: Array<string>;
+  /** Its track (default: the one for its category, or direct) */
+  track?: string;
+};
+
+/** Give a proposal to another author */
+export type ProposalTransferBody = {
+  /** The proposal */
+  id: string;
+  /** The member who becomes its author */
+  to: string;
+};
+
+/** Withdraw a proposal */
+export type ProposalWithdrawBody = {
+  /** The proposal */
+  id: string;
+  /** The reason */
+  reason?: string;
+};
+
+/** Add a task that carries out a decision, a proposal or what a meeting agreed on */
+export type TaskAddBody = {
+  /** Its subject: decision/POLL/QUESTION, proposal/ID or meeting/ID */
+  on: string;
+  /** What is to be done */
+  title: string;
+  /** The member who does it */
+  owner: string;
+  /** Its deadline */
+  due?: number;
+  /** More about it */
+  note?: string;
+};
+
+/** Change a task */
+export type TaskUpdateBody = {
+  /** The task's number */
+  task: number;
+  status?: 'open' | 'doing' | 'done' | 'dropped';
+  /** What happened, for its history */
+  note?: string;
+  /** A better title */
+  title?: string;
+  /** Another owner */
+  owner?: string;
+  /** Another deadline, or 0 for none */
+  due?: number;
+};
+
+/** Move a proposal to a step of its track */
+export type ProposalMoveBody = {
+  /** The proposal */
+  id: string;
+  /** A step of its track, or done */
+  to: string;
+  /** The reason, stored in the log */
+  why: string;
+};
+
+/** Approve a proposal in review, or object to it */
+export type ProposalReviewBody = {
+  /** The proposal */
+  id: string;
+  verdict: 'approve' | 'object';
+  /** The reason; an objection needs one */
+  reason?: string;
+  /** The revision that you have read */
+  revision?: number;
+};
+
+export type ReviewStepInput = {
+  name: string;
+  kind: 'review';
+  /** A class or role */
+  by: string;
+  /** 1 to 1000 */
+  approvals: number;
+  /** 0 (default) to 1000 */
+  objections?: number;
+  within: number;
+  keep_reviews?: boolean;
+  /** Default `remind` */
+  late?: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+export type DiscussionStepInput = {
+  name: string;
+  kind: 'discussion';
+  at_least: number;
+  at_most: number;
+  /** Default `remind` */
+  late?: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+export type VoteStepInput = {
+  name: string;
+  kind: 'vote';
+  policy: string;
+  /** By category */
+  policies?: Record<string, string>;
+  open_for: number;
+  classes?: Array<string>;
+  delegation?: DelegationRuleInput;
+};
+
+export type WorkStepInput = {
+  name: string;
+  kind: 'work';
+  within: number;
+  /** At least 1000 */
+  report_every?: number;
+  /** Default `remind` */
+  late?: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+/** [TRACKS](../guides/TRACKS.md) explains the fields. Durations are in milliseconds. */
+export type TrackMapInput = {
+  title?: string;
+  for?: string;
+  admits?: boolean;
+  categories?: Array<string>;
+  /** 1 to 12; only `direct` has none */
+  steps: Array<ReviewStepInput | DiscussionStepInput | VoteStepInput | WorkStepInput>;
+};
+
+/** Make a track, or the next version of one */
+export type TrackPutBody = {
+  /** The track's id */
+  id: string;
+  /** track map */
+  track: TrackMapInput;
+};
+
+export type BallotCastResult = {
+  /** Counts the member's ballots in the poll */
+  ballot: Integer;
+  /** Questions */
+  answered: Integer;
+};
+
+export type ClusterArchiveResult = {
+  before: Integer;
+};
+
+export type EmptyResult = Record<string, never>;
+
+export type ClusterTimeResult = {
+  back_ms: Integer;
+  epoch: Hex;
+};
+
+export type ClusterUpgradeResult = {
+  rules: Integer;
+};
+
+export type CommentAddResult = {
+  comment: Integer;
+};
+
+export type CommentEditResult = {
+  version: Integer;
+};
+
+export type MemberAdmitResult = {
+  number: Integer;
+};
+
+export type MemberRotateKeyResult = {
+  keys: Integer;
+};
+
+export type PolicyPutResult = {
+  version: Integer;
+};
+
+export type Decisions = Array<[question: string, outcome: Outcome]>;
+
+export type PollCloseResult = {
+  decisions: Decisions;
+};
+
+export type PollOpenResult = {
+  /** Heads */
+  roll: Integer;
+  weight: Integer;
+  closes_at: Time;
+};
+
+export type ProposalReviseResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type ProposalSubmitResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type TaskAddResult = {
+  task: Integer;
+};
+
+export type ProposalReviewResult = {
+  approvals: Integer;
+  needed: Integer;
+  objections: Integer;
+  allowed: Integer;
+  step: string | null;
+};
+
+export type TrackPutResult = {
+  version: Integer;
+};
+
+/** The messages with which a client words times. */
+export type Catalogue = {
+  language: string;
+  /** By id */
+  messages: Record<string, string>;
+};
+
+/** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
+export type Choice = 'yes' | 'no' | 'abstain' | Integer | Array<string | Array<string>> | Record<string, Integer>;
+
+export type CastAnswer = {
+  q: string;
+  a: Choice | null;
+  /** Also a score that counts as one */
+  veto: boolean | Array<string>;
+  review: 'approve' | 'object' | Record<string, 'approve' | 'object'> | null;
+  why: string | null;
+};
+
+export type Ballot = {
+  poll: string;
+  member: string;
+  ballot: Integer;
+  index: Integer;
+  position: Integer;
+  time: Time;
+  claimed_at: Time | null;
+  weight: Integer;
+  imported: {
+    file: string;
+    sha256: Hex;
+    timestamp: string | null;
+  } | null;
+  by: {
+    model: string;
+    version: string | null;
+    prompt: Hex;
+    question: Hex;
+  } | null;
+  answers: Array<CastAnswer>;
+};
+
+export type Comment = {
+  comment: Integer;
+  on: string;
+  /** In the thread */
+  place: Integer;
+  author: string;
+  kind: 'comment' | 'question' | 'suggestion' | 'concern';
+  open: boolean;
+  reply_to: Integer | null;
+  voter: string | null;
+  index: Integer;
+  time: Time;
+  /** Counts its texts */
+  version: Integer;
+  /** 0: never */
+  edited: Time;
+  resolved: {
+    by: string;
+    time: Time;
+  } | null;
+  hidden: {
+    by: string;
+    time: Time;
+    reason: string;
+  } | null;
+  /** Nil if hidden */
+  body: string | null;
+};
+
+export type Thread = {
+  /** The subject, such as proposal/P-001 */
+  on: string;
+  /** Its open questions */
+  questions: Integer;
+  /** Its open concerns */
+  concerns: Integer;
+  /** Its title */
+  title: string;
+};
+
+export type Delegation = {
+  place: string;
+  member: string;
+  to: string | null;
+  poll: string | null;
+  category: string | null;
+  /** 0: unlimited */
+  until: Time;
+  index: Integer;
+  time: Time;
+};
+
+/** a ballot was accepted */
+export type BallotInEvent = {
+  type: 'ballot.in';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** The voter */
+  member: string;
+  /** Its number among the member's ballots */
+  ballot: Integer;
+  /** Voters with a ballot in the poll */
+  ballots: Integer;
+};
+
+/** entries may be archived */
+export type ArchiveAllowedEvent = {
+  type: 'archive.allowed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Entries before this one may be archived */
+  before: Integer;
+};
+
+/** `ballot_checks` was set */
+export type ChecksChangedEvent = {
+  type: 'checks.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  ballot_checks: 'every_node' | 'receiver';
+};
+
+/** settings were changed */
+export type ClusterChangedEvent = {
+  type: 'cluster.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  reads: 'public' | 'members';
+  /** Seconds; 0: never */
+  auto_replace_s: Integer;
+};
+
+/** a later state machine version is in force */
+export type ClusterUpgradedEvent = {
+  type: 'cluster.upgraded';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The state machine version in force */
+  rules: Integer;
+};
+
+/** log time was set back */
+export type TimeSetEvent = {
+  type: 'time.set';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Log time from the next entry on */
+  back_to: Time;
+};
+
+export type Mentions = Array<string>;
+
+/** a member commented */
+export type CommentAddedEvent = {
+  type: 'comment.added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Its number */
+  comment: Integer;
+  /** Its subject, such as proposal/P-001 */
+  on: string;
+  /** Its author */
+  author: string;
+  kind: 'comment' | 'question' | 'suggestion' | 'concern';
+  /** The comment that it answers, or 0 */
+  reply_to: Integer;
+  /** [id] of the members that it mentions */
+  mentions: Mentions;
+};
+
+/** a comment or its state changed */
+export type CommentChangedEvent = {
+  type: 'comment.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Its number */
+  comment: Integer;
+  /** Its subject, such as proposal/P-001 */
+  on: string;
+  /** Its author */
+  author: string;
+  kind: 'comment' | 'question' | 'suggestion' | 'concern';
+  change: 'edited' | 'hidden' | 'unhidden' | 'resolved' | 'reopened';
+  /** The member who changed it */
+  by: string;
+  /** [id] of the members that it mentions */
+  mentions: Mentions;
+};
+
+/** a member delegated their vote, or ended a delegation */
+export type DelegationChangedEvent = {
+  type: 'delegation.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member who delegates */
+  member: string;
+  /** The delegate; empty: nobody */
+  to: string;
+  /** all, category/NAME or poll/ID */
+  scope: string;
+};
+
+/** a meeting was called */
+export type MeetingCalledEvent = {
+  type: 'meeting.called';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** When it begins */
+  at: Time;
+  /** How long it lasts */
+  for_ms: Integer;
+  repeat: 'weekly' | 'monthly' | 'never';
+  /** The chair who called it */
+  author: string;
+};
+
+/** a meeting was changed */
+export type MeetingChangedEvent = {
+  type: 'meeting.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** When it begins */
+  at: Time;
+  /** How long it lasts */
+  for_ms: Integer;
+  repeat: 'weekly' | 'monthly' | 'never';
+  /** The chair who changed it */
+  author: string;
+  /** The number of its changes */
+  sequence: Integer;
+};
+
+/** a meeting was cancelled */
+export type MeetingCancelledEvent = {
+  type: 'meeting.cancelled';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** The reason, or empty */
+  reason: string;
+  /** The chair who cancelled it */
+  author: string;
+};
+
+/** one occurrence of a meeting was cancelled, moved or restored */
+export type MeetingOccurrenceEvent = {
+  type: 'meeting.occurrence';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The meeting */
+  meeting: string;
+  /** Its title */
+  title: string;
+  /** The regular day of the occurrence */
+  day: string;
+  status: 'cancelled' | 'moved' | 'regular';
+  /** When it begins, or would have begun */
+  at: Time;
+  /** The reason, or empty */
+  reason: string;
+  /** The chair who changed it */
+  author: string;
+  /** The number of the meeting's changes */
+  sequence: Integer;
+};
+
+/** a member was admitted or changed */
+export type MemberChangedEvent = {
+  type: 'member.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+};
+
+/** a member has another key, also instead of a replaced one */
+export type MemberKeyAddedEvent = {
+  type: 'member.key-added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The public key */
+  key: Hex;
+  /** The key's name; may be empty */
+  name: string;
+};
+
+/** a key of a member was removed or replaced */
+export type MemberKeyRemovedEvent = {
+  type: 'member.key-removed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The public key */
+  key: Hex;
+  /** The key's name; may be empty */
+  name: string;
+  ended: 'removed' | 'replaced';
+};
+
+/** there is another leader, or none; `index` is the last applied index */
+export type LeaderChangedEvent = {
+  type: 'leader.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The leader; 0: none */
+  leader: Integer;
+  /** Its term */
+  term: Integer;
+};
+
+/** a node was added, changed or removed */
+export type NodeChangedEvent = {
+  type: 'node.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The node */
+  node: Integer;
+  role: 'voter' | 'standby' | 'removed';
+};
+
+/** a standby replaced a voter; follows `node.changed` of both */
+export type SeatTakenEvent = {
+  type: 'seat.taken';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The failed voter */
+  node: Integer;
+  /** The standby that replaces it */
+  by: Integer;
+};
+
+/** a policy has a new version */
+export type PolicyChangedEvent = {
+  type: 'policy.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The policy */
+  policy: string;
+  /** Its newest version */
+  version: Integer;
+};
+
+/** a poll was closed or cancelled */
+export type PollClosedEvent = {
+  type: 'poll.closed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  by: 'deadline' | 'settled' | 'chair' | 'cancelled';
+  /** [[question, outcome], ...] */
+  decisions: Decisions;
+};
+
+/** a poll was opened */
+export type PollOpenedEvent = {
+  type: 'poll.opened';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** Its title */
+  title: string;
+  /** When it closes */
+  closes_at: Time;
+};
+
+/** a proposal or its stage changed */
+export type ProposalChangedEvent = {
+  type: 'proposal.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
+  /** Its newest revision */
+  revision: Integer;
+};
+
+/** an accepted proposal was replaced by another one */
+export type ProposalReplacedEvent = {
+  type: 'proposal.replaced';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal that is no longer in force */
+  proposal: string;
+  /** The proposal that replaces it */
+  by: string;
+};
+
+/** a proposal has another author */
+export type ProposalTransferredEvent = {
+  type: 'proposal.transferred';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** Its former author */
+  from: string;
+  /** Its author from now on */
+  to: string;
+};
+
+/** a task was added */
+export type TaskAddedEvent = {
+  type: 'task.added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The task's number */
+  task: Integer;
+  /** Its subject, such as proposal/P-001 */
+  on: string;
+  /** Its title */
+  title: string;
+  /** The member who does it */
+  owner: string;
+  /** Its deadline, or 0 */
+  due: Time;
+  /** The member who added it */
+  author: string;
+};
+
+/** a task was changed */
+export type TaskChangedEvent = {
+  type: 'task.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The task's number */
+  task: Integer;
+  /** Its subject, such as proposal/P-001 */
+  on: string;
+  /** Its title */
+  title: string;
+  /** The member who does it */
+  owner: string;
+  /** Its deadline, or 0 */
+  due: Time;
+  /** The member who changed it */
+  author: string;
+  status: 'open' | 'doing' | 'done' | 'dropped';
+};
+
+/** the time of a proposal's step is over */
+export type ProposalLateEvent = {
+  type: 'proposal.late';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The step */
+  step: string;
+  kind: 'review' | 'discussion' | 'vote' | 'work';
+  /** When the step should have ended */
+  due: Time;
+  late: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+/** the author of a proposal should report on the work */
+export type ProposalReportDueEvent = {
+  type: 'proposal.report_due';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The step */
+  step: string;
+  /** When the next report is due */
+  next: Time;
+};
+
+/** a proposal was reviewed */
+export type ProposalReviewedEvent = {
+  type: 'proposal.reviewed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The step */
+  step: string;
+  /** The reviewer */
+  member: string;
+  verdict: 'approve' | 'object';
+  /** The revision that was reviewed */
+  revision: Integer;
+  /** Approvals in this round */
+  approvals: Integer;
+  /** Objections in this round */
+  objections: Integer;
+};
+
+/** a proposal began a step of its track, or ended one */
+export type ProposalStepEvent = {
+  type: 'proposal.step';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** Its track */
+  track: string;
+  /** The step that ended, or empty */
+  from: string;
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or empty */
+  end: string;
+  /** The step that began; empty: none */
+  step: string;
+  /** Its kind: review, discussion, vote, work; or empty */
+  kind: string;
+  /** The class or role that reviews, or empty */
+  by: string;
+  /** When it should end, or 0 */
+  due: Time;
+};
+
+/** a proposal cannot go forward without a chair */
+export type ProposalStuckEvent = {
+  type: 'proposal.stuck';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The step */
+  step: string;
+  why: 'no_reviewers' | 'objections' | 'no_poll' | 'no_quorum' | 'cancelled' | 'late';
+};
+
+/** a track has a new version */
+export type TrackChangedEvent = {
+  type: 'track.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The track */
+  track: string;
+  /** Its newest version */
+  version: Integer;
+};
+
+export type Event =
+  | BallotInEvent
+  | ArchiveAllowedEvent
+  | ChecksChangedEvent
+  | ClusterChangedEvent
+  | ClusterUpgradedEvent
+  | TimeSetEvent
+  | CommentAddedEvent
+  | CommentChangedEvent
+  | DelegationChangedEvent
+  | MeetingCalledEvent
+  | MeetingChangedEvent
+  | MeetingCancelledEvent
+  | MeetingOccurrenceEvent
+  | MemberChangedEvent
+  | MemberKeyAddedEvent
+  | MemberKeyRemovedEvent
+  | LeaderChangedEvent
+  | NodeChangedEvent
+  | SeatTakenEvent
+  | PolicyChangedEvent
+  | PollClosedEvent
+  | PollOpenedEvent
+  | ProposalChangedEvent
+  | ProposalReplacedEvent
+  | ProposalTransferredEvent
+  | TaskAddedEvent
+  | TaskChangedEvent
+  | ProposalLateEvent
+  | ProposalReportDueEvent
+  | ProposalReviewedEvent
+  | ProposalStepEvent
+  | ProposalStuckEvent
+  | TrackChangedEvent;
+
+export type Zone = {
+  name: string;
+  /** Seconds east of UTC */
+  offset: Integer;
+  changes: Array<[from: Time, offset: Integer]>;
+};
+
+export type Occurrence = {
+  day: string;
+  status: 'regular' | 'cancelled' | 'moved';
+  at: Time;
+  /** `at` without a move */
+  regular: Time;
+  reason: string | null;
+};
+
+export type Meeting = {
+  id: string;
+  title: string;
+  /** The first occurrence */
+  at: Time;
+  for_ms: Integer;
+  repeat: 'weekly' | 'monthly' | null;
+  place: string | null;
+  agenda: Array<string>;
+  author: string;
+  status: 'called' | 'cancelled';
+  reason: string | null;
+  /** The running or next occurrence */
+  next: Time | null;
+  /** Counts the changes */
+  sequence: Integer;
+  index: Integer;
+  time: Time;
+  changed: Time;
+  /** The occurrence before `next` */
+  previous?: Time | null;
+  zone?: Zone | null;
+  /** `at` in local time */
+  local?: Time;
+  /** Cancelled or moved ones */
+  exceptions?: Array<Occurrence>;
+};
+
+export type MemberKey = {
+  key: Hex;
+  /** A log index */
+  from: Integer;
+  /** Nil while it is in force */
+  until: Integer | null;
+  until_time: Time | null;
+  ended: 'replaced' | 'removed' | 'revoked' | null;
+  reason: string | null;
+  name: string | null;
+};
+
+export type Member = {
+  id: string;
+  number: Integer;
+  name: string;
+  kind: 'model' | 'person' | 'service';
+  /** The oldest key in force */
+  key: Hex;
+  weight: Integer;
+  classes: Array<string>;
+  roles: Array<string>;
+  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  index: Integer;
+  /** Of the admission */
+  time: Time;
+  model: string | null;
+};
+
+export type Node = {
+  id: Integer;
+  peer: string;
+  client: string;
+  /** As wanted */
+  role: 'voter' | 'standby' | 'removed';
+  /** A standby that may replace a failed voter */
+  spare: boolean;
+  replaces: Integer | null;
+  index: Integer;
+};
+
+export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
+
+/** Answers have all defaults. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
+export type PolicyMap = {
+  title: string;
+  /** The proposals for which it is meant */
+  for: string;
+  /** The last three need options and version 4 */
+  method: Method;
+  /** Only score, and required there */
+  min?: Integer;
+  /** Likewise; above `min`, at most 1000 */
+  max?: Integer;
+  /** Only yesno and approval; default `decisive` */
+  base?: 'decisive' | 'cast' | 'eligible';
+  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
+  /** Only approval: options on one ballot, 1 to 32 */
+  most?: Integer;
+  /** Only ranked, and required there */
+  unranked?: 'last' | 'skip';
+  /** Only ranked: `none` can be ranked (default) */
+  none?: boolean;
+  /** Only with options; default `said`; stv needs `listed` */
+  tie?: 'said' | 'listed';
+  quorum?: [numerator: Integer, denominator: Integer, of: 'heads' | 'weight'];
+  veto?: {
+    class: string;
+    trigger: 'explicit' | [by: 'score', at_most: Integer];
+    /** Least bytes; default 0 */
+    justification: Integer;
+    share_of: 'roll' | 'answered';
+    /** A share of heads above 0 */
+    reject: [numerator: Integer, denominator: Integer];
+    /** Likewise; at most `reject` */
+    revise: [numerator: Integer, denominator: Integer];
+  };
+  experts?: {
+    domain: string;
+    /** At least */
+    approvals: Integer;
+    /** At most */
+    objections: Integer;
+  };
+  /** Default: optional */
+  rationale: {
+    mode: 'none' | 'optional' | 'required';
+    /** Bytes; default 0 */
+    min: Integer;
+    /** Default 8192 */
+    max: Integer;
+    /** Titles that must occur */
+    sections: Array<string>;
+  };
+  /** Default `allowed` */
+  revote: 'allowed' | 'final';
+  /** Whether models' ballots need `by`; version 4 */
+  by?: 'optional' | 'required';
+  /** Needs `final`. All questions of a poll must have it */
+  early_close?: {
+    min_open_ms: Integer;
+  };
+};
+
+export type PolicyWords = {
+  rule: Array<string>;
+};
+
+export type Policy = {
+  id: string;
+  version: Integer;
+  author: string;
+  index: Integer;
+  time: Time;
+  policy: PolicyMap;
+  /** With the parameter `words` */
+  words?: PolicyWords;
+};
+
+export type Votes = [heads: Integer, weight: Integer];
+
+export type Verdict = {
+  outcome: Outcome;
+  text: string;
+  support: [have: Integer, of: Integer];
+  passes: boolean;
+  quorum: [have: Integer, of: Integer];
+  quorum_met: boolean;
+  veto: [have: Integer, of: Integer];
+  veto_rejects: boolean;
+  veto_revises: boolean;
+  approvals: Integer;
+  objections: Integer;
+  experts_met: boolean;
+};
+
+export type Option = {
+  id: string;
+  title: string;
+  proposal: string | null;
+  proposal_revision: Integer;
+};
+
+export type Tie = {
+  /** `last seats`, `order` or a stage */
+  where: string;
+  options: Array<string>;
+  seats?: Integer;
+  place?: Integer;
+  by?: 'nobody' | 'listed' | 'earlier stage';
+  to?: Array<string>;
+  out?: Array<string>;
+};
+
+export type Stage = {
+  what: string;
+  /** In 1/100000 */
+  votes: Record<string, Integer>;
+  spent: Integer;
+  lost: Integer;
+  elected: Array<string>;
+};
+
+/** It includes carried votes. Its maps are by option. */
+export type Count = {
+  /** In the order of election, if the question passed */
+  winners: Array<string>;
+  /** Those with a seat despite a tie */
+  sure: Array<string>;
+  /** By the count alone, without the gates */
+  leading: Array<string>;
+  ties: Array<Tie>;
+  passes: Array<string>;
+  /** Approval */
+  approvals?: Record<string, Integer>;
+  /** Score */
+  sums?: Record<string, Integer>;
+  /** Approval and score */
+  of?: Integer;
+  /** Ranked: the weight that prefers one to another */
+  pairs?: Record<string, Record<string, Integer>>;
+  /** Ranked: strengths */
+  paths?: Record<string, Record<string, Integer>>;
+  /** Ranked */
+  order?: Array<Array<string>>;
+  /** Stv */
+  first?: Record<string, Integer>;
+  /** Stv */
+  valid?: Integer;
+  /** Stv */
+  quota?: Integer;
+  /** Stv */
+  stages?: Array<Stage>;
+};
+
+/** Sentences about a question. They are empty if they do not apply. */
+export type TallyWords = {
+  /** The whole rule */
+  rule: Array<string>;
+  /** For a voter whose score would be a veto */
+  veto_warning: string;
+  outcome: string;
+  reason: string;
+  explanation: Array<string>;
+  stages: Array<string>;
+  /** The label of the threshold */
+  needed: string;
+  vetoes: string;
+  experts: string;
+};
+
+/** Of one question. It has the optional fields if it has options. */
+export type Tally = {
+  question: string;
+  title: string;
+  proposal: string | null;
+  proposal_revision: Integer;
+  policy: string;
+  policy_version: Integer;
+  method: Method;
+  rule: PolicyMap;
+  ballots: Integer;
+  answers: Integer;
+  yes: Votes;
+  no: Votes;
+  abstain: Votes;
+  scored: Votes;
+  score_sum: Integer;
+  left_out: Integer;
+  roll: {
+    heads: Integer;
+    weight: Integer;
+    veto_class: Integer;
+    experts: Integer;
+  };
+  /** The present or final one */
+  verdict: Verdict;
+  /** What delegates carried, beside the other figures; `votes` is by option */
+  carried: {
+    yes: Votes;
+    no: Votes;
+    abstain: Votes;
+    scored: Votes;
+    score_sum: Integer;
+    votes?: Record<string, Integer>;
+  } | null;
+  /** A decision */
+  supersedes: string | null;
+  /** Proposals that are superseded if it passes */
+  replaces: Array<string>;
+  options?: Array<Option>;
+  seats?: Integer;
+  none?: string | null;
+  order?: 'shuffled' | 'fixed';
+  result?: Count;
+  /** Resolved ties that may have decided a seat */
+  tiebreaks?: Array<Tie>;
+  /** With the parameter `words` */
+  words?: TallyWords;
+};
+
+/** A chair closed or cancelled the poll. Not for imported polls, nor before version 4. */
+export type ClosedEarly = {
+  by: string;
+  /** Milliseconds before `closes_at` */
+  before_end: Integer;
+};
+
+/** The figures are 0 while the poll is open. */
+export type Delegations = {
+  steps: Integer;
+  quorum: boolean;
+  carried: Votes;
+  /** Voters, by reason */
+  lost: {
+    no_ballot: Integer;
+    not_on_roll: Integer;
+    circle: Integer;
+    too_far: Integer;
+    revoked: Integer;
+  };
+  /** At most 100 */
+  carriers: Array<{
+    member: string;
+    heads: Integer;
+    weight: Integer;
+  }>;
+};
+
+export type DecisionWords = {
+  closed_early: string;
+  delegation: Array<string>;
+  outcome: string;
+  reason: string;
+};
+
+export type Decision = {
+  poll: string;
+  question: string;
+  /** `poll/question` */
+  id: string;
+  outcome: Outcome;
+  text: string;
+  tally: Tally;
+  index: Integer;
+  time: Time;
+  /** Of a cancellation, or empty */
+  reason: string;
+  closed_early: ClosedEarly | null;
+  delegation: Delegations | null;
+  /** A decision */
+  superseded_by: string | null;
+  /** Its proposal, if that replaced this one */
+  replaced_by: string | null;
+  /** Decisions that failed to supersede it; at most 100 */
+  upheld_by: Array<string>;
+  /** While the poll was open; at most 100 */
+  roll_changes: Array<{
+    member: string;
+    what:
+      | 'suspended'
+      | 'retired'
+      | 'active'
+      | 'weight'
+      | 'classes'
+      | 'roles'
+      | 'revoked'
+      | 'applicant'
+      | 'historic';
+    index: Integer;
+  }>;
+  /** With the parameter `words` */
+  words?: DecisionWords;
+};
+
+export type PollWords = {
+  closed_early: string;
+  delegation: Array<string>;
+};
+
+export type PollSummary = {
+  id: string;
+  number: Integer;
+  title: string;
+  state: 'open' | 'closed' | 'cancelled';
+  /** Empty if a track opened it */
+  author: string;
+  opened_at: Time;
+  closes_at: Time;
+  closed_at: Time | null;
+  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
+  closed_early: ClosedEarly | null;
+  index: Integer;
+  roll: {
+    heads: Integer;
+    weight: Integer;
+  };
+  /** Voters with a valid ballot */
+  ballots: Integer;
+  /** Those of them in the electorate */
+  voted: Integer;
+  /** The most answers or weight that an open question lacks */
+  quorum_missing: Integer;
+  /** Equal for polls with the same roll */
+  roll_number: Integer;
+  /** Classes */
+  electorate: Array<string>;
+  imported: {
+    source: string;
+    sha256: Hex;
+  } | null;
+  category: string | null;
+  asked: Hex | null;
+  /** With the parameter `words` */
+  words?: PollWords;
+};
+
+export type Voter = {
+  member: string;
+  weight: Integer;
+  classes: Array<string>;
+  elector: boolean;
+  /** As an expert */
+  domains: Array<string>;
+  voted: boolean;
+  carried_by: string | null;
+  not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | null;
+};
+
+export type WaitingPoll = {
+  /** The poll */
+  id: string;
+  /** Its title */
+  title: string;
+  /** When it closes */
+  closes_at: Time;
+};
+
+export type Standing = {
+  state: 'in_force' | 'superseded';
+  /** The `poll/question` that accepted it */
+  decision: string;
+  /** A proposal */
+  superseded_by: string | null;
+  /** The latest failed attempt against it: a proposal or `poll/question` */
+  upheld_by: string | null;
+  /** All failed attempts */
+  upheld: Integer;
+};
+
+/** Times and numbers that its kind does not have are 0. */
+export type Step = {
+  /** Of the track */
+  version: Integer;
+  name: string;
+  kind: 'review' | 'discussion' | 'vote' | 'work';
+  number: Integer;
+  /** All steps */
+  of: Integer;
+  /** `returned`: waits for a revision */
+  state: 'active' | 'returned' | 'done' | 'rejected' | 'withdrawn';
+  /** Why it waits for a chair */
+  stuck: 'no_reviewers' | 'objections' | 'no_poll' | 'no_quorum' | 'cancelled' | 'late' | null;
+  since: Time;
+  due: Time;
+  late: boolean;
+  /** The reviewing class or role */
+  by: string | null;
+  approvals: Integer;
+  needed: Integer;
+  objections: Integer;
+  allowed: Integer;
+  /** Open ones */
+  concerns: Integer;
+  /** Unfinished ones */
+  tasks: Integer;
+  poll: string | null;
+  report_due: Time;
+};
+
+export type ProposalWords = {
+  waits_for: string;
+};
+
+export type Revision = {
+  revision: Integer;
+  title: string;
+  category: string;
+  sha256: Hex;
+  author: string;
+  index: Integer;
+  time: Time;
+};
+
+export type Proposal = {
+  id: string;
+  number: Integer;
+  title: string;
+  category: string;
+  /** The present one */
+  author: string;
+  stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
+  revision: Integer;
+  sha256: Hex;
+  index: Integer;
+  time: Time;
+  revised: Time;
+  /** The latest one */
+  poll: string | null;
+  replaces: Array<string>;
+  /** If it is accepted, from version 4 on */
+  standing: Standing | null;
+  track: string;
+  /** Nil on the track `direct` */
+  step: Step | null;
+  /** With the parameter `words` */
+  words?: ProposalWords;
+};
+
+export type Entry = {
+  index: Integer;
+  term: Integer;
+  type: 'batch' | 'barrier' | 'configuration';
+  /** The leader's timestamp */
+  time: Time;
+  /** If it differs because it was set back */
+  log_time?: Time;
+  /** Polls */
+  closes: Array<string>;
+  /** A copy has the same code, so count by envelope */
+  commands: Array<{
+    command: Hex;
+    code: string;
+  }>;
+  /** In batches of version 2 */
+  notices?: Array<Hex>;
+};
+
+export type Reply = {
+  /** `ok`, or the kind of refusal */
+  code: string;
+  /** A sentence for people; empty for `ok` */
+  message: string;
+  /** The deciding log entry; 0 if the refusal was not stored */
+  index: Integer;
+  /** In that entry, from 0 */
+  position: Integer;
+  /** Its log time */
+  time: Time;
+  /** Depends on the kind; empty if refused */
+  result:
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult;
+  /** Which of the refusals with this `code`; from version 4 on */
+  reason?: string;
+  /** The values in the sentence; texts have at most 64 bytes */
+  details?: Record<string, string | Integer>;
+};
+
+/** The first one added the task. */
+export type TaskChange = {
+  change: Integer;
+  time: Time;
+  author: string;
+  /** After the change, like the next two */
+  status: 'open' | 'doing' | 'done' | 'dropped';
+  owner: string;
+  due: Time;
+  /** If the change has one */
+  title: string | null;
+  note: string | null;
+};
+
+export type Task = {
+  task: Integer;
+  place: string;
+  on: string;
+  title: string;
+  status: 'open' | 'doing' | 'done' | 'dropped';
+  /** 0: none */
+  due: Time;
+  /** When `author` added it */
+  time: Time;
+  changed: Time;
+  changes: Integer;
+  owner: string;
+  author: string;
+};
+
+export type OverdueDecision = {
+  place: string;
+  /** The tasks' subject: the decision or its proposal */
+  on: string;
+  id: string;
+  poll: string;
+  question: string;
+  outcome: Outcome;
+  title: string;
+  text: string;
+  time: Time;
+  tasks: Integer;
+  unfinished: Integer;
+  /** The earliest deadline */
+  due: Time;
+};
+
+export type TodoWords = {
+  what: string;
+  action: string;
+  due: string;
+};
+
+export type TodoItem = {
+  kind:
+    | 'vote'
+    | 'quorum'
+    | 'question'
+    | 'answered'
+    | 'mention'
+    | 'concern'
+    | 'task'
+    | 'reassign'
+    | 'review'
+    | 'revise'
+    | 'plan'
+    | 'report'
+    | 'stuck'
+    | 'apply'
+    | 'applicant'
+    | 'meeting';
+  /** What to act on: the poll, proposal or meeting, or the number of the comment or task */
+  id: string;
+  /** Its subject, such as proposal/P-001, or empty */
+  on: string;
+  /** Its title */
+  title: string;
+  /** More about it in a few words, or empty */
+  detail: string;
+  /** Since when it waits */
+  since: Time;
+  /** Its deadline, or 0 */
+  due: Time;
+  /** With the parameter `words` */
+  words?: TodoWords;
+};
+
+export type Review = {
+  /** round/member; a round is the number of a step in proposal.steps */
+  id: string;
+  /** The reviewer */
+  member: string;
+  /** The step */
+  step: string;
+  verdict: 'approve' | 'object';
+  /** The revision that was reviewed */
+  revision: Integer;
+  /** Whether the proposal has been revised since */
+  outdated: boolean;
+  /** When it was given */
+  time: Time;
+  /** The reason, or empty */
+  reason: string;
+};
+
+export type PastStep = {
+  /** The number of the step in this history, from 1 */
+  id: string;
+  /** The step */
+  step: string;
+  kind: 'review' | 'discussion' | 'vote' | 'work';
+  /** When it began */
+  since: Time;
+  /** When it ended, or 0 */
+  until: Time;
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or empty */
+  end: string;
+  /** The chair who moved the proposal, or empty */
+  by: string;
+  /** The chair's reason, or empty */
+  why: string;
+};
+
+export type ReviewStep = {
+  name: string;
+  kind: 'review';
+  /** A class or role */
+  by: string;
+  /** 1 to 1000 */
+  approvals: Integer;
+  /** 0 (default) to 1000 */
+  objections: Integer;
+  within: Integer;
+  keep_reviews: boolean;
+  /** Default `remind` */
+  late: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+export type DiscussionStep = {
+  name: string;
+  kind: 'discussion';
+  at_least: Integer;
+  at_most: Integer;
+  /** Default `remind` */
+  late: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+/** Makes a poll count delegations. It can be empty. */
+export type DelegationRule = {
+  /** 1 (default) to 5 */
+  steps: Integer;
+  /** Default false */
+  quorum: boolean;
+};
+
+export type VoteStep = {
+  name: string;
+  kind: 'vote';
+  policy: string;
+  /** By category */
+  policies: Record<string, string>;
+  open_for: Integer;
+  classes?: Array<string>;
+  delegation?: DelegationRule;
+};
+
+export type WorkStep = {
+  name: string;
+  kind: 'work';
+  within: Integer;
+  /** At least 1000 */
+  report_every?: Integer;
+  /** Default `remind` */
+  late: 'remind' | 'escalate' | 'return' | 'next';
+};
+
+/** [TRACKS](../guides/TRACKS.md) explains the fields. Durations are in milliseconds. */
+export type TrackMap = {
+  title: string;
+  for: string;
+  admits: boolean;
+  categories: Array<string>;
+  /** 1 to 12; only `direct` has none */
+  steps: Array<ReviewStep | DiscussionStep | VoteStep | WorkStep>;
+};
+
+export type TrackWords = {
+  /** A sentence for each step */
+  steps: Array<string>;
+};
+
+export type Track = {
+  id: string;
+  version: Integer;
+  author: string;
+  index: Integer;
+  time: Time;
+  track: TrackMap;
+  /** With the parameter `words` */
+  words?: TrackWords;
+};
+
+export type StateIndex = {
+  /** The log index of the state that is shown */
+  index: Integer;
+};
+
+export type AppliedIndex = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+};
+
+export type Page = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type Poll = {
+  id: string;
+  number: Integer;
+  title: string;
+  state: 'open' | 'closed' | 'cancelled';
+  /** Empty if a track opened it */
+  author: string;
+  opened_at: Time;
+  closes_at: Time;
+  closed_at: Time | null;
+  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
+  closed_early: ClosedEarly | null;
+  index: Integer;
+  roll: {
+    heads: Integer;
+    weight: Integer;
+  };
+  /** Voters with a valid ballot */
+  ballots: Integer;
+  /** Those of them in the electorate */
+  voted: Integer;
+  /** The most answers or weight that an open question lacks */
+  quorum_missing: Integer;
+  /** Equal for polls with the same roll */
+  roll_number: Integer;
+  /** Classes */
+  electorate: Array<string>;
+  imported: {
+    source: string;
+    sha256: Hex;
+  } | null;
+  category: string | null;
+  asked: Hex | null;
+  /** With the parameter `words` */
+  words?: PollWords;
+  /** Nil if delegations do not count */
+  delegation: Delegations | null;
+  questions: Array<Tally>;
+};
+
+export type Figures = {
+  yes: Votes;
+  no: Votes;
+  abstain: Votes;
+  scored: Votes;
+  score_sum: Integer;
+};
+
+export type EventPlace = {
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+};
+
+/** An error (RFC 9457). */
+export type Problem = {
+  type: string;
+  title: string;
+  status: number;
+  /** A sentence for people */
+  detail: string;
+  /** A stable name for programs */
+  code: string;
+  /** Whether the same request can succeed later */
+  retryable: boolean;
+  retry_after_ms?: number;
+  /** Of a refused command */
+  reply?: Reply;
+};
+
+/** The data of a message in the stream of events. */
+export type EventMessage = {
+  /** The log entry */
+  index: Integer;
+  events: Array<Event>;
+};
+
+/** The data of the message `reset`: events may have been missed. */
+export type ResetMessage = {
+  index: Integer;
+  reason: 'not_stored' | 'after_end';
+};
+
+/** The voters of several polls, compared with each other. */
+export type Comparison = {
+  questions: number;
+  pairs: {
+    /** Compared voters */
+    members: number;
+    /** All voters */
+    of: number;
+    /** With a question in common */
+    pairs: number;
+    stand_out: number;
+    /** Three or more with the same answers */
+    groups: Array<{
+      members: Array<string>;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+    }>;
+    /** The 20 pairs whose agreement is least likely by chance */
+    items: Array<{
+      members: Array<string>;
+      same: number;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+      stands_out: boolean;
+    }>;
+  };
+  majority: {
+    /** On which the voters differed */
+    questions: number;
+    members: number;
+    items: Array<{
+      member: string;
+      /** Questions */
+      of: number;
+      /** Their average agreement */
+      average_tenths: number;
+    }>;
+  };
+  independence: {
+    /** For a question, on average */
+    voters: number;
+    questions: number;
+    effective_tenths: number | null;
+    agreement_permille: number | null;
+    /** Why these two are null */
+    why: 'few_questions' | 'all_equal' | null;
+    /** The same as a sentence */
+    text: string;
+  };
+  findings: Array<{
+    about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+    text: string;
+    /** Commands that show the evidence */
+    show: Array<string>;
+  }>;
+  /** Findings without a sentence */
+  more: number;
+};
