@@ -116,7 +116,7 @@ static void add_end(struct history *history)
     uint64_t count = 0;
     for (bool more = true; more;) {
         struct buffer params = begin_map(count > 0);
-        struct answer answer;
+        struct query_answer answer;
         if (count > 0) {
             put_text(&params, "after", after);
         }
@@ -244,7 +244,7 @@ static void restore_node(const struct history *history, const char *backup, stru
 /* Checks that the restored node has the history's leaves, and the restore after them. */
 static void check_restored(struct history *history)
 {
-    struct answer answer;
+    struct query_answer answer;
     struct merkle_hash root;
     const msgpack_object *cluster = queries_get(history, "cluster.get", NULL, &answer);
     if (value_u64(value_get(value_get(cluster, "restored"), "index"), 0) != history->index + 1) {

@@ -117,7 +117,7 @@ static void write_answer(struct sim_random *random, const msgpack_object *tally,
 
 bool ballots_write_answers(struct draft *draft, struct buffer *out)
 {
-    struct answer answer;
+    struct query_answer answer;
     if (draft->subject == NULL) {
         return false;
     }

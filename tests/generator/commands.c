@@ -28,7 +28,7 @@ static const struct {
 
 static void learn_presets(struct history *history, const char *method)
 {
-    struct answer answer;
+    struct query_answer answer;
     const msgpack_object *items = value_get(queries_get(history, method, NULL, &answer), "items");
     for (uint32_t i = 0; i < value_count(items); i++) {
         names_add(&history->names, method, value_bytes(value_get(value_item(items, i), "id")), 0);
@@ -349,10 +349,10 @@ static void learn_object(struct history *history, const struct schema_command *s
 
 /* Loads the stored reply. It is empty if the command was refused before it got one. */
 static void load_reply(const struct history *history, const struct envelope *envelope,
-                       struct answer *reply)
+                       struct query_answer *reply)
 {
     struct kv_transaction *transaction;
-    *reply = (struct answer){0};
+    *reply = (struct query_answer){0};
     buffer_init(&reply->bytes, LIMIT_ANSWER_BYTES);
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
     enum conclave_code code =
@@ -369,7 +369,7 @@ void commands_learn(struct history *history, struct slice command, enum conclave
 {
     struct envelope envelope;
     struct codec_error error;
-    struct answer reply;
+    struct query_answer reply;
     size_t count;
     history_expect(history, envelope_decode(&envelope, command, &error), "decoding a command");
     const struct schema_command *schema = schema_find_command(envelope.kind);

@@ -51,7 +51,7 @@ static bool has_field(const struct schema_field *field, const char *name)
 static bool suits(struct draft *draft, const char *topic, const struct name *name)
 {
     char method[2 * LIMIT_ID_BYTES];
-    struct answer answer;
+    struct query_answer answer;
     (void)snprintf(method, sizeof method, "%.*s.get", (int)strcspn(topic, "."), topic);
     bool is_poll = same(method, "poll.get");
     bool is_policy = same(method, "policy.get");
@@ -94,8 +94,8 @@ static const char *pick_id(struct draft *draft, const char *topic, bool suitable
 /* Appends a step of the track of the draft's proposal, or "done". */
 static void append_step(struct draft *draft, struct buffer *text)
 {
-    struct answer proposal;
-    struct answer track;
+    struct query_answer proposal;
+    struct query_answer track;
     char id[LIMIT_ID_BYTES + 1] = "";
     const msgpack_object *object = queries_get(draft->history, "proposal.get",
                                                draft->subject == NULL ? "" : draft->subject->id,
@@ -173,7 +173,7 @@ static void append_place(struct draft *draft, struct buffer *text)
 /* Appends the day of a coming occurrence of the draft's meeting. */
 static void append_day(struct draft *draft, struct buffer *text)
 {
-    struct answer answer;
+    struct query_answer answer;
     const msgpack_object *items =
         value_get(queries_get(draft->history, "meeting.occurrences",
                               draft->subject == NULL ? "" : draft->subject->id, &answer),
@@ -261,7 +261,7 @@ static void append_proof(struct draft *draft, struct buffer *bytes)
 /* Appends the hash of the questions of the draft's poll. */
 static void append_asked(struct draft *draft, struct buffer *bytes)
 {
-    struct answer answer;
+    struct query_answer answer;
     const msgpack_object *poll = queries_get(
         draft->history, "poll.get", draft->subject == NULL ? "" : draft->subject->id, &answer);
     struct slice asked = value_bytes(value_get(poll, "asked"));

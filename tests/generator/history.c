@@ -9,6 +9,7 @@
 #include "common/codec/writer.h"
 #include "generator/backup.h"
 #include "generator/commands.h"
+#include "generator/described.h"
 #include "generator/queries.h"
 #include "generator/records.h"
 #include "governance/cluster/node_lost.h"
@@ -228,6 +229,7 @@ static void apply_batch(struct history *history, struct pending *pending)
         printf("entry %" PRIu64 " at %" PRIu64 ": %" PRIu32 " closings, %" PRIu32 " internal\n",
                history->index, history->now_ms, parts->close_count, parts->internal_count);
     }
+    described_check_batch(history, history->index, parts, buffer_slice(batch));
     if (audit_replay_batch(&history->replay, history->index, buffer_slice(batch)) != CONCLAVE_OK) {
         /* The replay hides the state machine's code, so apply the entry again for the report. */
         struct kv_transaction *transaction;

@@ -2,6 +2,7 @@
 #include "generator/queries.h"
 
 #include "common/codec/writer.h"
+#include "generator/described.h"
 #include "generator/draft.h"
 #include "governance/state/store.h"
 #include "common/schema/all.h"
@@ -65,9 +66,9 @@ static enum conclave_code ask_state(struct history *history, const char *method,
 }
 
 const msgpack_object *queries_ask(struct history *history, const char *method, struct slice params,
-                                  struct answer *answer)
+                                  struct query_answer *answer)
 {
-    *answer = (struct answer){0};
+    *answer = (struct query_answer){0};
     buffer_init(&answer->bytes, LIMIT_ANSWER_BYTES);
     enum conclave_code code =
         history->restored == NULL
@@ -80,11 +81,14 @@ const msgpack_object *queries_ask(struct history *history, const char *method, s
         history_fail(history, "the query %s failed: %s", method,
                      code == CONCLAVE_OK ? "its answer is malformed" : conclave_code_name(code));
     }
+    if (code == CONCLAVE_OK) {
+        described_check_answer(history, method, &answer->tree.root);
+    }
     return code == CONCLAVE_OK ? &answer->tree.root : NULL;
 }
 
 const msgpack_object *queries_get(struct history *history, const char *method, const char *id,
-                                  struct answer *answer)
+                                  struct query_answer *answer)
 {
     struct buffer params;
     buffer_init(&params, LIMIT_QUERY_BYTES);
@@ -98,7 +102,7 @@ const msgpack_object *queries_get(struct history *history, const char *method, c
     return object;
 }
 
-void queries_close(struct answer *answer)
+void queries_close(struct query_answer *answer)
 {
     codec_tree_close(&answer->tree);
     buffer_close(&answer->bytes);
@@ -130,7 +134,7 @@ void queries_play(struct history *history)
                           .described = query->fields(),
                           .rich = chance(&history->random, 30)};
     struct buffer params;
-    struct answer answer;
+    struct query_answer answer;
     size_t count;
     buffer_init(&params, 2 * LIMIT_COMMAND_BYTES);
     draft_make(&draft, &params);

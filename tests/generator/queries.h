@@ -5,19 +5,19 @@
 
 #include "generator/history.h"
 
-struct answer {
+struct query_answer {
     struct buffer bytes;
     struct codec_tree tree;
 };
 
 /* Returns the answer, or NULL if the query was refused. Call queries_close in both cases. */
 const msgpack_object *queries_ask(struct history *history, const char *method, struct slice params,
-                                  struct answer *answer);
+                                  struct query_answer *answer);
 
 /* Does the same with the params {id}, or without params if `id` is NULL. */
 const msgpack_object *queries_get(struct history *history, const char *method, const char *id,
-                                  struct answer *answer);
-void queries_close(struct answer *answer);
+                                  struct query_answer *answer);
+void queries_close(struct query_answer *answer);
 
 /* Sends and counts a random query. Those about the log need history->restored. */
 void queries_play(struct history *history);

@@ -19,7 +19,7 @@ struct sweep {
 static bool ask(const struct sweep *sweep)
 {
     struct buffer params;
-    struct answer answer;
+    struct query_answer answer;
     buffer_init(&params, LIMIT_QUERY_BYTES);
     codec_write_map(&params, sweep->pair_count);
     buffer_append(&params, sweep->pairs.data, sweep->pairs.size);
@@ -164,7 +164,7 @@ static void read_events(struct history *history)
     uint64_t position = 0;
     for (bool more = true; more;) {
         struct buffer params;
-        struct answer answer;
+        struct query_answer answer;
         buffer_init(&params, LIMIT_QUERY_BYTES);
         codec_write_map(&params, from == 0 ? 1 : 2);
         codec_write_text(&params, from == 0 ? "since" : "from");
