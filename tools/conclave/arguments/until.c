@@ -288,3 +288,17 @@ const char *until_unknown_zone(void)
     }
     return timezone == 0 && strncmp(zone, tzname[0], size) == 0 ? zone : NULL;
 }
+
+const char *until_local_time(struct scope *scope, uint64_t time_ms)
+{
+    char text[UNTIL_TEXT_BYTES];
+    until_local_text(time_ms, text);
+    return scope_copy(scope, slice_of_text(text));
+}
+
+const char *until_both_time(struct scope *scope, uint64_t time_ms)
+{
+    char text[UNTIL_BOTH_BYTES];
+    until_both_text(time_ms, text);
+    return scope_copy(scope, slice_of_text(text));
+}

@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "common/base/assert.h"
+#include "client/answer/scope.h"
 
 #define UNTIL_TEXT_BYTES 64u
 
@@ -48,6 +49,10 @@ void until_local_text(uint64_t time_ms, char text[UNTIL_TEXT_BYTES]);
  * = 2026-12-31 23:59:59 +0100 (CET)". */
 #define UNTIL_BOTH_BYTES (2u * UNTIL_TEXT_BYTES)
 void until_both_text(uint64_t time_ms, char text[UNTIL_BOTH_BYTES]);
+
+/* Return the same texts in a scope. */
+const char *until_local_time(struct scope *scope, uint64_t time_ms);
+const char *until_both_time(struct scope *scope, uint64_t time_ms);
 
 /* Returns the value of TZ if the C library does not know this time zone. The library then uses UTC
  * without an error, and names it after the first letters of TZ. Returns NULL for a known zone and
