@@ -94,7 +94,7 @@ static json_t *read_thread(struct agent *agent, const char *on, unsigned pages,
 static bool add_thread(struct agent *agent, const char *kind, const char *id, json_t *threads,
                        struct mcp_result *result)
 {
-    char on[DISCUSSION_ON_BYTES];
+    char on[sizeof "decision//" + 2u * LIMIT_ID_BYTES];
     (void)snprintf(on, sizeof on, "%s/%s", kind, id);
     for (size_t i = 0; i < json_array_size(threads); i++) {
         if (strcmp(convert_text(json_array_get(threads, i), "on"), on) == 0) {
@@ -364,13 +364,12 @@ static void run_summarize(void *context, const struct mcp_prompt *prompt,
                           const struct mcp_call *call, struct mcp_result *result)
 {
     struct agent *agent = context;
-    char on[DISCUSSION_ON_BYTES];
-    json_t *counts = NULL;
-    if (discussion_find(agent->cli, convert_text(call->arguments, "on"), on, &counts) != 0) {
+    struct discussion subject;
+    if (discussion_find(agent->cli, convert_text(call->arguments, "on"), &subject) != 0) {
         agent_take_error(agent, result);
         return;
     }
-    json_decref(counts);
+    const char *on = subject.on;
     json_t *thread = read_thread(agent, on, THREAD_PAGES, result);
     if (thread == NULL) {
         return;

@@ -6,163 +6,115 @@
 #include "common/base/decimal.h"
 #include "discussion/mention_warnings.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "arguments/past.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 #include "discussion/comment_text.h"
 #include "discussion/discussion.h"
 #include "discussion/thread.h"
 
-#define ABOUT_BYTES (2u * LIMIT_COMMENT_BYTES)
-
-/* Reads the number of a comment from the first word. Returns 0 or the exit status. */
-static int take_number(struct cli *cli, uint64_t *number)
+/* Asks for the comment whose number is the first word. Sets cli->status after a failure. */
+static struct answer ask_comment(struct cli *cli, bool with_hidden)
 {
     const char *word = args_word(&cli->args, 0);
-    const char *digits = word[0] == '#' ? word + 1 : word;
-    return decimal_parse_u64(digits, number) && *number > 0
-               ? 0
-               : cli_usage(cli, "%s is not the number of a comment, such as 12", word);
-}
-
-static json_t *get_comment(struct cli *cli, uint64_t number, bool hidden, int *status)
-{
-    struct body params;
-    body_init(&params);
-    body_u64(&params, "comment", number);
-    if (hidden) {
-        body_bool(&params, "hidden", true);
+    uint64_t number;
+    if (!decimal_parse_u64(word + (word[0] == '#'), &number) || number == 0) {
+        cli->status = cli_usage(cli, "%s is not the number of a comment, such as 12", word);
+        return answer_borrow(&cli->scope, NULL);
     }
-    return session_query(cli, "comment.get", &params, status);
+    return cli_ask(
+        cli, "comment.get",
+        PARAMS(param_number("comment", number), param_if(with_hidden, param_flag("hidden", true))));
 }
 
 /* --- Writing --- */
 
-/* Submits a new comment. `parent` is the comment that it answers, or NULL. */
-static int submit(struct cli *cli, const char *on, const json_t *parent)
+/* Submits a new comment. `reply_to` is the comment that it answers, or 0. `about` is the note in
+ * the editor. */
+static int submit(struct cli *cli, const char *on, uint64_t reply_to, const char *about)
 {
-    struct buffer text;
-    struct body body;
-    json_t *reply;
-    char about[ABOUT_BYTES];
-    uint64_t reply_to = convert_u64(parent, "comment");
-    int status = 0;
-    if (parent == NULL) {
-        status = session_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to);
-        snprintf(about, sizeof about, "It is about %s.", on);
-    } else {
-        snprintf(about, sizeof about, "It answers comment %" PRIu64 " of %s:\n\n%s", reply_to,
-                 convert_text(parent, "author"), convert_text(parent, "body"));
-    }
-    status = status == 0 ? member_id_option(cli, "voter") : status;
-    if (status != 0) {
+    const char *text;
+    int status = member_id_option(cli, "voter");
+    if (status != 0 || (status = comment_text_read(cli, "", about, &text)) != 0) {
         return status;
     }
-    buffer_init(&text, LIMIT_FRAME_BYTES);
-    status = comment_text_take(cli, args_word(&cli->args, 1), "", about, &text);
-    if (status == 0) {
-        body_init(&body);
-        body_text(&body, "on", on);
-        body_text(&body, "body", (const char *)text.data);
-        body_text(&body, "kind", args_text(&cli->args, "kind"));
-        body_text(&body, "voter", args_text(&cli->args, "voter"));
-        if (reply_to > 0) {
-            body_u64(&body, "reply_to", reply_to);
-        }
-        status = session_submit(cli, "comment.add", &body, &reply);
-        if (status != 0) {
-            comment_text_keep(cli, &text);
-        } else {
-            mention_warnings_give(cli, convert_u64(json_object_get(reply, "result"), "comment"),
-                                  (const char *)text.data);
-        }
+    struct answer reply =
+        cli_submit(cli, "comment.add",
+                   PARAMS(param_text("on", on), param_text("body", text),
+                          param_text("kind", args_text(&cli->args, "kind")),
+                          param_text("voter", args_text(&cli->args, "voter")),
+                          param_if(reply_to > 0, param_number("reply_to", reply_to))));
+    if (reply.json == NULL) {
+        comment_text_keep(cli, slice_of_text(text));
+        return cli->status;
     }
-    buffer_close(&text);
-    return status == 0 ? session_done(cli, reply, "added comment %s on %s",
-                                      convert_text(json_object_get(reply, "result"), "comment"), on)
-                       : status;
+    mention_warnings_give(cli, answer_u64(reply, "result.comment"), text);
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "added comment %s on %s",
+                                 answer_text(reply, "result.comment"), on));
 }
 
 static int run_add(struct cli *cli)
 {
-    char on[DISCUSSION_ON_BYTES];
-    json_t *counts;
-    int status = discussion_find(cli, args_word(&cli->args, 0), on, &counts);
-    if (status == 0) {
-        json_decref(counts);
-        status = submit(cli, on, NULL);
+    struct discussion subject;
+    uint64_t reply_to;
+    int status = discussion_find(cli, args_word(&cli->args, 0), &subject);
+    if (status != 0 ||
+        (status = session_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to)) != 0) {
+        return status;
     }
-    return status;
+    return submit(cli, subject.on, reply_to,
+                  scope_format(&cli->scope, "It is about %s.", subject.on));
 }
 
 static int run_reply(struct cli *cli)
 {
-    uint64_t number;
-    char on[DISCUSSION_ON_BYTES];
-    int status = take_number(cli, &number);
-    json_t *parent = status == 0 ? get_comment(cli, number, false, &status) : NULL;
-    if (parent == NULL) {
-        return status;
+    struct answer parent = ask_comment(cli, false);
+    if (parent.json == NULL) {
+        return cli->status;
     }
-    snprintf(on, sizeof on, "%s", convert_text(parent, "on"));
-    status = submit(cli, on, parent);
-    json_decref(parent);
-    return status;
+    return submit(cli, answer_text(parent, "on"), answer_u64(parent, "comment"),
+                  answer_format(parent, "It answers comment {comment} of {author}:\n\n{body}"));
 }
 
 static int run_edit(struct cli *cli)
 {
-    struct buffer text;
-    struct body body;
-    json_t *reply;
-    uint64_t number;
-    char about[DISCUSSION_ON_BYTES + 64];
-    int status = take_number(cli, &number);
-    json_t *comment = status == 0 ? get_comment(cli, number, true, &status) : NULL;
-    if (comment == NULL) {
+    struct answer comment = ask_comment(cli, true);
+    uint64_t number = answer_u64(comment, "comment");
+    const char *text;
+    int status = comment.json == NULL ? cli->status : session_load_key(cli);
+    if (status != 0) {
         return status;
     }
-    buffer_init(&text, LIMIT_FRAME_BYTES);
-    status = session_load_key(cli);
-    if (status == 0 && strcmp(cli->author, convert_text(comment, "author")) != 0) {
-        status = cli_error(cli, CONCLAVE_NOT_AUTHOR, "", "comment %" PRIu64 " is by %s, not by %s",
-                           number, convert_text(comment, "author"), cli->author);
+    if (!answer_is(comment, "author", cli->author)) {
+        return cli_error(cli, CONCLAVE_NOT_AUTHOR, "", "comment %" PRIu64 " is by %s, not by %s",
+                         number, answer_text(comment, "author"), cli->author);
     }
-    if (status == 0) {
-        snprintf(about, sizeof about, "It is comment %" PRIu64 " on %s.", number,
-                 convert_text(comment, "on"));
-        status = comment_text_take(cli, args_word(&cli->args, 1), convert_text(comment, "body"),
-                                   about, &text);
+    status = comment_text_read(cli, answer_text(comment, "body"),
+                               answer_format(comment, "It is comment {comment} on {on}."), &text);
+    if (status != 0) {
+        return status;
     }
-    if (status == 0 && strcmp((const char *)text.data, convert_text(comment, "body")) == 0) {
-        status = cli_error(cli, CONCLAVE_USAGE, "",
-                           "comment %" PRIu64 " has this text already: nothing was changed",
-                           number);
+    if (answer_is(comment, "body", text)) {
+        return cli_error(cli, CONCLAVE_USAGE, "",
+                         "comment %" PRIu64 " has this text already: nothing was changed", number);
     }
-    json_decref(comment);
-    if (status == 0) {
-        body_init(&body);
-        body_u64(&body, "comment", number);
-        body_text(&body, "body", (const char *)text.data);
-        status = session_submit(cli, "comment.edit", &body, &reply);
-        if (status != 0) {
-            comment_text_keep(cli, &text);
-        } else {
-            mention_warnings_give(cli, number, (const char *)text.data);
-        }
+    struct answer reply = cli_submit(
+        cli, "comment.edit", PARAMS(param_number("comment", number), param_text("body", text)));
+    if (reply.json == NULL) {
+        comment_text_keep(cli, slice_of_text(text));
+        return cli->status;
     }
-    buffer_close(&text);
-    return status == 0 ? session_done(cli, reply, "edited comment %" PRIu64, number) : status;
+    mention_warnings_give(cli, number, text);
+    return cli_done(cli, reply, answer_format(comment, "edited comment {comment}"));
 }
 
 /* --- Reading --- */
 
 /* Writes the filters of comment.list. Returns 0 or the exit status. */
-static int take_filters(struct cli *cli, const char *on, struct body *params)
+static int write_filters(struct cli *cli, const char *on, struct body *params)
 {
     const char *since = args_text(&cli->args, "since");
     uint64_t since_ms = 0;
@@ -174,126 +126,102 @@ static int take_filters(struct cli *cli, const char *on, struct body *params)
     if (status != 0) {
         return status;
     }
-    body_text(params, "on", on);
-    if (since != NULL) {
-        body_u64(params, "since", since_ms);
-    }
-    if (last > 0) {
-        body_u64(params, "last", last);
-    }
-    if (args_given(&cli->args, "open")) {
-        body_bool(params, "open", true);
-    }
-    if (args_given(&cli->args, "hidden")) {
-        body_bool(params, "hidden", true);
-    }
+    params_write(PARAMS(param_text("on", on),
+                        param_if(since != NULL, param_number("since", since_ms)),
+                        param_if(last > 0, param_number("last", last)),
+                        param_if(args_given(&cli->args, "open"), param_flag("open", true)),
+                        param_if(args_given(&cli->args, "hidden"), param_flag("hidden", true))),
+                 params);
     return 0;
 }
 
-static void print_counts(const struct output *output, const char *on, const json_t *counts)
+/* Applies --limit and --after. Returns 0 or the exit status. */
+static int read_range(struct cli *cli, struct pager *comments)
 {
-    char text[DISCUSSION_COUNTS_BYTES];
-    discussion_write_counts(counts, text);
-    output_safe(output, OUTPUT_BOLD, on);
-    output_print(output, OUTPUT_PLAIN, ": %s\n", text);
+    const char *after = args_text(&cli->args, "after");
+    uint64_t number;
+    int status = session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &comments->wanted);
+    if (status != 0 || after == NULL || after[0] == '\0') {
+        return status;
+    }
+    comments->after = after;
+    return session_number(cli, "after", 1, UINT64_MAX - 1, 0, &number);
 }
 
-/* Shows the numbers of one subject's thread, and those of its comments that the filters want. */
-static int list(struct cli *cli, const char *on, const json_t *counts)
+/* Prints the numbers of comments on a subject, and the comments that pass the filters. */
+static int list(struct cli *cli, const struct discussion *subject)
 {
-    struct pages pages;
     struct json_stream stream;
-    pages_open(&pages, cli, "comment.list", "comment", NULL);
-    pages_take_options(&pages);
-    if (pages.status == 0) {
-        pages.status = take_filters(cli, on, &pages.params);
+    struct pager comments = pager_open(cli_source(cli), "comment", "comment.list");
+    int status = comments.code != CONCLAVE_OK ? cli->status : read_range(cli, &comments);
+    if (status != 0 || (status = write_filters(cli, subject->on, comments.params)) != 0) {
+        return status;
     }
     json_stream_open(&stream, &cli->output, "comments");
-    for (bool is_first = true; pages_next(&pages); is_first = false) {
+    for (bool is_first = true; status == 0 && pager_next(&comments); is_first = false) {
         if (cli->output.json) {
-            listing_print_json(&stream, pages.page, pages.is_last);
+            listing_print_json(&stream, comments.page.json, comments.is_last);
             continue;
         }
         if (is_first) {
-            print_counts(&cli->output, on, counts);
+            output_safe(&cli->output, OUTPUT_BOLD, subject->on);
+            output_print(&cli->output, OUTPUT_PLAIN, ": %s\n",
+                         discussion_counts_text(subject->counts));
         }
-        pages.status = thread_print_page(cli, pages.items);
+        status = thread_print_page(cli, answer_at(comments.page, "items"));
     }
-    int status = pages_close(&pages);
+    status = comments.code == CONCLAVE_OK ? status : cli->status;
     return cli->output.json ? json_stream_close(&stream, status) : status;
 }
 
 /* Shows the threads of the proposals that a poll asks about. */
-static int list_proposals(struct cli *cli, const char *poll)
+static int list_proposals(struct cli *cli, const char *id)
 {
-    struct body params;
-    int status;
-    size_t i;
-    const json_t *question;
-    body_init(&params);
-    body_text(&params, "id", poll);
-    json_t *answer = session_query(cli, "poll.get", &params, &status);
-    json_array_foreach(json_object_get(answer, "questions"), i, question)
-    {
-        char name[DISCUSSION_ON_BYTES];
-        char on[DISCUSSION_ON_BYTES];
-        json_t *counts = NULL;
-        if (status != 0 || convert_is_null(question, "proposal")) {
+    struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)));
+    answer_foreach (question, poll, "questions") {
+        if (!answer_has(question, "proposal")) {
             continue;
         }
-        snprintf(name, sizeof name, "proposal/%s", convert_text(question, "proposal"));
-        status = discussion_find(cli, name, on, &counts);
+        struct discussion subject;
+        int status = discussion_find(cli, answer_format(question, "proposal/{proposal}"), &subject);
         if (status == 0) {
             output_print(&cli->output, OUTPUT_PLAIN, "\n");
-            status = list(cli, on, counts);
+            status = list(cli, &subject);
         }
-        json_decref(counts);
+        if (status != 0) {
+            return status;
+        }
     }
-    json_decref(answer);
-    return status;
+    return poll.json == NULL ? cli->status : 0;
 }
 
 static int run_list(struct cli *cli)
 {
-    char on[DISCUSSION_ON_BYTES];
-    json_t *counts;
-    int status = discussion_find(cli, args_word(&cli->args, 0), on, &counts);
-    if (status != 0) {
+    struct discussion subject;
+    int status = discussion_find(cli, args_word(&cli->args, 0), &subject);
+    if (status != 0 || (status = list(cli, &subject)) != 0) {
         return status;
     }
-    status = list(cli, on, counts);
-    json_decref(counts);
-    bool poll = strncmp(on, "poll/", sizeof "poll/" - 1) == 0;
-    return status == 0 && poll && !cli->output.json ? list_proposals(cli, on + sizeof "poll/" - 1)
-                                                    : status;
+    bool is_poll = strncmp(subject.on, "poll/", strlen("poll/")) == 0;
+    return is_poll && !cli->output.json ? list_proposals(cli, subject.on + strlen("poll/")) : 0;
 }
 
 static int run_show(struct cli *cli)
 {
-    uint64_t number;
-    int status = take_number(cli, &number);
-    json_t *comment =
-        status == 0 ? get_comment(cli, number, args_given(&cli->args, "hidden"), &status) : NULL;
-    if (comment == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "comment", comment);
-        return 0;
+    struct answer comment = ask_comment(cli, args_given(&cli->args, "hidden"));
+    if (cli_printed(cli, "comment", comment)) {
+        return cli->status;
     }
     const struct output *output = &cli->output;
-    const json_t *versions = json_object_get(comment, "versions");
-    output_field(output, "on", convert_text(comment, "on"));
+    output_field(output, "on", answer_text(comment, "on"));
     output_print(output, OUTPUT_PLAIN, "\n");
     thread_print_comment(output, comment, 0, true, own_clock_cluster_ms(cli));
-    for (size_t i = json_array_size(versions); i > 1; i--) {
-        const json_t *version = json_array_get(versions, i - 2);
-        char time[FORMAT_TIME_BYTES];
-        format_time(convert_u64(version, "time"), time);
-        output_print(output, OUTPUT_DIM, "\nearlier text of %s\n", time);
-        thread_print_text(output, 4, convert_text(version, "body"));
+    for (size_t i = answer_count(comment, "versions"); i > 1; i--) {
+        struct answer version = answer_item(answer_at(comment, "versions"), i - 2);
+        output_print(output, OUTPUT_DIM, "\nearlier text of %s\n",
+                     answer_format(version, "{time:time}"));
+        thread_print_text(output, 4, version, "body");
     }
-    json_decref(comment);
     return 0;
 }
 

@@ -11,7 +11,7 @@
 
 static const char scissors[] = "------------------------ >8 ------------------------\n";
 
-/* Opens the editor. The text ends at the cutting line. */
+/* Opens the editor. The text ends at the scissors line, as in git. */
 static int edit(struct cli *cli, const char *before, const char *about, struct buffer *text)
 {
     static const char note[] = "Write your comment above this line. The line and everything below "
@@ -66,46 +66,44 @@ static int check(struct cli *cli, const struct buffer *text)
     return 0;
 }
 
-int comment_text_take(struct cli *cli, const char *word, const char *before, const char *about,
-                      struct buffer *text)
+int comment_text_read(struct cli *cli, const char *before, const char *about, const char **text)
 {
     ASSERT(cli != NULL && before != NULL && about != NULL && text != NULL);
+    const char *word = args_word(&cli->args, 1);
     const char *file = args_text(&cli->args, "file");
+    struct buffer *contents = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
     int status = 0;
     if (word != NULL && file != NULL) {
         return cli_usage(cli, "use either a text or --file, not both");
     }
+    if (contents == NULL) {
+        return cli_no_memory(cli);
+    }
     if (word != NULL) {
-        buffer_append(text, word, strlen(word));
+        buffer_append(contents, word, strlen(word));
     } else if (file != NULL) {
-        status = session_read_file(cli, file, LIMIT_COMMENT_BYTES, text);
-        status = status == 0 ? session_decode_text(cli, file, text) : status;
-        saved_text_use_line_feeds(text);
+        status = session_read_file(cli, file, LIMIT_COMMENT_BYTES, contents);
+        status = status == 0 ? session_decode_text(cli, file, contents) : status;
+        saved_text_use_line_feeds(contents);
     } else {
-        status = edit(cli, before, about, text);
+        status = edit(cli, before, about, contents);
     }
-    if (status == 0) {
-        trim(text);
-        status = check(cli, text);
-        if (status != 0 && text->size > 0) {
-            buffer_append(text, "", 1);
-            comment_text_keep(cli, text);
-        }
+    if (status != 0) {
+        return status;
     }
-    if (status == 0) {
-        buffer_append(text, "", 1);
-        status = text->status == CONCLAVE_OK
-                     ? 0
-                     : cli_error(cli, text->status, NULL, "%s", conclave_code_text(text->status));
+    trim(contents);
+    status = check(cli, contents);
+    if (status != 0) {
+        comment_text_keep(cli, buffer_slice(contents));
+        return status;
     }
-    return status;
+    *text = scope_copy(&cli->scope, buffer_slice(contents));
+    return contents->status == CONCLAVE_OK && !cli->scope.failed ? 0 : cli_no_memory(cli);
 }
 
-void comment_text_keep(const struct cli *cli, const struct buffer *text)
+void comment_text_keep(const struct cli *cli, struct slice text)
 {
-    ASSERT(cli != NULL && text != NULL);
-    if (args_word(&cli->args, 1) != NULL || args_given(&cli->args, "file") || text->size == 0) {
-        return;
+    if (args_word(&cli->args, 1) == NULL && !args_given(&cli->args, "file") && text.size > 0) {
+        editor_keep(&cli->output, "comments", text);
     }
-    editor_keep(&cli->output, "comments", slice_of(text->data, text->size - 1));
 }

@@ -6,104 +6,69 @@
 
 #include "common/codec/envelope.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
-#define LINE_BYTES (DISCUSSION_COUNTS_BYTES + DISCUSSION_ON_BYTES + 32u)
+/* The longest reference, "decision/POLL/QUESTION", with its NUL. */
+#define REFERENCE_BYTES (sizeof "decision//" + 2u * LIMIT_ID_BYTES)
 
-/* Asks for the numbers of a subject without printing errors. The client is open. */
-static json_t *ask_count(struct cli *cli, const char *on, enum conclave_code *code)
+/* Asks for the numbers of comments on the subject `prefix` + `name`. Reports no failure. */
+static struct discussion ask_count(struct cli *cli, const char *prefix, const char *name)
 {
-    struct body params;
-    struct buffer packed;
-    struct conclave_bytes result = {.size = 0};
-    json_t *answer = NULL;
-    body_init(&params);
-    body_text(&params, "on", on);
-    if (cli->stale) {
-        body_bool(&params, "stale", true);
-    }
-    buffer_init(&packed, LIMIT_QUERY_BYTES);
-    *code = body_finish(&params, &packed);
-    if (*code == CONCLAVE_OK) {
-        *code = conclave_query(cli->client, "comment.count", packed.data, packed.size, &result);
-    }
-    if (*code == CONCLAVE_OK) {
-        answer = convert_packed_to_json(slice_of(result.data, result.size));
-        *code = json_is_object(answer) ? CONCLAVE_OK : CONCLAVE_INTERNAL;
-    }
-    buffer_close(&packed);
-    body_close(&params);
-    return answer;
+    const char *on = scope_format(&cli->scope, "%s%s", prefix, name);
+    return (struct discussion){
+        on, cli_ask(cli, "comment.count", PARAMS(param_text("on", on)), .is_quiet = true)};
 }
 
 /* --- Counts --- */
 
-static void add_count(char text[DISCUSSION_COUNTS_BYTES], uint64_t count, const char *one,
-                      const char *many)
+static void add_count(struct builder *text, uint64_t count, const char *noun)
 {
-    size_t used = strlen(text);
     if (count > 0) {
-        snprintf(text + used, DISCUSSION_COUNTS_BYTES - used, "%s%" PRIu64 " %s",
-                 used == 0 ? "" : ", ", count, count == 1 ? one : many);
+        builder_format(text, "%s%" PRIu64 " %s%s", text->size == 0 ? "" : ", ", count, noun,
+                       count == 1 ? "" : "s");
     }
 }
 
-void discussion_write_counts(const json_t *counts, char text[DISCUSSION_COUNTS_BYTES])
+const char *discussion_counts_text(struct answer counts)
 {
-    ASSERT(counts != NULL && text != NULL);
-    text[0] = '\0';
-    add_count(text, convert_u64(counts, "comments"), "comment", "comments");
-    add_count(text, convert_u64(counts, "hidden"), "hidden comment", "hidden comments");
-    add_count(text, convert_u64(counts, "questions"), "open question", "open questions");
-    add_count(text, convert_u64(counts, "concerns"), "open concern", "open concerns");
-    if (text[0] == '\0') {
-        snprintf(text, DISCUSSION_COUNTS_BYTES, "no comments");
-    }
+    struct builder text = builder_begin(counts.scope);
+    add_count(&text, answer_u64(counts, "comments"), "comment");
+    add_count(&text, answer_u64(counts, "hidden"), "hidden comment");
+    add_count(&text, answer_u64(counts, "questions"), "open question");
+    add_count(&text, answer_u64(counts, "concerns"), "open concern");
+    return text.size == 0 ? "no comments" : text.text;
 }
 
 /* Prints the counts of a subject after `label`, and the command below them. */
-static void print_counts(struct cli *cli, const char *field, const char *label, const char *kind,
-                         const char *id)
+static void print_counts(struct cli *cli, const char *field, const char *label, const char *on)
 {
-    char on[DISCUSSION_ON_BYTES];
-    char text[DISCUSSION_COUNTS_BYTES];
-    char line[LINE_BYTES];
-    enum conclave_code code;
-    snprintf(on, sizeof on, "%s/%s", kind, id);
-    json_t *counts = ask_count(cli, on, &code);
+    struct answer counts = ask_count(cli, "", on).counts;
+    enum conclave_code code = cli_source(cli)->code;
     if (code == CONCLAVE_OK) {
-        discussion_write_counts(counts, text);
-        bool none = convert_u64(counts, "comments") + convert_u64(counts, "hidden") == 0;
-        snprintf(line, sizeof line, "%s%s", label, text);
-        output_field(&cli->output, field, line);
-        snprintf(line, sizeof line, "conclave comment %s %s", none ? "add" : "list", on);
-        output_field(&cli->output, "", line);
+        bool is_empty = answer_u64(counts, "comments") + answer_u64(counts, "hidden") == 0;
+        output_field(&cli->output, field,
+                     scope_join(&cli->scope, ": ", label, discussion_counts_text(counts)));
+        output_field(
+            &cli->output, "",
+            scope_format(&cli->scope, "conclave comment %s %s", is_empty ? "add" : "list", on));
     } else if (code != CONCLAVE_UNKNOWN_METHOD) {
-        snprintf(line, sizeof line, "cannot be read: %s", conclave_code_text(code));
-        output_field(&cli->output, field, line);
+        output_field(&cli->output, field,
+                     scope_format(&cli->scope, "cannot be read: %s", conclave_code_text(code)));
     }
-    json_decref(counts);
 }
 
 void discussion_print(struct cli *cli, const char *kind, const char *id)
 {
     ASSERT(cli != NULL && cli->client != NULL && kind != NULL && id != NULL);
-    print_counts(cli, "discussion", "", kind, id);
+    print_counts(cli, "discussion", "", scope_format(&cli->scope, "%s/%s", kind, id));
 }
 
-void discussion_print_poll(struct cli *cli, const json_t *poll)
+void discussion_print_poll(struct cli *cli, struct answer poll)
 {
-    ASSERT(cli != NULL && poll != NULL);
-    size_t i;
-    const json_t *question;
-    print_counts(cli, "discussion", "", "poll", convert_text(poll, "id"));
-    json_array_foreach(json_object_get(poll, "questions"), i, question)
-    {
-        const char *proposal = convert_text(question, "proposal");
-        char label[LIMIT_ID_BYTES + 4];
-        snprintf(label, sizeof label, "%s: ", proposal);
-        if (proposal[0] != '\0') {
-            print_counts(cli, "", label, "proposal", proposal);
+    discussion_print(cli, "poll", answer_text(poll, "id"));
+    answer_foreach (question, poll, "questions") {
+        if (!answer_is(question, "proposal", "")) {
+            print_counts(cli, "", answer_text(question, "proposal"),
+                         answer_format(question, "proposal/{proposal}"));
         }
     }
 }
@@ -121,82 +86,67 @@ static bool is_reference(const char *name)
     return false;
 }
 
-/* Writes the reference `kind`/`name` to `on`, and asks for its numbers of comments. Sets `counts`
- * to NULL if there is no such subject. Returns 0 or the exit status. */
-static int try_kind(struct cli *cli, const char *kind, const char *name,
-                    char on[DISCUSSION_ON_BYTES], json_t **counts)
+/* Looks up the subject `prefix` + `name`. An unknown subject is no error. The client must be open.
+ * Returns 0 or the exit status. */
+static int look_up(struct cli *cli, const char *prefix, const char *name, struct discussion *found)
 {
-    enum conclave_code code;
-    snprintf(on, DISCUSSION_ON_BYTES, "%s/%s", kind, name);
-    *counts = ask_count(cli, on, &code);
-    bool unknown = code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_PROPOSAL ||
-                   code == CONCLAVE_UNKNOWN_POLL;
-    return code == CONCLAVE_OK || unknown ? 0 : cli_failure(cli, NULL);
+    *found = ask_count(cli, prefix, name);
+    enum conclave_code code = cli_source(cli)->code;
+    bool is_unknown = code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_PROPOSAL ||
+                      code == CONCLAVE_UNKNOWN_POLL;
+    return code == CONCLAVE_OK || is_unknown ? 0 : cli_failure(cli, NULL);
 }
 
 /* Completes a name without a slash. Looks for a meeting only if no proposal and no poll has this
  * id. */
-static int match_short(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES],
-                       json_t **counts)
+static int match_short(struct cli *cli, const char *name, struct discussion *found)
 {
-    char poll[DISCUSSION_ON_BYTES];
-    json_t *poll_counts = NULL;
-    int status = try_kind(cli, "proposal", name, on, counts);
-    if (status == 0) {
-        status = try_kind(cli, "poll", name, poll, &poll_counts);
-    }
-    if (status == 0 && poll_counts != NULL && *counts != NULL) {
-        status = cli_usage(cli, "%s is a proposal and a poll: name %s or %s", name, on, poll);
-    }
-    if (status != 0) {
-        json_decref(*counts);
-        json_decref(poll_counts);
-        *counts = NULL;
+    struct discussion poll;
+    int status = look_up(cli, "proposal/", name, found);
+    if (status != 0 || (status = look_up(cli, "poll/", name, &poll)) != 0) {
         return status;
     }
-    if (poll_counts != NULL) {
-        snprintf(on, DISCUSSION_ON_BYTES, "%s", poll);
-        *counts = poll_counts;
+    if (poll.counts.json != NULL && found->counts.json != NULL) {
+        return cli_usage(cli, "%s is a proposal and a poll: name %s or %s", name, found->on,
+                         poll.on);
     }
-    return *counts != NULL ? 0 : try_kind(cli, "meeting", name, on, counts);
+    if (poll.counts.json != NULL) {
+        *found = poll;
+    }
+    return found->counts.json != NULL ? 0 : look_up(cli, "meeting/", name, found);
 }
 
-int discussion_complete(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES])
+int discussion_complete(struct cli *cli, const char **name)
 {
-    ASSERT(cli != NULL && name != NULL && on != NULL);
-    char meeting[DISCUSSION_ON_BYTES];
-    json_t *counts = NULL;
-    int status = 0;
-    (void)snprintf(on, DISCUSSION_ON_BYTES, "%s%s",
-                   is_reference(name)          ? ""
-                   : strchr(name, '/') != NULL ? "decision/"
-                                               : "proposal/",
-                   name);
-    if (!envelope_id_valid(slice_of_text(name))) {
+    const char *typed = *name;
+    const char *prefix = is_reference(typed)          ? ""
+                         : strchr(typed, '/') != NULL ? "decision/"
+                                                      : "proposal/";
+    struct discussion found;
+    *name = scope_format(&cli->scope, "%s%.*s", prefix, (int)(REFERENCE_BYTES - 1 - strlen(prefix)),
+                         typed);
+    if (!envelope_id_valid(slice_of_text(typed))) {
         return 0;
     }
-    status = session_connect(cli);
-    if (status == 0) {
-        status = try_kind(cli, "proposal", name, on, &counts);
+    int status = session_connect(cli);
+    if (status != 0 || (status = look_up(cli, "proposal/", typed, &found)) != 0 ||
+        found.counts.json != NULL) {
+        return status;
     }
-    if (status == 0 && counts == NULL) {
-        status = try_kind(cli, "meeting", name, meeting, &counts);
-        if (counts != NULL) {
-            (void)snprintf(on, DISCUSSION_ON_BYTES, "%s", meeting);
-        }
+    status = look_up(cli, "meeting/", typed, &found);
+    if (found.counts.json != NULL) {
+        *name = found.on;
     }
-    json_decref(counts);
     return status;
 }
 
-int discussion_match(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES],
-                     json_t **counts)
+int discussion_match(struct cli *cli, const char *name, struct discussion *found)
 {
-    ASSERT(cli != NULL && name != NULL && on != NULL && counts != NULL);
+    ASSERT(cli != NULL && name != NULL && found != NULL);
     const char *slash = strchr(name, '/');
     struct slice first = slash == NULL ? slice_of_text(name)
                                        : slice_of(name, (size_t)(slash - name));
-    *counts = NULL;
+    *found = (struct discussion){"", answer_borrow(&cli->scope, NULL)};
     if (!envelope_id_valid(first) ||
         (slash != NULL && !envelope_id_valid(slice_of_text(slash + 1)))) {
         return 0;
@@ -205,22 +155,18 @@ int discussion_match(struct cli *cli, const char *name, char on[DISCUSSION_ON_BY
     if (status != 0) {
         return status;
     }
-    return slash == NULL ? match_short(cli, name, on, counts)
-                         : try_kind(cli, "decision", name, on, counts);
+    return slash == NULL ? match_short(cli, name, found) : look_up(cli, "decision/", name, found);
 }
 
-int discussion_find(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES],
-                    json_t **counts)
+int discussion_find(struct cli *cli, const char *name, struct discussion *found)
 {
-    ASSERT(cli != NULL && name != NULL && on != NULL && counts != NULL);
-    enum conclave_code code;
-    *counts = NULL;
-    if (strlen(name) + sizeof "decision/" > DISCUSSION_ON_BYTES) {
+    ASSERT(cli != NULL && name != NULL && found != NULL);
+    if (strlen(name) + sizeof "decision/" > REFERENCE_BYTES) {
         return cli_usage(cli, "SUBJECT is longer than the name of any proposal, poll or decision");
     }
     if (strchr(name, '/') == NULL) {
-        int status = discussion_match(cli, name, on, counts);
-        return status != 0 || *counts != NULL
+        int status = discussion_match(cli, name, found);
+        return status != 0 || found->counts.json != NULL
                    ? status
                    : cli_error(cli, CONCLAVE_NOT_FOUND,
                                "conclave proposal list and conclave poll list show the ids",
@@ -230,9 +176,9 @@ int discussion_find(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYT
     if (status != 0) {
         return status;
     }
-    snprintf(on, DISCUSSION_ON_BYTES, "%s%s", is_reference(name) ? "" : "decision/", name);
-    *counts = ask_count(cli, on, &code);
-    const char *hint = code == CONCLAVE_NOT_FOUND && strncmp(on, "meeting/", 8) != 0
+    *found = ask_count(cli, is_reference(name) ? "" : "decision/", name);
+    enum conclave_code code = cli_source(cli)->code;
+    const char *hint = code == CONCLAVE_NOT_FOUND && strncmp(found->on, "meeting/", 8) != 0
                            ? "`conclave decision list --all` shows all decisions"
                            : NULL;
     return code == CONCLAVE_OK ? 0 : cli_failure_hinted(cli, hint, NULL);

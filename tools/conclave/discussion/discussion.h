@@ -4,8 +4,11 @@
 
 #include "frame/cli.h"
 
-/* The longest reference, "decision/POLL/QUESTION", with its NUL. */
-#define DISCUSSION_ON_BYTES (sizeof "decision//" + 2u * LIMIT_ID_BYTES)
+/* The subject of a discussion. It belongs to cli->scope. */
+struct discussion {
+    const char *on;       /* the full reference, such as "proposal/P-001" */
+    struct answer counts; /* the answer of comment.count; missing if there is no such subject */
+};
 
 /* Prints the numbers of comments on a subject, and the command that shows them:
  *
@@ -17,25 +20,22 @@
 void discussion_print(struct cli *cli, const char *kind, const char *id);
 
 /* Prints such a field for a poll of poll.get, and for each proposal that it asks about. */
-void discussion_print_poll(struct cli *cli, const json_t *poll);
+void discussion_print_poll(struct cli *cli, struct answer poll);
 
-/* Completes the name of a subject that can have tasks: "lunch/pizza" is short for
- * "decision/lunch/pizza", and "P-001" for "proposal/P-001", or for "meeting/P-001" if only a
- * meeting has this id. Returns 0 or the exit status. */
-int discussion_complete(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES]) MUST_USE;
+/* Completes the name of a subject that can have tasks, and points `*name` to the result.
+ * "lunch/pizza" is short for "decision/lunch/pizza", and "P-001" for "proposal/P-001", or for
+ * "meeting/P-001" if only a meeting has this id. Returns 0 or the exit status. */
+int discussion_complete(struct cli *cli, const char **name) MUST_USE;
 
-/* Like discussion_find, but if there is no such subject, returns 0 and sets `counts` to NULL. */
-int discussion_match(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES],
-                     json_t **counts) MUST_USE;
+/* Like discussion_find, but returns 0 if there is no such subject. `counts` is then missing. */
+int discussion_match(struct cli *cli, const char *name, struct discussion *found) MUST_USE;
 
-/* Completes the user's name of a subject: "P-001" becomes "proposal/P-001" or "poll/P-001", and
- * "lunch/pizza" becomes "decision/lunch/pizza". Sets `counts` to the answer of comment.count, a new
- * reference. Returns 0, or the exit status if there is no such subject, or two. */
-int discussion_find(struct cli *cli, const char *name, char on[DISCUSSION_ON_BYTES],
-                    json_t **counts) MUST_USE;
+/* Finds the subject that the user has named: "P-001" means "proposal/P-001" or "poll/P-001", and
+ * "lunch/pizza" means "decision/lunch/pizza". Returns 0, or the exit status if there is no such
+ * subject or the name is ambiguous. */
+int discussion_find(struct cli *cli, const char *name, struct discussion *found) MUST_USE;
 
-/* Writes "3 comments, 1 open concern", or "no comments". */
-#define DISCUSSION_COUNTS_BYTES 160u
-void discussion_write_counts(const json_t *counts, char text[DISCUSSION_COUNTS_BYTES]);
+/* Returns "3 comments, 1 open concern", or "no comments". */
+const char *discussion_counts_text(struct answer counts);
 
 #endif

@@ -10,16 +10,12 @@
 #include "discussion/meeting_topics.h"
 #include "discussion/thread.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "arguments/until.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "proposals/track_text.h"
-
-#define BEGINS_BYTES (FORMAT_TIME_BYTES + UNTIL_TEXT_BYTES + 8u)
 
 /* --- Calling and changing --- */
 
@@ -32,11 +28,12 @@ static int day_of_month(int64_t time_s)
     return gmtime_r(&seconds, &parts) == NULL ? 0 : parts.tm_mday;
 }
 
-/* Returns whether the command sends the zone of `clock`. `was` is the meeting before, or NULL. */
-static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock, const json_t *was,
-                       const char *repeat)
+/* Returns whether the command sends the zone of `clock`. `before` is the meeting before an update.
+ */
+static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
+                       struct answer before, const char *repeat)
 {
-    const char *name = convert_text(json_object_get(was, "zone"), "name");
+    const char *name = answer_text(before, "zone.name");
     int64_t at_s = (int64_t)(clock->at_ms / 1000u);
     if (args_given(&cli->args, "zone")) {
         return true;
@@ -44,7 +41,8 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
     if (!clock->has_zones || !args_given(&cli->args, "at")) {
         return false;
     }
-    /* Scripts call monthly meetings by times in UTC whose local day not all months have. */
+    /* Keep a monthly meeting in UTC if its time was given in UTC, and some months lack its local
+     * day. */
     bool needs_utc = strcmp(repeat, "monthly") == 0 && !clock->is_local &&
                      day_of_month(at_s) <= MONTHLY_LAST_DAY &&
                      day_of_month(at_s + zone_offset_at(&clock->zone, at_s)) > MONTHLY_LAST_DAY;
@@ -52,12 +50,12 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
 }
 
 /* Writes the fields for --at and --zone, and sets `at_ms`. Returns 0 or the exit status. */
-static int take_times(struct cli *cli, const json_t *was, struct body *body, uint64_t *at_ms)
+static int write_times(struct cli *cli, struct answer before, struct body *body, uint64_t *at_ms)
 {
     struct meeting_clock clock;
     const char *repeat = args_given(&cli->args, "repeat") ? args_text(&cli->args, "repeat")
-                                                          : convert_text(was, "repeat");
-    int status = meeting_clock_read(cli, convert_u64(was, "at"), &clock);
+                                                          : answer_text(before, "repeat");
+    int status = meeting_clock_read(cli, answer_u64(before, "at"), &clock);
     if (status != 0) {
         return status;
     }
@@ -65,10 +63,10 @@ static int take_times(struct cli *cli, const json_t *was, struct body *body, uin
     if (args_given(&cli->args, "at")) {
         body_u64(body, "at", clock.at_ms);
     }
-    if (sends_zone(cli, &clock, was, repeat)) {
+    if (sends_zone(cli, &clock, before, repeat)) {
         meeting_clock_write_zone(&clock, body);
     } else if ((strcmp(repeat, "weekly") == 0 || strcmp(repeat, "monthly") == 0) &&
-               convert_is_null(was, "zone") && !zone_is_utc(&clock.zone)) {
+               !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
         warnings_now(
             cli, "the meeting repeats by the day and time in UTC, not in your time zone %s: %s",
             clock.zone.name,
@@ -78,7 +76,7 @@ static int take_times(struct cli *cli, const json_t *was, struct body *body, uin
     return 0;
 }
 
-static int take_duration(struct cli *cli, struct body *body)
+static int write_duration(struct cli *cli, struct body *body)
 {
     const char *text = args_text(&cli->args, "for");
     uint64_t for_ms;
@@ -93,7 +91,7 @@ static int take_duration(struct cli *cli, struct body *body)
 }
 
 /* Adds the topics in an option to `agenda`. Returns 0 or the exit status. */
-static int take_topics(struct cli *cli, const char *option, json_t *agenda)
+static int add_topics(struct cli *cli, const char *option, json_t *agenda)
 {
     int status = 0;
     for (size_t i = 0; i < args_count(&cli->args, option) && status == 0; i++) {
@@ -108,99 +106,72 @@ static int take_topics(struct cli *cli, const char *option, json_t *agenda)
                : status;
 }
 
-static json_t *get_meeting(struct cli *cli, const char *id, int *status)
+/* Asks for the meeting that the command names. */
+static struct answer ask_meeting(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", id);
-    return session_query(cli, "meeting.get", &params, status);
+    return cli_ask(cli, "meeting.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
-/* Returns the meeting of the command line, or NULL. Prints no error. */
-static json_t *try_meeting(struct cli *cli, enum conclave_code *code)
+/* Does the same, but ignores --stale and reports no failure. */
+static struct answer try_meeting(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    return session_try(cli, "meeting.get", &params, code);
+    return cli_ask(cli, "meeting.get", PARAMS(param_text("id", args_word(&cli->args, 0))),
+                   .is_fresh = true, .is_quiet = true);
 }
 
-/* Makes the agenda: the topics in --agenda, or those that the meeting has, and the topics in --add.
- * Sets `agenda` to NULL if neither option was given. */
-static int take_agenda(struct cli *cli, json_t **agenda)
+/* Makes the agenda from --agenda, or else from the meeting's present topics, and appends the topics
+ * in --add. Leaves `agenda` unchanged without these options. Returns 0 or the exit status. */
+static int make_agenda(struct cli *cli, struct answer *agenda)
 {
     int status = 0;
-    *agenda = NULL;
-    if (!args_given(&cli->args, "agenda") && !args_given(&cli->args, "add")) {
-        return 0;
-    }
     if (args_given(&cli->args, "agenda")) {
-        *agenda = json_array();
-        status = take_topics(cli, "agenda", *agenda);
-    } else {
-        json_t *meeting = get_meeting(cli, args_word(&cli->args, 0), &status);
-        *agenda = json_incref(json_object_get(meeting, "agenda"));
-        json_decref(meeting);
+        *agenda = answer_own(&cli->scope, json_array());
+        status = add_topics(cli, "agenda", agenda->json);
+    } else if (args_given(&cli->args, "add")) {
+        struct answer meeting = ask_meeting(cli);
+        *agenda = answer_at(meeting, "agenda");
+        status = meeting.json == NULL ? cli->status : 0;
     }
-    return status == 0 ? take_topics(cli, "add", *agenda) : status;
+    return status == 0 ? add_topics(cli, "add", agenda->json) : status;
 }
 
-/* Writes "2026-12-28 16:00:00Z", followed by the user's local time if that differs. */
-static void write_begins(uint64_t next_ms, char text[BEGINS_BYTES])
+/* Returns "2026-12-28 16:00:00Z", followed by the user's local time if that differs. */
+static const char *begins_text(struct scope *scope, uint64_t time_ms)
 {
-    char time[FORMAT_TIME_BYTES];
-    char local[UNTIL_TEXT_BYTES];
-    format_time(next_ms, time);
-    until_local_text(next_ms, local);
-    (void)snprintf(text, BEGINS_BYTES, "%s%s%s", time, local[0] == '\0' ? "" : ", here ", local);
+    return scope_join(scope, ", here ", scope_time(scope, time_ms),
+                      until_local_time(scope, time_ms));
 }
 
-/* Reads the meeting after a change of its times. Warns of exceptions that it has lost, and writes
- * its local time to `text`. The command has succeeded, so a failure here is not an error. */
-static void look_again(struct cli *cli, const json_t *was, char text[MEETING_CLOCK_TEXT_BYTES])
+/* Reads the meeting after a change of its times, and warns of the exceptions that it has lost.
+ * Returns its local time, or "". The command has succeeded, so a failure here is not an error. */
+static const char *check_new_times(struct cli *cli, struct answer before)
 {
-    enum conclave_code code;
-    json_t *meeting = try_meeting(cli, &code);
-    if (meeting != NULL) {
-        meeting_exceptions_warn_lost(cli, was, meeting, own_clock_cluster_ms(cli));
+    struct answer meeting = try_meeting(cli);
+    if (meeting.json != NULL) {
+        meeting_exceptions_warn_lost(cli, before, meeting, own_clock_cluster_ms(cli));
     }
-    if (!convert_is_null(meeting, "repeat") || args_given(&cli->args, "zone")) {
-        meeting_clock_text(meeting, text);
-    }
-    json_decref(meeting);
+    return answer_has(meeting, "repeat") || args_given(&cli->args, "zone")
+               ? meeting_clock_text(meeting)
+               : "";
 }
 
-/* Prints the topics of the new agenda, and then the result of the command. `local` is a text of
- * meeting_clock_text. */
-static int finish(struct cli *cli, json_t *reply, const char *done, uint64_t at_ms,
-                  const char *local, const json_t *agenda)
+/* Prints the topics of the new agenda, and the local time unless it is "". */
+static void print_changes(const struct output *output, struct answer agenda, const char *local)
 {
-    char begins[BEGINS_BYTES] = "";
-    size_t i;
-    const json_t *topic;
-    if (!cli->output.json && !cli->output.quiet) {
-        json_array_foreach(agenda, i, topic)
-        {
-            output_print(&cli->output, OUTPUT_PLAIN, "%3zu. ", i + 1);
-            const char *text = json_string_value(topic);
-            /* A word with a digit looks like an id, so the user should know that it became a
-             * text. */
-            bool is_id = strpbrk(text, "0123456789") != NULL && strpbrk(text, " /") == NULL;
-            output_safe(&cli->output, OUTPUT_PLAIN, text);
-            output_print(&cli->output, OUTPUT_DIM, "%s\n",
-                         is_id ? "  (a text, because nothing has this id)" : "");
-        }
+    answer_foreach (topic, agenda, "") {
+        const char *text = answer_text(topic, "");
+        /* A word with a digit looks like an id, so the user should know that it became a text. */
+        bool is_id = strpbrk(text, "0123456789") != NULL && strpbrk(text, " /") == NULL;
+        output_print(output, OUTPUT_PLAIN, "%3zu. ", topic_index + 1);
+        output_safe(output, OUTPUT_PLAIN, text);
+        output_print(output, OUTPUT_DIM, "%s\n",
+                     is_id ? "  (a text, because nothing has this id)" : "");
     }
-    if (local[0] != '\0' && !cli->output.json && !cli->output.quiet) {
-        output_print(&cli->output, OUTPUT_PLAIN, "takes place ");
-        output_safe(&cli->output, OUTPUT_PLAIN, local);
-        output_print(&cli->output, OUTPUT_PLAIN, "\n");
+    if (local[0] != '\0') {
+        output_print(output, OUTPUT_PLAIN, "takes place ");
+        output_safe(output, OUTPUT_PLAIN, local);
+        output_print(output, OUTPUT_PLAIN, "\n");
     }
-    if (at_ms > 0) {
-        write_begins(at_ms, begins);
-    }
-    return session_done(cli, reply, "%s %s%s%s", done, args_word(&cli->args, 0),
-                        at_ms > 0 ? ", which begins " : "", begins);
 }
 
 static bool changes_times(const struct cli *cli)
@@ -209,167 +180,163 @@ static bool changes_times(const struct cli *cli)
            args_given(&cli->args, "repeat");
 }
 
-/* Writes the options that call and update share, and submits the command. `was` is the meeting
- * before a change of its times, or NULL. */
-static int submit(struct cli *cli, const char *kind, const char *done, const json_t *was,
-                  struct body *body)
+/* Submits `fields` and the options that call and update share. `before` is the meeting before a
+ * change of its times, and otherwise missing. */
+static int submit(struct cli *cli, const char *kind, const char *done, struct answer before,
+                  const struct param *fields)
 {
-    char local[MEETING_CLOCK_TEXT_BYTES] = "";
+    struct scope *scope = &cli->scope;
+    struct answer agenda = answer_borrow(scope, NULL);
     uint64_t at_ms = 0;
-    json_t *agenda = NULL;
-    json_t *reply;
-    int status = changes_times(cli) ? take_times(cli, was, body, &at_ms) : 0;
-    if (status == 0) {
-        status = take_duration(cli, body);
+    struct body *body = body_new(scope);
+    if (body == NULL) {
+        return cli_no_memory(cli);
     }
-    if (status == 0) {
-        status = take_agenda(cli, &agenda);
+    params_write(fields, body);
+    int status = changes_times(cli) ? write_times(cli, before, body, &at_ms) : 0;
+    if (status != 0 || (status = write_duration(cli, body)) != 0 ||
+        (status = make_agenda(cli, &agenda)) != 0) {
+        return status;
     }
     body_text(body, "repeat", args_text(&cli->args, "repeat"));
     body_text(body, "place", args_text(&cli->args, "place"));
-    body_json(body, "agenda", agenda);
-    if (status == 0 && body->count < 2) {
-        status = cli_usage(cli, "nothing to change: give --title, --at, --for, --repeat, --zone, "
-                                "--place, --agenda or --add");
+    body_json(body, "agenda", agenda.json);
+    if (body->count < 2) {
+        return cli_usage(cli, "nothing to change: give --title, --at, --for, --repeat, --zone, "
+                              "--place, --agenda or --add");
     }
-    if (status == 0) {
-        status = session_submit(cli, kind, body, &reply);
-        if (status == 0 && changes_times(cli)) {
-            look_again(cli, was, local);
-        }
-        status = status == 0 ? finish(cli, reply, done, at_ms, local, agenda) : status;
-    } else {
-        body_close(body);
+    struct answer reply = cli_submit(cli, kind, PARAMS(param_body(body)));
+    if (reply.json == NULL) {
+        return cli->status;
     }
-    json_decref(agenda);
-    return status;
+    const char *local = changes_times(cli) ? check_new_times(cli, before) : "";
+    if (!cli->output.json && !cli->output.quiet) {
+        print_changes(&cli->output, agenda, local);
+    }
+    return cli_done(cli, reply,
+                    scope_join(scope, ", which begins ",
+                               scope_format(scope, "%s %s", done, args_word(&cli->args, 0)),
+                               at_ms > 0 ? begins_text(scope, at_ms) : ""));
 }
 
 static int run_call(struct cli *cli)
 {
-    struct body body;
     if (!args_given(&cli->args, "at")) {
         return cli_usage(cli, "say when it begins, such as --at 'monday 16:00'");
     }
-    body_init(&body);
-    body_text(&body, "id", args_word(&cli->args, 0));
-    body_text(&body, "title", args_word(&cli->args, 1));
-    if (!args_given(&cli->args, "for")) {
-        body_u64(&body, "for_ms", 3600000u);
-    }
-    return submit(cli, "meeting.call", "called", NULL, &body);
+    return submit(
+        cli, "meeting.call", "called", answer_borrow(&cli->scope, NULL),
+        PARAMS(param_text("id", args_word(&cli->args, 0)),
+               param_text("title", args_word(&cli->args, 1)),
+               param_if(!args_given(&cli->args, "for"), param_number("for_ms", 3600000u))));
 }
 
 static int run_update(struct cli *cli)
 {
-    struct body body;
-    enum conclave_code code = CONCLAVE_OK;
-    int status = changes_times(cli) ? session_connect(cli) : 0;
-    json_t *was = status == 0 && changes_times(cli) ? try_meeting(cli, &code) : NULL;
-    /* An unknown meeting is left to the refusal of the command, which says more. */
-    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
-        was = get_meeting(cli, args_word(&cli->args, 0), &status);
+    struct answer before = answer_borrow(&cli->scope, NULL);
+    if (changes_times(cli)) {
+        /* For an unknown meeting, the cluster's refusal of the command has the better message. */
+        before = cli_ask(cli, "meeting.get", PARAMS(param_text("id", args_word(&cli->args, 0))),
+                         .is_fresh = true, .may_be_missing = true);
+        if (before.json == NULL && cli_source(cli)->code != CONCLAVE_NOT_FOUND) {
+            return cli->status;
+        }
     }
-    if (status == 0) {
-        body_init(&body);
-        body_text(&body, "id", args_word(&cli->args, 0));
-        body_text(&body, "title", args_text(&cli->args, "title"));
-        status = submit(cli, "meeting.update", "changed", was, &body);
-    }
-    json_decref(was);
-    return status;
+    return submit(cli, "meeting.update", "changed", before,
+                  PARAMS(param_text("id", args_word(&cli->args, 0)),
+                         param_text("title", args_text(&cli->args, "title"))));
 }
 
 /* --- Showing --- */
 
 /* Returns "coming", "running", "over" or "cancelled". */
-static const char *state_of(const json_t *meeting, uint64_t now_ms)
+static const char *state_of(struct answer meeting, uint64_t now_ms)
 {
-    return strcmp(convert_text(meeting, "status"), "cancelled") == 0 ? "cancelled"
-           : convert_is_null(meeting, "next")                        ? "over"
-           : convert_u64(meeting, "next") <= now_ms                  ? "running"
-                                                                     : "coming";
+    return answer_is(meeting, "status", "cancelled") ? "cancelled"
+           : !answer_has(meeting, "next")            ? "over"
+           : answer_u64(meeting, "next") <= now_ms   ? "running"
+                                                     : "coming";
+}
+
+/* Returns the beginning of the next occurrence, or of the first one if none is coming. */
+static uint64_t begins_ms(struct answer meeting)
+{
+    return answer_u64(meeting, answer_has(meeting, "next") ? "next" : "at");
+}
+
+static const char *state_cell(struct answer meeting, void *cli)
+{
+    return state_of(meeting, own_clock_cluster_ms(cli));
+}
+
+static enum output_style state_style(struct answer meeting)
+{
+    return answer_has(meeting, "next") ? OUTPUT_ACCENT : OUTPUT_DIM;
+}
+
+static const char *begins_cell(struct answer meeting, void *cli)
+{
+    (void)cli;
+    return scope_time(meeting.scope, begins_ms(meeting));
+}
+
+static const char *lasts_cell(struct answer meeting, void *cli)
+{
+    (void)cli;
+    return track_duration_text(meeting.scope, answer_u64(meeting, "for_ms"));
 }
 
 static const struct listing_column columns[] = {
-    {"ID", OUTPUT_LEFT},     {"TITLE", OUTPUT_SHRINK},
-    {"STATE", OUTPUT_LEFT},  {"BEGINS", OUTPUT_LEFT},
-    {"LASTS", OUTPUT_LEFT},  {"REPEATS", OUTPUT_LEFT},
-    {"PLACE", OUTPUT_SPARE}, {NULL, 0},
+    {"ID", OUTPUT_LEFT, "{id}"},
+    {"TITLE", OUTPUT_SHRINK, "{title}"},
+    {"STATE", OUTPUT_LEFT, .text = state_cell, .style = state_style},
+    {"BEGINS", OUTPUT_LEFT, .text = begins_cell},
+    {"LASTS", OUTPUT_LEFT, .text = lasts_cell},
+    {"REPEATS", OUTPUT_LEFT, "{repeat}"},
+    {"PLACE", OUTPUT_SPARE, "{place}"},
+    {NULL},
 };
-
-/* `context` is the struct cli. */
-static void add_row(struct output_table *table, const json_t *meeting, void *context)
-{
-    uint64_t now_ms = own_clock_cluster_ms(context);
-    char begins[FORMAT_TIME_BYTES];
-    char lasts[FORMAT_DURATION_BYTES];
-    bool comes = !convert_is_null(meeting, "next");
-    format_time(convert_u64(meeting, comes ? "next" : "at"), begins);
-    track_duration_text(convert_u64(meeting, "for_ms"), lasts);
-    output_table_cell(table, convert_text(meeting, "id"));
-    output_table_cell(table, convert_text(meeting, "title"));
-    output_table_styled(table, comes ? OUTPUT_ACCENT : OUTPUT_DIM, state_of(meeting, now_ms));
-    output_table_cell(table, begins);
-    output_table_cell(table, lasts);
-    output_table_cell(table, convert_text(meeting, "repeat"));
-    output_table_cell(table, convert_text(meeting, "place"));
-}
 
 static int run_list(struct cli *cli)
 {
-    struct body params;
     bool all = args_given(&cli->args, "all") || args_given(&cli->args, "since");
-    body_init(&params);
-    if (!all) {
-        body_bool(&params, "coming", true);
-    }
     const struct listing listing = {.method = "meeting.list",
                                     .cursor = "id",
                                     .schema = "meetings",
                                     .nothing = all ? "no meetings" : "no meeting is coming",
                                     .columns = columns,
-                                    .add_row = add_row,
                                     .context = cli,
                                     .is_short = true,
                                     .is_recent = all};
-    return listing_run(cli, &listing, &params);
+    return listing_show(cli, &listing, PARAMS(param_if(!all, param_flag("coming", true))));
 }
 
-static void print_meeting(struct cli *cli, const json_t *meeting, uint64_t now_ms)
+static void print_meeting(struct cli *cli, struct answer meeting, uint64_t now_ms)
 {
     const struct output *output = &cli->output;
-    char time[FORMAT_TIME_BYTES];
-    char lasts[FORMAT_DURATION_BYTES];
-    char text[BEGINS_BYTES + MEETING_CLOCK_TEXT_BYTES];
-    output_field(output, "meeting", convert_text(meeting, "id"));
-    output_field(output, "title", convert_text(meeting, "title"));
+    output_field(output, "meeting", answer_text(meeting, "id"));
+    output_field(output, "title", answer_text(meeting, "title"));
     output_field(output, "state", state_of(meeting, now_ms));
-    output_field(output, "reason", convert_text(meeting, "reason"));
-    write_begins(convert_u64(meeting, convert_is_null(meeting, "next") ? "at" : "next"), text);
-    output_field(output, "begins", text);
-    track_duration_text(convert_u64(meeting, "for_ms"), lasts);
-    output_field(output, "lasts", lasts);
-    output_field(output, "repeats", convert_text(meeting, "repeat"));
-    meeting_clock_text(meeting, text);
-    output_field(output, "local", text);
-    output_field(output, "place", convert_text(meeting, "place"));
-    format_time(convert_u64(meeting, "time"), time);
-    (void)snprintf(text, sizeof text, "%s by %s", time, convert_text(meeting, "author"));
-    output_field(output, "called", text);
+    output_field(output, "reason", answer_text(meeting, "reason"));
+    output_field(output, "begins", begins_text(meeting.scope, begins_ms(meeting)));
+    output_field(output, "lasts", lasts_cell(meeting, cli));
+    output_field(output, "repeats", answer_text(meeting, "repeat"));
+    output_field(output, "local", meeting_clock_text(meeting));
+    output_field(output, "place", answer_text(meeting, "place"));
+    output_field(output, "called", answer_format(meeting, "{time:time} by {author}"));
 }
 
 /* Prints all but the notes. */
-static void print_head(struct cli *cli, const json_t *meeting, bool has_notes)
+static void print_head(struct cli *cli, struct answer meeting, bool has_notes)
 {
     const struct output *output = &cli->output;
-    const char *id = convert_text(meeting, "id");
-    const json_t *topics = json_object_get(meeting, "topics");
+    const char *id = answer_text(meeting, "id");
+    struct answer topics = answer_at(meeting, "topics");
     print_meeting(cli, meeting, own_clock_cluster_ms(cli));
     meeting_exceptions_print(cli, meeting, own_clock_cluster_ms(cli));
     output_print(output, OUTPUT_BOLD, "\nAgenda\n");
     meeting_topics_print(output, topics);
-    if (json_array_size(topics) == 0) {
+    if (answer_count(topics, "") == 0) {
         output_print(output, OUTPUT_DIM, "  none; conclave meeting agenda %s proposes one\n", id);
     }
     output_print(output, OUTPUT_BOLD, "\nNotes\n");
@@ -380,49 +347,45 @@ static void print_head(struct cli *cli, const json_t *meeting, bool has_notes)
 }
 
 /* Prints the meeting with its notes, which are the comments on it. Returns the exit status. */
-static int print_with_notes(struct cli *cli, const json_t *meeting)
+static int print_with_notes(struct cli *cli, struct answer meeting)
 {
-    char on[sizeof "meeting/" + LIMIT_ID_BYTES];
-    struct body params;
-    struct pages pages;
     struct json_stream stream;
-    (void)snprintf(on, sizeof on, "meeting/%s", convert_text(meeting, "id"));
-    body_init(&params);
-    body_text(&params, "on", on);
-    pages_open(&pages, cli, "comment.list", "comment", &params);
+    int status = 0;
+    struct pager notes =
+        pager_open(cli_source(cli), "comment", "comment.list",
+                   PARAMS(param_text("on", answer_format(meeting, "meeting/{id}"))));
     json_stream_open(&stream, &cli->output, "meeting");
-    for (bool is_first = true; pages_next(&pages); is_first = false) {
+    for (bool is_first = true; status == 0 && pager_next(&notes); is_first = false) {
+        struct answer items = answer_at(notes.page, "items");
         if (cli->output.json) {
-            json_stream_fields(&stream, is_first ? meeting : NULL);
-            json_stream_items(&stream, "notes", pages.items);
+            json_stream_fields(&stream, is_first ? meeting.json : NULL);
+            json_stream_items(&stream, "notes", items.json);
             continue;
         }
         if (is_first) {
-            print_head(cli, meeting, json_array_size(pages.items) > 0);
+            print_head(cli, meeting, answer_count(items, "") > 0);
         }
-        pages.status = thread_print_page(cli, pages.items);
+        status = thread_print_page(cli, items);
     }
-    int status = pages_close(&pages);
+    status = notes.code == CONCLAVE_OK ? status : cli->status;
     return cli->output.json ? json_stream_close(&stream, status) : status;
 }
 
 static int run_show(struct cli *cli)
 {
-    int status;
-    json_t *meeting = get_meeting(cli, args_word(&cli->args, 0), &status);
-    if (meeting == NULL) {
-        return status;
+    struct answer meeting = ask_meeting(cli);
+    if (meeting.json == NULL) {
+        return cli->status;
     }
     if (!cli->output.json) {
         meeting_clock_warn_outdated(cli, meeting, own_clock_cluster_ms(cli));
     }
-    json_t *topics = meeting_topics(cli, json_object_get(meeting, "agenda"), &status);
-    if (topics != NULL) {
-        (void)json_object_set_new(meeting, "topics", topics);
-        status = print_with_notes(cli, meeting);
+    struct answer topics = meeting_topics(cli, answer_at(meeting, "agenda"));
+    if (topics.json == NULL) {
+        return cli->status;
     }
-    json_decref(meeting);
-    return status;
+    (void)json_object_set(meeting.json, "topics", topics.json);
+    return print_with_notes(cli, meeting);
 }
 
 /* --- The commands --- */

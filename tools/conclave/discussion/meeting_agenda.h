@@ -8,6 +8,6 @@ int meeting_agenda_run(struct cli *cli);
 
 /* Returns when the occurrence before `next_ms` began, or 0 if `next_ms` is the first one. `meeting`
  * is an answer of meeting.get. */
-uint64_t meeting_previous(const json_t *meeting, uint64_t next_ms);
+uint64_t meeting_previous(struct answer meeting, uint64_t next_ms);
 
 #endif

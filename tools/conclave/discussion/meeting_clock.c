@@ -14,12 +14,11 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "client/report/timezone.h"
 
 #define DAY_S        INT64_C(86400)
-#define YEARS        64 /* with summer time, they have LIMIT_ZONE_CHANGES changes */
-#define YEARS_BEFORE 10 /* of these, at most so many are before the next occurrence */
+#define YEARS        64 /* two changes a year fill LIMIT_ZONE_CHANGES */
+#define YEARS_BEFORE 10 /* the most of these years that lie in the past */
 #define LETTERS      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 #define IANA_BYTES   LETTERS "0123456789/_+-"
 #define NO_NAME      "Local"
@@ -143,10 +142,9 @@ static bool parse_digits(const char *text, uint64_t now_ms, struct until *until)
 
 /* Sets the beginning from a local time, by RFC 5545 (3.3.5): if clocks show it twice or never, it
  * is read with the offset before their change. */
-static void take_local(struct cli *cli, const char *text, uint64_t local_ms,
-                       struct meeting_clock *clock)
+static void set_from_local(struct cli *cli, const char *text, uint64_t local_ms,
+                           struct meeting_clock *clock)
 {
-    char read[UNTIL_TEXT_BYTES];
     int64_t local_s = (int64_t)(local_ms / 1000u);
     int32_t before_s = offset_at(local_s - DAY_S);
     int32_t after_s = offset_at(local_s + DAY_S);
@@ -156,14 +154,14 @@ static void take_local(struct cli *cli, const char *text, uint64_t local_ms,
     clock->at_ms = at_s < 1 ? 1 : (uint64_t)at_s * 1000u;
     clock->local_ms = is_before || is_after ? 0 : local_ms;
     if (before_s != after_s && is_before == is_after) {
-        until_local_text(clock->at_ms, read);
         warnings_now(cli, "--at %s: clocks %s on that day, so it is read as %s", text,
-                     is_before ? "show this time twice" : "skip this time", read);
+                     is_before ? "show this time twice" : "skip this time",
+                     until_local_time(&cli->scope, clock->at_ms));
     }
 }
 
-static int take_beginning(struct cli *cli, const char *text, uint64_t now_ms,
-                          struct meeting_clock *clock)
+static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
+                           struct meeting_clock *clock)
 {
     struct until until;
     bool after_in = strncasecmp(text, "in ", 3) == 0;
@@ -183,7 +181,7 @@ static int take_beginning(struct cli *cli, const char *text, uint64_t now_ms,
     clock->is_local = until.kind == UNTIL_LOCAL_TIME;
     clock->at_ms = until.kind == UNTIL_DURATION ? now_ms + until.ms : until.ms;
     if (status == 0 && clock->is_local && clock->has_zones) {
-        take_local(cli, text, until.ms, clock);
+        set_from_local(cli, text, until.ms, clock);
     }
     return status;
 }
@@ -192,15 +190,15 @@ static int take_beginning(struct cli *cli, const char *text, uint64_t now_ms,
 
 static int ask_version(struct cli *cli, struct meeting_clock *clock)
 {
-    int status;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    uint64_t version = convert_u64(cluster, "rules");
-    json_decref(cluster);
-    clock->has_zones = version >= STATE_VERSION_5;
-    return status == 0 && !clock->has_zones && args_given(&cli->args, "zone")
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
+    clock->has_zones = answer_u64(cluster, "rules") >= STATE_VERSION_5;
+    return !clock->has_zones && args_given(&cli->args, "zone")
                ? cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
                            "--zone needs state machine version %u", STATE_VERSION_5)
-               : status;
+               : 0;
 }
 
 /* Reads the time and the zone while that zone is the one of this process. */
@@ -215,7 +213,7 @@ static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock
         status = ask_version(cli, clock);
     }
     if (status == 0 && text != NULL) {
-        status = take_beginning(cli, text, now_ms, clock);
+        status = parse_beginning(cli, text, now_ms, clock);
         first_ms = clock->at_ms;
     }
     if (status == 0 && (clock->has_zones || !zone_is_utc(&clock->zone))) {
@@ -266,35 +264,33 @@ void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *bo
     }
 }
 
-void meeting_clock_warn_outdated(struct cli *cli, const json_t *meeting, uint64_t now_ms)
+void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_t now_ms)
 {
     struct zone zone;
     int64_t now_s = (int64_t)(now_ms / 1000u);
-    if (!convert_is_null(meeting, "next") && zone_of_meeting(meeting, &zone) &&
+    if (answer_has(meeting, "next") && zone_of_meeting(meeting.json, &zone) &&
         is_installed(zone.name) &&
         !machine_agrees(zone.name, &zone, zone.from_s > now_s ? zone.from_s : now_s, 1)) {
         warnings_now(cli,
                      "this machine has other rules for %s than the meeting. If they are newer, a "
                      "chair renews them: conclave meeting update %s --zone %s",
-                     zone.name, convert_text(meeting, "id"), zone.name);
+                     zone.name, answer_text(meeting, "id"), zone.name);
     }
 }
 
-void meeting_clock_text(const json_t *meeting, char text[MEETING_CLOCK_TEXT_BYTES])
+const char *meeting_clock_text(struct answer meeting)
 {
-    const char *name = convert_text(json_object_get(meeting, "zone"), "name");
-    const char *repeat = convert_text(meeting, "repeat");
-    time_t seconds = (time_t)(convert_u64(meeting, "local") / 1000u);
+    time_t seconds = (time_t)(answer_u64(meeting, "local") / 1000u);
     struct tm local;
-    text[0] = '\0';
-    if (name[0] == '\0' || gmtime_r(&seconds, &local) == NULL) {
-        return;
+    char time[64];
+    if (answer_is(meeting, "zone.name", "") || gmtime_r(&seconds, &local) == NULL) {
+        return "";
     }
-    size_t size =
-        strcmp(repeat, "weekly") == 0
-            ? strftime(text, MEETING_CLOCK_TEXT_BYTES, "on %As at %H:%M", &local)
-        : strcmp(repeat, "monthly") == 0
-            ? strftime(text, MEETING_CLOCK_TEXT_BYTES, "on day %-d of each month at %H:%M", &local)
-            : strftime(text, MEETING_CLOCK_TEXT_BYTES, "on %F at %H:%M", &local);
-    (void)snprintf(text + size, MEETING_CLOCK_TEXT_BYTES - size, " in %s", name);
+    size_t size = answer_is(meeting, "repeat", "weekly")
+                      ? strftime(time, sizeof time, "on %As at %H:%M", &local)
+                  : answer_is(meeting, "repeat", "monthly")
+                      ? strftime(time, sizeof time, "on day %-d of each month at %H:%M", &local)
+                      : strftime(time, sizeof time, "on %F at %H:%M", &local);
+    return scope_format(meeting.scope, "%.*s in %s", (int)size, time,
+                        answer_text(meeting, "zone.name"));
 }

@@ -11,9 +11,9 @@
 
 struct meeting_clock {
     uint64_t at_ms;    /* the time in --at; 0: none */
-    uint64_t local_ms; /* what was typed, if clocks skip that time; else 0 */
-    bool is_local;     /* it was typed as a local time */
-    bool has_zones;    /* the state machine takes zones; only asked if that matters */
+    uint64_t local_ms; /* the typed local time, if clocks skip it; else 0 */
+    bool is_local;     /* --at is a local time */
+    bool has_zones;    /* the state machine version has zones; not asked for UTC */
     struct zone zone;
 };
 
@@ -25,11 +25,10 @@ int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock 
 void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body);
 
 /* Warns if this machine has other offsets for the meeting's zone in the year from `now_ms` on. */
-void meeting_clock_warn_outdated(struct cli *cli, const json_t *meeting, uint64_t now_ms);
+void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_t now_ms);
 
-/* Writes when an answer to meeting.get takes place in its zone: "on Mondays at 17:00 in
- * Europe/Berlin". Writes "" if it has no zone. */
-#define MEETING_CLOCK_TEXT_BYTES (LIMIT_ZONE_NAME_BYTES + 64u)
-void meeting_clock_text(const json_t *meeting, char text[MEETING_CLOCK_TEXT_BYTES]);
+/* Returns when a meeting takes place in its own zone: "on Mondays at 17:00 in Europe/Berlin".
+ * Returns "" if it has no zone. */
+const char *meeting_clock_text(struct answer meeting);
 
 #endif

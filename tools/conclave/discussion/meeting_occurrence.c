@@ -9,7 +9,6 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 
 #define DAY_BYTES     32u
 #define SHOWN_DEFAULT 10u
@@ -17,92 +16,82 @@
 
 /* --- Showing --- */
 
+static enum output_style status_style(struct answer occurrence)
+{
+    return answer_is(occurrence, "status", "regular") ? OUTPUT_DIM : OUTPUT_ACCENT;
+}
+
+static const char *begins_cell(struct answer occurrence, void *context)
+{
+    (void)context;
+    return answer_is(occurrence, "status", "cancelled")
+               ? ""
+               : until_both_time(occurrence.scope, answer_u64(occurrence, "at"));
+}
+
 static const struct listing_column columns[] = {
-    {"DAY", OUTPUT_LEFT},
-    {"STATUS", OUTPUT_LEFT},
-    {"BEGINS", OUTPUT_LEFT},
-    {"REASON", OUTPUT_SHRINK},
-    {NULL, 0},
+    {"DAY", OUTPUT_LEFT, "{day}"},
+    {"STATUS", OUTPUT_LEFT, "{status}", .style = status_style},
+    {"BEGINS", OUTPUT_LEFT, .text = begins_cell},
+    {"REASON", OUTPUT_SHRINK, "{reason}"},
+    {NULL},
 };
 
-static void print_table(const struct output *output, const json_t *occurrences)
+static void print_table(const struct output *output, struct answer occurrences)
 {
     struct output_table table;
-    size_t i;
-    const json_t *occurrence;
     listing_table_init(&table, columns);
-    json_array_foreach(occurrences, i, occurrence)
-    {
-        char begins[UNTIL_BOTH_BYTES] = "";
-        const char *status = convert_text(occurrence, "status");
-        if (strcmp(status, "cancelled") != 0) {
-            until_both_text(convert_u64(occurrence, "at"), begins);
-        }
-        output_table_cell(&table, convert_text(occurrence, "day"));
-        output_table_styled(&table, strcmp(status, "regular") == 0 ? OUTPUT_DIM : OUTPUT_ACCENT,
-                            status);
-        output_table_cell(&table, begins);
-        output_table_cell(&table, convert_text(occurrence, "reason"));
+    answer_foreach (occurrence, occurrences, "") {
+        listing_add_row(&table, columns, occurrence, NULL);
     }
     output_table_finish(&table, output, "no repetitions are coming");
 }
 
 int meeting_occurrences_run(struct cli *cli)
 {
-    struct body params;
     uint64_t limit;
     int status = session_number(cli, "limit", 1, LIMIT_PAGE_ITEMS, SHOWN_DEFAULT, &limit);
     if (status != 0) {
         return status;
     }
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    body_text(&params, "after", args_text(&cli->args, "after"));
-    body_u64(&params, "limit", limit);
-    json_t *page = session_query(cli, "meeting.occurrences", &params, &status);
-    if (page != NULL && cli->output.json) {
-        output_json(&cli->output, "occurrences", json_incref(page));
-    } else if (page != NULL) {
-        print_table(&cli->output, json_object_get(page, "items"));
+    struct answer page = cli_ask(cli, "meeting.occurrences",
+                                 PARAMS(param_text("id", args_word(&cli->args, 0)),
+                                        param_text("after", args_text(&cli->args, "after")),
+                                        param_number("limit", limit)));
+    if (cli_printed(cli, "occurrences", page)) {
+        return cli->status;
     }
-    json_decref(page);
-    return status;
+    print_table(&cli->output, answer_at(page, "items"));
+    return 0;
 }
 
-static bool has_ended(const json_t *meeting, const json_t *exception, uint64_t now_ms)
+static bool has_ended(struct answer meeting, struct answer exception, uint64_t now_ms)
 {
-    uint64_t at_ms = convert_u64(exception, "at");
-    return at_ms <= now_ms && now_ms - at_ms >= convert_u64(meeting, "for_ms");
+    uint64_t at_ms = answer_u64(exception, "at");
+    return at_ms <= now_ms && now_ms - at_ms >= answer_u64(meeting, "for_ms");
 }
 
-void meeting_exceptions_print(struct cli *cli, const json_t *meeting, uint64_t now_ms)
+void meeting_exceptions_print(struct cli *cli, struct answer meeting, uint64_t now_ms)
 {
-    json_t *coming = json_array();
-    size_t i;
-    json_t *exception;
-    json_array_foreach(json_object_get(meeting, "exceptions"), i, exception)
-    {
+    struct answer coming = answer_own(meeting.scope, json_array());
+    answer_foreach (exception, meeting, "exceptions") {
         if (!has_ended(meeting, exception, now_ms)) {
-            (void)json_array_append(coming, exception);
+            (void)json_array_append(coming.json, exception.json);
         }
     }
-    if (json_array_size(coming) > 0 && !convert_is_null(meeting, "next")) {
+    if (answer_count(coming, "") > 0 && answer_has(meeting, "next")) {
         output_print(&cli->output, OUTPUT_BOLD, "\nExceptions\n");
         print_table(&cli->output, coming);
     }
-    json_decref(coming);
 }
 
 /* Returns whether the meeting still has an exception. In another zone its day and its regular time
  * can differ, but by less than the week between two occurrences. */
-static bool has_exception(const json_t *meeting, const json_t *wanted)
+static bool has_exception(struct answer meeting, struct answer wanted)
 {
-    size_t i;
-    const json_t *exception;
-    json_array_foreach(json_object_get(meeting, "exceptions"), i, exception)
-    {
-        uint64_t regular_ms = convert_u64(exception, "regular");
-        uint64_t wanted_ms = convert_u64(wanted, "regular");
+    answer_foreach (exception, meeting, "exceptions") {
+        uint64_t regular_ms = answer_u64(exception, "regular");
+        uint64_t wanted_ms = answer_u64(wanted, "regular");
         if (regular_ms < wanted_ms + HALF_WEEK_MS && wanted_ms < regular_ms + HALF_WEEK_MS) {
             return true;
         }
@@ -110,19 +99,16 @@ static bool has_exception(const json_t *meeting, const json_t *wanted)
     return false;
 }
 
-void meeting_exceptions_warn_lost(struct cli *cli, const json_t *was, const json_t *meeting,
+void meeting_exceptions_warn_lost(struct cli *cli, struct answer before, struct answer meeting,
                                   uint64_t now_ms)
 {
-    size_t i;
-    const json_t *exception;
-    json_array_foreach(json_object_get(was, "exceptions"), i, exception)
-    {
-        const char *day = convert_text(exception, "day");
-        if (!has_ended(was, exception, now_ms) && !has_exception(meeting, exception)) {
+    answer_foreach (exception, before, "exceptions") {
+        const char *day = answer_text(exception, "day");
+        if (!has_ended(before, exception, now_ms) && !has_exception(meeting, exception)) {
             warnings_now(cli,
                          "the occurrence of %s was %s, and this exception is dropped: check "
                          "`conclave meeting occurrences %s`",
-                         day, convert_text(exception, "status"), convert_text(meeting, "id"));
+                         day, answer_text(exception, "status"), answer_text(meeting, "id"));
         }
     }
 }
@@ -130,7 +116,7 @@ void meeting_exceptions_warn_lost(struct cli *cli, const json_t *was, const json
 /* --- Changing --- */
 
 /* Writes the day that the user has typed as "2027-01-14". Returns 0 or the exit status. */
-static int take_day(struct cli *cli, char day[DAY_BYTES])
+static int read_day(struct cli *cli, char day[DAY_BYTES])
 {
     const char *text = args_word(&cli->args, 1);
     struct until until;
@@ -151,31 +137,22 @@ static int take_day(struct cli *cli, char day[DAY_BYTES])
 static int set(struct cli *cli, const char *wanted, const char *done)
 {
     const char *id = args_word(&cli->args, 0);
+    bool is_moved = args_given(&cli->args, "at");
     char day[DAY_BYTES];
-    char begins[UNTIL_BOTH_BYTES] = "";
     struct meeting_clock clock = {0};
-    struct body body;
-    json_t *reply;
-    int status = take_day(cli, day);
-    if (status == 0 && args_given(&cli->args, "at")) {
-        status = meeting_clock_read(cli, 0, &clock);
-    }
-    if (status != 0) {
+    int status = read_day(cli, day);
+    if (status != 0 || (is_moved && (status = meeting_clock_read(cli, 0, &clock)) != 0)) {
         return status;
     }
-    body_init(&body);
-    body_text(&body, "id", id);
-    body_text(&body, "day", day);
-    body_text(&body, "status", wanted);
-    body_text(&body, "reason", args_text(&cli->args, "reason"));
-    if (args_given(&cli->args, "at")) {
-        body_u64(&body, "at", clock.at_ms);
-        until_both_text(clock.at_ms, begins);
-    }
-    status = session_submit(cli, "meeting.set-occurrence", &body, &reply);
-    return status != 0 ? status
-                       : session_done(cli, reply, "%s %s on %s%s%s", done, id, day,
-                                      begins[0] == '\0' ? "" : " to ", begins);
+    struct answer reply = cli_submit(cli, "meeting.set-occurrence",
+                                     PARAMS(param_text("id", id), param_text("day", day),
+                                            param_text("status", wanted),
+                                            param_text("reason", args_text(&cli->args, "reason")),
+                                            param_if(is_moved, param_number("at", clock.at_ms))));
+    return cli_done(cli, reply,
+                    scope_join(&cli->scope, " to ",
+                               scope_format(&cli->scope, "%s %s on %s", done, id, day),
+                               is_moved ? until_both_time(&cli->scope, clock.at_ms) : ""));
 }
 
 int meeting_skip_run(struct cli *cli)

@@ -10,10 +10,11 @@ int meeting_move_run(struct cli *cli);
 int meeting_restore_run(struct cli *cli);
 
 /* Prints the exceptions of an answer to meeting.get that have not ended, under a heading. */
-void meeting_exceptions_print(struct cli *cli, const json_t *meeting, uint64_t now_ms);
+void meeting_exceptions_print(struct cli *cli, struct answer meeting, uint64_t now_ms);
 
-/* Warns of each exception that has not ended and that `meeting` has lost since `was`. */
-void meeting_exceptions_warn_lost(struct cli *cli, const json_t *was, const json_t *meeting,
+/* Warns of each exception that has not ended and that an update has removed. `before` is the
+ * meeting before the update. */
+void meeting_exceptions_warn_lost(struct cli *cli, struct answer before, struct answer meeting,
                                   uint64_t now_ms);
 
 #endif

@@ -5,18 +5,17 @@
 
 #include "discussion/discussion.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
-/* For each kind of reference, the query that returns the title, and the field with the state. */
+/* For each kind of reference, the query, and the paths of the title and the state. */
 static const struct {
     const char *prefix;
     const char *method;
-    const char *state;
+    const char *title, *state;
 } kinds[] = {
-    {"proposal/", "proposal.get", "stage"},
-    {"poll/", "poll.get", "state"},
-    {"decision/", "decision.get", "outcome"},
-    {"meeting/", "meeting.get", "status"},
+    {"proposal/", "proposal.get", "title", "stage"},
+    {"poll/", "poll.get", "title", "state"},
+    {"decision/", "decision.get", "tally.title", "outcome"},
+    {"meeting/", "meeting.get", "title", "status"},
 };
 
 #define KINDS (sizeof kinds / sizeof kinds[0])
@@ -37,75 +36,60 @@ bool meeting_topic_is_reference(const char *topic)
 
 int meeting_topic_add(struct cli *cli, const char *text, json_t *agenda)
 {
-    char on[DISCUSSION_ON_BYTES];
-    json_t *counts = NULL;
-    int status = meeting_topic_is_reference(text) ? 0 : discussion_match(cli, text, on, &counts);
+    struct discussion subject = {.on = NULL};
+    int status = meeting_topic_is_reference(text) ? 0 : discussion_match(cli, text, &subject);
     if (status == 0) {
-        (void)json_array_append_new(agenda, json_string(counts != NULL ? on : text));
+        (void)json_array_append_new(agenda,
+                                    json_string(subject.counts.json != NULL ? subject.on : text));
     }
-    json_decref(counts);
     return status;
 }
 
 /* Asks for the subject of a reference. */
-static json_t *ask(struct cli *cli, size_t kind, const char *id, int *status)
+static struct answer ask(struct cli *cli, size_t kind, const char *id)
 {
-    struct body params;
-    char poll[LIMIT_ID_BYTES + 1];
     const char *slash = strchr(id, '/');
-    body_init(&params);
     if (slash == NULL) {
-        body_text(&params, "id", id);
-    } else { /* a decision: POLL/QUESTION */
-        (void)snprintf(poll, sizeof poll, "%.*s", (int)(slash - id), id);
-        body_text(&params, "poll", poll);
-        body_text(&params, "question", slash + 1);
+        return cli_ask(cli, kinds[kind].method, PARAMS(param_text("id", id)));
     }
-    return session_query(cli, kinds[kind].method, &params, status);
+    /* The id of a decision is POLL/QUESTION. */
+    const char *poll = scope_copy(&cli->scope, slice_of(id, (size_t)(slash - id)));
+    return cli_ask(cli, kinds[kind].method,
+                   PARAMS(param_text("poll", poll), param_text("question", slash + 1)));
 }
 
-json_t *meeting_topics(struct cli *cli, const json_t *agenda, int *status)
+struct answer meeting_topics(struct cli *cli, struct answer agenda)
 {
-    json_t *topics = json_array();
-    size_t i;
-    const json_t *item;
-    *status = 0;
-    json_array_foreach(agenda, i, item)
-    {
-        const char *text = json_string_value(item);
-        size_t kind = kind_of(text);
-        json_t *subject = NULL;
+    struct answer topics = answer_own(&cli->scope, json_array());
+    answer_foreach (item, agenda, "") {
+        const char *topic = answer_text(item, "");
+        const char *title = topic;
+        const char *state = NULL;
+        size_t kind = kind_of(topic);
         if (kind < KINDS) {
-            subject = ask(cli, kind, text + strlen(kinds[kind].prefix), status);
-            if (subject == NULL) {
-                json_decref(topics);
-                return NULL;
+            struct answer subject = ask(cli, kind, topic + strlen(kinds[kind].prefix));
+            if (subject.json == NULL) {
+                return subject;
             }
+            title = answer_text(subject, kinds[kind].title);
+            state = answer_text(subject, kinds[kind].state);
         }
-        const json_t *titled = json_object_get(subject, "tally"); /* only decisions have one */
-        titled = titled == NULL ? subject : titled;
-        const char *title = subject == NULL ? text : convert_text(titled, "title");
-        (void)json_array_append_new(
-            topics, json_pack("{s:s, s:s, s:s?}", "topic", text, "title", title, "state",
-                              subject == NULL ? NULL : convert_text(subject, kinds[kind].state)));
-        json_decref(subject);
+        (void)json_array_append_new(topics.json, json_pack("{s:s, s:s, s:s?}", "topic", topic,
+                                                           "title", title, "state", state));
     }
     return topics;
 }
 
-void meeting_topics_print(const struct output *output, const json_t *topics)
+void meeting_topics_print(const struct output *output, struct answer topics)
 {
-    size_t i;
-    const json_t *topic;
-    json_array_foreach(topics, i, topic)
-    {
-        output_print(output, OUTPUT_PLAIN, "%3zu. ", i + 1);
-        output_safe(output, OUTPUT_PLAIN, convert_text(topic, "title"));
-        if (!convert_is_null(topic, "state")) {
+    answer_foreach (topic, topics, "") {
+        output_print(output, OUTPUT_PLAIN, "%3zu. ", topic_index + 1);
+        output_safe(output, OUTPUT_PLAIN, answer_text(topic, "title"));
+        if (answer_has(topic, "state")) {
             output_print(output, OUTPUT_PLAIN, "  ");
-            output_safe(output, OUTPUT_DIM, convert_text(topic, "topic"));
+            output_safe(output, OUTPUT_DIM, answer_text(topic, "topic"));
             output_print(output, OUTPUT_DIM, ", ");
-            output_safe(output, OUTPUT_DIM, convert_text(topic, "state"));
+            output_safe(output, OUTPUT_DIM, answer_text(topic, "state"));
         }
         output_print(output, OUTPUT_PLAIN, "\n");
     }

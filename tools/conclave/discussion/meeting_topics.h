@@ -11,11 +11,11 @@ int meeting_topic_add(struct cli *cli, const char *text, json_t *agenda) MUST_US
 /* Returns whether a topic is a reference. */
 bool meeting_topic_is_reference(const char *topic);
 
-/* Looks up the titles of an agenda. Returns [{topic, title, state}], or NULL with `status` set. A
- * text is its own title and has no state. */
-json_t *meeting_topics(struct cli *cli, const json_t *agenda, int *status) MUST_USE;
+/* Looks up the titles of an agenda. Returns [{topic, title, state}], or a missing answer with
+ * cli->status set. A text is its own title and has no state. */
+struct answer meeting_topics(struct cli *cli, struct answer agenda) MUST_USE;
 
 /* Prints the result of meeting_topics, one numbered topic a line. */
-void meeting_topics_print(const struct output *output, const json_t *topics);
+void meeting_topics_print(const struct output *output, struct answer topics);
 
 #endif

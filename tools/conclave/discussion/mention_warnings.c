@@ -5,26 +5,23 @@
 
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 
 void mention_warnings_give(struct cli *cli, uint64_t comment, const char *text)
 {
     ASSERT(cli != NULL && text != NULL);
-    struct body params;
-    enum conclave_code code;
     if (strchr(text, '@') == NULL) {
         return;
     }
-    body_init(&params);
-    body_u64(&params, "comment", comment);
-    body_bool(&params, "warnings", true);
-    json_t *answer = session_try(cli, "comment.get", &params, &code);
-    if (answer == NULL) {
-        warnings_now(cli, "cannot check whom the comment mentions: %s", conclave_code_text(code));
+    struct scope scope = {.parent = &cli->scope}; /* `conclave mcp` calls this again and again */
+    struct answer answer = cli_ask(
+        cli, "comment.get", PARAMS(param_number("comment", comment), param_flag("warnings", true)),
+        .scope = &scope, .is_fresh = true, .is_quiet = true);
+    if (answer.json == NULL) {
+        warnings_now(cli, "cannot check whom the comment mentions: %s",
+                     conclave_code_text(cli_source(cli)->code));
     }
-    const json_t *warnings = json_object_get(answer, "warnings");
-    for (size_t i = 0; i < json_array_size(warnings); i++) {
-        warnings_now(cli, "%s", convert_item_text(warnings, i));
+    answer_foreach (warning, answer, "warnings") {
+        warnings_now(cli, "%s", answer_text(warning, ""));
     }
-    json_decref(answer);
+    scope_clear(&scope);
 }

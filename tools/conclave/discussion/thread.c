@@ -1,17 +1,13 @@
 /* See thread.h. */
 #include "discussion/thread.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "common/base/duration.h"
-#include "common/base/memory.h"
-#include "client/answer/format.h"
 #include "frame/own_clock.h"
-#include "common/json/convert.h"
 
 #define INDENT       4u
-#define DEPTH_MOST   5u /* deeper replies are indented like this */
+#define DEPTH_MOST   5u /* deeper replies are not indented further */
 #define SECOND_MS    UINT64_C(1000)
 #define MINUTE_MS    (60 * SECOND_MS)
 #define HOUR_MS      (60 * MINUTE_MS)
@@ -20,121 +16,104 @@
 #define DATE_FROM_MS (30 * DAY_MS)
 #define NONE         SIZE_MAX
 
-void thread_ago(uint64_t time_ms, uint64_t now_ms, char text[THREAD_AGO_BYTES])
+const char *thread_ago(struct scope *scope, uint64_t time_ms, uint64_t now_ms)
 {
-    char words[DURATION_BYTES];
     uint64_t past_ms = now_ms > time_ms ? now_ms - time_ms : 0;
+    if (past_ms < JUST_NOW_MS) {
+        return "just now";
+    }
+    if (past_ms >= DATE_FROM_MS) {
+        return scope_format(scope, "on %.10s", scope_time(scope, time_ms));
+    }
     uint64_t unit_ms = past_ms < MINUTE_MS ? SECOND_MS
                        : past_ms < HOUR_MS ? MINUTE_MS
                        : past_ms < DAY_MS  ? HOUR_MS
                                            : DAY_MS;
-    if (past_ms < JUST_NOW_MS) {
-        snprintf(text, THREAD_AGO_BYTES, "just now");
-    } else if (past_ms < DATE_FROM_MS) {
-        duration_words(past_ms / unit_ms * unit_ms, words);
-        snprintf(text, THREAD_AGO_BYTES, "%s ago", words);
-    } else {
-        char date[FORMAT_TIME_BYTES];
-        format_time(time_ms, date);
-        snprintf(text, THREAD_AGO_BYTES, "on %.10s", date);
-    }
+    char words[DURATION_BYTES];
+    duration_words(past_ms / unit_ms * unit_ms, words);
+    return scope_format(scope, "%s ago", words);
 }
 
-void thread_print_text(const struct output *output, size_t column, const char *text)
+static const char *ago(struct answer answer, const char *path, uint64_t now_ms)
 {
-    ASSERT(output != NULL && text != NULL);
-    for (const char *line = text; *line != '\0';) {
+    return thread_ago(answer.scope, answer_u64(answer, path), now_ms);
+}
+
+void thread_print_text(const struct output *output, size_t column, struct answer answer,
+                       const char *path)
+{
+    struct scope scope = {.parent = answer.scope};
+    for (const char *line = answer_text(answer, path); *line != '\0';) {
         size_t size = strcspn(line, "\n");
         size_t shown = size > 0 && line[size - 1] == '\r' ? size - 1 : size;
-        char *copy = memory_allocate(shown + 1);
-        if (copy != NULL) {
-            memcpy(copy, line, shown);
-            copy[shown] = '\0';
-        }
         output_print(output, OUTPUT_PLAIN, "%*s", shown == 0 ? 0 : (int)column, "");
-        output_words(output, column, copy == NULL ? "(out of memory)" : copy);
-        memory_free(copy);
+        output_words(output, column, scope_copy(&scope, slice_of(line, shown)));
+        scope_clear(&scope);
         line += size + (line[size] == '\n');
     }
 }
 
-/* Prints ", WORDS NAME TIME" about what somebody did with the comment. */
-static void print_by(const struct output *output, enum output_style style, const char *words,
-                     const json_t *deed, uint64_t now_ms)
+static void print_state(const struct output *output, struct answer comment, uint64_t now_ms)
 {
-    char ago[THREAD_AGO_BYTES];
-    thread_ago(convert_u64(deed, "time"), now_ms, ago);
-    output_print(output, OUTPUT_PLAIN, ", ");
-    output_print(output, style, "%s by ", words);
-    output_safe(output, style, convert_text(deed, "by"));
-    output_print(output, style, " %s", ago);
-}
-
-static void print_state(const struct output *output, const json_t *comment, uint64_t now_ms)
-{
-    const char *kind = convert_text(comment, "kind");
-    const json_t *resolved = json_object_get(comment, "resolved");
-    if (convert_bool(comment, "open")) {
+    const char *kind = answer_text(comment, "kind");
+    if (answer_has(comment, "open")) {
         output_print(output, OUTPUT_PLAIN, ", ");
         output_print(output, strcmp(kind, "concern") == 0 ? OUTPUT_BAD : OUTPUT_NOTICE, "open %s",
                      kind);
     } else if (strcmp(kind, "comment") != 0) {
         output_print(output, OUTPUT_PLAIN, ", %s", kind);
     }
-    if (json_is_object(resolved)) {
-        print_by(output, OUTPUT_GOOD, "resolved", resolved, now_ms);
+    if (answer_has(comment, "resolved")) {
+        output_print(output, OUTPUT_PLAIN, ", ");
+        output_print(output, OUTPUT_GOOD, "resolved by ");
+        output_safe(output, OUTPUT_GOOD, answer_text(comment, "resolved.by"));
+        output_print(output, OUTPUT_GOOD, " %s", ago(comment, "resolved.time", now_ms));
     }
 }
 
-static void print_hidden(const struct output *output, const json_t *comment, size_t column,
+static void print_hidden(const struct output *output, struct answer comment, size_t column,
                          uint64_t now_ms)
 {
-    const json_t *hidden = json_object_get(comment, "hidden");
-    char ago[THREAD_AGO_BYTES];
-    thread_ago(convert_u64(hidden, "time"), now_ms, ago);
+    struct answer hidden = answer_at(comment, "hidden");
     output_print(output, OUTPUT_DIM, "%*shidden by ", (int)column, "");
-    output_safe(output, OUTPUT_DIM, convert_text(hidden, "by"));
-    output_print(output, OUTPUT_DIM, " %s, with this reason:\n", ago);
-    thread_print_text(output, column + INDENT, convert_text(hidden, "reason"));
-    if (convert_is_null(comment, "body")) {
+    output_safe(output, OUTPUT_DIM, answer_text(hidden, "by"));
+    output_print(output, OUTPUT_DIM, " %s, with this reason:\n", ago(hidden, "time", now_ms));
+    thread_print_text(output, column + INDENT, hidden, "reason");
+    if (!answer_has(comment, "body")) {
         output_print(output, OUTPUT_DIM, "%*sto read it: conclave comment show %s --hidden\n",
-                     (int)column, "", convert_text(comment, "comment"));
+                     (int)column, "", answer_text(comment, "comment"));
     } else {
         output_print(output, OUTPUT_DIM, "%*sthe hidden text:\n", (int)column, "");
     }
 }
 
-void thread_print_comment(const struct output *output, const json_t *comment, size_t column,
-                          bool answers, uint64_t now_ms)
+void thread_print_comment(const struct output *output, struct answer comment, size_t column,
+                          bool names_parent, uint64_t now_ms)
 {
-    ASSERT(output != NULL && comment != NULL);
-    char ago[THREAD_AGO_BYTES];
-    thread_ago(convert_u64(comment, "time"), now_ms, ago);
+    ASSERT(output != NULL && comment.json != NULL);
     output_print(output, OUTPUT_PLAIN, "%*s", (int)column, "");
-    output_print(output, OUTPUT_ACCENT, "%s", convert_text(comment, "comment"));
+    output_print(output, OUTPUT_ACCENT, "%s", answer_text(comment, "comment"));
     output_print(output, OUTPUT_PLAIN, "  ");
-    output_safe(output, OUTPUT_BOLD, convert_text(comment, "author"));
-    output_print(output, OUTPUT_DIM, ", %s", ago);
+    output_safe(output, OUTPUT_BOLD, answer_text(comment, "author"));
+    output_print(output, OUTPUT_DIM, ", %s", ago(comment, "time", now_ms));
     print_state(output, comment, now_ms);
-    if (answers && !convert_is_null(comment, "reply_to")) {
+    if (names_parent && answer_has(comment, "reply_to")) {
         output_print(output, OUTPUT_PLAIN, ", answers comment %s",
-                     convert_text(comment, "reply_to"));
+                     answer_text(comment, "reply_to"));
     }
-    if (!convert_is_null(comment, "voter")) {
+    if (answer_has(comment, "voter")) {
         output_print(output, OUTPUT_PLAIN, ", answers the reasons of ");
-        output_safe(output, OUTPUT_PLAIN, convert_text(comment, "voter"));
+        output_safe(output, OUTPUT_PLAIN, answer_text(comment, "voter"));
     }
-    if (convert_u64(comment, "version") > 1) {
-        thread_ago(convert_u64(comment, "edited"), now_ms, ago);
-        output_print(output, OUTPUT_DIM, ", edited %s", ago);
+    if (answer_u64(comment, "version") > 1) {
+        output_print(output, OUTPUT_DIM, ", edited %s", ago(comment, "edited", now_ms));
     }
     output_print(output, OUTPUT_PLAIN, "\n");
-    bool hidden = json_is_object(json_object_get(comment, "hidden"));
+    bool hidden = answer_has(comment, "hidden");
     if (hidden) {
         print_hidden(output, comment, column + INDENT, now_ms);
     }
-    thread_print_text(output, column + (hidden ? 2 * INDENT : INDENT),
-                      convert_text(comment, "body"));
+    thread_print_text(output, column + (hidden ? 2 * INDENT : INDENT), comment, "body");
 }
 
 /* --- The tree --- */
@@ -175,28 +154,24 @@ static void link_node(struct node *nodes, size_t i, uint64_t reply_to)
     nodes[parent].last = i;
 }
 
-bool thread_print(const struct output *output, const json_t *comments, uint64_t now_ms)
+bool thread_print(const struct output *output, struct answer comments, uint64_t now_ms)
 {
-    ASSERT(output != NULL && comments != NULL);
-    size_t count = json_array_size(comments) + 1;
-    struct node *nodes = memory_allocate_zeroed(count, sizeof *nodes);
+    ASSERT(output != NULL && comments.json != NULL);
+    size_t count = answer_count(comments, "") + 1;
+    struct node *nodes = scope_allocate(comments.scope, count, sizeof *nodes);
     if (nodes == NULL) {
         return false;
     }
-    for (size_t i = 0; i < count; i++) {
-        const json_t *comment = i == 0 ? NULL : json_array_get(comments, i - 1);
-        nodes[i] = (struct node){.number = i == 0 ? 0 : convert_u64(comment, "comment"),
-                                 .first = NONE,
-                                 .last = NONE,
-                                 .next = NONE};
-        if (i > 0) {
-            link_node(nodes, i, convert_u64(comment, "reply_to"));
-        }
+    nodes[0] = (struct node){.first = NONE, .last = NONE, .next = NONE};
+    answer_foreach (comment, comments, "") {
+        nodes[comment_index + 1] = (struct node){
+            .number = answer_u64(comment, "comment"), .first = NONE, .last = NONE, .next = NONE};
+        link_node(nodes, comment_index + 1, answer_u64(comment, "reply_to"));
     }
     for (size_t at = nodes[0].first; at != NONE;) {
         unsigned depth = nodes[at].depth < DEPTH_MOST ? nodes[at].depth : DEPTH_MOST;
         output_print(output, OUTPUT_PLAIN, "\n");
-        thread_print_comment(output, json_array_get(comments, at - 1), (size_t)depth * INDENT,
+        thread_print_comment(output, answer_item(comments, at - 1), (size_t)depth * INDENT,
                              nodes[at].parent == 0 || nodes[at].depth > DEPTH_MOST, now_ms);
         size_t next = nodes[at].first;
         while (next == NONE && at != 0) {
@@ -205,14 +180,10 @@ bool thread_print(const struct output *output, const json_t *comments, uint64_t 
         }
         at = next;
     }
-    memory_free(nodes);
     return true;
 }
 
-int thread_print_page(struct cli *cli, const json_t *comments)
+int thread_print_page(struct cli *cli, struct answer comments)
 {
-    return thread_print(&cli->output, comments, own_clock_cluster_ms(cli))
-               ? 0
-               : cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                           conclave_code_text(CONCLAVE_NO_MEMORY));
+    return thread_print(&cli->output, comments, own_clock_cluster_ms(cli)) ? 0 : cli_no_memory(cli);
 }

@@ -6,10 +6,10 @@
 #include "frame/session.h"
 
 struct member_search {
-    bool role; /* false: a class */
-    char label[LIMIT_LABEL_BYTES + 1];
-    bool found;                       /* an active member has it */
-    char near[LIMIT_LABEL_BYTES + 1]; /* a label that differs in letter case only, or "" */
+    bool is_role; /* false: a class */
+    const char *label;
+    bool found;       /* an active member has the label */
+    const char *near; /* a label that differs only in letter case, or NULL; in cli->scope */
 };
 
 /* Searches the active members for all labels. Returns 0, or the exit status. */

@@ -1,9 +1,7 @@
 /* conclave policy: creates and shows policies. */
 #include <stdio.h>
-#include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
 #include "frame/session.h"
@@ -20,34 +18,35 @@ static const char *const text_keys[] = {"title",  "for",      "method", "base", 
 
 /* Warns if no active member has the policy's veto class, or is an expert in the policy's domain.
  * The policy is valid, but the veto or review has no effect until a member has the label. */
-static int warn_of_nobody(struct cli *cli, const char *id, const json_t *policy, json_t **warnings)
+static void warn_of_nobody(struct cli *cli, const char *id, struct answer policy,
+                           struct answer reply)
 {
     struct member_search searches[2];
     size_t count = 0;
-    const char *class = convert_text(json_object_get(policy, "veto"), "class");
-    const char *domain = convert_text(json_object_get(policy, "experts"), "domain");
-    if (class[0] != '\0') {
-        searches[count] = (struct member_search){.role = false};
-        (void)snprintf(searches[count++].label, sizeof searches->label, "%s", class);
+    json_t *warnings = NULL;
+    if (!answer_is(policy, "veto.class", "")) {
+        searches[count++] = (struct member_search){.label = answer_text(policy, "veto.class")};
     }
-    if (domain[0] != '\0') {
-        searches[count] = (struct member_search){.role = true};
-        (void)snprintf(searches[count++].label, sizeof searches->label, "expert:%.*s",
-                       (int)(LIMIT_LABEL_BYTES - sizeof "expert:" + 1), domain);
+    if (!answer_is(policy, "experts.domain", "")) {
+        searches[count++] = (struct member_search){
+            .is_role = true, .label = answer_format(policy, "expert:{experts.domain}")};
     }
-    int status = member_search(cli, searches, count);
-    for (size_t i = 0; i < count && status == 0; i++) {
-        const struct member_search *search = &searches[i];
+    if (member_search(cli, searches, count) != 0) {
+        return; /* the policy is stored already, so the command has succeeded */
+    }
+    for (const struct member_search *search = searches; search < searches + count; search++) {
+        const char *what = search->is_role ? "role" : "class";
+        const char *near = search->near == NULL
+                               ? ""
+                               : scope_format(&cli->scope, " (somebody has %s)", search->near);
         if (!search->found) {
-            const char *what = search->role ? "role" : "class";
-            warnings_add(warnings,
-                         "policy %s: no active member has the %s %s%s%s%s: assign it with "
+            warnings_add(&warnings,
+                         "policy %s: no active member has the %s %s%s: assign it with "
                          "`conclave member update ID --add-%s %s`",
-                         id, what, search->label, search->near[0] == '\0' ? "" : " (somebody has ",
-                         search->near, search->near[0] == '\0' ? "" : ")", what, search->label);
+                         id, what, search->label, near, what, search->label);
         }
     }
-    return status;
+    warnings_give(cli, warnings, reply.json);
 }
 
 static int run_put(struct cli *cli)
@@ -64,24 +63,22 @@ static int run_put(struct cli *cli)
     json_t *policy = json_is_object(inner) ? inner : file.value;
     convert_restore_integers(policy, text_keys);
     map_file_flag(policy, "none");
-    struct body body;
-    body_init(&body);
-    body_text(&body, "id", id);
-    body_json(&body, "policy", policy);
-    json_t *reply;
-    json_t *warnings = NULL;
-    status = session_submit(cli, "policy.put", &body, &reply);
-    if (status == 0) {
-        /* The policy is stored already, so a failure to search the members is ignored. */
-        (void)warn_of_nobody(cli, id, policy, &warnings);
-        warnings_give(cli, warnings, reply);
+    struct answer reply =
+        cli_submit(cli, "policy.put", PARAMS(param_text("id", id), param_json("policy", policy)));
+    if (reply.json != NULL) {
+        warn_of_nobody(cli, id, answer_borrow(&cli->scope, policy), reply);
     }
     map_file_close(cli, &file);
-    if (status != 0) {
-        return status;
-    }
-    return session_done(cli, reply, "policy %s is now version %s", id,
-                        convert_text(json_object_get(reply, "result"), "version"));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "policy %s is now version %s", id,
+                                 answer_text(reply, "result.version")));
+}
+
+static const char *describe(struct answer policy)
+{
+    char text[RULE_TEXT_BYTES];
+    rule_summary(policy.json, text);
+    return scope_copy(policy.scope, slice_of_text(text));
 }
 
 static int run_list(struct cli *cli)
@@ -90,45 +87,23 @@ static int run_list(struct cli *cli)
                                              .items = "policies",
                                              .item = "policy",
                                              .column = "RULE",
-                                             .describe = rule_summary};
+                                             .describe = describe};
     return version_list_run(cli, &list);
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    uint64_t version;
-    int status = session_number(cli, "version-number", 1, UINT32_MAX, 0, &version);
-    if (status != 0) {
-        body_close(&params);
-        return status;
+    struct answer version = version_ask(cli, "policy.get");
+    if (cli_printed(cli, "policy", version)) {
+        return cli->status;
     }
-    if (version > 0) {
-        body_u64(&params, "version", version);
-    }
-    json_t *answer = session_query(cli, "policy.get", &params, &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "policy", answer);
-        return 0;
-    }
-    const json_t *policy = json_object_get(answer, "policy");
-    char time[FORMAT_TIME_BYTES];
-    char put[160];
-    format_time(convert_u64(answer, "time"), time);
-    snprintf(put, sizeof put, "by %s, %s (log %s)", convert_text(answer, "author"), time,
-             convert_text(answer, "index"));
-    output_field(&cli->output, "policy", convert_text(answer, "id"));
-    output_field(&cli->output, "version", convert_text(answer, "version"));
-    output_field(&cli->output, "title", convert_text(policy, "title"));
-    output_field(&cli->output, "for", convert_text(policy, "for"));
-    output_field(&cli->output, "changed", convert_text(answer, "author")[0] == '\0' ? "" : put);
-    rule_print(&cli->output, policy);
-    json_decref(answer);
+    const struct output *output = &cli->output;
+    output_field(output, "policy", answer_text(version, "id"));
+    output_field(output, "version", answer_text(version, "version"));
+    output_field(output, "title", answer_text(version, "policy.title"));
+    output_field(output, "for", answer_text(version, "policy.for"));
+    output_field(output, "changed", version_origin(version));
+    rule_print(output, answer_at(version, "policy").json);
     return 0;
 }
 

@@ -5,10 +5,8 @@
 #include "common/codec/utf8.h"
 #include "frame/commands.h"
 #include "terminal/editor.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/proposal_diff.h"
 #include "proposals/proposal_list.h"
@@ -16,7 +14,8 @@
 #include "proposals/replaces.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
-#include "proposals/track_print.h"
+#include "proposals/track_text.h"
+#include "frame/own_clock.h"
 
 /* Returns whether a file needs no conversion to be the proposal's body. The proposal then has the
  * file's SHA-256. */
@@ -29,7 +28,7 @@ static bool is_plain_text(const struct buffer *text)
 
 /* Appends the text of --body TEXT or --file FILE to `text`. Sets `*given` if there is such an
  * option. */
-static int take_body(struct cli *cli, struct buffer *text, bool *given)
+static int read_body(struct cli *cli, struct buffer *text, bool *given)
 {
     const char *body = args_text(&cli->args, "body");
     const char *file = args_text(&cli->args, "file");
@@ -72,74 +71,70 @@ static bool is_same_text(struct slice a, struct slice b)
 /* Opens the present text of the proposal in the editor. */
 static int edit_body(struct cli *cli, struct buffer *text)
 {
-    struct body params;
     char problem[EDITOR_PROBLEM_BYTES];
-    int status;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    json_t *proposal = session_query(cli, "proposal.get", &params, &status);
-    if (proposal == NULL) {
-        return status;
+    struct answer proposal =
+        cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
+    if (proposal.json == NULL) {
+        return cli->status;
     }
-    const char *before = convert_text(proposal, "body");
-    buffer_append(text, before, strlen(before));
+    struct slice before = slice_of_text(answer_text(proposal, "body"));
+    buffer_append(text, before.data, before.size);
     if (text->status != CONCLAVE_OK) {
-        status = cli_error(cli, text->status, NULL, "%s", conclave_code_text(text->status));
-    } else if (!editor_edit(text, problem)) {
-        status = cli_error(cli, CONCLAVE_IO, "", "%s", problem);
-    } else if (is_same_text(buffer_slice(text), slice_of_text(before))) {
-        status = cli_usage(cli, "you have not changed the text, so nothing was revised");
+        return cli_no_memory(cli);
     }
-    json_decref(proposal);
-    return status;
+    if (!editor_edit(text, problem)) {
+        return cli_error(cli, CONCLAVE_IO, "", "%s", problem);
+    }
+    return is_same_text(buffer_slice(text), before)
+               ? cli_usage(cli, "you have not changed the text, so nothing was revised")
+               : 0;
 }
 
-static int submit(struct cli *cli, const char *kind, bool all_needed)
+static int submit(struct cli *cli, bool is_new)
 {
     const char *id = args_word(&cli->args, 0);
     const char *title = args_text(&cli->args, "title");
-    struct buffer text;
-    struct body body;
-    struct proposal_replaces replaces = {0};
-    buffer_init(&text, LIMIT_FRAME_BYTES);
-    body_init(&body);
-    bool given = false;
-    bool edited = !all_needed && wants_editor(cli);
-    int status = edited ? edit_body(cli, &text) : take_body(cli, &text, &given);
-    given = given || edited;
-    if (status == 0) {
-        status = proposal_replaces_take(cli, args_text(&cli->args, "file"), buffer_slice(&text),
-                                        &replaces);
+    struct buffer *text = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    struct body *body = body_new(&cli->scope);
+    struct proposal_replaces replaces;
+    if (text == NULL || body == NULL) {
+        return cli_no_memory(cli);
     }
-    buffer_append(&text, "", 1);
-    if (status == 0 && all_needed && (title == NULL || !given)) {
-        status = cli_usage(cli, "--title and one of --body and --file are needed");
-    }
-    if (status == 0 && text.size > 1 && memchr(text.data, '\0', text.size - 1) != NULL) {
-        status = cli_usage(cli, "the text has a NUL character, which is not allowed");
-    }
-    json_t *reply = NULL;
-    if (status == 0) {
-        body_text(&body, "id", id);
-        body_text(&body, "title", title);
-        body_text(&body, "category", args_text(&cli->args, "category"));
-        body_text(&body, "track", args_text(&cli->args, "track"));
-        body_text(&body, "body", given ? (const char *)text.data : NULL);
-        proposal_replaces_write(&replaces, &body);
-        status = body.count < 2 ? cli_usage(cli, "nothing to revise: give --title, --category, "
-                                                 "--body, --file or --replaces")
-                                : session_submit(cli, kind, &body, &reply);
-        if (status != 0 && edited) {
-            editor_keep(&cli->output, "proposals", slice_of(text.data, text.size - 1));
-        }
-    }
-    body_close(&body);
-    buffer_close(&text);
-    if (status != 0) {
+    bool is_edited = !is_new && wants_editor(cli);
+    bool has_text = is_edited;
+    int status = is_edited ? edit_body(cli, text) : read_body(cli, text, &has_text);
+    if (status != 0 || (status = proposal_replaces_read(cli, args_text(&cli->args, "file"),
+                                                        buffer_slice(text), &replaces)) != 0) {
         return status;
     }
-    return session_done(cli, reply, "%s %s, revision %s", all_needed ? "submitted" : "revised", id,
-                        convert_text(json_object_get(reply, "result"), "revision"));
+    if (is_new && (title == NULL || !has_text)) {
+        return cli_usage(cli, "--title and one of --body and --file are needed");
+    }
+    if (text->size > 0 && memchr(text->data, '\0', text->size) != NULL) {
+        return cli_usage(cli, "the text has a NUL character, which is not allowed");
+    }
+    const char *copy = scope_copy(&cli->scope, buffer_slice(text));
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
+    body_text(body, "title", title);
+    body_text(body, "category", args_text(&cli->args, "category"));
+    body_text(body, "track", args_text(&cli->args, "track"));
+    body_text(body, "body", has_text ? copy : NULL);
+    proposal_replaces_write(&replaces, body);
+    if (body->count == 0) {
+        return cli_usage(
+            cli, "nothing to revise: give --title, --category, --body, --file or --replaces");
+    }
+    struct answer reply = cli_submit(cli, is_new ? "proposal.submit" : "proposal.revise",
+                                     PARAMS(param_text("id", id), param_body(body)));
+    if (reply.json == NULL && is_edited) {
+        editor_keep(&cli->output, "proposals", buffer_slice(text));
+    }
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "%s %s, revision %s",
+                                 is_new ? "submitted" : "revised", id,
+                                 answer_text(reply, "result.revision")));
 }
 
 static int run_submit(struct cli *cli)
@@ -154,48 +149,47 @@ static int run_submit(struct cli *cli)
     if (args_word(&cli->args, 0) == NULL) {
         return cli_usage(cli, "name the proposal, or a folder of proposals with --from PATH");
     }
-    return submit(cli, "proposal.submit", true);
+    return submit(cli, true);
 }
 
 static int run_revise(struct cli *cli)
 {
-    return submit(cli, "proposal.revise", false);
+    return submit(cli, false);
+}
+
+static const char *stage_cell(struct answer proposal, void *cli)
+{
+    (void)cli;
+    return standing_text(proposal);
+}
+
+static const char *step_cell(struct answer proposal, void *cli)
+{
+    return answer_has(proposal, "step")
+               ? track_step_sentence(answer_at(proposal, "step"), own_clock_cluster_ms(cli))
+               : "";
 }
 
 static const struct listing_column columns[] = {
-    {"ID", OUTPUT_LEFT},
-    {"TITLE", OUTPUT_SHRINK},
-    {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE},
-    {"AUTHOR", OUTPUT_LEFT},
-    {"REV", OUTPUT_RIGHT | OUTPUT_SPARE},
-    {"STAGE", OUTPUT_WRAP},
-    {"POLL", OUTPUT_SPARE},
-    {"STEP", OUTPUT_WRAP | OUTPUT_RARE},
-    {NULL, 0},
+    {"ID", OUTPUT_LEFT, "{id}"},
+    {"TITLE", OUTPUT_SHRINK, "{title}"},
+    {"CATEGORY", OUTPUT_WRAP | OUTPUT_SPARE, "{category}"},
+    {"AUTHOR", OUTPUT_LEFT, "{author}"},
+    {"REV", OUTPUT_RIGHT | OUTPUT_SPARE, "{revision}"},
+    {"STAGE", OUTPUT_WRAP, .text = stage_cell, .style = standing_style},
+    {"POLL", OUTPUT_SPARE, "{poll}"},
+    {"STEP", OUTPUT_WRAP | OUTPUT_RARE, .text = step_cell},
+    {NULL},
 };
 
-/* `context` is the struct cli. */
-static void add_row(struct output_table *table, const json_t *item, void *context)
+static struct recent_rank rank_of(const json_t *item)
 {
-    char stage[STANDING_TEXT_BYTES];
-    enum output_style style = standing_text(item, stage);
-    output_table_cell(table, convert_text(item, "id"));
-    output_table_cell(table, convert_text(item, "title"));
-    output_table_cell(table, convert_text(item, "category"));
-    output_table_cell(table, convert_text(item, "author"));
-    output_table_cell(table, convert_text(item, "revision"));
-    output_table_styled(table, style, stage);
-    output_table_cell(table, convert_text(item, "poll"));
-    track_print_cell(context, table, item);
-}
-
-static struct recent_rank rank_of(const json_t *proposal)
-{
-    const char *stage = convert_text(proposal, "stage");
+    struct answer proposal = answer_borrow(NULL, item);
+    const char *stage = answer_text(proposal, "stage");
     bool ended = strcmp(stage, "accepted") == 0 || strcmp(stage, "rejected") == 0 ||
                  strcmp(stage, "withdrawn") == 0;
-    return (struct recent_rank){ended, convert_u64(proposal, "time"),
-                                convert_u64(proposal, "number")};
+    return (struct recent_rank){ended, answer_u64(proposal, "time"),
+                                answer_u64(proposal, "number")};
 }
 
 static int run_list(struct cli *cli)
@@ -205,81 +199,77 @@ static int run_list(struct cli *cli)
                                     .schema = "proposals",
                                     .nothing = "no proposals",
                                     .columns = columns,
-                                    .add_row = add_row,
                                     .context = cli,
                                     .is_short = true,
                                     .is_recent = true,
                                     .rank = rank_of};
-    struct body params;
-    body_init(&params);
-    body_text(&params, "stage", args_text(&cli->args, "stage"));
-    return listing_run(cli, &listing, &params);
+    return listing_show(cli, &listing, PARAMS(param_text("stage", args_text(&cli->args, "stage"))));
 }
 
-static void print_history(const struct output *output, const json_t *history)
+static void print_history(const struct output *output, struct answer proposal)
 {
+    static const struct listing_column history[] = {
+        {"REV", OUTPUT_RIGHT, "{revision}"},    {"TIME", OUTPUT_LEFT, "{time:time}"},
+        {"AUTHOR", OUTPUT_LEFT, "{author}"},    {"TITLE", OUTPUT_SHRINK, "{title}"},
+        {"SHA-256", OUTPUT_SHRINK, "{sha256}"}, {NULL},
+    };
     struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "REV", OUTPUT_RIGHT);
-    output_table_column(&table, "TIME", OUTPUT_LEFT);
-    output_table_column(&table, "AUTHOR", OUTPUT_LEFT);
-    output_table_column(&table, "TITLE", OUTPUT_SHRINK);
-    output_table_column(&table, "SHA-256", OUTPUT_SHRINK);
-    size_t i;
-    const json_t *item;
-    char time[FORMAT_TIME_BYTES];
-    json_array_foreach(history, i, item)
-    {
-        format_time(convert_u64(item, "time"), time);
-        output_table_cell(&table, convert_text(item, "revision"));
-        output_table_cell(&table, time);
-        output_table_cell(&table, convert_text(item, "author"));
-        output_table_cell(&table, convert_text(item, "title"));
-        output_table_cell(&table, convert_text(item, "sha256"));
+    listing_table_init(&table, history);
+    answer_foreach (revision, proposal, "history") {
+        listing_add_row(&table, history, revision, NULL);
     }
     output_table_finish(&table, output, "no history");
 }
 
+/* Prints the proposal's track and step. Prints nothing if the track has no steps. */
+static void print_step(struct cli *cli, struct answer proposal)
+{
+    if (!answer_has(proposal, "step")) {
+        return;
+    }
+    output_field(&cli->output, "track",
+                 answer_format(proposal, "{track}, step {step.number} of {step.of}"));
+    output_field(&cli->output, "step", step_cell(proposal, cli));
+    if (!answer_is(proposal, "step.stuck", "")) {
+        output_field(
+            &cli->output, "",
+            answer_format(proposal, "conclave proposal move {id} --to {step.name} --why TEXT"));
+    }
+}
+
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
     uint64_t revision;
     int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
     if (status != 0) {
-        body_close(&params);
         return status;
     }
-    if (revision > 0) {
-        body_u64(&params, "revision", revision);
+    struct answer answer =
+        cli_ask(cli, "proposal.get",
+                PARAMS(param_text("id", args_word(&cli->args, 0)),
+                       param_if(revision > 0, param_number("revision", revision))));
+    if (answer.json != NULL) {
+        task_add_to_proposal(cli, answer);
     }
-    json_t *answer = session_query(cli, "proposal.get", &params, &status);
-    if (answer == NULL) {
-        return status;
-    }
-    task_add_to_proposal(cli, answer);
-    if (cli->output.json) {
-        output_json(&cli->output, "proposal", answer);
-        return 0;
+    if (cli_printed(cli, "proposal", answer)) {
+        return cli->status;
     }
     const struct output *output = &cli->output;
-    output_field(output, "proposal", convert_text(answer, "id"));
-    output_field(output, "title", convert_text(answer, "title"));
-    output_field(output, "category", convert_text(answer, "category"));
-    output_field(output, "author", convert_text(answer, "author"));
+    output_field(output, "proposal", answer_text(answer, "id"));
+    output_field(output, "title", answer_text(answer, "title"));
+    output_field(output, "category", answer_text(answer, "category"));
+    output_field(output, "author", answer_text(answer, "author"));
     standing_print(output, answer);
-    track_print_field(cli, answer);
-    output_field(output, "revision", convert_text(answer, "revision"));
-    output_field(output, "poll", convert_text(answer, "poll"));
-    output_field(output, "sha256", convert_text(answer, "sha256"));
-    discussion_print(cli, "proposal", convert_text(answer, "id"));
+    print_step(cli, answer);
+    output_field(output, "revision", answer_text(answer, "revision"));
+    output_field(output, "poll", answer_text(answer, "poll"));
+    output_field(output, "sha256", answer_text(answer, "sha256"));
+    discussion_print(cli, "proposal", answer_text(answer, "id"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    output_block(output, 2, convert_text(answer, "body"));
+    output_block(output, 2, answer_text(answer, "body"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    print_history(output, json_object_get(answer, "history"));
+    print_history(output, answer);
     task_print_of(output, answer);
-    json_decref(answer);
     return 0;
 }
 

@@ -12,23 +12,18 @@
 #include <unistd.h>
 
 #include "common/base/decimal.h"
-#include "common/base/memory.h"
-#include "client/answer/format.h"
 #include "files/saved_text.h"
 #include "frame/session.h"
 #include "terminal/text.h"
-#include "common/json/convert.h"
 
-#define LABEL_BYTES 256u
-#define PATH_BYTES  32u
 /* Every line of both texts may be in the output, with a sign and colours. */
 #define DIFF_BYTES (64u * 1024u * 1024u)
 
 struct revision {
     uint64_t number;
-    const json_t *about; /* its entry in the history */
-    json_t *answer;      /* with its body; owned */
-    int text;            /* file of the text; -1: none */
+    struct answer about; /* its entry in the history */
+    const char *label;   /* for the header of the diff */
+    int text;            /* the file with its text; -1: none */
 };
 
 /* --- Running diff --- */
@@ -69,16 +64,15 @@ static bool read_file(int file, struct buffer *contents)
 
 /* Runs `diff`, with its output in the file `result`. Returns its exit status, or -1 with errno set.
  */
-static int run_diff(const struct revision *from, const struct revision *to,
-                    const char labels[2][LABEL_BYTES], bool color, int result)
+static int run_diff(struct cli *cli, const struct revision *from, const struct revision *to,
+                    int result)
 {
-    char paths[2][PATH_BYTES];
-    snprintf(paths[0], PATH_BYTES, "/dev/fd/%d", from->text);
-    snprintf(paths[1], PATH_BYTES, "/dev/fd/%d", to->text);
-    const char *const words[] = {"diff",    "--unified", color ? "--color=always" : "--color=never",
-                                 "--label", labels[0],   "--label",
-                                 labels[1], "--",        paths[0],
-                                 paths[1],  NULL};
+    const char *color = cli->output.color ? "--color=always" : "--color=never";
+    const char *from_path = scope_format(&cli->scope, "/dev/fd/%d", from->text);
+    const char *to_path = scope_format(&cli->scope, "/dev/fd/%d", to->text);
+    const char *const words[] = {"diff",      "--unified", color,     "--label",
+                                 from->label, "--label",   to->label, "--",
+                                 from_path,   to_path,     NULL};
     posix_spawn_file_actions_t actions;
     int cause = posix_spawn_file_actions_init(&actions);
     if (cause != 0) {
@@ -103,9 +97,8 @@ static int run_diff(const struct revision *from, const struct revision *to,
 
 /* Copies the text of a revision with LF line ends, and with a line feed at its end. For people, its
  * control characters are escaped. */
-static bool copy_text(const struct cli *cli, const struct revision *revision, struct buffer *text)
+static bool copy_text(const struct cli *cli, const char *body, struct buffer *text)
 {
-    const char *body = convert_text(revision->answer, "body");
     struct buffer lines;
     buffer_init(&lines, LIMIT_FRAME_BYTES);
     buffer_append(&lines, body, strlen(body));
@@ -123,21 +116,29 @@ static bool copy_text(const struct cli *cli, const struct revision *revision, st
     return ok;
 }
 
-static int load(struct cli *cli, struct revision *revision)
+/* Reads the text of a revision into a file. Returns 0 or the exit status. */
+static int load(struct cli *cli, struct answer proposal, struct revision *revision)
 {
-    struct body params;
+    const char *id = args_word(&cli->args, 0);
     struct buffer text;
-    int status = 0;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    body_u64(&params, "revision", revision->number);
-    revision->answer = session_query(cli, "proposal.get", &params, &status);
-    if (revision->answer == NULL) {
-        return status;
+    answer_foreach (item, proposal, "history") {
+        if (answer_u64(item, "revision") == revision->number) {
+            revision->about = item;
+            revision->label =
+                scope_format(&cli->scope, "%s %s", id,
+                             answer_format(item, "revision {revision}, {time:time} by {author}"));
+        }
+    }
+    struct answer answer =
+        cli_ask(cli, "proposal.get",
+                PARAMS(param_text("id", id), param_number("revision", revision->number)));
+    if (answer.json == NULL) {
+        return cli->status;
     }
     buffer_init(&text, DIFF_BYTES);
     errno = ENOMEM;
-    revision->text = copy_text(cli, revision, &text) ? file_of(buffer_slice(&text)) : -1;
+    revision->text =
+        copy_text(cli, answer_text(answer, "body"), &text) ? file_of(buffer_slice(&text)) : -1;
     buffer_close(&text);
     return revision->text >= 0
                ? 0
@@ -162,19 +163,6 @@ static int read_number(struct cli *cli, size_t word, uint64_t newest, uint64_t *
     return 0;
 }
 
-static const json_t *find_revision(const json_t *history, uint64_t number)
-{
-    size_t i;
-    const json_t *item;
-    json_array_foreach(history, i, item)
-    {
-        if (convert_u64(item, "revision") == number) {
-            return item;
-        }
-    }
-    return NULL;
-}
-
 /* --- Output --- */
 
 static void print_value(const struct output *output, enum output_style style, const char *sign,
@@ -190,8 +178,8 @@ static void print_value(const struct output *output, enum output_style style, co
 static void print_field(const struct output *output, const char *name, const struct revision *from,
                         const struct revision *to)
 {
-    const char *old = convert_text(from->about, name);
-    const char *new = convert_text(to->about, name);
+    const char *old = answer_text(from->about, name);
+    const char *new = answer_text(to->about, name);
     if (strcmp(old, new) != 0) {
         print_value(output, OUTPUT_BAD, "-", name, old);
         print_value(output, OUTPUT_GOOD, "+", name, new);
@@ -200,8 +188,8 @@ static void print_field(const struct output *output, const char *name, const str
 
 static json_t *change_json(const char *name, const struct revision *from, const struct revision *to)
 {
-    const char *old = convert_text(from->about, name);
-    const char *new = convert_text(to->about, name);
+    const char *old = answer_text(from->about, name);
+    const char *new = answer_text(to->about, name);
     return strcmp(old, new) == 0 ? json_null() : json_pack("[s, s]", old, new);
 }
 
@@ -229,22 +217,11 @@ static void print(const struct cli *cli, const struct revision *from, const stru
     }
 }
 
-static void label(const struct cli *cli, const struct revision *revision, char text[LABEL_BYTES])
-{
-    char time[FORMAT_TIME_BYTES];
-    format_time(convert_u64(revision->about, "time"), time);
-    snprintf(text, LABEL_BYTES, "%s revision %" PRIu64 ", %s by %s", args_word(&cli->args, 0),
-             revision->number, time, convert_text(revision->about, "author"));
-}
-
 static int compare(struct cli *cli, const struct revision *from, const struct revision *to)
 {
-    char labels[2][LABEL_BYTES];
     struct buffer diff;
-    label(cli, from, labels[0]);
-    label(cli, to, labels[1]);
     int result = file_of(slice_of("", 0));
-    int status = result < 0 ? -1 : run_diff(from, to, labels, cli->output.color, result);
+    int status = result < 0 ? -1 : run_diff(cli, from, to, result);
     int cause = errno;
     buffer_init(&diff, DIFF_BYTES);
     bool compared = (status == 0 || status == 1) && read_file(result, &diff);
@@ -263,18 +240,21 @@ static int compare(struct cli *cli, const struct revision *from, const struct re
 
 static void close_revision(const struct revision *revision)
 {
-    json_decref(revision->answer);
     if (revision->text >= 0) {
         (void)close(revision->text);
     }
 }
 
-static int diff_of(struct cli *cli, const json_t *proposal)
+int proposal_diff(struct cli *cli)
 {
-    uint64_t newest = convert_u64(proposal, "revision");
-    const json_t *history = json_object_get(proposal, "history");
-    struct revision from = {.number = newest - 1, .text = -1};
-    struct revision to = {.number = newest, .text = -1};
+    struct answer proposal =
+        cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
+    if (proposal.json == NULL) {
+        return cli->status;
+    }
+    uint64_t newest = answer_u64(proposal, "revision");
+    struct revision from = {.number = newest - 1, .label = "", .text = -1};
+    struct revision to = {.number = newest, .label = "", .text = -1};
     int status = read_number(cli, 1, newest, &from.number);
     if (status == 0) {
         status = read_number(cli, 2, newest, &to.number);
@@ -286,31 +266,14 @@ static int diff_of(struct cli *cli, const json_t *proposal)
         return cli_error(cli, CONCLAVE_NOT_FOUND, "", "%s has not been revised yet",
                          args_word(&cli->args, 0));
     }
-    from.about = find_revision(history, from.number);
-    to.about = find_revision(history, to.number);
-    status = load(cli, &from);
+    status = load(cli, proposal, &from);
     if (status == 0) {
-        status = load(cli, &to);
+        status = load(cli, proposal, &to);
     }
     if (status == 0) {
         status = compare(cli, &from, &to);
     }
     close_revision(&from);
     close_revision(&to);
-    return status;
-}
-
-int proposal_diff(struct cli *cli)
-{
-    struct body params;
-    int status;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    json_t *proposal = session_query(cli, "proposal.get", &params, &status);
-    if (proposal == NULL) {
-        return status;
-    }
-    status = diff_of(cli, proposal);
-    json_decref(proposal);
     return status;
 }

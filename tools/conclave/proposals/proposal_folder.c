@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "common/base/bounded_file.h"
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "files/saved_text.h"
 #include "frame/warnings.h"
@@ -111,7 +110,7 @@ static void set_id_by_name(struct proposal_about *about, const char *path,
 
 /* --- Metadata --- */
 
-static void take_row(const struct list *list, const struct list_row *row,
+static void copy_row(const struct list *list, const struct list_row *row,
                      struct proposal_about *about, struct problems *problems)
 {
     const struct list_cell *cells = list_cells(list, row);
@@ -133,7 +132,7 @@ static bool row_is_about(const struct list *list, const struct list_row *row, co
 
 /* Copies the file's entry in the metadata to `about`. The metadata takes precedence over the
  * file. */
-static void take_metadata(struct drafts *drafts, const char *path, struct proposal_about *about)
+static void apply_metadata(struct drafts *drafts, const char *path, struct proposal_about *about)
 {
     const struct list *list = &drafts->metadata;
     for (size_t i = 0; i < list_row_count(list); i++) {
@@ -141,7 +140,7 @@ static void take_metadata(struct drafts *drafts, const char *path, struct propos
         if (row_is_about(list, row, path, about->id)) {
             const char *file = drafts->problems.file;
             drafts->problems.file = drafts->metadata_file;
-            take_row(list, row, about, &drafts->problems);
+            copy_row(list, row, about, &drafts->problems);
             drafts->problems.file = file;
             drafts->metadata_matches++;
             return;
@@ -155,8 +154,8 @@ static int read_metadata(struct drafts *drafts, const char *path)
     buffer_init(&contents, LIST_FILE_BYTES + 1);
     int status = list_load(drafts->cli, path, &contents, NOTHING_DONE);
     if (status == 0) {
-        drafts->metadata_file = strdup(path);
-        drafts->problems.file = drafts->metadata_file == NULL ? "" : drafts->metadata_file;
+        drafts->metadata_file = path;
+        drafts->problems.file = path;
         list_read(&drafts->metadata, proposal_list_fields, PROPOSAL_FIELDS, &contents,
                   &drafts->problems);
     }
@@ -196,12 +195,13 @@ static uint64_t size_of(const char *path)
                : 0;
 }
 
-/* Adds a draft with the text `body`. `path` is the file that the draft is from. */
+/* Adds a draft with the text `body`. `path` is the file that the draft is from, and must outlive
+ * the drafts. */
 static void add_draft(struct drafts *drafts, const struct proposal_about *about, const char *path,
                       unsigned line, struct slice body)
 {
     struct draft draft = {.about = *about,
-                          .file = strdup(path),
+                          .file = path,
                           .line = line,
                           .body = drafts->text.size,
                           .body_size = body.size};
@@ -221,8 +221,7 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
     buffer_append(&drafts->text, body.data, body.size);
     buffer_append(&drafts->text, "", 1);
     buffer_append(&drafts->all, &draft, sizeof draft);
-    if (draft.file == NULL || drafts->all.status != CONCLAVE_OK ||
-        drafts->text.status != CONCLAVE_OK) {
+    if (drafts->all.status != CONCLAVE_OK || drafts->text.status != CONCLAVE_OK) {
         problems_add(&drafts->problems, 0, "out of memory");
     }
 }
@@ -251,10 +250,10 @@ static int read_markdown(struct drafts *drafts, const char *path)
     if (status == 0 && problems_count(&drafts->problems) == before &&
         check_size(drafts, contents.size, 0)) {
         proposal_markdown_about(buffer_slice(&contents), &about, &drafts->problems);
-        take_metadata(drafts, path, &about);
+        apply_metadata(drafts, path, &about);
         if (about.id[0] == '\0') {
             set_id_by_name(&about, path, &drafts->problems);
-            take_metadata(drafts, path, &about);
+            apply_metadata(drafts, path, &about);
         }
         if (problems_count(&drafts->problems) == before) {
             add_draft(drafts, &about, path, 0, buffer_slice(&contents));
@@ -266,23 +265,23 @@ static int read_markdown(struct drafts *drafts, const char *path)
 
 /* --- Lists --- */
 
-/* Writes the path of a file that the list at `path` names. */
-static void name_beside(const char *path, const char *name, char place[CLI_PATH_BYTES])
+/* Returns the path of a file that the list at `path` names. */
+static const char *path_beside(struct scope *scope, const char *path, const char *name)
 {
     int folder = name[0] == '/' ? 0 : (int)(base_name(path) - path);
-    (void)snprintf(place, CLI_PATH_BYTES, "%.*s%s", folder, path, name);
+    return scope_format(scope, "%.*s%s", folder, path, name);
 }
 
 /* Returns the sum of the sizes of the files that a list names, or a sum past the limit. */
-static uint64_t size_of_named_files(const struct list *list, const char *path)
+static uint64_t size_of_named_files(struct scope *parent, const struct list *list, const char *path)
 {
     uint64_t bytes = 0;
+    struct scope scope = {.parent = parent};
     for (size_t i = 0; i < list_row_count(list) && bytes <= LIST_FILE_BYTES; i++) {
         const struct list_cell *file = list_find(list, list_row(list, i), PROPOSAL_FILE);
-        char place[CLI_PATH_BYTES];
         if (file != NULL && list_find(list, list_row(list, i), PROPOSAL_BODY) == NULL) {
-            name_beside(path, list_text(list, file), place);
-            bytes += size_of(place);
+            bytes += size_of(path_beside(&scope, path, list_text(list, file)));
+            scope_clear(&scope);
         }
     }
     return bytes;
@@ -301,14 +300,13 @@ static int read_row(struct drafts *drafts, const struct list *list, const struct
     const struct list_cell *description = list_find(list, row, PROPOSAL_DESCRIPTION);
     const struct list_cell *rationale = list_find(list, row, PROPOSAL_RATIONALE);
     buffer_init(&text, FILE_BYTES_MAX + 1);
-    take_row(list, row, &about, &drafts->problems);
+    copy_row(list, row, &about, &drafts->problems);
     if (list_find(list, row, PROPOSAL_ID) == NULL) {
         problems_add(&drafts->problems, row->line, "the entry has no id: write one");
     }
     if (body == NULL && file != NULL) {
-        char place[CLI_PATH_BYTES];
         const char *name = list_text(list, file);
-        name_beside(path, name, place);
+        const char *place = path_beside(&drafts->cli->scope, path, name);
         if (access(place, R_OK) == 0) {
             status = read_text(drafts, place, &text);
         } else if (description == NULL) {
@@ -347,7 +345,7 @@ static int read_list(struct drafts *drafts, const char *path)
     if (list.unused[0] != '\0') {
         warnings_add(&drafts->warnings, "%s: not used: %s", path, list.unused);
     }
-    status = check_total(drafts, path, size_of_named_files(&list, path));
+    status = check_total(drafts, path, size_of_named_files(&drafts->cli->scope, &list, path));
     for (size_t i = 0; i < list_row_count(&list) && status == 0; i++) {
         if (list_row(&list, i)->cell_count > 0) {
             status = read_row(drafts, &list, list_row(&list, i), path);
@@ -392,7 +390,7 @@ static int is_other(const struct dirent *entry)
 }
 
 /* Warns of other files in the folder, because a proposal may be a PDF. */
-static void tell_others(struct drafts *drafts, const char *path)
+static void warn_of_other_files(struct drafts *drafts, const char *path)
 {
     struct dirent **entries;
     int count = scandir(path, &entries, is_other, alphasort);
@@ -422,30 +420,30 @@ static int read_folder(struct drafts *drafts, const char *path)
         problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
     }
     uint64_t bytes = 0;
-    for (int i = 0; i < count && status == 0; i++) {
-        char file[CLI_PATH_BYTES];
-        int size = snprintf(file, sizeof file, "%s/%s", path, entries[i]->d_name);
-        bytes += size > 0 && (size_t)size < sizeof file ? size_of(file) : 0;
-        status = check_total(drafts, path, bytes);
+    const char **files = scope_allocate(&drafts->cli->scope, (size_t)count + 1, sizeof *files);
+    if (files == NULL) {
+        status = cli_no_memory(drafts->cli);
     }
     for (int i = 0; i < count; i++) {
-        char file[CLI_PATH_BYTES];
-        int size = snprintf(file, sizeof file, "%s/%s", path, entries[i]->d_name);
-        if (status == 0 && size > 0 && (size_t)size < sizeof file) {
-            status = read_markdown(drafts, file);
+        if (files != NULL && status == 0) {
+            files[i] = scope_format(&drafts->cli->scope, "%s/%s", path, entries[i]->d_name);
+            bytes += size_of(files[i]);
+            status = check_total(drafts, path, bytes);
         }
         free(entries[i]);
     }
     free(entries);
-    tell_others(drafts, path);
+    for (int i = 0; files != NULL && i < count && status == 0; i++) {
+        status = read_markdown(drafts, files[i]);
+    }
+    warn_of_other_files(drafts, path);
     return status;
 }
 
 static int find_metadata(struct drafts *drafts, const char *folder)
 {
     for (size_t i = 0; i < METADATA_NAMES; i++) {
-        char path[CLI_PATH_BYTES];
-        (void)snprintf(path, sizeof path, "%s/%s", folder, metadata_names[i]);
+        const char *path = scope_format(&drafts->cli->scope, "%s/%s", folder, metadata_names[i]);
         if (access(path, F_OK) == 0) {
             return read_metadata(drafts, path);
         }
@@ -463,10 +461,10 @@ static int compare_ids(const void *left, const void *right)
     return order != 0 ? order : (*a > *b) - (*a < *b);
 }
 
-static void check_twice(struct drafts *drafts)
+static void check_duplicates(struct drafts *drafts)
 {
     size_t count = drafts_count(drafts);
-    const struct draft **sorted = memory_allocate_zeroed(count + 1, sizeof *sorted);
+    const struct draft **sorted = scope_allocate(&drafts->cli->scope, count + 1, sizeof *sorted);
     for (size_t i = 0; sorted != NULL && i < count; i++) {
         sorted[i] = drafts_at(drafts, i);
     }
@@ -483,7 +481,6 @@ static void check_twice(struct drafts *drafts)
                          strcmp(first->file, sorted[i]->file) == 0 ? "another entry" : first->file);
         }
     }
-    memory_free(sorted);
 }
 
 int proposal_drafts_read(struct drafts *drafts, const char *path, const char *metadata)
@@ -503,7 +500,7 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
                                      : read_list(drafts, path);
     }
     if (status == 0) {
-        check_twice(drafts);
+        check_duplicates(drafts);
     }
     if (list_row_count(&drafts->metadata) > drafts->metadata_matches) {
         warnings_add(&drafts->warnings, "%s: %zu of %zu entries have no Markdown file in %s",
@@ -517,13 +514,9 @@ int proposal_drafts_read(struct drafts *drafts, const char *path, const char *me
 
 void proposal_drafts_close(struct drafts *drafts)
 {
-    for (size_t i = 0; i < drafts_count(drafts); i++) {
-        free(drafts_at(drafts, i)->file);
-    }
     buffer_close(&drafts->all);
     buffer_close(&drafts->text);
     list_close(&drafts->metadata);
-    free(drafts->metadata_file);
     problems_close(&drafts->problems);
     json_decref(drafts->warnings);
 }

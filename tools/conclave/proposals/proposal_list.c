@@ -11,13 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "common/codec/writer.h"
 #include "frame/submit_many.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
-
-#define PAGE_PROPOSALS 1000u
 
 struct submission {
     struct drafts drafts;
@@ -42,11 +39,11 @@ static int compare_ids(const void *left, const void *right)
 
 /* Marks the draft of an existing proposal. Warns if its text or title differs, because the command
  * does not change proposals. */
-static void take_proposal(struct submission *submission, const json_t *proposal)
+static void compare_proposal(struct submission *submission, struct answer proposal)
 {
     struct draft wanted;
     const struct draft *key = &wanted;
-    (void)snprintf(wanted.about.id, sizeof wanted.about.id, "%s", convert_text(proposal, "id"));
+    (void)snprintf(wanted.about.id, sizeof wanted.about.id, "%s", answer_text(proposal, "id"));
     struct draft **found =
         bsearch(&key, submission->by_id, submission->count, sizeof *submission->by_id, compare_ids);
     if (found == NULL) {
@@ -57,13 +54,13 @@ static void take_proposal(struct submission *submission, const json_t *proposal)
     uint8_t submitted[SHA256_BYTES];
     draft->is_submitted = true;
     sha256(body_of(submission, draft), own);
-    if (convert_hex_parse(convert_text(proposal, "sha256"), submitted, sizeof submitted) &&
+    if (convert_hex_parse(answer_text(proposal, "sha256"), submitted, sizeof submitted) &&
         memcmp(own, submitted, sizeof own) != 0) {
         warnings_add(&submission->drafts.warnings,
                      "%s: proposal %s already exists with another text: change it with `conclave "
                      "proposal revise %s --file ...`",
                      draft->file, draft->about.id, draft->about.id);
-    } else if (strcmp(convert_text(proposal, "title"), draft->about.title) != 0) {
+    } else if (!answer_is(proposal, "title", draft->about.title)) {
         warnings_add(&submission->drafts.warnings,
                      "%s: proposal %s already exists with another title: change it with `conclave "
                      "proposal revise %s --title ...`",
@@ -74,33 +71,21 @@ static void take_proposal(struct submission *submission, const json_t *proposal)
 /* Compares the drafts with all proposals in the cluster. Returns 0, or the exit status. */
 static int find_proposals(struct submission *submission)
 {
-    char after[LIMIT_ID_BYTES + 1] = "";
-    int status = 0;
-    for (bool more = true; more && status == 0;) {
-        struct body params;
-        body_init(&params);
-        body_text(&params, "after", after[0] == '\0' ? NULL : after);
-        body_u64(&params, "limit", PAGE_PROPOSALS);
-        json_t *page = session_query(submission->drafts.cli, "proposal.list", &params, &status);
-        size_t i;
-        const json_t *proposal;
-        json_array_foreach(json_object_get(page, "items"), i, proposal)
-        {
-            take_proposal(submission, proposal);
-            proposal_replaces_note(submission->standings, proposal);
-            (void)snprintf(after, sizeof after, "%s", convert_text(proposal, "id"));
-        }
-        more = convert_bool(page, "more") && i > 0;
-        json_decref(page);
+    struct cli *cli = submission->drafts.cli;
+    struct pager proposals = pager_open(cli_source(cli), "id", "proposal.list");
+    pager_foreach (proposal, &proposals) {
+        compare_proposal(submission, proposal);
+        proposal_replaces_note(submission->standings, proposal);
     }
-    return status;
+    return proposals.code == CONCLAVE_OK ? 0 : cli->status;
 }
 
 static bool sort_drafts(struct submission *submission)
 {
+    struct scope *scope = &submission->drafts.cli->scope;
     submission->count = drafts_count(&submission->drafts);
-    submission->by_id = memory_allocate_zeroed(submission->count + 1, sizeof(struct draft *));
-    submission->missing = memory_allocate_zeroed(submission->count + 1, sizeof(struct draft *));
+    submission->by_id = scope_allocate(scope, submission->count + 1, sizeof(struct draft *));
+    submission->missing = scope_allocate(scope, submission->count + 1, sizeof(struct draft *));
     if (submission->by_id == NULL || submission->missing == NULL) {
         return false;
     }
@@ -134,18 +119,18 @@ static const char *name_draft(const void *context, size_t i)
 
 /* Compares a draft with a proposal of the same id that somebody else has submitted since
  * find_proposals. */
-static int take_late_proposal(void *context, size_t i)
+static int compare_late_proposal(void *context, size_t i)
 {
     struct submission *submission = context;
-    struct body params;
-    int status = 0;
-    body_init(&params);
-    body_text(&params, "id", submission->missing[i]->about.id);
-    json_t *proposal = session_query(submission->drafts.cli, "proposal.get", &params, &status);
-    if (proposal != NULL) {
-        take_proposal(submission, proposal);
-        json_decref(proposal);
+    struct cli *cli = submission->drafts.cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct answer proposal = cli_ask(
+        cli, "proposal.get", PARAMS(param_text("id", name_draft(context, i))), .scope = &scope);
+    int status = proposal.json == NULL ? cli->status : 0;
+    if (status == 0) {
+        compare_proposal(submission, proposal);
     }
+    scope_clear(&scope);
     return status;
 }
 
@@ -222,7 +207,7 @@ static int submit(struct submission *submission)
                                          .context = submission,
                                          .write = write_draft,
                                          .name = name_draft,
-                                         .taken = take_late_proposal};
+                                         .taken = compare_late_proposal};
     size_t accepted = 0;
     int status = commands.count == 0 ? 0 : submit_many(cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !cli->output.json) {
@@ -261,7 +246,7 @@ static int run(struct submission *submission, const char *path)
         return status;
     }
     if (!sort_drafts(submission)) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     status = find_proposals(submission);
     if (status != 0) {
@@ -288,11 +273,9 @@ int proposal_list_submit(struct cli *cli)
         return cli_usage(cli, "--from submits all proposals in the folder or list: remove %s",
                          args_word(&cli->args, 0));
     }
-    struct submission submission = {.drafts = {.cli = cli}, .standings = json_object()};
+    struct submission submission = {.drafts = {.cli = cli},
+                                    .standings = scope_json(&cli->scope, json_object())};
     int status = run(&submission, args_text(&cli->args, "from"));
     proposal_drafts_close(&submission.drafts);
-    json_decref(submission.standings);
-    memory_free(submission.by_id);
-    memory_free(submission.missing);
     return status;
 }

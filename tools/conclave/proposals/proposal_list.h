@@ -38,7 +38,7 @@ struct proposal_about {
 
 struct draft {
     struct proposal_about about;
-    char *file; /* the Markdown file or list that the draft is from */
+    const char *file; /* the Markdown file or list that the draft is from */
     uint32_t line;
     size_t body; /* offset in drafts->text; ends with NUL */
     size_t body_size;
@@ -51,7 +51,7 @@ struct drafts {
     struct problems problems;
     json_t *warnings;
     struct list metadata; /* from --metadata or the folder; read from metadata_file */
-    char *metadata_file;
+    const char *metadata_file;
     size_t metadata_matches; /* number of files with an entry in the metadata */
 };
 

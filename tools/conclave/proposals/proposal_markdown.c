@@ -1,11 +1,8 @@
 /* Reads a proposal's id, title and category from a Markdown file, with libcmark. */
 #include <cmark.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "proposals/proposal_list.h"
-
-#define INLINE_BYTES 1024u
 
 /* --- Front matter --- */
 
@@ -99,7 +96,7 @@ static void set_if_empty(struct proposal_about *about, unsigned field, const cha
 
 /* Reads the front matter. Returns false if it has no names and values: its first and last line are
  * then horizontal rules. */
-static bool take_front_matter(struct slice yaml, struct proposal_about *about,
+static bool read_front_matter(struct slice yaml, struct proposal_about *about,
                               struct problems *problems)
 {
     struct buffer contents;
@@ -124,23 +121,17 @@ static bool take_front_matter(struct slice yaml, struct proposal_about *about,
 
 /* --- Markdown --- */
 
-static void add_text(char text[INLINE_BYTES], const char *more)
-{
-    size_t used = strlen(text);
-    (void)snprintf(text + used, INLINE_BYTES - used, "%s", more);
-}
-
 /* Appends the text of a node and its children, without markup. */
-static void plain_text(cmark_node *node, char text[INLINE_BYTES])
+static void plain_text(cmark_node *node, struct builder *text)
 {
     cmark_iter *iter = cmark_iter_new(node);
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
         cmark_node *at = cmark_iter_get_node(iter);
         cmark_node_type type = cmark_node_get_type(at);
         if (event == CMARK_EVENT_ENTER && (type == CMARK_NODE_TEXT || type == CMARK_NODE_CODE)) {
-            add_text(text, cmark_node_get_literal(at));
+            builder_add(text, cmark_node_get_literal(at));
         } else if (event == CMARK_EVENT_ENTER && type == CMARK_NODE_SOFTBREAK) {
-            add_text(text, " ");
+            builder_add(text, " ");
         }
     }
     cmark_iter_free(iter);
@@ -153,21 +144,24 @@ static bool is_break(cmark_node *node)
 }
 
 /* Reads the lines "**Title**: text" or "**Title:** text" in a paragraph. */
-static void take_named_lines(cmark_node *paragraph, const struct list *names,
+static void read_named_lines(cmark_node *paragraph, const struct list *names,
                              struct proposal_about *about, struct problems *problems)
 {
+    struct scope scope = {0};
     cmark_node *node = cmark_node_first_child(paragraph);
     while (node != NULL) {
-        char name[INLINE_BYTES] = "";
-        char value[INLINE_BYTES] = "";
+        struct builder strong = builder_begin(&scope);
+        struct builder rest = builder_begin(&scope);
         if (cmark_node_get_type(node) == CMARK_NODE_STRONG) {
-            plain_text(node, name);
+            plain_text(node, &strong);
             node = cmark_node_next(node);
         }
         for (; node != NULL && !is_break(node); node = cmark_node_next(node)) {
-            plain_text(node, value);
+            plain_text(node, &rest);
         }
         node = node == NULL ? NULL : cmark_node_next(node);
+        const char *name = strong.text;
+        const char *value = rest.text;
         size_t name_size = strcspn(name, ":");
         const char *text = value + (value[0] == ':');
         unsigned field = list_field_named(names, slice_of(name, name_size));
@@ -177,44 +171,47 @@ static void take_named_lines(cmark_node *paragraph, const struct list *names,
             set_if_empty(about, field, text, (unsigned)cmark_node_get_start_line(paragraph),
                          problems);
         }
+        scope_clear(&scope);
     }
 }
 
 /* Reads the named lines in the first block below the headings. The first heading is the title if no
  * line names one. */
-static void take_document(cmark_node *document, const struct list *names,
+static void read_document(cmark_node *document, const struct list *names,
                           struct proposal_about *about, struct problems *problems)
 {
-    char heading[INLINE_BYTES] = "";
+    struct scope scope = {0};
+    struct builder heading = builder_begin(&scope);
     unsigned heading_line = 0;
     cmark_node *block = cmark_node_first_child(document);
     for (; block != NULL && cmark_node_get_type(block) == CMARK_NODE_HEADING;
          block = cmark_node_next(block)) {
-        if (heading[0] == '\0') {
-            plain_text(block, heading);
+        if (heading.size == 0) {
+            plain_text(block, &heading);
             heading_line = (unsigned)cmark_node_get_start_line(block);
         }
     }
     if (block != NULL && cmark_node_get_type(block) == CMARK_NODE_PARAGRAPH) {
-        take_named_lines(block, names, about, problems);
+        read_named_lines(block, names, about, problems);
     } else if (block != NULL && cmark_node_get_type(block) == CMARK_NODE_LIST) {
         for (cmark_node *item = cmark_node_first_child(block); item != NULL;
              item = cmark_node_next(item)) {
             cmark_node *text = cmark_node_first_child(item);
             if (text != NULL && cmark_node_get_type(text) == CMARK_NODE_PARAGRAPH) {
-                take_named_lines(text, names, about, problems);
+                read_named_lines(text, names, about, problems);
             }
         }
     }
-    for (; block != NULL && heading[0] == '\0'; block = cmark_node_next(block)) {
+    for (; block != NULL && heading.size == 0; block = cmark_node_next(block)) {
         if (cmark_node_get_type(block) == CMARK_NODE_HEADING) {
-            plain_text(block, heading);
+            plain_text(block, &heading);
             heading_line = (unsigned)cmark_node_get_start_line(block);
         }
     }
-    if (heading[0] != '\0') {
-        set_if_empty(about, PROPOSAL_TITLE, heading, heading_line, problems);
+    if (heading.size > 0) {
+        set_if_empty(about, PROPOSAL_TITLE, heading.text, heading_line, problems);
     }
+    scope_clear(&scope);
 }
 
 void proposal_markdown_about(struct slice text, struct proposal_about *about,
@@ -227,7 +224,7 @@ void proposal_markdown_about(struct slice text, struct proposal_about *about,
     if (front == 0) {
         check_front_matter_end(text, &names, problems);
     }
-    if (front > 0 && !take_front_matter(slice_of(text.data, front), about, problems)) {
+    if (front > 0 && !read_front_matter(slice_of(text.data, front), about, problems)) {
         behind = 0;
     }
     cmark_node *document = cmark_parse_document((const char *)text.data + behind,
@@ -236,6 +233,6 @@ void proposal_markdown_about(struct slice text, struct proposal_about *about,
         problems_add(problems, 0, "out of memory");
         return;
     }
-    take_document(document, &names, about, problems);
+    read_document(document, &names, about, problems);
     cmark_node_free(document);
 }

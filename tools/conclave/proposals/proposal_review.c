@@ -2,7 +2,6 @@
 #include "proposals/proposal_review.h"
 
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 const struct args_option proposal_review_options[] = {
     {.name = "approve", .help = "Approve it"},
@@ -13,12 +12,30 @@ const struct args_option proposal_review_options[] = {
      .help = "The revision that you have read; refused if there is a newer one"},
     ARGS_END};
 
+/* Returns the line that reports a review. `result` is that of the command's reply. */
+static const char *review_line(const char *id, bool approves, struct answer result)
+{
+    bool is_last = answer_is(result, "step", "");
+    bool is_blocked = answer_u64(result, "objections") > answer_u64(result, "allowed");
+    if (!approves) {
+        return scope_format(
+            result.scope, "you objected to %s%s", id,
+            is_blocked && is_last
+                ? ", which returns it to its author"
+                : answer_format(result, " (objections: {objections}, allowed: {allowed})"));
+    }
+    bool advances = !is_blocked && answer_u64(result, "approvals") >= answer_u64(result, "needed");
+    const char *next = is_last ? ", all its steps are done"
+                               : answer_format(result, ", next is {step}");
+    return scope_format(result.scope, "you approved %s %s%s", id,
+                        answer_format(result, "(approval {approvals} of {needed})"),
+                        advances ? next : "");
+}
+
 int proposal_review(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
     bool approves = args_given(&cli->args, "approve");
-    struct body body;
-    json_t *reply;
     uint64_t revision;
     if (approves == args_given(&cli->args, "object")) {
         return cli_usage(cli, "give either --approve or --object");
@@ -30,33 +47,10 @@ int proposal_review(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    body_text(&body, "id", id);
-    body_text(&body, "verdict", approves ? "approve" : "object");
-    body_text(&body, "reason", args_text(&cli->args, "reason"));
-    if (revision > 0) {
-        body_u64(&body, "revision", revision);
-    }
-    status = session_submit(cli, "proposal.review", &body, &reply);
-    if (status != 0) {
-        return status;
-    }
-    const json_t *result = json_object_get(reply, "result");
-    const char *step = convert_text(result, "step");
-    uint64_t objections = convert_u64(result, "objections");
-    bool objected = objections > convert_u64(result, "allowed");
-    if (!approves && objected && step[0] == '\0') {
-        return session_done(cli, reply, "you objected to %s, which returns it to its author", id);
-    }
-    if (!approves) {
-        return session_done(cli, reply, "you objected to %s (objections: %s, allowed: %s)", id,
-                            convert_text(result, "objections"), convert_text(result, "allowed"));
-    }
-    bool goes_on = !objected && convert_u64(result, "approvals") >= convert_u64(result, "needed");
-    return session_done(cli, reply, "you approved %s (approval %s of %s)%s%s", id,
-                        convert_text(result, "approvals"), convert_text(result, "needed"),
-                        !goes_on          ? ""
-                        : step[0] == '\0' ? ", all its steps are done"
-                                          : ", next is ",
-                        goes_on ? step : "");
+    struct answer reply = cli_submit(
+        cli, "proposal.review",
+        PARAMS(param_text("id", id), param_text("verdict", approves ? "approve" : "object"),
+               param_text("reason", args_text(&cli->args, "reason")),
+               param_if(revision > 0, param_number("revision", revision))));
+    return cli_done(cli, reply, review_line(id, approves, answer_at(reply, "result")));
 }

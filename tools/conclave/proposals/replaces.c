@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "common/codec/envelope.h"
-#include "common/json/convert.h"
 #include "proposals/proposal_list.h"
 #include "proposals/standing.h"
+#include "common/codec/writer.h"
 
 #define SEPARATORS ", \t\r\n"
 
@@ -60,8 +60,8 @@ void proposal_replaces_add(struct proposal_replaces *replaces, const char *text,
 }
 
 /* Reads the list in a Markdown file. The other fields are set, so that only this one is read. */
-static void take_file(struct slice text, struct proposal_replaces *replaces,
-                      struct problems *problems)
+static void read_front_matter(struct slice text, struct proposal_replaces *replaces,
+                              struct problems *problems)
 {
     struct proposal_about about = {.id = "-", .title = "-", .category = "-"};
     struct problems others = {.file = problems->file};
@@ -74,7 +74,7 @@ static void take_file(struct slice text, struct proposal_replaces *replaces,
     }
 }
 
-int proposal_replaces_take(struct cli *cli, const char *file, struct slice text,
+int proposal_replaces_read(struct cli *cli, const char *file, struct slice text,
                            struct proposal_replaces *replaces)
 {
     struct problems problems = {.file = "--replaces"};
@@ -84,7 +84,7 @@ int proposal_replaces_take(struct cli *cli, const char *file, struct slice text,
     }
     if (!replaces->given && file != NULL && text.size > 0) {
         problems.file = file;
-        take_file(text, replaces, &problems);
+        read_front_matter(text, replaces, &problems);
     }
     int status = problems_tell(cli, &problems, "nothing was submitted");
     problems_close(&problems);
@@ -96,22 +96,18 @@ void proposal_replaces_write(const struct proposal_replaces *replaces, struct bo
     if (!replaces->given) {
         return;
     }
-    json_t *ids = json_array();
+    body_key(body, "replaces");
+    codec_write_array(&body->pairs, replaces->count);
     for (unsigned i = 0; i < replaces->count; i++) {
-        (void)json_array_append_new(ids, json_string(replaces->ids[i]));
+        codec_write_text(&body->pairs, replaces->ids[i]);
     }
-    body_json(body, "replaces", ids);
-    json_decref(ids);
 }
 
-void proposal_replaces_note(json_t *standings, const json_t *proposal)
+void proposal_replaces_note(json_t *standings, struct answer proposal)
 {
-    char text[STANDING_TEXT_BYTES];
-    bool in_force =
-        strcmp(convert_text(json_object_get(proposal, "standing"), "state"), "in_force") == 0;
-    standing_text(proposal, text);
-    (void)json_object_set_new(standings, convert_text(proposal, "id"),
-                              json_string(in_force ? "" : text));
+    const char *text = answer_is(proposal, "standing.state", "in_force") ? ""
+                                                                         : standing_text(proposal);
+    (void)json_object_set_new(standings, answer_text(proposal, "id"), json_string(text));
 }
 
 void proposal_replaces_check(const struct proposal_replaces *replaces, const json_t *standings,

@@ -6,6 +6,7 @@
 #include <conclave/limits.h>
 
 #include "common/base/slice.h"
+#include "client/answer/answer.h"
 #include "client/answer/body.h"
 #include "files/problems.h"
 
@@ -23,16 +24,16 @@ void proposal_replaces_add(struct proposal_replaces *replaces, const char *text,
 
 /* Reads --replaces or, without it, the text of the Markdown file `file` (NULL: none). Returns 0, or
  * the exit status. */
-int proposal_replaces_take(struct cli *cli, const char *file, struct slice text,
+int proposal_replaces_read(struct cli *cli, const char *file, struct slice text,
                            struct proposal_replaces *replaces) MUST_USE;
 
 /* Writes the field `replaces`, if it was given. */
 void proposal_replaces_write(const struct proposal_replaces *replaces, struct body *body);
 
-/* Reports the ids that are not in force. `standings` has how each proposal of the cluster stands,
- * by proposal_replaces_note. */
+/* Reports the ids that are not in force. `standings` has the status of each proposal of the
+ * cluster, as proposal_replaces_note adds it. */
 void proposal_replaces_check(const struct proposal_replaces *replaces, const json_t *standings,
                              unsigned line, struct problems *problems);
-void proposal_replaces_note(json_t *standings, const json_t *proposal);
+void proposal_replaces_note(json_t *standings, struct answer proposal);
 
 #endif

@@ -7,18 +7,16 @@
 #include "common/base/decimal.h"
 #include "discussion/discussion.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/member_id.h"
 #include "terminal/prompt.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "arguments/until.h"
-#include "common/json/convert.h"
 #include "proposals/task_print.h"
 
 /* Writes the deadline in --due, also to `due_ms`. "none" removes it. Returns 0 or the exit
  * status. */
-static int take_due(struct cli *cli, bool may_remove, struct body *body, uint64_t *due_ms)
+static int write_due(struct cli *cli, bool may_remove, struct body *body, uint64_t *due_ms)
 {
     const char *text = args_text(&cli->args, "due");
     struct until until;
@@ -49,20 +47,25 @@ static int take_due(struct cli *cli, bool may_remove, struct body *body, uint64_
     return 0;
 }
 
-/* Reads the task's number. Returns 0 or the exit status. */
-static int take_number(struct cli *cli, struct body *body)
+/* Parses the task's number. Returns 0 or the exit status. */
+static int parse_number(struct cli *cli, uint64_t *number)
 {
     const char *text = args_word(&cli->args, 0);
-    uint64_t number;
-    if (!decimal_parse_u64(text, &number) || number == 0 || number > UINT32_MAX) {
-        return cli_usage(cli, "%s: not a task's number; `conclave task list` shows them", text);
-    }
-    body_u64(body, "task", number);
-    return 0;
+    return decimal_parse_u64(text, number) && *number > 0 && *number <= UINT32_MAX
+               ? 0
+               : cli_usage(cli, "%s: not a task's number; `conclave task list` shows them", text);
 }
 
-/* Takes the title from the command line, or asks for it at a terminal. */
-static int take_title(struct cli *cli, struct body *body)
+/* Prints the result of a command, with the new deadline unless it is 0. */
+static int finish(struct cli *cli, struct answer reply, const char *line, uint64_t due_ms)
+{
+    return cli_done(cli, reply,
+                    scope_join(&cli->scope, ", due ", line,
+                               due_ms == 0 ? "" : until_both_time(&cli->scope, due_ms)));
+}
+
+/* Writes the title from the command line, or asks for it at a terminal. */
+static int write_title(struct cli *cli, struct body *body)
 {
     struct prompt prompt;
     const char *title = args_word(&cli->args, 1);
@@ -87,75 +90,58 @@ static int take_title(struct cli *cli, struct body *body)
 
 static int run_add(struct cli *cli)
 {
-    char on[DISCUSSION_ON_BYTES];
-    struct body body;
-    json_t *reply;
+    const char *on = args_word(&cli->args, 0);
     const char *owner = args_text(&cli->args, "owner");
-    int status = session_load_key(cli);
-    status = status == 0 ? discussion_complete(cli, args_word(&cli->args, 0), on) : status;
-    status = status == 0 ? member_id_resolve(cli, &owner) : status;
-    if (status != 0) {
-        return status;
-    }
-    body_init(&body);
-    body_text(&body, "on", on);
-    status = take_title(cli, &body);
-    body_text(&body, "owner", owner == NULL ? cli->author : owner);
-    body_text(&body, "note", args_text(&cli->args, "note"));
     uint64_t due_ms;
-    status = status == 0 ? take_due(cli, false, &body, &due_ms) : status;
-    if (status != 0) {
-        body_close(&body);
+    struct body *body = body_new(&cli->scope);
+    if (body == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = session_load_key(cli);
+    if (status != 0 || (status = discussion_complete(cli, &on)) != 0 ||
+        (status = member_id_resolve(cli, &owner)) != 0) {
         return status;
     }
-    status = session_submit(cli, "task.add", &body, &reply);
-    char due[UNTIL_BOTH_BYTES];
-    until_both_text(due_ms, due);
-    return status != 0 ? status
-                       : session_done(cli, reply, "added task %s%s%s",
-                                      convert_text(json_object_get(reply, "result"), "task"),
-                                      due_ms == 0 ? "" : ", due ", due_ms == 0 ? "" : due);
+    body_text(body, "on", on);
+    status = write_title(cli, body);
+    body_text(body, "owner", owner == NULL ? cli->author : owner);
+    body_text(body, "note", args_text(&cli->args, "note"));
+    if (status != 0 || (status = write_due(cli, false, body, &due_ms)) != 0) {
+        return status;
+    }
+    struct answer reply = cli_submit(cli, "task.add", PARAMS(param_body(body)));
+    return finish(cli, reply, answer_format(reply, "added task {result.task}"), due_ms);
 }
 
 static int run_update(struct cli *cli)
 {
-    static const char *const texts[] = {"status", "note", "title"};
     const char *owner = args_text(&cli->args, "owner");
-    struct body body;
-    json_t *reply;
-    uint64_t due_ms = 0;
-    body_init(&body);
-    int status = take_number(cli, &body);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        body_text(&body, texts[i], args_text(&cli->args, texts[i]));
+    uint64_t number, due_ms;
+    struct body *body = body_new(&cli->scope);
+    if (body == NULL) {
+        return cli_no_memory(cli);
     }
-    if (status == 0) {
-        status = take_due(cli, true, &body, &due_ms);
-    }
-    if (status == 0 && owner != NULL) {
-        status = member_id_resolve_to_sign(cli, &owner);
-        body_text(&body, "owner", owner);
-    }
-    if (status == 0 && body.count < 2) {
-        status = cli_usage(cli, "nothing to change: give --status, --note, --title, --owner or "
-                                "--due");
-    }
-    if (status != 0) {
-        body_close(&body);
+    body_text(body, "status", args_text(&cli->args, "status"));
+    body_text(body, "note", args_text(&cli->args, "note"));
+    body_text(body, "title", args_text(&cli->args, "title"));
+    int status = parse_number(cli, &number);
+    if (status != 0 || (status = write_due(cli, true, body, &due_ms)) != 0 ||
+        (owner != NULL && (status = member_id_resolve_to_sign(cli, &owner)) != 0)) {
         return status;
     }
-    status = session_submit(cli, "task.update", &body, &reply);
-    char due[UNTIL_BOTH_BYTES];
-    until_both_text(due_ms, due);
-    return status != 0 ? status
-                       : session_done(cli, reply, "updated task %s%s%s", args_word(&cli->args, 0),
-                                      due_ms == 0 ? "" : ", due ", due_ms == 0 ? "" : due);
+    body_text(body, "owner", owner);
+    if (body->count == 0) {
+        return cli_usage(cli,
+                         "nothing to change: give --status, --note, --title, --owner or --due");
+    }
+    struct answer reply =
+        cli_submit(cli, "task.update", PARAMS(param_number("task", number), param_body(body)));
+    return finish(cli, reply,
+                  scope_format(&cli->scope, "updated task %s", args_word(&cli->args, 0)), due_ms);
 }
 
 static int run_list(struct cli *cli)
 {
-    char reference[DISCUSSION_ON_BYTES];
-    struct body params;
     const char *on = args_text(&cli->args, "on");
     const char *owner = args_text(&cli->args, "owner");
     int status = 0;
@@ -169,23 +155,14 @@ static int run_list(struct cli *cli)
         status = member_id_resolve(cli, &owner);
     }
     if (status == 0 && on != NULL) {
-        status = discussion_complete(cli, on, reference);
+        status = discussion_complete(cli, &on);
     }
     if (status != 0) {
         return status;
     }
-    body_init(&params);
-    body_text(&params, "on", on == NULL ? NULL : reference);
-    body_text(&params, "owner", owner);
     bool all = args_given(&cli->args, "all");
     bool since = args_given(&cli->args, "since");
     bool overdue = args_given(&cli->args, "overdue");
-    if (!all && !since) {
-        body_bool(&params, "unfinished", true);
-    }
-    if (overdue) {
-        body_u64(&params, "due_before", clock_wall_ms(&clock_system));
-    }
     bool with_subject = on == NULL;
     bool by_change = since || (all && on == NULL && !overdue);
     const struct listing listing = {.method = "task.list",
@@ -193,123 +170,81 @@ static int run_list(struct cli *cli)
                                     .schema = "tasks",
                                     .nothing = "no tasks",
                                     .columns = task_columns,
-                                    .add_row = task_print_row,
                                     .context = &with_subject,
                                     .is_short = true,
                                     .is_recent = by_change};
-    return listing_run(cli, &listing, &params);
+    return listing_show(
+        cli, &listing,
+        PARAMS(param_text("on", on), param_text("owner", owner),
+               param_if(!all && !since, param_flag("unfinished", true)),
+               param_if(overdue, param_number("due_before", clock_wall_ms(&clock_system)))));
 }
 
 /* Adds all changes to the task, as `history`. Returns 0 or the exit status. */
-static int add_history(struct cli *cli, json_t *task)
+static int add_history(struct cli *cli, struct answer task)
 {
-    json_t *history = json_array();
-    bool more = true;
-    (void)json_object_set_new(task, "history", history);
-    while (more) {
-        int status;
-        struct body params;
-        body_init(&params);
-        body_u64(&params, "task", convert_u64(task, "task"));
-        body_u64(&params, "after", json_array_size(history));
-        json_t *page = session_query(cli, "task.history", &params, &status);
-        if (page == NULL) {
-            return status;
-        }
-        (void)json_array_extend(history, json_object_get(page, "items"));
-        more = convert_bool(page, "more");
-        json_decref(page);
+    json_t *history = scope_json(task.scope, json_array());
+    struct pager changes = pager_open(cli_source(cli), "change", "task.history",
+                                      PARAMS(param_number("task", answer_u64(task, "task"))));
+    pager_foreach (change, &changes) {
+        (void)json_array_append(history, change.json);
     }
-    return 0;
+    (void)json_object_set(task.json, "history", history);
+    return changes.code == CONCLAVE_OK ? 0 : cli->status;
 }
 
-/* Prints "NAME VALUE", after a comma unless it is the first change in the line. */
-static void print_value(const struct output *output, bool *first, const char *name,
-                        const char *value)
-{
-    output_print(output, OUTPUT_PLAIN, *first ? " %s" : ", %s", name);
-    output_safe(output, OUTPUT_PLAIN, value);
-    *first = false;
-}
-
-/* Prints the differences between a change and the previous one, `before`, which is NULL for the
+/* Returns the differences between a change and the previous one, `before`, which is missing for the
  * first change. */
-static void print_differences(const struct output *output, const json_t *before,
-                              const json_t *change)
+static const char *differences(struct answer before, struct answer change)
 {
-    static const char *const names[] = {"status", "owner"};
-    uint64_t due_ms = convert_u64(change, "due");
-    const char *title = convert_text(change, "title");
-    bool first = true;
-    for (size_t i = before == NULL ? 1 : 0; i < 2; i++) {
-        const char *value = convert_text(change, names[i]);
-        if (strcmp(convert_text(before, names[i]), value) != 0) {
-            print_value(output, &first, i == 0 ? "" : "owner ", value);
-        }
-    }
-    if (convert_u64(before, "due") != due_ms) {
-        char due[FORMAT_TIME_BYTES];
-        format_time(due_ms, due);
-        print_value(output, &first, due_ms == 0 ? "no deadline" : "due ", due_ms == 0 ? "" : due);
-    }
-    if (title[0] != '\0') {
-        print_value(output, &first, "title: ", title);
-    }
+    bool has_status = before.json != NULL &&
+                      !answer_is(before, "status", answer_text(change, "status"));
+    bool has_owner = !answer_is(before, "owner", answer_text(change, "owner"));
+    uint64_t due_ms = answer_u64(change, "due");
+    const char *due = answer_u64(before, "due") == due_ms ? ""
+                      : due_ms == 0                       ? "no deadline"
+                                                          : answer_format(change, "due {due:time}");
+    return scope_join(change.scope, ", ", has_status ? answer_text(change, "status") : "",
+                      has_owner ? answer_format(change, "owner {owner}") : "", due,
+                      answer_format(change, "[title: {title}]"));
 }
 
-static void print_history(const struct output *output, const json_t *history)
+static void print_history(const struct output *output, struct answer task)
 {
-    size_t i;
-    const json_t *change;
-    json_array_foreach(history, i, change)
-    {
-        char time[FORMAT_TIME_BYTES];
-        const char *note = convert_text(change, "note");
-        format_time(convert_u64(change, "time"), time);
-        output_print(output, OUTPUT_DIM, "\n%s  ", time);
-        output_safe(output, OUTPUT_BOLD, convert_text(change, "author"));
-        output_print(output, OUTPUT_PLAIN, i == 0 ? " added the task:" : ":");
-        print_differences(output, i == 0 ? NULL : json_array_get(history, i - 1), change);
+    struct answer before = answer_borrow(task.scope, NULL);
+    answer_foreach (change, task, "history") {
+        output_print(output, OUTPUT_DIM, "\n%s  ", answer_format(change, "{time:time}"));
+        output_safe(output, OUTPUT_BOLD, answer_text(change, "author"));
+        output_safe(output, OUTPUT_PLAIN,
+                    scope_join(task.scope, " ", change_index == 0 ? " added the task:" : ":",
+                               differences(before, change)));
         output_print(output, OUTPUT_PLAIN, "\n");
-        if (note[0] != '\0') {
-            output_block(output, 4, note);
+        if (!answer_is(change, "note", "")) {
+            output_block(output, 4, answer_text(change, "note"));
         }
+        before = change;
     }
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    int status = take_number(cli, &params);
+    uint64_t number;
+    int status = parse_number(cli, &number);
     if (status != 0) {
-        body_close(&params);
         return status;
     }
-    json_t *task = session_query(cli, "task.get", &params, &status);
-    if (task == NULL) {
-        return status;
-    }
-    status = add_history(cli, task);
-    if (status != 0) {
-        json_decref(task);
-        return status;
+    struct answer task = cli_ask(cli, "task.get", PARAMS(param_number("task", number)));
+    if (task.json == NULL || add_history(cli, task) != 0 || cli_printed(cli, "task", task)) {
+        return cli->status;
     }
     const struct output *output = &cli->output;
-    if (output->json) {
-        output_json(output, "task", task);
-        return 0;
-    }
-    char due[FORMAT_TIME_BYTES];
-    format_time(convert_u64(task, "due"), due);
-    output_field(output, "task", convert_text(task, "task"));
-    output_field(output, "title", convert_text(task, "title"));
-    output_field(output, "on", convert_text(task, "on"));
-    output_field(output, "owner", convert_text(task, "owner"));
-    output_field(output, "status", convert_text(task, "status"));
-    output_field(output, "due", due);
-    print_history(output, json_object_get(task, "history"));
-    json_decref(task);
+    output_field(output, "task", answer_text(task, "task"));
+    output_field(output, "title", answer_text(task, "title"));
+    output_field(output, "on", answer_text(task, "on"));
+    output_field(output, "owner", answer_text(task, "owner"));
+    output_field(output, "status", answer_text(task, "status"));
+    output_field(output, "due", answer_format(task, "{due:time|-}"));
+    print_history(output, task);
     return 0;
 }
 

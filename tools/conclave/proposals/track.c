@@ -1,9 +1,7 @@
 /* conclave track: creates and shows tracks. */
 #include <stdio.h>
-#include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
 #include "frame/session.h"
@@ -63,18 +61,15 @@ static int run_put(struct cli *cli)
     {
         status = status == 0 ? restore_step(cli, i + 1, step) : status;
     }
-    json_t *reply = NULL;
     if (status == 0) {
-        struct body body;
-        body_init(&body);
-        body_text(&body, "id", id);
-        body_json(&body, "track", track);
-        status = session_submit(cli, "track.put", &body, &reply);
+        struct answer reply =
+            cli_submit(cli, "track.put", PARAMS(param_text("id", id), param_json("track", track)));
+        status = cli_done(cli, reply,
+                          scope_format(&cli->scope, "track %s is now version %s", id,
+                                       answer_text(reply, "result.version")));
     }
     map_file_close(cli, &file);
-    return status != 0 ? status
-                       : session_done(cli, reply, "track %s is now version %s", id,
-                                      convert_text(json_object_get(reply, "result"), "version"));
+    return status;
 }
 
 static int run_list(struct cli *cli)
@@ -88,93 +83,60 @@ static int run_list(struct cli *cli)
 }
 
 /* Returns the longest time that a step may take. */
-static uint64_t time_of(const json_t *step)
+static const char *time_cell(struct answer step, void *context)
 {
+    (void)context;
     static const char *const names[] = {"within", "at_most", "open_for"};
     uint64_t time_ms = 0;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && time_ms == 0; i++) {
-        time_ms = convert_u64(step, names[i]);
+        time_ms = answer_u64(step, names[i]);
     }
-    return time_ms;
+    return track_duration_text(step.scope, time_ms);
 }
 
-static void print_steps(const struct output *output, const json_t *steps)
+static const char *condition_cell(struct answer step, void *context)
 {
+    (void)context;
+    return track_step_condition(step);
+}
+
+static void print_steps(const struct output *output, struct answer track)
+{
+    static const struct listing_column columns[] = {
+        {"STEP", OUTPUT_LEFT, "{name}"},
+        {"KIND", OUTPUT_LEFT, "{kind}"},
+        {"TIME", OUTPUT_RIGHT, .text = time_cell},
+        {"IF LATE", OUTPUT_LEFT, "{late}"},
+        {"GOES ON WHEN", OUTPUT_WRAP, .text = condition_cell},
+        {NULL},
+    };
     struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "STEP", OUTPUT_LEFT);
-    output_table_column(&table, "KIND", OUTPUT_LEFT);
-    output_table_column(&table, "TIME", OUTPUT_RIGHT);
-    output_table_column(&table, "IF LATE", OUTPUT_LEFT);
-    output_table_column(&table, "GOES ON WHEN", OUTPUT_WRAP);
-    size_t i;
-    const json_t *step;
-    char text[TRACK_TEXT_BYTES];
-    char time[FORMAT_DURATION_BYTES];
-    json_array_foreach(steps, i, step)
-    {
-        track_step_condition(step, text);
-        track_duration_text(time_of(step), time);
-        output_table_cell(&table, convert_text(step, "name"));
-        output_table_cell(&table, convert_text(step, "kind"));
-        output_table_cell(&table, time);
-        output_table_cell(&table, convert_text(step, "late"));
-        output_table_cell(&table, text);
+    listing_table_init(&table, columns);
+    answer_foreach (step, track, "steps") {
+        listing_add_row(&table, columns, step, NULL);
     }
     output_table_finish(&table, output, "no steps: a proposal waits until a chair opens a poll");
 }
 
-static void print_track(const struct output *output, const json_t *answer)
-{
-    const json_t *track = json_object_get(answer, "track");
-    const json_t *categories = json_object_get(track, "categories");
-    char time[FORMAT_TIME_BYTES];
-    char text[TRACK_TEXT_BYTES] = "";
-    output_field(output, "track", convert_text(answer, "id"));
-    output_field(output, "version", convert_text(answer, "version"));
-    output_field(output, "title", convert_text(track, "title"));
-    output_field(output, "for", convert_text(track, "for"));
-    for (size_t i = 0; i < json_array_size(categories); i++) {
-        size_t used = strlen(text);
-        (void)snprintf(text + used, sizeof text - used, "%s%s", i == 0 ? "" : ", ",
-                       convert_item_text(categories, i));
-    }
-    output_field(output, "categories", text);
-    output_field(output, "admits",
-                 convert_bool(track, "admits") ? "applicants, if their proposal passes the vote"
-                                               : "");
-    format_time(convert_u64(answer, "time"), time);
-    (void)snprintf(text, sizeof text, "by %s, %s (log %s)", convert_text(answer, "author"), time,
-                   convert_text(answer, "index"));
-    output_field(output, "changed", convert_text(answer, "author")[0] == '\0' ? "" : text);
-    output_print(output, OUTPUT_PLAIN, "\n");
-    print_steps(output, json_object_get(track, "steps"));
-}
-
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    uint64_t version;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    int status = session_number(cli, "version-number", 1, UINT32_MAX, 0, &version);
-    if (status != 0) {
-        body_close(&params);
-        return status;
+    struct answer version = version_ask(cli, "track.get");
+    if (cli_printed(cli, "track", version)) {
+        return cli->status;
     }
-    if (version > 0) {
-        body_u64(&params, "version", version);
-    }
-    json_t *answer = session_query(cli, "track.get", &params, &status);
-    if (answer == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "track", answer);
-        return 0;
-    }
-    print_track(&cli->output, answer);
-    json_decref(answer);
+    const struct output *output = &cli->output;
+    struct answer track = answer_at(version, "track");
+    output_field(output, "track", answer_text(version, "id"));
+    output_field(output, "version", answer_text(version, "version"));
+    output_field(output, "title", answer_text(track, "title"));
+    output_field(output, "for", answer_text(track, "for"));
+    output_field(output, "categories", answer_format(track, "{categories:list}"));
+    output_field(output, "admits",
+                 answer_has(track, "admits") ? "applicants, if their proposal passes the vote"
+                                             : "");
+    output_field(output, "changed", version_origin(version));
+    output_print(output, OUTPUT_PLAIN, "\n");
+    print_steps(output, track);
     return 0;
 }
 

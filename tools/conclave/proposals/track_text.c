@@ -2,22 +2,17 @@
 #include "proposals/track_text.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "common/json/convert.h"
 #include "client/report/step_text.h"
 
-#define DAY_BYTES 32u
-
-void track_duration_text(uint64_t duration_ms, char text[FORMAT_DURATION_BYTES])
+const char *track_duration_text(struct scope *scope, uint64_t duration_ms)
 {
-    format_duration(duration_ms, text);
-    char *second = strchr(text, ' ');
-    if (second != NULL && second[1] == '0') {
-        *second = '\0';
-    }
+    const char *text = scope_duration(scope, duration_ms);
+    size_t first = strcspn(text, " ");
+    return text[first] == ' ' && text[first + 1] == '0' ? scope_copy(scope, slice_of(text, first))
+                                                        : text;
 }
 
 /* --- Days --- */
@@ -36,9 +31,9 @@ static int64_t day_number(uint64_t time_ms, struct tm *local)
     return (int64_t)timegm(&noon) / (24 * 3600);
 }
 
-/* Writes the day of a time in the user's time zone: "today", "Monday" within six days, or
+/* Returns the day of a time in the user's time zone: "today", "Monday" within six days, or
  * "2026-12-31". */
-static void day_text(uint64_t time_ms, uint64_t now_ms, char text[DAY_BYTES])
+static const char *day_text(struct scope *scope, uint64_t time_ms, uint64_t now_ms)
 {
     static const char *const near[] = {"yesterday", "today", "tomorrow"};
     static const char *const days[] = {"Sunday",   "Monday", "Tuesday", "Wednesday",
@@ -48,101 +43,91 @@ static void day_text(uint64_t time_ms, uint64_t now_ms, char text[DAY_BYTES])
     int64_t distance = -day_number(now_ms, &now);
     distance += day_number(time_ms, &local);
     if (distance >= -1 && distance <= 1) {
-        snprintf(text, DAY_BYTES, "%s", near[distance + 1]);
-    } else if (distance >= -6 && distance <= 6) {
-        snprintf(text, DAY_BYTES, "%s", days[local.tm_wday]);
-    } else {
-        (void)strftime(text, DAY_BYTES, "%Y-%m-%d", &local);
+        return near[distance + 1];
     }
+    return distance >= -6 && distance <= 6
+               ? days[local.tm_wday]
+               : scope_format(scope, "%d-%02d-%02d", local.tm_year + 1900, local.tm_mon + 1,
+                              local.tm_mday);
 }
 
-/* Writes the day of a deadline, and today also the time of day: "today at 17:00". */
-static void deadline_text(uint64_t time_ms, uint64_t now_ms, char text[DAY_BYTES])
+/* Returns the day of a deadline, and today also the time of day: "today at 17:00". */
+static const char *deadline_text(struct scope *scope, uint64_t time_ms, uint64_t now_ms)
 {
     struct tm local;
-    day_text(time_ms, now_ms, text);
-    if (strcmp(text, "today") == 0) {
-        (void)day_number(time_ms, &local);
-        (void)strftime(text, DAY_BYTES, "today at %H:%M", &local);
-    }
+    return day_number(now_ms, &(struct tm){0}) == day_number(time_ms, &local)
+               ? scope_format(scope, "today at %02d:%02d", local.tm_hour, local.tm_min)
+               : day_text(scope, time_ms, now_ms);
 }
 
 /* --- The step of a proposal --- */
 
-void track_step_sentence(const json_t *step, uint64_t now_ms, char text[TRACK_TEXT_BYTES])
+const char *track_step_sentence(struct answer step, uint64_t now_ms)
 {
-    char day[DAY_BYTES];
-    char since[DAY_BYTES + sizeof " since "];
-    char due[DAY_BYTES + sizeof ", was due "] = "";
-    uint64_t due_ms = convert_u64(step, "due");
-    day_text(convert_u64(step, "since"), now_ms, day);
-    (void)snprintf(since, sizeof since, " since %s", day);
-    if (due_ms > 0) {
-        bool late = convert_bool(step, "late") || due_ms < now_ms;
-        deadline_text(due_ms, now_ms, day);
-        (void)snprintf(due, sizeof due, ", %s %s", late ? "was due" : "due", day);
-    }
-    step_text(step, since, due, text);
+    struct scope *scope = step.scope;
+    uint64_t due_ms = answer_u64(step, "due");
+    bool is_late = answer_has(step, "late") || due_ms < now_ms;
+    const char *since =
+        scope_format(scope, " since %s", day_text(scope, answer_u64(step, "since"), now_ms));
+    const char *due = due_ms == 0 ? ""
+                                  : scope_format(scope, ", %s %s", is_late ? "was due" : "due",
+                                                 deadline_text(scope, due_ms, now_ms));
+    char text[STEP_TEXT_BYTES];
+    step_text(step.json, since, due, text);
+    return scope_copy(scope, slice_of_text(text));
 }
 
 /* --- Tracks --- */
 
-static void write_vote(const json_t *step, char text[TRACK_TEXT_BYTES])
+static const char *vote_condition(struct answer step)
 {
-    const json_t *policies = json_object_get(step, "policies");
-    const json_t *classes = json_object_get(step, "classes");
+    struct builder text = builder_begin(step.scope);
     const char *category;
     const json_t *policy;
-    step_text_append(text, "its poll has passed by %s", convert_text(step, "policy"));
-    json_object_foreach((json_t *)(uintptr_t)policies, category, policy)
+    builder_add(&text, answer_format(step, "its poll has passed by {policy}"));
+    json_object_foreach(answer_at(step, "policies").json, category, policy)
     {
-        step_text_append(text, ", %s: %s", category, json_string_value(policy));
+        builder_format(&text, ", %s: %s", category, json_string_value(policy));
     }
-    for (size_t i = 0; i < json_array_size(classes); i++) {
-        step_text_append(text, "%s%s", i == 0 ? "; voters: " : ", ", convert_item_text(classes, i));
-    }
-    if (json_is_object(json_object_get(step, "delegation"))) {
-        step_text_append(text, "; delegations count");
-    }
+    builder_add(&text, answer_format(step, "[; voters: {classes:list}]"));
+    builder_add(&text, answer_has(step, "delegation") ? "; delegations count" : "");
+    return text.text;
 }
 
-void track_step_condition(const json_t *step, char text[TRACK_TEXT_BYTES])
+static const char *review_condition(struct answer step)
 {
-    char time[FORMAT_DURATION_BYTES];
-    const char *kind = convert_text(step, "kind");
-    text[0] = '\0';
-    if (strcmp(kind, "review") == 0) {
-        uint64_t approvals = convert_u64(step, "approvals");
-        uint64_t objections = convert_u64(step, "objections");
-        step_text_append(text, "%" PRIu64 " approval%s by %s, ", approvals,
-                         approvals == 1 ? "" : "s", convert_text(step, "by"));
-        if (objections == 0) {
-            step_text_append(text, "no objection");
-        } else {
-            step_text_append(text, "at most %" PRIu64 " objection%s", objections,
-                             objections == 1 ? "" : "s");
-        }
-    } else if (strcmp(kind, "discussion") == 0) {
-        track_duration_text(convert_u64(step, "at_least"), time);
-        step_text_append(text, "no concern is open, after %s at the earliest", time);
-    } else if (strcmp(kind, "vote") == 0) {
-        write_vote(step, text);
-    } else {
-        step_text_append(text, "its tasks are done");
-        if (convert_u64(step, "report_every") > 0) {
-            track_duration_text(convert_u64(step, "report_every"), time);
-            step_text_append(text, "; a report every %s", time);
-        }
-    }
+    uint64_t approvals = answer_u64(step, "approvals");
+    uint64_t objections = answer_u64(step, "objections");
+    const char *limit = objections == 0
+                            ? "no objection"
+                            : scope_format(step.scope, "at most %" PRIu64 " objection%s",
+                                           objections, objections == 1 ? "" : "s");
+    return scope_format(step.scope, "%" PRIu64 " approval%s by %s, %s", approvals,
+                        approvals == 1 ? "" : "s", answer_text(step, "by"), limit);
 }
 
-void track_steps_text(const json_t *track, char text[TRACK_TEXT_BYTES])
+const char *track_step_condition(struct answer step)
 {
-    size_t i;
-    const json_t *step;
-    text[0] = '\0';
-    json_array_foreach(json_object_get(track, "steps"), i, step)
-    {
-        step_text_append(text, "%s%s", i == 0 ? "" : " > ", convert_text(step, "name"));
+    if (answer_is(step, "kind", "review")) {
+        return review_condition(step);
     }
+    if (answer_is(step, "kind", "vote")) {
+        return vote_condition(step);
+    }
+    if (answer_is(step, "kind", "discussion")) {
+        return scope_format(step.scope, "no concern is open, after %s at the earliest",
+                            track_duration_text(step.scope, answer_u64(step, "at_least")));
+    }
+    uint64_t report_ms = answer_u64(step, "report_every");
+    return scope_join(step.scope, "; a report every ", "its tasks are done",
+                      report_ms == 0 ? "" : track_duration_text(step.scope, report_ms));
+}
+
+const char *track_steps_text(struct answer track)
+{
+    struct builder names = builder_begin(track.scope);
+    answer_foreach (step, track, "steps") {
+        builder_add_item(&names, " > ", answer_text(step, "name"));
+    }
+    return names.text;
 }

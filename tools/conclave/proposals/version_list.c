@@ -1,40 +1,48 @@
 /* See version_list.h. */
 #include "proposals/version_list.h"
 
-#include <stdio.h>
-
 #include "frame/listing.h"
-#include "common/json/convert.h"
 
 /* `context` is the struct version_list. */
-static void add_row(struct output_table *table, const json_t *item, void *context)
+static const char *description_cell(struct answer item, void *context)
 {
     const struct version_list *list = context;
-    const json_t *content = json_object_get(item, list->item);
-    char text[VERSION_LIST_TEXT_BYTES];
-    list->describe(content, text);
-    output_table_cell(table, convert_text(item, "id"));
-    output_table_cell(table, convert_text(item, "version"));
-    output_table_cell(table, text[0] == '\0' ? "none" : text);
-    output_table_cell(table, convert_text(content, "for"));
+    const char *text = list->describe(answer_at(item, list->item));
+    return text[0] == '\0' ? "none" : text;
 }
 
 int version_list_run(struct cli *cli, const struct version_list *list)
 {
-    const struct listing_column columns[] = {{"ID", OUTPUT_LEFT},
-                                             {"VERSION", OUTPUT_RIGHT},
-                                             {list->column, OUTPUT_WRAP},
-                                             {"FOR", OUTPUT_SHRINK},
-                                             {NULL, 0}};
+    const struct listing_column columns[] = {
+        {"ID", OUTPUT_LEFT, "{id}"},
+        {"VERSION", OUTPUT_RIGHT, "{version}"},
+        {list->column, OUTPUT_WRAP, .text = description_cell},
+        {"FOR", OUTPUT_SHRINK, scope_format(&cli->scope, "{%s.for}", list->item)},
+        {NULL},
+    };
     struct version_list context = *list;
-    char none[64];
-    (void)snprintf(none, sizeof none, "no %s", list->items);
     const struct listing listing = {.method = list->method,
                                     .cursor = "id",
                                     .schema = list->items,
-                                    .nothing = none,
+                                    .nothing = scope_format(&cli->scope, "no %s", list->items),
                                     .columns = columns,
-                                    .add_row = add_row,
                                     .context = &context};
-    return listing_run(cli, &listing, NULL);
+    return listing_show(cli, &listing, NULL);
+}
+
+struct answer version_ask(struct cli *cli, const char *method)
+{
+    uint64_t version;
+    cli->status = session_number(cli, "version-number", 1, UINT32_MAX, 0, &version);
+    if (cli->status != 0) {
+        return answer_borrow(&cli->scope, NULL);
+    }
+    return cli_ask(cli, method,
+                   PARAMS(param_text("id", args_word(&cli->args, 0)),
+                          param_if(version > 0, param_number("version", version))));
+}
+
+const char *version_origin(struct answer version)
+{
+    return answer_format(version, "[by {author}, {time:time} (log {index})]");
 }

@@ -23,14 +23,16 @@ static void add_row(struct output_table *table, const json_t *item, void *contex
 {
     (void)context;
     char time[FORMAT_TIME_BYTES];
-    char outcome[STANDING_TEXT_BYTES];
-    enum output_style style = standing_of_decision(item, outcome);
+    struct scope scope = {0};
+    const char *outcome = standing_of_decision(answer_borrow(&scope, item));
+    enum output_style style = standing_decision_style(answer_borrow(&scope, item));
     format_time(convert_u64(item, "time"), time);
     output_table_cell(table, convert_text(item, "id"));
     output_table_styled(table, style, outcome);
     output_table_cell(table, convert_text(item, "text"));
     output_table_cell(table, convert_text(json_object_get(item, "tally"), "title"));
     output_table_cell(table, time);
+    scope_clear(&scope);
 }
 
 static struct recent_rank rank_of(const json_t *decision)
@@ -91,7 +93,7 @@ static void print_roll_changes(const struct output *output, const json_t *change
 /* Prints "P-014 (repeal/P-014)", or only the decision if it is about the same matter. */
 static void print_superseded(const struct output *output, const json_t *decision)
 {
-    char text[STANDING_TEXT_BYTES];
+    char text[5u * LIMIT_ID_BYTES + 128u];
     const char *by = convert_text(decision, "superseded_by");
     const char *proposal = convert_text(decision, "replaced_by");
     (void)snprintf(text, sizeof text, proposal[0] == '\0' ? "%s%s" : "%s (%s)", proposal, by);
@@ -143,7 +145,7 @@ static int run_show(struct cli *cli)
     if (format != NULL) {
         return record_show(cli, answer);
     }
-    (void)task_add_to_decision(cli, answer);
+    (void)task_add_to_decision(cli, answer_borrow(&cli->scope, answer));
     if (cli->output.json) {
         output_json(&cli->output, "decision", answer);
         return 0;
@@ -171,7 +173,7 @@ static int run_show(struct cli *cli)
     count_print(output, json_object_get(answer, "tally"), true);
     count_delegation(output, answer, true);
     print_roll_changes(output, json_object_get(answer, "roll_changes"));
-    task_print_of(output, answer);
+    task_print_of(output, answer_borrow(&cli->scope, answer));
     json_decref(answer);
     return 0;
 }

@@ -1,5 +1,4 @@
 /* conclave poll: opens, closes, cancels and shows polls. */
-#include <inttypes.h>
 #include <string.h>
 
 #include "frame/commands.h"
@@ -37,18 +36,19 @@ static void print_closed(struct cli *cli, const char *poll, const json_t *closed
     for (size_t i = 0; i < json_array_size(closed); i++) {
         const char *question = convert_item_text(json_array_get(closed, i), 0);
         const char *outcome = convert_item_text(json_array_get(closed, i), 1);
-        char text[STANDING_TEXT_BYTES];
-        snprintf(text, sizeof text, "%s", outcome);
+        struct scope scope = {0};
+        const char *text = outcome;
         for (size_t j = 0; j < json_array_size(decisions); j++) {
             const json_t *decision = json_array_get(decisions, j);
             if (strcmp(convert_text(decision, "question"), question) == 0) {
-                (void)standing_of_decision(decision, text);
+                text = standing_of_decision(answer_borrow(&scope, decision));
             }
         }
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, OUTPUT_BOLD, question);
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, count_outcome_style(outcome), text);
+        scope_clear(&scope);
         output_print(output, OUTPUT_PLAIN, "\n");
     }
     json_decref(answer);
@@ -181,7 +181,7 @@ static int run_show(struct cli *cli)
         return 0;
     }
     print_poll(cli, poll);
-    discussion_print_poll(cli, poll);
+    discussion_print_poll(cli, answer_borrow(&cli->scope, poll));
     bool final = strcmp(convert_text(poll, "state"), "open") != 0;
     size_t i;
     const json_t *question;

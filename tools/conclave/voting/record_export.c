@@ -17,9 +17,9 @@
 struct records {
     struct cli *cli;
     const char *directory;
-    uint64_t index;  /* log index of the first answer of an export */
-    json_t *tasks;   /* of all decisions, for an export (task_list_all) */
-    json_t *ballots; /* of `poll`, because the questions of a poll follow each other */
+    uint64_t index;      /* log index of the first answer of an export */
+    struct answer tasks; /* of all decisions, for an export (task_list_all) */
+    json_t *ballots;     /* of `poll`, because the questions of a poll follow each other */
     char poll[LIMIT_ID_BYTES + 1];
     struct buffer markdown, existing;
     uint64_t written, unchanged;
@@ -35,7 +35,6 @@ static void records_open(struct records *records, struct cli *cli)
 static void records_close(struct records *records)
 {
     json_decref(records->ballots);
-    json_decref(records->tasks);
     buffer_close(&records->markdown);
     buffer_close(&records->existing);
 }
@@ -88,9 +87,15 @@ static int make_record(struct records *records, json_t *decision)
     if (status != 0) {
         return status;
     }
-    if (records->tasks != NULL) {
-        task_add_listed(records->tasks, decision);
-    } else if (!task_add_to_decision(records->cli, decision)) {
+    struct scope scope = {.parent = &records->cli->scope};
+    bool has_tasks = records->tasks.json != NULL;
+    if (has_tasks) {
+        task_add_listed(records->tasks, answer_borrow(&scope, decision));
+    } else {
+        has_tasks = task_add_to_decision(records->cli, answer_borrow(&scope, decision));
+    }
+    scope_clear(&scope);
+    if (!has_tasks) {
         json_decref(proposal);
         return cli_failure(records->cli, NULL);
     }

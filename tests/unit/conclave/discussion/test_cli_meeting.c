@@ -28,7 +28,7 @@ static uint64_t previous(uint64_t first_ms, const char *repeat, uint64_t next_ms
 {
     json_t *meeting =
         json_pack("{s:o, s:s?}", "at", json_sprintf("%" PRIu64, first_ms), "repeat", repeat);
-    uint64_t previous_ms = meeting_previous(meeting, next_ms);
+    uint64_t previous_ms = meeting_previous(answer_borrow(NULL, meeting), next_ms);
     json_decref(meeting);
     return previous_ms;
 }

@@ -4,7 +4,6 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include <cmocka.h>
 
@@ -20,9 +19,9 @@ static void expect_thread(const char *comments, const char *expected)
     size_t size;
     struct output output = {.file = open_memstream(&text, &size), .width = 44};
     assert_non_null(output.file);
-    json_t *items = model_json("%s", comments);
-    assert_true(thread_print(&output, items, 1000000));
-    json_decref(items);
+    struct scope scope = {0};
+    assert_true(thread_print(&output, answer_own(&scope, model_json("%s", comments)), 1000000));
+    scope_clear(&scope);
     assert_int_equal(fclose(output.file), 0);
     assert_string_equal(text, expected);
     free(text);
@@ -111,14 +110,13 @@ static void times_are_words(void **state)
         {30 * DAY_MS - 1, "29 d ago"},
         {30 * DAY_MS, "on 2026-09-21"},
     };
+    struct scope scope = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[THREAD_AGO_BYTES];
-        thread_ago(1790000000000, 1790000000000 + cases[i].past_ms, text);
-        assert_string_equal(text, cases[i].text);
+        assert_string_equal(thread_ago(&scope, 1790000000000, 1790000000000 + cases[i].past_ms),
+                            cases[i].text);
     }
-    char text[THREAD_AGO_BYTES];
-    thread_ago(5, 4, text); /* log time was set back */
-    assert_string_equal(text, "just now");
+    assert_string_equal(thread_ago(&scope, 5, 4), "just now"); /* log time was set back */
+    scope_clear(&scope);
 }
 
 int main(void)

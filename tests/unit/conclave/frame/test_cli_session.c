@@ -7,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "tools/conclave/proposals/task_print.h"
 #include "unit/support/client_calls.h"
@@ -120,15 +119,15 @@ static void tasks_of_many_decisions_need_one_list(void **state)
                                          {.step = FAKE_ANSWER, .result = buffer_slice(&pages[1])}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
-    json_t *tasks = task_list_all(&cli);
-    assert_non_null(tasks);
+    struct answer tasks = task_list_all(&cli);
+    assert_non_null(tasks.json);
     assert_int_equal(fake_node_request_count(node), 2);
     json_t *params = convert_packed_to_json(fake_node_params(node, 1));
     assert_string_equal(convert_text(params, "after"), "odd"); /* the place of task 101 */
     json_decref(params);
 
     json_t *decision = json_pack("{s:s, s:{s:s}}", "id", "lunch/pizza", "tally", "proposal", "P-1");
-    task_add_listed(tasks, decision);
+    task_add_listed(tasks, answer_borrow(&cli.scope, decision));
     const json_t *added = json_object_get(decision, "tasks");
     assert_int_equal(json_array_size(added), SHOWN + 2);
     assert_int_equal(convert_u64(json_array_get(added, SHOWN - 1), "task"), 100);
@@ -137,10 +136,10 @@ static void tasks_of_many_decisions_need_one_list(void **state)
     json_decref(decision);
 
     decision = json_pack("{s:s, s:{s:n}}", "id", "lunch/pasta", "tally", "proposal");
-    task_add_listed(tasks, decision);
+    task_add_listed(tasks, answer_borrow(&cli.scope, decision));
     assert_int_equal(json_array_size(json_object_get(decision, "tasks")), 0);
     json_decref(decision);
-    json_decref(tasks);
+    cli_release(&cli);
     conclave_close(cli.client);
     fake_node_stop(node);
     buffer_close(&pages[0]);

@@ -39,11 +39,11 @@ static void proposals(void **state)
          "voting, in force"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[STANDING_TEXT_BYTES];
+        struct scope scope = {0};
         json_t *proposal = parse(cases[i].json);
-        (void)standing_text(proposal, text);
+        const char *text = standing_text(answer_own(&scope, proposal));
         assert_string_equal(text, cases[i].text);
-        json_decref(proposal);
+        scope_clear(&scope);
     }
 }
 
@@ -64,11 +64,11 @@ static void decisions(void **state)
          "passed: a, b and 2 more, superseded by P-014"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[STANDING_TEXT_BYTES];
+        struct scope scope = {0};
         json_t *decision = parse(cases[i].json);
-        (void)standing_of_decision(decision, text);
+        const char *text = standing_of_decision(answer_own(&scope, decision));
         assert_string_equal(text, cases[i].text);
-        json_decref(decision);
+        scope_clear(&scope);
     }
 }
 

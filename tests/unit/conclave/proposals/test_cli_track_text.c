@@ -19,14 +19,13 @@
 __attribute__((format(printf, 2, 3))) static void expect(const char *sentence, const char *format,
                                                          ...)
 {
-    char text[TRACK_TEXT_BYTES];
+    struct scope scope = {0};
     va_list arguments;
     va_start(arguments, format);
     json_t *step = model_json_of(format, arguments);
     va_end(arguments);
-    track_step_sentence(step, NOW_MS, text);
-    assert_string_equal(text, sentence);
-    json_decref(step);
+    assert_string_equal(track_step_sentence(answer_own(&scope, step), NOW_MS), sentence);
+    scope_clear(&scope);
 }
 
 static void where_a_proposal_is(void **state)
@@ -59,11 +58,10 @@ static void where_a_proposal_is(void **state)
 
 static void expect_condition(const char *condition, const char *step)
 {
-    char text[TRACK_TEXT_BYTES];
+    struct scope scope = {0};
     json_t *map = model_json("%s", step);
-    track_step_condition(map, text);
-    assert_string_equal(text, condition);
-    json_decref(map);
+    assert_string_equal(track_step_condition(answer_own(&scope, map)), condition);
+    scope_clear(&scope);
 }
 
 static void when_a_step_ends(void **state)
