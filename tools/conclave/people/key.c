@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "frame/commands.h"
 #include "common/json/convert.h"
@@ -67,7 +66,7 @@ int key_create(struct cli *cli, const char *path, const char *id, struct auth_ke
     return 0;
 }
 
-int key_take_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+int key_read_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     if (auth_public_key_parse(text, key) == CONCLAVE_OK ||
         convert_hex_parse(text, key, AUTH_PUBLIC_KEY_BYTES)) {
@@ -104,25 +103,48 @@ int key_create_asking(struct cli *cli, const char *path, const char *id, struct 
     return status;
 }
 
-static json_t *describe(const char *path, const char *id, const struct auth_key *key, bool locked)
+const char *key_public_text(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-    auth_public_key_text(key->public_key, text);
-    char *hex = convert_hex(slice_of(key->public_key, sizeof key->public_key));
-    json_t *object = json_pack("{s:s, s:s, s:s, s:s, s:b}", "file", path, "id", id, "public_key",
-                               text, "key", hex == NULL ? "" : hex, "locked", locked);
-    memory_free(hex);
-    return object;
+    auth_public_key_text(key, text);
+    return scope_copy(scope, slice_of_text(text));
 }
 
-static void print_key(const struct output *output, const char *path, const char *id,
-                      const struct auth_key *key, bool locked)
+const char *key_answer_text(struct answer owner)
 {
-    char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-    auth_public_key_text(key->public_key, text);
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    return convert_hex_parse(answer_text(owner, "key"), key, sizeof key)
+               ? key_public_text(owner.scope, key)
+               : "";
+}
+
+bool key_answer_is(struct answer owner, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    uint8_t own[AUTH_PUBLIC_KEY_BYTES];
+    return convert_hex_parse(answer_text(owner, "key"), own, sizeof own) &&
+           memcmp(own, key, sizeof own) == 0;
+}
+
+/* Returns the public facts about a key file, for --json. */
+static json_t *describe(struct cli *cli, const char *path, const char *id,
+                        const struct auth_key *key, bool locked)
+{
+    return json_pack("{s:s, s:s, s:s, s:s, s:b}", "file", path, "id", id, "public_key",
+                     key_public_text(&cli->scope, key->public_key), "key",
+                     scope_hex(&cli->scope, slice_of(key->public_key, sizeof key->public_key)),
+                     "locked", locked);
+}
+
+static void print_key(struct cli *cli, const char *id, const struct auth_key *key, bool locked)
+{
+    const struct output *output = &cli->output;
+    if (output->json) {
+        output_json(output, "key", describe(cli, cli->key_path, id, key, locked));
+        return;
+    }
     output_field(output, "id", id);
-    output_field(output, "public key", text);
-    output_field(output, "file", path);
+    output_field(output, "public key", key_public_text(&cli->scope, key->public_key));
+    output_field(output, "file", cli->key_path);
     output_field(output, "locked", locked ? "with a passphrase" : "no");
 }
 
@@ -133,20 +155,13 @@ static int run_new(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    bool locked = args_given(&cli->args, "passphrase");
-    if (cli->output.json) {
-        output_json(&cli->output, "key", describe(cli->key_path, id, &cli->key, locked));
-        return 0;
-    }
-    print_key(&cli->output, cli->key_path, id, &cli->key, locked);
-    if (!cli->output.quiet) {
-        char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-        auth_public_key_text(cli->key.public_key, text);
+    print_key(cli, id, &cli->key, args_given(&cli->args, "passphrase"));
+    if (!cli->output.json && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM,
                      "\n"
                      "To admit you, a chair runs:\n"
                      "  conclave member admit %s --public-key %s\n",
-                     id, text);
+                     id, key_public_text(&cli->scope, cli->key.public_key));
     }
     return 0;
 }
@@ -162,15 +177,11 @@ static int run_show(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "key",
-                    describe(cli->key_path, file.member_id, &file.key, file.locked));
-    } else if (args_given(&cli->args, "public")) {
-        char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-        auth_public_key_text(file.key.public_key, text);
-        output_print(&cli->output, OUTPUT_PLAIN, "%s\n", text);
+    if (!cli->output.json && args_given(&cli->args, "public")) {
+        output_print(&cli->output, OUTPUT_PLAIN, "%s\n",
+                     key_public_text(&cli->scope, file.key.public_key));
     } else {
-        print_key(&cli->output, cli->key_path, file.member_id, &file.key, file.locked);
+        print_key(cli, file.member_id, &file.key, file.locked);
     }
     key_file_wipe(&file);
     return 0;
@@ -202,8 +213,9 @@ static int run_passphrase(struct cli *cli)
         status = relock(cli, path, &file);
     }
     if (status == 0 && cli->output.json) {
-        output_json(&cli->output, "key",
-                    describe(path, file.member_id, &file.key, !args_given(&cli->args, "remove")));
+        output_json(
+            &cli->output, "key",
+            describe(cli, path, file.member_id, &file.key, !args_given(&cli->args, "remove")));
     } else if (status == 0 && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_PLAIN,
                      args_given(&cli->args, "remove") ? "%s has no passphrase now\n"
@@ -216,35 +228,64 @@ static int run_passphrase(struct cli *cli)
 
 static int compare_names(const void *a, const void *b)
 {
-    return strcmp(*(char *const *)a, *(char *const *)b);
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-/* Reads the names in a directory in sorted order. The caller frees each with memory_free. */
-static size_t read_names(DIR *directory, char *names[KEYS_LISTED_MAX])
+/* Reads the names in a directory, except hidden ones, in sorted order. Returns their number. */
+static size_t read_names(struct scope *scope, DIR *directory, const char *names[KEYS_LISTED_MAX])
 {
     size_t count = 0;
     const struct dirent *entry;
     while (count < KEYS_LISTED_MAX && (entry = readdir(directory)) != NULL) {
-        size_t size = strlen(entry->d_name) + 1;
-        char *name = entry->d_name[0] == '.' ? NULL : memory_allocate(size);
-        if (name != NULL) {
-            memcpy(name, entry->d_name, size);
-            names[count++] = name;
+        if (entry->d_name[0] != '.') {
+            names[count++] = scope_copy(scope, slice_of_text(entry->d_name));
         }
     }
     qsort(names, count, sizeof *names, compare_names);
     return count;
 }
 
+/* Prints the files that are key files. */
+static void print_files(struct cli *cli, const char *directory, const char *const *names,
+                        size_t count)
+{
+    json_t *items = scope_json(&cli->scope, json_array());
+    struct output_table table;
+    output_table_init(&table);
+    output_table_column(&table, "ID", OUTPUT_LEFT);
+    output_table_column(&table, "PUBLIC KEY", OUTPUT_LEFT);
+    output_table_column(&table, "LOCKED", OUTPUT_LEFT);
+    output_table_column(&table, "FILE", OUTPUT_LEFT);
+    for (size_t i = 0; i < count; i++) {
+        const char *path = scope_format(&cli->scope, "%s/%s", directory, names[i]);
+        struct key_file file;
+        if (key_file_read(path, &file) == CONCLAVE_OK) {
+            (void)json_array_append_new(
+                items, describe(cli, path, file.member_id, &file.key, file.locked));
+            output_table_cell(&table, file.member_id);
+            output_table_cell(&table, key_public_text(&cli->scope, file.key.public_key));
+            output_table_cell(&table, file.locked ? "yes" : "no");
+            output_table_cell(&table, path);
+            key_file_wipe(&file);
+        }
+    }
+    if (cli->output.json) {
+        output_table_drop(&table);
+        output_json(&cli->output, "keys", json_pack("{s:O}", "items", items));
+    } else {
+        output_table_finish(&table, &cli->output, "no keys; make a key with `conclave key new ID`");
+    }
+}
+
 static int run_list(struct cli *cli)
 {
-    char path[CLI_PATH_BYTES];
     const char *given = args_word(&cli->args, 0);
-    snprintf(path, sizeof path, "%s", given == NULL ? cli->key_path : given);
-    char *slash = strrchr(path, '/');
-    if (given == NULL) {
-        snprintf(slash == NULL ? path : slash, 2, "%s", slash == NULL ? "." : "");
-    }
+    const char *slash = strrchr(cli->key_path, '/');
+    const char *path =
+        given != NULL ? given
+        : slash == NULL
+            ? "."
+            : scope_copy(&cli->scope, slice_of(cli->key_path, (size_t)(slash - cli->key_path)));
     DIR *directory = opendir(path);
     if (directory == NULL && errno == ENOENT && given != NULL &&
         envelope_id_valid(slice_of_text(given))) {
@@ -254,41 +295,13 @@ static int run_list(struct cli *cli)
         return cli_error(cli, errno == ENOENT ? CONCLAVE_NOT_FOUND : CONCLAVE_IO, "", "%s: %s",
                          path, strerror(errno));
     }
-    char *names[KEYS_LISTED_MAX] = {0};
-    size_t count = directory == NULL ? 0 : read_names(directory, names);
-    json_t *items = json_array();
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "PUBLIC KEY", OUTPUT_LEFT);
-    output_table_column(&table, "LOCKED", OUTPUT_LEFT);
-    output_table_column(&table, "FILE", OUTPUT_LEFT);
-    for (size_t i = 0; i < count; i++) {
-        char file[CLI_PATH_BYTES + 256];
-        struct key_file key;
-        snprintf(file, sizeof file, "%s/%s", path, names[i]);
-        if (key_file_read(file, &key) == CONCLAVE_OK) {
-            char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-            auth_public_key_text(key.key.public_key, text);
-            (void)json_array_append_new(items, describe(file, key.member_id, &key.key, key.locked));
-            output_table_cell(&table, key.member_id);
-            output_table_cell(&table, text);
-            output_table_cell(&table, key.locked ? "yes" : "no");
-            output_table_cell(&table, file);
-            key_file_wipe(&key);
-        }
-        memory_free(names[i]);
-    }
+    const char *names[KEYS_LISTED_MAX] = {0};
+    size_t count = 0;
     if (directory != NULL) {
+        count = read_names(&cli->scope, directory, names);
         (void)closedir(directory);
     }
-    if (cli->output.json) {
-        output_table_drop(&table);
-        output_json(&cli->output, "keys", json_pack("{s:o}", "items", items));
-        return 0;
-    }
-    json_decref(items);
-    output_table_finish(&table, &cli->output, "no keys; make a key with `conclave key new ID`");
+    print_files(cli, path, names, count);
     return 0;
 }
 

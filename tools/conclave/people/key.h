@@ -19,7 +19,16 @@ int key_create_asking(struct cli *cli, const char *path, const char *id, struct 
 
 /* Reads a public key from "ed25519:...", 64 hexadecimal digits, or the path of a key file. Errors
  * refer to the option --public-key. Returns 0, or the exit status. */
-int key_take_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
+int key_read_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
+
+/* Returns a public key as "ed25519:...". */
+const char *key_public_text(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
+
+/* Does the same for the field `key` of an answer. Returns "" if the field is not a key. */
+const char *key_answer_text(struct answer owner);
+
+/* Returns whether the field `key` of an answer is this public key. */
+bool key_answer_is(struct answer owner, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
 /* The option --passphrase for commands that use key_create_asking. */
 #define KEY_PASSPHRASE_OPTION                                                                      \

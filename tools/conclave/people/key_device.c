@@ -15,6 +15,7 @@
 #include "common/json/convert.h"
 #include "people/key.h"
 #include "people/key_request.h"
+#include "frame/listing.h"
 
 static int read_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES])
 {
@@ -27,7 +28,7 @@ static int read_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_
 /* --- key request --- */
 
 /* Makes the key file, or opens it if it exists, so that a lost request can be printed again. */
-static int take_file(struct cli *cli, const char *member, struct auth_key *key)
+static int open_or_create(struct cli *cli, const char *member, struct auth_key *key)
 {
     if (access(cli->key_path, F_OK) != 0 && errno == ENOENT) {
         return key_create_asking(cli, cli->key_path, member, key);
@@ -45,11 +46,11 @@ static int take_file(struct cli *cli, const char *member, struct auth_key *key)
 
 static int print_request(struct cli *cli, const struct key_request *request)
 {
-    char text[KEY_REQUEST_BYTES], key[AUTH_PUBLIC_KEY_TEXT_BYTES];
-    if (key_request_write(request, text) != CONCLAVE_OK) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    const char *text = key_request_text(&cli->scope, request);
+    const char *key = key_public_text(&cli->scope, request->key);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
     }
-    auth_public_key_text(request->key, key);
     if (cli->output.json) {
         output_json(&cli->output, "key_request",
                     json_pack("{s:s, s:s, s:s, s:s, s:s}", "request", text, "id", request->member,
@@ -88,10 +89,10 @@ int key_device_request(struct cli *cli)
     }
     if (status == 0) {
         (void)snprintf(request.member, sizeof request.member, "%s", member);
-        status = take_file(cli, member, &key);
+        status = open_or_create(cli, member, &key);
     }
     if (status == 0 && key_request_sign(&request, &key, cluster) != CONCLAVE_OK) {
-        status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        status = cli_no_memory(cli);
     }
     auth_key_wipe(&key);
     return status == 0 ? print_request(cli, &request) : status;
@@ -127,14 +128,12 @@ static int check_request(struct cli *cli, const struct key_request *request)
 static int confirm_key(struct cli *cli, const struct key_request *request)
 {
     const struct output *output = &cli->output;
-    char key[AUTH_PUBLIC_KEY_TEXT_BYTES];
     if (output->json || output->quiet) {
         return 0;
     }
-    auth_public_key_text(request->key, key);
     output_field(output, "member", request->member);
     output_field(output, "name", request->name[0] == '\0' ? "-" : request->name);
-    output_field(output, "public key", key);
+    output_field(output, "public key", key_public_text(&cli->scope, request->key));
     if (args_given(&cli->args, "yes") || !output->terminal || isatty(STDIN_FILENO) != 1) {
         return 0;
     }
@@ -169,29 +168,19 @@ int key_device_add(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    struct body body;
-    json_t *reply;
-    body_init(&body);
-    body_bytes(&body, "key", slice_of(request.key, sizeof request.key));
-    body_bytes(&body, "proof", slice_of(request.proof, sizeof request.proof));
-    body_text(&body, "name", request.name[0] == '\0' ? NULL : request.name);
-    status = session_submit(cli, "member.add-key", &body, &reply);
-    return status == 0 ? session_done(cli, reply, "%s can sign with the new key", cli->author)
-                       : status;
+    struct answer reply =
+        cli_submit(cli, "member.add-key",
+                   PARAMS(param_bytes("key", slice_of(request.key, sizeof request.key)),
+                          param_bytes("proof", slice_of(request.proof, sizeof request.proof)),
+                          param_if(request.name[0] != '\0', param_text("name", request.name))));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "%s can sign with the new key", cli->author));
 }
 
 const struct args_option key_device_add_options[] = {
     {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation"}, ARGS_END};
 
 /* --- The keys of a member --- */
-
-static json_t *ask_member(struct cli *cli, const char *id, int *status)
-{
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", id);
-    return session_query(cli, "member.get", &params, status);
-}
 
 /* Reads the public key from the key file, for which no passphrase is needed. Returns false if there
  * is no such file. */
@@ -206,51 +195,52 @@ static bool read_own(const struct cli *cli, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
     return true;
 }
 
-int key_device_list(struct cli *cli, const char *member)
+static const char *state_cell(struct answer key, void *context)
 {
-    int status = member_id_resolve(cli, &member);
-    uint8_t own[AUTH_PUBLIC_KEY_BYTES], bytes[AUTH_PUBLIC_KEY_BYTES];
-    json_t *answer = status == 0 ? ask_member(cli, member, &status) : NULL;
-    if (answer == NULL) {
+    (void)context;
+    return scope_join(key.scope, ", ", answer_format(key, "{ended|in force}[: {reason}]"),
+                      answer_has(key, "own") ? "this key file" : "");
+}
+
+static enum output_style state_style(struct answer key)
+{
+    return answer_has(key, "ended") ? OUTPUT_DIM : OUTPUT_GOOD;
+}
+
+int key_device_list(struct cli *cli, const char *id)
+{
+    static const struct listing_column columns[] = {
+        {"NAME", OUTPUT_SHRINK, "{name}"},
+        {"PUBLIC KEY", OUTPUT_LEFT, "{public_key}"},
+        {"SINCE", OUTPUT_LEFT, "log {from}"},
+        {"STATE", OUTPUT_WRAP, .text = state_cell, .style = state_style},
+        {NULL},
+    };
+    int status = member_id_resolve(cli, &id);
+    if (status != 0) {
         return status;
     }
+    struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", id)));
+    if (member.json == NULL) {
+        return cli->status;
+    }
+    uint8_t own[AUTH_PUBLIC_KEY_BYTES];
     bool has_own = read_own(cli, own);
     struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "NAME", OUTPUT_SHRINK);
-    output_table_column(&table, "PUBLIC KEY", OUTPUT_LEFT);
-    output_table_column(&table, "SINCE", OUTPUT_LEFT);
-    output_table_column(&table, "STATE", OUTPUT_WRAP);
-    size_t i;
-    json_t *key;
-    json_array_foreach(json_object_get(answer, "keys"), i, key)
-    {
-        char text[AUTH_PUBLIC_KEY_TEXT_BYTES] = "", since[64], state[LIMIT_TITLE_BYTES + 64];
-        bool read = convert_hex_parse(convert_text(key, "key"), bytes, sizeof bytes);
-        bool is_own = has_own && read && memcmp(own, bytes, sizeof own) == 0;
-        const char *ended = convert_text(key, "ended"), *reason = convert_text(key, "reason");
-        if (read) {
-            auth_public_key_text(bytes, text);
-        }
-        (void)snprintf(since, sizeof since, "log %s", convert_text(key, "from"));
-        (void)snprintf(state, sizeof state, "%s%s%s%s", ended[0] == '\0' ? "in force" : ended,
-                       reason[0] == '\0' ? "" : ": ", reason, is_own ? ", this key file" : "");
-        (void)json_object_set_new(key, "public_key", json_string(text));
-        (void)json_object_set_new(key, "own", json_boolean(is_own));
-        output_table_cell(&table, convert_text(key, "name"));
-        output_table_cell(&table, text);
-        output_table_cell(&table, since);
-        output_table_styled(&table, ended[0] == '\0' ? OUTPUT_GOOD : OUTPUT_DIM, state);
+    listing_table_init(&table, columns);
+    answer_foreach (key, member, "keys") {
+        (void)json_object_set_new(key.json, "public_key", json_string(key_answer_text(key)));
+        (void)json_object_set_new(key.json, "own",
+                                  json_boolean(has_own && key_answer_is(key, own)));
+        listing_add_row(&table, columns, key, NULL);
     }
     if (cli->output.json) {
         output_table_drop(&table);
-        output_json(
-            &cli->output, "member_keys",
-            json_pack("{s:s, s:O}", "id", member, "items", json_object_get(answer, "keys")));
+        output_json(&cli->output, "member_keys",
+                    json_pack("{s:s, s:O}", "id", id, "items", answer_at(member, "keys").json));
     } else {
         output_table_finish(&table, &cli->output, "no keys");
     }
-    json_decref(answer);
     return 0;
 }
 
@@ -258,38 +248,30 @@ int key_device_list(struct cli *cli, const char *member)
 
 /* Returns whether the text identifies the key, by its name or by its public key in one of two
  * forms. */
-static bool is_named(const json_t *key, const char *text)
+static bool is_named(struct answer key, const char *text)
 {
-    uint8_t wanted[AUTH_PUBLIC_KEY_BYTES], bytes[AUTH_PUBLIC_KEY_BYTES];
+    uint8_t wanted[AUTH_PUBLIC_KEY_BYTES];
     bool is_key = auth_public_key_parse(text, wanted) == CONCLAVE_OK ||
                   convert_hex_parse(text, wanted, sizeof wanted);
-    return strcmp(convert_text(key, "name"), text) == 0 ||
-           (is_key && convert_hex_parse(convert_text(key, "key"), bytes, sizeof bytes) &&
-            memcmp(wanted, bytes, sizeof wanted) == 0);
+    return answer_is(key, "name", text) || (is_key && key_answer_is(key, wanted));
 }
 
 /* Finds the key in force with this name or public key. */
 static int find_key(struct cli *cli, const char *owner, const char *text,
                     uint8_t found[AUTH_PUBLIC_KEY_BYTES])
 {
-    int status;
-    size_t i;
     unsigned count = 0;
-    const json_t *key;
-    json_t *answer = ask_member(cli, owner, &status);
-    if (answer == NULL) {
-        return status;
+    struct answer answer = cli_ask(cli, "member.get", PARAMS(param_text("id", owner)));
+    if (answer.json == NULL) {
+        return cli->status;
     }
-    json_array_foreach(json_object_get(answer, "keys"), i, key)
-    {
-        if (convert_is_null(key, "ended") && is_named(key, text) &&
-            convert_hex_parse(convert_text(key, "key"), found, AUTH_PUBLIC_KEY_BYTES)) {
+    answer_foreach (key, answer, "keys") {
+        if (!answer_has(key, "ended") && is_named(key, text) &&
+            convert_hex_parse(answer_text(key, "key"), found, AUTH_PUBLIC_KEY_BYTES)) {
             count++;
         }
     }
-    json_decref(answer);
-    char hint[LIMIT_ID_BYTES + 64];
-    (void)snprintf(hint, sizeof hint, "`conclave key list %s` shows the keys", owner);
+    const char *hint = scope_format(&cli->scope, "`conclave key list %s` shows the keys", owner);
     if (count == 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, hint, "%s has no key \"%s\" in force", owner,
                          text);
@@ -314,17 +296,14 @@ int key_device_remove(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    struct body body;
-    json_t *reply;
-    body_init(&body);
-    body_bytes(&body, "key", slice_of(key, sizeof key));
-    body_text(&body, "id", member);
-    body_text(&body, "reason", args_text(&cli->args, "reason"));
-    bool own = memcmp(key, cli->key.public_key, sizeof key) == 0;
-    status = session_submit(cli, "member.remove-key", &body, &reply);
-    return status == 0 ? session_done(cli, reply, "removed a key of %s%s", owner,
-                                      own ? ": the one of this key file" : "")
-                       : status;
+    bool is_own = memcmp(key, cli->key.public_key, sizeof key) == 0;
+    struct answer reply =
+        cli_submit(cli, "member.remove-key",
+                   PARAMS(param_bytes("key", slice_of(key, sizeof key)), param_text("id", member),
+                          param_text("reason", args_text(&cli->args, "reason"))));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "removed a key of %s%s", owner,
+                                 is_own ? ": the one of this key file" : ""));
 }
 
 const struct args_option key_device_remove_options[] = {

@@ -10,6 +10,7 @@
 #include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 #include "common/json/convert.h"
+#include "client/answer/builder.h"
 
 #define FIELDS          6u /* conclave-key, version, member, key, proof, name */
 #define STATEMENT_BYTES 512u
@@ -25,38 +26,31 @@ static bool is_unreserved(char c)
            c == '_' || c == '.';
 }
 
-/* Writes `text` percent-encoded. Encodes `~` too, because it separates the fields. */
-static void encode(const char *text, char encoded[3 * LIMIT_NAME_BYTES + 1])
+/* Adds `text` percent-encoded. Encodes `~` too, because it separates the fields. */
+static void add_encoded(struct builder *encoded, const char *text)
 {
-    static const char digits[] = "0123456789ABCDEF";
     for (; *text != '\0'; text++) {
         if (is_unreserved(*text)) {
-            *encoded++ = *text;
+            builder_add_slice(encoded, slice_of(text, 1));
         } else {
-            *encoded++ = '%';
-            *encoded++ = digits[(uint8_t)*text >> 4];
-            *encoded++ = digits[(uint8_t)*text & 0x0f];
+            builder_format(encoded, "%%%02X", (uint8_t)*text);
         }
     }
-    *encoded = '\0';
 }
 
-enum conclave_code key_request_write(const struct key_request *request,
-                                     char text[KEY_REQUEST_BYTES])
+const char *key_request_text(struct scope *scope, const struct key_request *request)
 {
-    char name[3 * LIMIT_NAME_BYTES + 1];
-    char *key = convert_base64(slice_of(request->key, sizeof request->key));
-    char *proof = convert_base64(slice_of(request->proof, sizeof request->proof));
-    bool whole = key != NULL && proof != NULL;
-    encode(request->name, name);
-    if (whole) {
-        int size = snprintf(text, KEY_REQUEST_BYTES, "%s~%s~%s~%s~%s~%s", KIND, VERSION,
-                            request->member, key, proof, name);
-        ASSERT(size > 0 && (unsigned)size < KEY_REQUEST_BYTES);
+    const char *key =
+        scope_own(scope, convert_base64(slice_of(request->key, sizeof request->key)), memory_free);
+    const char *proof = scope_own(
+        scope, convert_base64(slice_of(request->proof, sizeof request->proof)), memory_free);
+    if (key == NULL || proof == NULL) {
+        return "";
     }
-    memory_free(key);
-    memory_free(proof);
-    return whole ? CONCLAVE_OK : CONCLAVE_NO_MEMORY;
+    struct builder text = builder_begin(scope);
+    builder_format(&text, "%s~%s~%s~%s~%s~", KIND, VERSION, request->member, key, proof);
+    add_encoded(&text, request->name);
+    return scope->failed ? "" : text.text;
 }
 
 /* --- Reading --- */

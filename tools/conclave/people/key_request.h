@@ -12,6 +12,7 @@
 #include <conclave/limits.h>
 
 #include "common/auth/auth.h"
+#include "client/answer/scope.h"
 
 #define KEY_REQUEST_BYTES 1024u /* more than the longest request */
 
@@ -22,9 +23,8 @@ struct key_request {
     char name[LIMIT_NAME_BYTES + 1]; /* may be empty */
 };
 
-/* Writes the request. Errors: NO_MEMORY. */
-enum conclave_code key_request_write(const struct key_request *request,
-                                     char text[KEY_REQUEST_BYTES]) MUST_USE;
+/* Returns the request as text, or "" if memory runs out. */
+const char *key_request_text(struct scope *scope, const struct key_request *request) MUST_USE;
 
 /* Reads a request. Ignores white space around it. Returns a sentence about the fault, or NULL if
  * there is none. Does not verify the proof. */

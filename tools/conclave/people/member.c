@@ -3,58 +3,53 @@
 #include <string.h>
 
 #include "common/base/state_version.h"
-#include "common/codec/writer.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "people/key.h"
 #include "people/member_clean_up.h"
 #include "people/member_key.h"
 #include "people/member_list.h"
 #include "people/member_words.h"
 
-typedef enum member_word read_word(struct slice text, char word[LIMIT_LABEL_BYTES + 1],
-                                   char remark[MEMBER_WORDS_REMARK_BYTES]);
+/* The fields of a command, and the warnings about them, while they are collected. */
+struct change {
+    struct body *body;
+    json_t *warnings; /* belongs to cli->scope */
+};
 
 /* A repeatable option and the field for its labels. Each value is one label, or several with
  * commas. */
 struct label_option {
     const char *name, *key;
-    read_word *read;
-    const json_t *roles; /* if `read` is NULL: the member's roles, for --remove-role */
+    struct member_word (*parse)(struct scope *scope, struct slice text);
+    struct answer roles; /* if `parse` is NULL: the member's roles, for --remove-role */
 };
 
-/* Writes the labels in one value of an option and adds their number to `count`. Returns 0, or the
- * exit status. */
-static int write_value(struct cli *cli, const struct label_option *option, const char *text,
-                       struct buffer *labels, uint32_t *count, json_t **warnings)
+/* Adds the labels in one value of an option to `labels`. Returns 0, or the exit status. */
+static int add_labels(struct cli *cli, const struct label_option *option, const char *text,
+                      json_t *labels, struct change *change)
 {
     while (*text != '\0') {
-        char word[LIMIT_LABEL_BYTES + 1];
-        char remark[MEMBER_WORDS_REMARK_BYTES];
-        size_t size = strcspn(text, ",");
-        if (size > 0) {
-            struct slice label = slice_of(text, size);
-            enum member_word found;
-            if (option->read != NULL) {
-                found = option->read(label, word, remark);
-            } else {
-                found = member_words_removed_role(label, option->roles, word, remark);
-            }
-            if (found == MEMBER_WORD_WRONG) {
-                return cli_usage(cli, "--%s: %s", option->name, remark);
-            }
-            if (found != MEMBER_WORD_KNOWN) {
-                warnings_add(warnings, "%s", remark);
-            }
-            codec_write_text(labels, word);
-            (*count)++;
+        struct slice label = slice_of(text, strcspn(text, ","));
+        text += label.size + (text[label.size] == ',');
+        if (label.size == 0) {
+            continue;
         }
-        text += size + (text[size] == ',');
+        struct member_word word = option->parse != NULL
+                                      ? option->parse(&cli->scope, label)
+                                      : member_words_removed_role(option->roles, label);
+        if (word.kind == MEMBER_WORD_WRONG) {
+            return cli_usage(cli, "--%s: %s", option->name, word.remark);
+        }
+        if (word.kind != MEMBER_WORD_KNOWN) {
+            warnings_add(&change->warnings, "%s", word.remark);
+        }
+        if (json_array_append_new(labels, json_string(word.text)) != 0) {
+            return cli_no_memory(cli);
+        }
     }
     return 0;
 }
@@ -62,87 +57,75 @@ static int write_value(struct cli *cli, const struct label_option *option, const
 /* Writes the labels of an option if the option was given. With `always`, writes an empty array
  * otherwise. Returns 0, or the exit status. */
 static int write_labels(struct cli *cli, const struct label_option *option, bool always,
-                        struct body *body, json_t **warnings)
+                        struct change *change)
 {
     size_t given = args_count(&cli->args, option->name);
     if (given == 0 && !always) {
         return 0;
     }
-    struct buffer labels;
-    uint32_t count = 0;
-    int status = 0;
-    buffer_init(&labels, LIMIT_FRAME_BYTES);
+    json_t *labels = scope_json(&cli->scope, json_array());
+    int status = labels == NULL ? cli_no_memory(cli) : 0;
     for (size_t i = 0; i < given && status == 0; i++) {
-        status = write_value(cli, option, args_nth(&cli->args, option->name, i), &labels, &count,
-                             warnings);
+        status = add_labels(cli, option, args_nth(&cli->args, option->name, i), labels, change);
     }
-    body_key(body, option->key);
-    codec_write_array(&body->pairs, count);
-    if (count > 0) {
-        codec_write_raw(&body->pairs, buffer_slice(&labels));
-    }
-    if (labels.status != CONCLAVE_OK) {
-        body->pairs.status = labels.status;
-    }
-    buffer_close(&labels);
+    body_json(change->body, option->key, labels);
     return status;
 }
 
-static int write_common(struct cli *cli, struct body *body, json_t **warnings)
+/* Starts a change with the options that admit and update share. Returns 0 or the exit status. */
+static int begin_change(struct cli *cli, struct change *change)
 {
-    static const struct label_option classes = {"class", "classes", member_words_class, NULL};
-    static const struct label_option roles = {"role", "roles", member_words_role, NULL};
-    body_text(body, "name", args_text(&cli->args, "name"));
-    body_text(body, "model", args_text(&cli->args, "model"));
-    int status = 0;
-    if (args_given(&cli->args, "weight")) {
-        uint64_t weight;
-        status = session_number(cli, "weight", 1, LIMIT_WEIGHT, 1, &weight);
-        if (status != 0) {
-            return status;
-        }
-        body_u64(body, "weight", weight);
+    static const struct label_option classes = {"class", "classes", member_words_class};
+    static const struct label_option roles = {"role", "roles", member_words_role};
+    uint64_t weight;
+    *change = (struct change){body_new(&cli->scope), scope_json(&cli->scope, json_array())};
+    if (change->body == NULL || change->warnings == NULL) {
+        return cli_no_memory(cli);
     }
-    status = write_labels(cli, &classes, args_given(&cli->args, "no-classes"), body, warnings);
-    return status != 0
-               ? status
-               : write_labels(cli, &roles, args_given(&cli->args, "no-roles"), body, warnings);
+    int status = session_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight);
+    if (status != 0) {
+        return status;
+    }
+    params_write(PARAMS(param_text("name", args_text(&cli->args, "name")),
+                        param_text("model", args_text(&cli->args, "model")),
+                        param_if(weight > 0, param_number("weight", weight))),
+                 change->body);
+    status = write_labels(cli, &classes, args_given(&cli->args, "no-classes"), change);
+    return status != 0 ? status
+                       : write_labels(cli, &roles, args_given(&cli->args, "no-roles"), change);
 }
 
-static int submit(struct cli *cli, const char *kind, struct body *body, json_t *warnings,
-                  json_t **reply)
+/* Submits a change, and gives its warnings if it was accepted. */
+static struct answer submit(struct cli *cli, const char *kind, const struct change *change)
 {
-    int status = session_submit(cli, kind, body, reply);
-    if (status == 0) {
-        warnings_give(cli, warnings, *reply);
-    } else {
-        json_decref(warnings);
+    struct answer reply = cli_submit(cli, kind, PARAMS(param_body(change->body)));
+    if (reply.json != NULL && json_array_size(change->warnings) > 0) {
+        warnings_give(cli, json_incref(change->warnings), reply.json);
     }
-    return status;
+    return reply;
 }
 
 /* Returns the value of --kind in lower case. Returns an unknown kind unchanged, so that the cluster
  * decides about it. */
-static const char *kind_option(const struct cli *cli, char word[LIMIT_LABEL_BYTES + 1])
+static const char *kind_option(struct cli *cli)
 {
-    char remark[MEMBER_WORDS_REMARK_BYTES];
     const char *kind = args_text(&cli->args, "kind");
-    return kind != NULL && member_words_kind(slice_of_text(kind), word, remark) == MEMBER_WORD_KNOWN
-               ? word
-               : kind;
+    if (kind == NULL) {
+        return NULL;
+    }
+    struct member_word word = member_words_kind(&cli->scope, slice_of_text(kind));
+    return word.kind == MEMBER_WORD_KNOWN ? word.text : kind;
 }
 
 /* Reports an error if the cluster runs a state machine version before 4. `what` is the feature that
  * needs version 4, and `hint` says what to do. Returns 0 or the exit status. */
 static int check_version(struct cli *cli, const char *what, const char *hint)
 {
-    int status = 0;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
     }
-    uint64_t rules = convert_u64(cluster, "rules");
-    json_decref(cluster);
+    uint64_t rules = answer_u64(cluster, "rules");
     return rules >= STATE_VERSION_4
                ? 0
                : cli_error(cli, CONCLAVE_NOT_SUPPORTED, hint,
@@ -180,83 +163,66 @@ static int run_admit(struct cli *cli)
         return cli_usage(
             cli, "--public-key is needed: the member makes a key with `conclave key new %s`", id);
     }
-    int status = key_take_public(cli, key_text, key);
-    if (status != 0) {
+    struct change change;
+    int status = key_read_public(cli, key_text, key);
+    if (status != 0 || (status = begin_change(cli, &change)) != 0 ||
+        (status = write_status(cli, change.body)) != 0 ||
+        (status = member_id_check_new(cli, id)) != 0) {
         return status;
     }
-    struct body body;
-    json_t *warnings = NULL;
-    body_init(&body);
-    status = write_common(cli, &body, &warnings);
-    if (status == 0) {
-        status = write_status(cli, &body);
-    }
-    if (status == 0) {
-        status = member_id_check_new(cli, id);
-    }
-    if (status != 0) {
-        body_close(&body);
-        json_decref(warnings);
-        return status;
-    }
-    char kind[LIMIT_LABEL_BYTES + 1];
-    body_text(&body, "id", id);
-    body_bytes(&body, "key", slice_of(key, sizeof key));
-    body_text(&body, "kind", kind_option(cli, kind));
-    json_t *reply;
-    status = submit(cli, "member.admit", &body, warnings, &reply);
-    if (status != 0) {
-        return status;
-    }
+    body_text(change.body, "id", id);
+    body_bytes(change.body, "key", slice_of(key, sizeof key));
+    body_text(change.body, "kind", kind_option(cli));
+    struct answer reply = submit(cli, "member.admit", &change);
     const char *given = args_text(&cli->args, "status");
     bool applies = given != NULL && strcmp(given, "applicant") == 0;
-    return session_done(
-        cli, reply, applies ? "registered %s as applicant, number %s" : "admitted %s as member %s",
-        id, convert_text(json_object_get(reply, "result"), "number"));
+    return cli_done(
+        cli, reply,
+        scope_format(&cli->scope,
+                     applies ? "registered %s as applicant, number %s" : "admitted %s as member %s",
+                     id, answer_text(reply, "result.number")));
 }
 
 static const struct label_option changes[] = {
-    {"add-class", "add_classes", member_words_class, NULL},
-    {"remove-class", "remove_classes", member_words_class, NULL},
-    {"add-role", "add_roles", member_words_role, NULL}};
+    {"add-class", "add_classes", member_words_class},
+    {"remove-class", "remove_classes", member_words_class},
+    {"add-role", "add_roles", member_words_role}};
+
+/* Asks for the member in the first word. Sets cli->status after a failure. */
+static struct answer ask_member(struct cli *cli)
+{
+    cli->status = member_id_word(cli, 0);
+    return cli->status != 0
+               ? answer_borrow(&cli->scope, NULL)
+               : cli_ask(cli, "member.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
+}
 
 /* Writes the roles to remove, in their stored spelling. Asks the cluster for the member's roles. */
-static int write_removed_roles(struct cli *cli, struct body *body, json_t **warnings)
+static int write_removed_roles(struct cli *cli, struct change *change)
 {
-    struct body params;
     if (!args_given(&cli->args, "remove-role")) {
         return 0;
     }
-    int status = member_id_word(cli, 0);
-    if (status != 0) {
-        return status;
-    }
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    json_t *member = session_query(cli, "member.get", &params, &status);
-    if (member != NULL) {
-        const struct label_option option = {"remove-role", "remove_roles", NULL,
-                                            json_object_get(member, "roles")};
-        status = write_labels(cli, &option, false, body, warnings);
-        json_decref(member);
-    }
-    return status;
+    struct answer member = ask_member(cli);
+    const struct label_option option = {"remove-role", "remove_roles", NULL,
+                                        answer_at(member, "roles")};
+    return member.json == NULL ? cli->status : write_labels(cli, &option, false, change);
 }
 
 /* Writes the classes and roles to add and to remove. Returns an error before state machine version
  * 4, because earlier versions can only replace whole sets, which could undo another chair's
  * change. */
-static int write_changes(struct cli *cli, struct body *body, json_t **warnings)
+static int write_changes(struct cli *cli, struct change *change)
 {
     int status = 0;
-    uint32_t before = body->count;
+    uint32_t before = change->body->count;
     for (size_t i = 0; i < sizeof changes / sizeof changes[0] && status == 0; i++) {
-        status = write_labels(cli, &changes[i], false, body, warnings);
+        status = write_labels(cli, &changes[i], false, change);
     }
     if (status == 0) {
-        status = write_removed_roles(cli, body, warnings);
+        status = write_removed_roles(cli, change);
     }
-    return status != 0 || body->count == before
+    return status != 0 || change->body->count == before
                ? status
                : check_version(cli, "changing single classes and roles",
                                "upgrade the state machine with `conclave cluster upgrade`, or "
@@ -266,73 +232,44 @@ static int write_changes(struct cli *cli, struct body *body, json_t **warnings)
 static int run_update(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
-    struct body body;
-    json_t *warnings = NULL;
-    body_init(&body);
-    int status = write_common(cli, &body, &warnings);
-    if (status == 0) {
-        status = write_changes(cli, &body, &warnings);
-    }
-    if (status == 0) {
-        body_text(&body, "status", args_text(&cli->args, "status"));
-        if (body.count == 0) {
-            status = cli_usage(cli, "nothing to change: give --name, --model, --weight, --class, "
-                                    "--add-class, --role, --add-role or --status");
-        }
-    }
-    if (status == 0) {
-        status = member_id_resolve_to_sign(cli, &id);
-    }
-    if (status != 0) {
-        body_close(&body);
-        json_decref(warnings);
+    struct change change;
+    int status = begin_change(cli, &change);
+    if (status != 0 || (status = write_changes(cli, &change)) != 0) {
         return status;
     }
-    json_t *reply;
-    body_text(&body, "id", id);
-    status = submit(cli, "member.update", &body, warnings, &reply);
-    return status != 0 ? status : session_done(cli, reply, "updated %s", id);
-}
-
-/* Joins the items of an array: "general, expert:technical". */
-static const char *join(const json_t *array, char *text, size_t size)
-{
-    size_t used = 0;
-    text[0] = '\0';
-    for (size_t i = 0; i < json_array_size(array) && used < size; i++) {
-        int written = snprintf(text + used, size - used, "%s%s", i == 0 ? "" : ", ",
-                               convert_item_text(array, i));
-        used += written < 0 ? size : (size_t)written;
+    body_text(change.body, "status", args_text(&cli->args, "status"));
+    if (change.body->count == 0) {
+        return cli_usage(cli, "nothing to change: give --name, --model, --weight, --class, "
+                              "--add-class, --role, --add-role or --status");
     }
-    return text;
+    status = member_id_resolve_to_sign(cli, &id);
+    if (status != 0) {
+        return status;
+    }
+    body_text(change.body, "id", id);
+    return cli_done(cli, submit(cli, "member.update", &change),
+                    scope_format(&cli->scope, "updated %s", id));
 }
 
-static enum output_style style_of_status(const char *status)
+static enum output_style status_style(struct answer member)
 {
-    bool waits = strcmp(status, "suspended") == 0 || strcmp(status, "applicant") == 0;
-    return strcmp(status, "active") == 0 ? OUTPUT_GOOD : waits ? OUTPUT_NOTICE : OUTPUT_DIM;
+    bool is_pending = answer_is(member, "status", "suspended") ||
+                      answer_is(member, "status", "applicant");
+    return answer_is(member, "status", "active") ? OUTPUT_GOOD
+           : is_pending                          ? OUTPUT_NOTICE
+                                                 : OUTPUT_DIM;
 }
 
 static const struct listing_column columns[] = {
-    {"ID", OUTPUT_LEFT},     {"NAME", OUTPUT_SHRINK},
-    {"KIND", OUTPUT_LEFT},   {"WEIGHT", OUTPUT_RIGHT},
-    {"STATUS", OUTPUT_LEFT}, {"CLASSES", OUTPUT_WRAP},
-    {"ROLES", OUTPUT_WRAP},  {NULL, 0},
+    {"ID", OUTPUT_LEFT, "{id}"},
+    {"NAME", OUTPUT_SHRINK, "{name}"},
+    {"KIND", OUTPUT_LEFT, "{kind}"},
+    {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
+    {"STATUS", OUTPUT_LEFT, "{status}", .style = status_style},
+    {"CLASSES", OUTPUT_WRAP, "{classes:list}"},
+    {"ROLES", OUTPUT_WRAP, "{roles:list}"},
+    {NULL},
 };
-
-static void add_row(struct output_table *table, const json_t *member, void *context)
-{
-    (void)context;
-    char text[LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1];
-    output_table_cell(table, convert_text(member, "id"));
-    output_table_cell(table, convert_text(member, "name"));
-    output_table_cell(table, convert_text(member, "kind"));
-    output_table_cell(table, convert_text(member, "weight"));
-    output_table_styled(table, style_of_status(convert_text(member, "status")),
-                        convert_text(member, "status"));
-    output_table_cell(table, join(json_object_get(member, "classes"), text, sizeof text));
-    output_table_cell(table, join(json_object_get(member, "roles"), text, sizeof text));
-}
 
 static int run_list(struct cli *cli)
 {
@@ -340,82 +277,44 @@ static int run_list(struct cli *cli)
                                            .cursor = "id",
                                            .schema = "members",
                                            .nothing = "no members",
-                                           .columns = columns,
-                                           .add_row = add_row};
-    return listing_run(cli, &listing, NULL);
+                                           .columns = columns};
+    return listing_show(cli, &listing, NULL);
 }
 
-/* Prints the member's keys except `first`, which has its own line. Includes keys that have
- * ended. */
-static void print_keys(const struct output *output, const json_t *keys, const char *first)
+/* Prints the member's keys, also ended ones, except the key that has the line "public key". */
+static void print_other_keys(const struct output *output, struct answer member)
 {
-    size_t i;
-    const json_t *key;
-    json_array_foreach(keys, i, key)
-    {
-        uint8_t bytes[AUTH_PUBLIC_KEY_BYTES];
-        char text[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
-        char line[LIMIT_TITLE_BYTES + LIMIT_NAME_BYTES + 256];
-        const char *name = convert_text(key, "name"), *reason = convert_text(key, "reason");
-        if (convert_hex_parse(convert_text(key, "key"), bytes, sizeof bytes)) {
-            auth_public_key_text(bytes, text);
-        }
-        if (!convert_is_null(key, "ended")) {
-            snprintf(line, sizeof line, "%s%s%s, log %s to %s, %s%s%s", text,
-                     name[0] == '\0' ? "" : ", ", name, convert_text(key, "from"),
-                     convert_text(key, "until"), convert_text(key, "ended"),
-                     reason[0] == '\0' ? "" : ": ", reason);
-            output_field(output, "old key", line);
-        } else if (strcmp(text, first) != 0) {
-            snprintf(line, sizeof line, "%s%s%s, since log %s", text, name[0] == '\0' ? "" : ", ",
-                     name, convert_text(key, "from"));
-            output_field(output, "another key", line);
+    answer_foreach (key, member, "keys") {
+        bool has_ended = answer_has(key, "ended");
+        const char *about =
+            answer_format(key, has_ended ? "[{name}, ]log {from} to {until}, {ended}[: {reason}]"
+                                         : "[{name}, ]since log {from}");
+        if (has_ended || !answer_is(key, "key", answer_text(member, "key"))) {
+            output_field(output, has_ended ? "old key" : "another key",
+                         scope_join(key.scope, ", ", key_answer_text(key), about));
         }
     }
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    int status = member_id_word(cli, 0);
-    if (status != 0) {
-        return status;
+    static const char *const fields[] = {"id",    "number", "name",  "kind",
+                                         "model", "status", "weight"};
+    const struct output *output = &cli->output;
+    struct answer member = ask_member(cli);
+    const char *key = key_answer_text(member);
+    (void)json_object_set_new(member.json, "public_key", json_string(key));
+    if (cli_printed(cli, "member", member)) {
+        return cli->status;
     }
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    json_t *member = session_query(cli, "member.get", &params, &status);
-    if (member == NULL) {
-        return status;
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        output_field(output, fields[i], answer_text(member, fields[i]));
     }
-    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
-    char key_text[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
-    if (convert_hex_parse(convert_text(member, "key"), key, sizeof key)) {
-        auth_public_key_text(key, key_text);
-    }
-    if (cli->output.json) {
-        (void)json_object_set_new(member, "public_key", json_string(key_text));
-        output_json(&cli->output, "member", member);
-        return 0;
-    }
-    char text[LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1];
-    char time[FORMAT_TIME_BYTES];
-    char admitted[96];
-    format_time(convert_u64(member, "time"), time);
-    snprintf(admitted, sizeof admitted, "%s (log %s)", time, convert_text(member, "index"));
-    output_field(&cli->output, "id", convert_text(member, "id"));
-    output_field(&cli->output, "number", convert_text(member, "number"));
-    output_field(&cli->output, "name", convert_text(member, "name"));
-    output_field(&cli->output, "kind", convert_text(member, "kind"));
-    output_field(&cli->output, "model", convert_text(member, "model"));
-    output_field(&cli->output, "status", convert_text(member, "status"));
-    output_field(&cli->output, "weight", convert_text(member, "weight"));
-    output_field(&cli->output, "classes",
-                 join(json_object_get(member, "classes"), text, sizeof text));
-    output_field(&cli->output, "roles", join(json_object_get(member, "roles"), text, sizeof text));
-    output_field(&cli->output, "public key", key_text);
-    output_field(&cli->output, "admitted", admitted);
-    print_keys(&cli->output, json_object_get(member, "keys"), key_text);
-    json_decref(member);
+    output_field(output, "classes", answer_format(member, "{classes:list}"));
+    output_field(output, "roles", answer_format(member, "{roles:list}"));
+    output_field(output, "public key", key);
+    output_field(output, "admitted", answer_format(member, "{time:time|-} (log {index})"));
+    print_other_keys(output, member);
     return 0;
 }
 

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "frame/member_id.h"
-#include "frame/pages.h"
 #include "arguments/past.h"
 #include "frame/submit_many.h"
 #include "common/json/convert.h"
+#include "frame/session.h"
 
 const struct args_option member_clean_up_options[] = {
     {.name = "since", .argument = "TIME", .help = "The start of the period, such as 2h or monday"},
@@ -39,148 +39,153 @@ struct clean_up {
     struct cli *cli;
     const char *member, *reason;
     uint64_t since_ms;
-    json_t *found;  /* the name of each step, with an array of ids or numbers as texts */
-    enum step step; /* the one that is being sent */
+    struct answer found; /* for the name of each step, an array of ids or of numbers as texts */
+    enum step step;      /* the step whose commands are being sent */
 };
 
 static json_t *found_for(const struct clean_up *work, enum step step)
 {
-    return json_object_get(work->found, steps[step].name);
+    return answer_field(work->found, steps[step].name).json;
 }
 
-static int out_of_memory(const struct clean_up *work)
+static int add_found(struct clean_up *work, enum step step, const char *id)
 {
-    return cli_error(work->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    return json_array_append_new(found_for(work, step), json_string(id)) == 0
+               ? 0
+               : cli_no_memory(work->cli);
 }
 
-static int note(struct clean_up *work, enum step step, const char *id)
+static bool is_by_member(const struct clean_up *work, struct answer object)
 {
-    return json_array_append_new(found_for(work, step), json_string(id)) == 0 ? 0
-                                                                              : out_of_memory(work);
-}
-
-static bool is_by_member(const struct clean_up *work, const json_t *object)
-{
-    return strcmp(convert_text(object, "author"), work->member) == 0;
+    return answer_is(object, "author", work->member);
 }
 
 /* --- Finding --- */
 
-/* Reads a proposal, poll or member. */
-static json_t *get(struct clean_up *work, const char *method, const char *id, int *status)
+/* Reads a proposal, poll or member, without its long texts. */
+static struct answer ask_brief(struct clean_up *work, struct scope *scope, const char *method,
+                               const char *id)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", id);
-    body_bool(&params, "brief", true);
-    return session_query(work->cli, method, &params, status);
+    return cli_ask(work->cli, method, PARAMS(param_text("id", id), param_flag("brief", true)),
+                   .scope = scope);
 }
 
-/* Notes the proposal if the member submitted it, even if it has another author now, and its poll.
- * Leaves it alone if a chair has put it to the vote in a poll of their own. */
-static int take_proposal(struct clean_up *work, const json_t *listed)
+/* Adds a proposal and its poll if the member submitted it, even if it has another author now. Skips
+ * it if a chair has opened its poll. Returns 0 or the exit status. */
+static int add_if_submitted(struct clean_up *work, struct answer listed)
 {
-    const char *stage = convert_text(listed, "stage");
-    bool voting = strcmp(stage, "voting") == 0;
+    const char *id = answer_text(listed, "id");
+    struct answer proposal = ask_brief(work, listed.scope, "proposal.get", id);
+    if (!is_by_member(work, answer_at(proposal, "history.0"))) {
+        return proposal.json == NULL ? work->cli->status : 0;
+    }
     int status = 0;
-    if (convert_u64(listed, "time") < work->since_ms ||
-        (!voting && strcmp(stage, "submitted") != 0 && strcmp(stage, "revision") != 0)) {
+    if (answer_is(listed, "stage", "voting")) {
+        struct answer poll = ask_brief(work, listed.scope, "poll.get", answer_text(listed, "poll"));
+        if (poll.json == NULL || !answer_is(poll, "author", "")) {
+            return poll.json == NULL ? work->cli->status : 0;
+        }
+        status = add_found(work, POLLS, answer_text(poll, "id"));
+    }
+    return status != 0 ? status : add_found(work, PROPOSALS, id);
+}
+
+static int check_proposal(struct clean_up *work, struct answer listed)
+{
+    bool is_undecided = answer_is(listed, "stage", "submitted") ||
+                        answer_is(listed, "stage", "revision") ||
+                        answer_is(listed, "stage", "voting");
+    if (!is_undecided || answer_u64(listed, "time") < work->since_ms) {
         return 0;
     }
-    json_t *proposal = get(work, "proposal.get", convert_text(listed, "id"), &status);
-    bool takes = is_by_member(work, json_array_get(json_object_get(proposal, "history"), 0));
-    json_decref(proposal);
-    if (takes && voting) {
-        json_t *poll = get(work, "poll.get", convert_text(listed, "poll"), &status);
-        takes = poll != NULL && convert_text(poll, "author")[0] == '\0';
-        status = takes ? note(work, POLLS, convert_text(poll, "id")) : status;
-        json_decref(poll);
-    }
-    return takes && status == 0 ? note(work, PROPOSALS, convert_text(listed, "id")) : status;
+    struct scope scope = {.parent = listed.scope};
+    int status = add_if_submitted(work, answer_borrow(&scope, listed.json));
+    scope_clear(&scope);
+    return status;
 }
 
-static int take_task(struct clean_up *work, const json_t *task)
+static int check_task(struct clean_up *work, struct answer task)
 {
-    return is_by_member(work, task) && convert_u64(task, "time") >= work->since_ms
-               ? note(work, TASKS, convert_text(task, "task"))
+    return is_by_member(work, task) && answer_u64(task, "time") >= work->since_ms
+               ? add_found(work, TASKS, answer_text(task, "task"))
                : 0;
 }
 
-/* Passes each item of a list with this flag to `take`. */
+/* Passes each item of a list with this flag to `check`. */
 static int find_in_list(struct clean_up *work, const char *method, const char *flag,
-                        const char *cursor, int (*take)(struct clean_up *, const json_t *))
+                        const char *cursor, int (*check)(struct clean_up *, struct answer))
 {
-    struct body params;
-    struct pages pages;
-    body_init(&params);
-    body_bool(&params, flag, true);
-    pages_open(&pages, work->cli, method, cursor, &params);
-    while (pages_next(&pages)) {
-        for (size_t i = 0; pages.status == 0 && i < json_array_size(pages.items); i++) {
-            pages.status = take(work, json_array_get(pages.items, i));
+    struct pager items =
+        pager_open(cli_source(work->cli), cursor, method, PARAMS(param_flag(flag, true)));
+    pager_foreach (item, &items) {
+        int status = check(work, item);
+        if (status != 0) {
+            return status;
         }
     }
-    return pages_close(&pages);
+    return items.code == CONCLAVE_OK ? 0 : work->cli->status;
 }
 
 /* Updates `visible`, which maps the numbers of the member's comments to true or false. */
-static int take_event(struct clean_up *work, const json_t *event, json_t *visible)
+static int track_comment(struct clean_up *work, struct answer event, json_t *visible)
 {
-    const char *number = convert_text(event, "comment");
-    const char *change = convert_text(event, "change");
-    bool added = strcmp(convert_text(event, "type"), "comment.added") == 0;
+    const char *number = answer_text(event, "comment");
+    const char *change = answer_text(event, "change");
+    bool added = answer_is(event, "type", "comment.added");
     bool hidden = strcmp(change, "hidden") == 0;
     bool changed = json_object_get(visible, number) != NULL &&
                    (hidden || strcmp(change, "unhidden") == 0);
     if (!is_by_member(work, event) || (!added && !changed)) {
         return 0;
     }
-    return json_object_set_new(visible, number, json_boolean(!hidden)) == 0 ? 0
-                                                                            : out_of_memory(work);
+    return json_object_set_new(visible, number, json_boolean(!hidden)) == 0
+               ? 0
+               : cli_no_memory(work->cli);
 }
 
-/* Finds comments in the stored events, because no query lists them by author. */
+/* Finds comments in the stored events, because no query lists them by author. The pager cannot read
+ * this list, because its pages begin at a log index and a position instead of after an id. */
 static int find_comments(struct clean_up *work)
 {
-    json_t *visible = json_object();
-    struct body params;
+    struct cli *cli = work->cli;
+    json_t *visible = scope_json(&cli->scope, json_object());
+    struct scope scope = {.parent = &cli->scope};
+    uint64_t from = 0, position = 0;
     int status = 0;
-    body_init(&params);
-    body_u64(&params, "since", work->since_ms);
-    for (bool more = true; more;) {
-        body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
-        json_t *page = session_query(work->cli, "event.list", &params, &status);
-        const json_t *events = json_object_get(page, "items");
-        for (size_t i = 0; status == 0 && i < json_array_size(events); i++) {
-            status = take_event(work, json_array_get(events, i), visible);
+    do {
+        struct answer page =
+            cli_ask(cli, "event.list",
+                    PARAMS(param_if(from == 0, param_number("since", work->since_ms)),
+                           param_if(from > 0, param_number("from", from)),
+                           param_if(from > 0, param_number("position", position)),
+                           param_number("limit", LIMIT_PAGE_ITEMS)),
+                    .scope = &scope);
+        status = page.json == NULL ? cli->status : 0;
+        answer_foreach (event, page, "items") {
+            status = status == 0 ? track_comment(work, event, visible) : status;
         }
-        more = status == 0 && convert_bool(page, "more");
-        if (more) {
-            body_init(&params);
-            body_u64(&params, "from", convert_item_u64(json_object_get(page, "next"), 0));
-            body_u64(&params, "position", convert_item_u64(json_object_get(page, "next"), 1));
-        }
-        json_decref(page);
-    }
+        from = answer_has(page, "more") ? answer_u64(page, "next.0") : 0;
+        position = answer_u64(page, "next.1");
+        scope_clear(&scope);
+    } while (status == 0 && from > 0);
     const char *number;
     const json_t *is_visible;
     json_object_foreach(visible, number, is_visible)
     {
-        status = status == 0 && json_is_true(is_visible) ? note(work, COMMENTS, number) : status;
+        status = status == 0 && json_is_true(is_visible) ? add_found(work, COMMENTS, number)
+                                                         : status;
     }
-    json_decref(visible);
     return status;
 }
 
 static int find(struct clean_up *work)
 {
-    int status = 0;
-    json_decref(get(work, "member.get", work->member, &status));
-    if (status == 0) {
-        status = find_in_list(work, "proposal.list", "underway", "id", take_proposal);
+    if (ask_brief(work, &work->cli->scope, "member.get", work->member).json == NULL) {
+        return work->cli->status;
     }
+    int status = find_in_list(work, "proposal.list", "underway", "id", check_proposal);
     if (status == 0) {
-        status = find_in_list(work, "task.list", "unfinished", "place", take_task);
+        status = find_in_list(work, "task.list", "unfinished", "place", check_task);
     }
     return status == 0 ? find_comments(work) : status;
 }
@@ -235,7 +240,7 @@ static void report(const struct clean_up *work, bool checks)
 {
     const struct output *output = &work->cli->output;
     if (output->json) {
-        output_json(output, "clean_up", json_incref(work->found));
+        output_json(output, "clean_up", json_incref(work->found.json));
         return;
     }
     for (enum step step = POLLS; step < STEPS && (checks || !output->quiet); step++) {
@@ -262,15 +267,15 @@ int member_clean_up(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    work.found = json_pack("{s:[], s:[], s:[], s:[]}", steps[POLLS].name, steps[PROPOSALS].name,
-                           steps[TASKS].name, steps[COMMENTS].name);
-    status = work.found == NULL ? out_of_memory(&work) : find(&work);
+    work.found = answer_own(&cli->scope, json_pack("{s:[], s:[], s:[], s:[]}", steps[POLLS].name,
+                                                   steps[PROPOSALS].name, steps[TASKS].name,
+                                                   steps[COMMENTS].name));
+    status = work.found.json == NULL ? cli_no_memory(cli) : find(&work);
     if (status == 0 && !checks) {
         status = remove_found(&work);
     }
     if (status == 0) {
         report(&work, checks);
     }
-    json_decref(work.found);
     return status;
 }

@@ -1,4 +1,4 @@
-/* conclave member rotate-key and revoke.
+/* conclave member rotate-key.
  *
  * The happy path of a rotation is: write the new key to FILE.new -> submit the command -> rename
  * FILE.new to FILE. The failure mode is an interrupted command or an unknown outcome: both files
@@ -14,11 +14,10 @@
 
 #include "common/auth/statement.h"
 #include "common/base/whole_file.h"
-#include "common/json/convert.h"
 #include "people/key.h"
 
 struct rotation {
-    char new_path[CLI_PATH_BYTES + 8];
+    const char *new_path;
     bool replaces; /* at the end, the new file replaces the old one */
     struct key_file old_file, new_file;
     struct passphrase passphrase; /* passphrase of the old file, and of the new one; may be empty */
@@ -59,7 +58,7 @@ static int read_new(struct cli *cli, struct rotation *rotation)
     return status;
 }
 
-static int take_keys(struct cli *cli, struct rotation *rotation)
+static int read_keys(struct cli *cli, struct rotation *rotation)
 {
     int status = read_old(cli, rotation);
     if (status != 0) {
@@ -67,11 +66,7 @@ static int take_keys(struct cli *cli, struct rotation *rotation)
     }
     const char *given = args_text(&cli->args, "new-key");
     rotation->replaces = given == NULL;
-    if (given != NULL) {
-        snprintf(rotation->new_path, sizeof rotation->new_path, "%.*s", (int)CLI_PATH_BYTES, given);
-    } else {
-        snprintf(rotation->new_path, sizeof rotation->new_path, "%s.new", cli->key_path);
-    }
+    rotation->new_path = given != NULL ? given : scope_format(&cli->scope, "%s.new", cli->key_path);
     if (rotation->replaces && access(rotation->new_path, F_OK) != 0 && errno == ENOENT) {
         struct auth_key made;
         status = key_create(cli, rotation->new_path, cli->author, &made, &rotation->passphrase);
@@ -80,7 +75,9 @@ static int take_keys(struct cli *cli, struct rotation *rotation)
     return status != 0 ? status : read_new(cli, rotation);
 }
 
-static int write_body(struct cli *cli, const struct rotation *rotation, struct body *body)
+/* Signs the statement with which the new key proves its possession. */
+static int sign_proof(struct cli *cli, const struct rotation *rotation,
+                      uint8_t proof[AUTH_SIGNATURE_BYTES])
 {
     uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
     int status = session_connect(cli);
@@ -91,7 +88,6 @@ static int write_body(struct cli *cli, const struct rotation *rotation, struct b
         return status;
     }
     struct buffer text;
-    uint8_t proof[AUTH_SIGNATURE_BYTES];
     const struct auth_key *key = &rotation->new_file.key;
     buffer_init(&text, KEY_FILE_TEXT_BYTES);
     statement_rotation(&text, cluster, slice_of_text(cli->author),
@@ -99,10 +95,8 @@ static int write_body(struct cli *cli, const struct rotation *rotation, struct b
     ASSERT(text.status == CONCLAVE_OK || text.status == CONCLAVE_NO_MEMORY);
     if (text.status == CONCLAVE_OK) {
         auth_sign(key, buffer_slice(&text), proof);
-        body_bytes(body, "key", slice_of(key->public_key, sizeof key->public_key));
-        body_bytes(body, "proof", slice_of(proof, sizeof proof));
     } else {
-        status = cli_error(cli, text.status, NULL, "out of memory");
+        status = cli_no_memory(cli);
     }
     buffer_close(&text);
     return status;
@@ -133,17 +127,19 @@ static int finish(struct cli *cli, const struct rotation *rotation)
     return 0;
 }
 
-static int submit_rotation(struct cli *cli, const struct rotation *rotation, json_t **reply)
+static int submit_rotation(struct cli *cli, const struct rotation *rotation, struct answer *reply)
 {
-    struct body body;
-    body_init(&body);
-    int status = write_body(cli, rotation, &body);
+    uint8_t proof[AUTH_SIGNATURE_BYTES];
+    int status = sign_proof(cli, rotation, proof);
     if (status != 0) {
-        body_close(&body);
         return status;
     }
     cli->expected = CONCLAVE_KEY_REVOKED;
-    status = session_submit(cli, "member.rotate-key", &body, reply);
+    *reply = cli_submit(cli, "member.rotate-key",
+                        PARAMS(param_bytes("key", slice_of(rotation->new_file.key.public_key,
+                                                           AUTH_PUBLIC_KEY_BYTES)),
+                               param_bytes("proof", slice_of(proof, sizeof proof))));
+    status = cli->status;
     cli->expected = CONCLAVE_OK;
     if (status == 0 || conclave_last_failure(cli->client)->code != CONCLAVE_KEY_REVOKED) {
         return status;
@@ -152,18 +148,17 @@ static int submit_rotation(struct cli *cli, const struct rotation *rotation, jso
     if (new_key_holds(cli, rotation)) {
         return 0;
     }
-    char hint[CLI_PATH_BYTES + 128];
-    (void)snprintf(hint, sizeof hint,
-                   "the key in %s is not the member's key either: name the right file with --key",
-                   rotation->new_path);
+    const char *hint = scope_format(
+        &cli->scope, "the key in %s is not the member's key either: name the right file with --key",
+        rotation->new_path);
     return cli_failure_hinted(cli, hint, NULL);
 }
 
 int member_rotate_key(struct cli *cli)
 {
     struct rotation rotation = {.replaces = false};
-    json_t *reply = NULL;
-    int status = take_keys(cli, &rotation);
+    struct answer reply = {.json = NULL};
+    int status = read_keys(cli, &rotation);
     if (status == 0) {
         status = submit_rotation(cli, &rotation, &reply);
     }
@@ -174,11 +169,14 @@ int member_rotate_key(struct cli *cli)
                 "hint: the new key is kept in %s; run the same command again to try it\n",
                 rotation.new_path);
     }
-    const char *file = rotation.replaces ? cli->key_path : rotation.new_path;
-    if (status == 0 && reply != NULL) {
-        status = session_done(cli, reply, "%s has a new key, in %s", cli->author, file);
+    const char *line = status != 0
+                           ? ""
+                           : scope_format(&cli->scope, "%s has a new key, in %s", cli->author,
+                                          rotation.replaces ? cli->key_path : rotation.new_path);
+    if (status == 0 && reply.json != NULL) {
+        status = cli_done(cli, reply, line);
     } else if (status == 0 && !cli->output.quiet) {
-        output_print(&cli->output, OUTPUT_PLAIN, "%s has a new key, in %s\n", cli->author, file);
+        output_print(&cli->output, OUTPUT_PLAIN, "%s\n", line);
     }
     key_file_wipe(&rotation.old_file);
     key_file_wipe(&rotation.new_file);

@@ -13,14 +13,12 @@
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/memory.h"
 #include "common/codec/writer.h"
 #include "frame/submit_many.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "people/key.h"
-
-#define PAGE_MEMBERS 1000u
+#include "frame/listing.h"
 
 struct admission {
     struct cli *cli;
@@ -31,7 +29,7 @@ struct admission {
     size_t count, key_count;
     struct person **missing; /* people to admit, in the order of the list */
     size_t missing_count, keys_made;
-    json_t *similar; /* id in the list -> the members who have it in another letter case */
+    struct answer similar; /* id in the list -> the members who have it in another letter case */
 };
 
 /* --- Existing members --- */
@@ -56,16 +54,12 @@ static struct person *find(struct person **sorted, size_t count, const struct pe
 }
 
 static bool same_labels(const struct admission *admission, size_t at, uint32_t count,
-                        const json_t *labels)
+                        struct answer labels)
 {
     const char *wanted = (const char *)admission->people.labels.data + at;
-    bool same = json_array_size(labels) == count;
+    bool same = answer_count(labels, "") == count;
     for (uint32_t i = 0; i < count && same; i++) {
-        bool has = false;
-        for (size_t j = 0; j < count && !has; j++) {
-            has = strcmp(convert_item_text(labels, j), wanted) == 0;
-        }
-        same = has;
+        same = answer_contains(labels, "", wanted);
         wanted += strlen(wanted) + 1;
     }
     return same;
@@ -83,24 +77,23 @@ static size_t labels_size(const char *labels, uint32_t count)
 
 /* Warns if an existing member differs from the list, because the list does not change members. */
 static void compare_member(struct admission *admission, const struct person *person,
-                           const json_t *member)
+                           struct answer member)
 {
     const char *labels = (const char *)admission->people.labels.data + person->labels;
     size_t roles = person->labels + labels_size(labels, person->class_count);
     const char *what = NULL;
-    if (person->weight != 0 && convert_u64(member, "weight") != person->weight) {
+    if (person->weight != 0 && answer_u64(member, "weight") != person->weight) {
         what = "weight";
-    } else if (person->name[0] != '\0' && strcmp(convert_text(member, "name"), person->name) != 0) {
+    } else if (person->name[0] != '\0' && !answer_is(member, "name", person->name)) {
         what = "name";
-    } else if (person->model[0] != '\0' &&
-               strcmp(convert_text(member, "model"), person->model) != 0) {
+    } else if (person->model[0] != '\0' && !answer_is(member, "model", person->model)) {
         what = "model";
     } else if (person->class_count > 0 &&
                !same_labels(admission, person->labels, person->class_count,
-                            json_object_get(member, "classes"))) {
+                            answer_at(member, "classes"))) {
         what = "class";
-    } else if (person->role_count > 0 && !same_labels(admission, roles, person->role_count,
-                                                      json_object_get(member, "roles"))) {
+    } else if (person->role_count > 0 &&
+               !same_labels(admission, roles, person->role_count, answer_at(member, "roles"))) {
         what = "role";
     }
     if (what != NULL) {
@@ -115,42 +108,37 @@ static void compare_member(struct admission *admission, const struct person *per
  * status of the query. */
 static bool had_key(struct admission *admission, const struct person *person, int *status)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", person->id);
-    json_t *member = session_query(admission->cli, "member.get", &params, status);
-    size_t i;
-    const json_t *key;
+    struct cli *cli = admission->cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct answer member =
+        cli_ask(cli, "member.get", PARAMS(param_text("id", person->id)), .scope = &scope);
     bool had = false;
-    json_array_foreach(json_object_get(member, "keys"), i, key)
-    {
-        uint8_t bytes[AUTH_PUBLIC_KEY_BYTES];
-        had = had || (convert_hex_parse(convert_text(key, "key"), bytes, sizeof bytes) &&
-                      memcmp(bytes, person->key, sizeof bytes) == 0);
+    *status = member.json == NULL ? cli->status : 0;
+    answer_foreach (key, member, "keys") {
+        had = had || key_answer_is(key, person->key);
     }
-    json_decref(member);
+    scope_clear(&scope);
     return had;
 }
 
 /* Remembers a member whose id differs from the person's only in letter case. */
-static int note_similar(struct admission *admission, const struct person *person,
-                        const json_t *member)
+static int add_similar(struct admission *admission, const struct person *person,
+                       struct answer member)
 {
-    if (json_object_get(admission->similar, person->id) == NULL) {
-        (void)json_object_set_new(admission->similar, person->id, json_array());
+    if (answer_field(admission->similar, person->id).json == NULL) {
+        (void)json_object_set_new(admission->similar.json, person->id, json_array());
     }
-    json_t *members = json_object_get(admission->similar, person->id);
-    return json_array_append_new(members, json_deep_copy(member)) == 0
+    return json_array_append(answer_field(admission->similar, person->id).json, member.json) == 0
                ? 0
-               : cli_error(admission->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+               : cli_no_memory(admission->cli);
 }
 
-static int take_member(struct admission *admission, const json_t *member)
+static int match_member(struct admission *admission, struct answer member)
 {
     struct person wanted;
     int status = 0;
-    (void)snprintf(wanted.id, sizeof wanted.id, "%s", convert_text(member, "id"));
-    if (!convert_hex_parse(convert_text(member, "key"), wanted.key, sizeof wanted.key)) {
+    (void)snprintf(wanted.id, sizeof wanted.id, "%s", answer_text(member, "id"));
+    if (!convert_hex_parse(answer_text(member, "key"), wanted.key, sizeof wanted.key)) {
         return 0;
     }
     struct person *same_id = find(admission->by_id, admission->count, &wanted, compare_ids);
@@ -164,7 +152,7 @@ static int take_member(struct admission *admission, const json_t *member)
         return 0;
     }
     if (strcmp(same_id->id, wanted.id) != 0) {
-        return note_similar(admission, same_id, member);
+        return add_similar(admission, same_id, member);
     }
     same_id->is_member = true;
     admission->people.present++;
@@ -179,20 +167,20 @@ static int take_member(struct admission *admission, const json_t *member)
     return status;
 }
 
-/* Takes a person without a member of exactly the same id for the member who has the id in another
- * letter case, by the rules of frame/member_id.h. */
-static int take_similar(struct admission *admission, struct person *person)
+/* Matches a person with the member who has the same id in another letter case, unless a member has
+ * exactly this id. The rules are those of frame/member_id.h. */
+static int match_similar(struct admission *admission, struct person *person)
 {
-    const json_t *members = json_object_get(admission->similar, person->id);
-    const char *id = convert_text(json_array_get(members, 0), "id");
-    if (members == NULL || person->is_member) {
+    struct answer members = answer_field(admission->similar, person->id);
+    const char *id = answer_text(members, "0.id");
+    if (members.json == NULL || person->is_member) {
         return 0;
     }
-    if (json_array_size(members) > 1) {
+    if (answer_count(members, "") > 1) {
         problems_add(&admission->problems, person->line,
                      "\"%s\" is ambiguous, because several members have this id in another letter "
                      "case: write %s or %s",
-                     person->id, id, convert_text(json_array_get(members, 1), "id"));
+                     person->id, id, answer_text(members, "1.id"));
         person->is_member = true;
         return 0;
     }
@@ -201,42 +189,32 @@ static int take_similar(struct admission *admission, struct person *person)
                  "another id",
                  admission->problems.file, person->line, person->id, id);
     (void)snprintf(person->id, sizeof person->id, "%s", id);
-    return take_member(admission, json_array_get(members, 0));
+    return match_member(admission, answer_item(members, 0));
 }
 
 /* Compares the list with all members of the cluster. Returns 0, or the exit status. */
 static int find_members(struct admission *admission)
 {
-    char after[LIMIT_ID_BYTES + 1] = "";
+    struct pager members = pager_open(cli_source(admission->cli), "id", "member.list");
+    struct answer member;
     int status = 0;
-    for (bool more = true; more && status == 0;) {
-        struct body params;
-        body_init(&params);
-        body_text(&params, "after", after[0] == '\0' ? NULL : after);
-        body_u64(&params, "limit", PAGE_MEMBERS);
-        json_t *page = session_query(admission->cli, "member.list", &params, &status);
-        size_t i;
-        const json_t *member;
-        json_array_foreach(json_object_get(page, "items"), i, member)
-        {
-            status = status == 0 ? take_member(admission, member) : status;
-            (void)snprintf(after, sizeof after, "%s", convert_text(member, "id"));
-        }
-        more = convert_bool(page, "more") && i > 0;
-        json_decref(page);
+    while (status == 0 && pager_next_item(&members, &member)) {
+        status = match_member(admission, member);
     }
+    status = members.code == CONCLAVE_OK ? status : admission->cli->status;
     for (size_t i = 0; i < people_count(&admission->people) && status == 0; i++) {
-        status = take_similar(admission, people_at(&admission->people, i));
+        status = match_similar(admission, people_at(&admission->people, i));
     }
     return status;
 }
 
 static bool sort_people(struct admission *admission)
 {
+    struct scope *scope = &admission->cli->scope;
     size_t count = people_count(&admission->people);
-    admission->by_id = memory_allocate_zeroed(count + 1, sizeof(struct person *));
-    admission->by_key = memory_allocate_zeroed(count + 1, sizeof(struct person *));
-    admission->missing = memory_allocate_zeroed(count + 1, sizeof(struct person *));
+    admission->by_id = scope_allocate(scope, count + 1, sizeof(struct person *));
+    admission->by_key = scope_allocate(scope, count + 1, sizeof(struct person *));
+    admission->missing = scope_allocate(scope, count + 1, sizeof(struct person *));
     if (admission->by_id == NULL || admission->by_key == NULL || admission->missing == NULL) {
         return false;
     }
@@ -355,18 +333,15 @@ static const char *name_person(const void *context, size_t i)
 }
 
 /* Compares a person who became a member after find_members. */
-static int take_late_member(void *context, size_t i)
+static int match_late_member(void *context, size_t i)
 {
     struct admission *admission = context;
-    struct body params;
-    int status = 0;
-    body_init(&params);
-    body_text(&params, "id", admission->missing[i]->id);
-    json_t *member = session_query(admission->cli, "member.get", &params, &status);
-    if (member != NULL) {
-        status = take_member(admission, member);
-        json_decref(member);
-    }
+    struct cli *cli = admission->cli;
+    struct scope scope = {.parent = &cli->scope};
+    struct answer member = cli_ask(
+        cli, "member.get", PARAMS(param_text("id", name_person(context, i))), .scope = &scope);
+    int status = member.json == NULL ? cli->status : match_member(admission, member);
+    scope_clear(&scope);
     return status;
 }
 
@@ -382,74 +357,61 @@ static json_t *labels_json(const char *labels, uint32_t count)
     return array;
 }
 
-static void join(const char *labels, uint32_t count, char *text, size_t size)
+/* Returns the fields with which a person would be admitted, as a new reference. */
+static json_t *describe(const struct admission *admission, const struct person *person)
 {
-    size_t used = 0;
-    text[0] = '\0';
-    for (uint32_t i = 0; i < count && used < size; i++) {
-        used += (size_t)snprintf(text + used, size - used, "%s%s", i == 0 ? "" : ", ", labels);
-        labels += strlen(labels) + 1;
+    const char *classes = (const char *)admission->people.labels.data + person->labels;
+    const char *roles = classes + labels_size(classes, person->class_count);
+    char key[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
+    if (person->has_key) {
+        auth_public_key_text(person->key, key);
     }
+    return json_pack("{s:s, s:s, s:s, s:s, s:o, s:o, s:o, s:s}", "id", person->id, "name",
+                     person->name[0] == '\0' ? person->id : person->name, "kind",
+                     person->kind[0] == '\0' ? "model" : person->kind, "status",
+                     person->applies ? "applicant" : "active", "weight",
+                     json_sprintf("%" PRIu32, person->weight == 0 ? 1 : person->weight), "classes",
+                     labels_json(classes, person->class_count), "roles",
+                     labels_json(roles, person->role_count), "public_key", key);
 }
 
 /* Prints the people who would be admitted (--check). */
 static int show_missing(struct admission *admission)
 {
-    const struct output *output = &admission->cli->output;
-    json_t *members = json_array();
+    static const struct listing_column columns[] = {
+        {"ID", OUTPUT_LEFT, "{id}"},
+        {"NAME", OUTPUT_SHRINK, "{name}"},
+        {"KIND", OUTPUT_LEFT, "{kind}"},
+        {"STATUS", OUTPUT_LEFT, "{status}"},
+        {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
+        {"CLASSES", OUTPUT_SHRINK, "{classes:list}"},
+        {"ROLES", OUTPUT_SHRINK, "{roles:list}"},
+        {"KEY", OUTPUT_LEFT, "{public_key|(to be made)}"},
+        {NULL},
+    };
+    struct cli *cli = admission->cli;
+    struct scope row = {.parent = &cli->scope};
+    json_t *members = scope_json(&cli->scope, json_array());
     struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "ID", OUTPUT_LEFT);
-    output_table_column(&table, "NAME", OUTPUT_SHRINK);
-    output_table_column(&table, "KIND", OUTPUT_LEFT);
-    output_table_column(&table, "STATUS", OUTPUT_LEFT);
-    output_table_column(&table, "WEIGHT", OUTPUT_RIGHT);
-    output_table_column(&table, "CLASSES", OUTPUT_SHRINK);
-    output_table_column(&table, "ROLES", OUTPUT_SHRINK);
-    output_table_column(&table, "KEY", OUTPUT_LEFT);
+    listing_table_init(&table, columns);
     for (size_t i = 0; i < admission->missing_count; i++) {
-        const struct person *person = admission->missing[i];
-        const char *classes = (const char *)admission->people.labels.data + person->labels;
-        const char *roles = classes + labels_size(classes, person->class_count);
-        const char *name = person->name[0] == '\0' ? person->id : person->name;
-        const char *kind = person->kind[0] == '\0' ? "model" : person->kind;
-        const char *status = person->applies ? "applicant" : "active";
-        uint64_t weight = person->weight == 0 ? 1 : person->weight;
-        char key[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
-        if (person->has_key) {
-            auth_public_key_text(person->key, key);
+        struct answer member = answer_own(&row, describe(admission, admission->missing[i]));
+        if (cli->output.json) {
+            (void)json_array_append(members, member.json);
+        } else {
+            listing_add_row(&table, columns, member, NULL);
         }
-        if (output->json) {
-            (void)json_array_append_new(
-                members, json_pack("{s:s, s:s, s:s, s:s, s:o, s:o, s:o, s:s}", "id", person->id,
-                                   "name", name, "kind", kind, "status", status, "weight",
-                                   json_sprintf("%" PRIu64, weight), "classes",
-                                   labels_json(classes, person->class_count), "roles",
-                                   labels_json(roles, person->role_count), "public_key", key));
-            continue;
-        }
-        char text[LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1];
-        output_table_cell(&table, person->id);
-        output_table_cell(&table, name);
-        output_table_cell(&table, kind);
-        output_table_cell(&table, status);
-        output_table_number(&table, weight);
-        join(classes, person->class_count, text, sizeof text);
-        output_table_cell(&table, text);
-        join(roles, person->role_count, text, sizeof text);
-        output_table_cell(&table, text);
-        output_table_cell(&table, person->has_key ? key : "(to be made)");
+        scope_clear(&row);
     }
-    if (output->json) {
-        json_t *answer = json_pack("{s:o, s:o}", "members", members, "members_already",
+    if (cli->output.json) {
+        json_t *result = json_pack("{s:O, s:o}", "members", members, "members_already",
                                    json_sprintf("%zu", admission->people.present));
-        warnings_give(admission->cli, admission->warnings, answer);
-        output_json(output, "check", answer);
+        warnings_give(cli, admission->warnings, result);
+        output_json(&cli->output, "check", result);
         output_table_drop(&table);
     } else {
-        json_decref(members);
-        warnings_give(admission->cli, admission->warnings, NULL);
-        output_table_finish(&table, output, "nobody would be admitted");
+        warnings_give(cli, admission->warnings, NULL);
+        output_table_finish(&table, &cli->output, "nobody would be admitted");
     }
     admission->warnings = NULL;
     return 0;
@@ -487,7 +449,7 @@ static int submit(struct admission *admission)
                                          .context = admission,
                                          .write = write_person,
                                          .name = name_person,
-                                         .taken = take_late_member};
+                                         .taken = match_late_member};
     size_t accepted = 0;
     int status = commands.count == 0 ? 0 : submit_many(admission->cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !admission->cli->output.json) {
@@ -505,7 +467,6 @@ static int submit(struct admission *admission)
  * status if the file cannot be read. */
 static int read_list(struct admission *admission, const char *path)
 {
-    char directory[CLI_PATH_BYTES];
     struct buffer contents;
     struct list list;
     buffer_init(&contents, LIST_FILE_BYTES + 1);
@@ -515,8 +476,8 @@ static int read_list(struct admission *admission, const char *path)
         return status;
     }
     const char *slash = strrchr(path, '/');
-    (void)snprintf(directory, sizeof directory, "%.*s", slash == NULL ? 0 : (int)(slash - path + 1),
-                   path);
+    const char *directory = scope_copy(
+        &admission->cli->scope, slice_of(path, slash == NULL ? 0 : (size_t)(slash - path + 1)));
     list_read(&list, member_list_fields, member_list_field_count, &contents, &admission->problems);
     buffer_close(&contents);
     if (list.unused[0] != '\0') {
@@ -535,7 +496,7 @@ static int admit(struct admission *admission, const char *path, const char *keys
 {
     int status = read_list(admission, path);
     if (status == 0 && !sort_people(admission)) {
-        status = cli_error(admission->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        status = cli_no_memory(admission->cli);
     }
     if (status == 0 && people_count(&admission->people) > 0) {
         status = session_load_key(admission->cli);
@@ -569,14 +530,11 @@ int member_list_admit(struct cli *cli)
         return cli_usage(cli, "--file admits the members in the list: remove %s",
                          args_word(&cli->args, 0));
     }
-    struct admission admission = {.cli = cli, .problems = {.file = path}, .similar = json_object()};
+    struct admission admission = {
+        .cli = cli, .problems = {.file = path}, .similar = answer_own(&cli->scope, json_object())};
     int status = admit(&admission, path, args_text(&cli->args, "make-keys"));
     json_decref(admission.warnings);
-    json_decref(admission.similar);
     problems_close(&admission.problems);
     member_list_close(&admission.people);
-    memory_free(admission.by_id);
-    memory_free(admission.by_key);
-    memory_free(admission.missing);
     return status;
 }

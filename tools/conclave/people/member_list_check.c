@@ -9,7 +9,6 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "client/answer/format.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "people/member_list.h"
@@ -57,6 +56,7 @@ struct checking {
     const char *directory;
     struct problems *problems;
     json_t **warnings;
+    struct scope scope; /* of the current row */
     struct person person;
     uint32_t line; /* line of the current value */
     struct buffer classes, roles;
@@ -100,7 +100,7 @@ static bool is_total(const char *text)
     return false;
 }
 
-static void take_id(struct checking *checking, const char *text)
+static void check_id(struct checking *checking, const char *text)
 {
     if (!check_damage(checking, text)) {
         return;
@@ -125,9 +125,9 @@ static void take_id(struct checking *checking, const char *text)
     (void)snprintf(checking->person.id, sizeof checking->person.id, "%s", text);
 }
 
-/* Takes the text of a field, such as the name, of which `size_max` bytes are allowed. */
-static void take_text(struct checking *checking, const char *field, const char *text,
-                      size_t size_max, char *value)
+/* Checks a text field, such as the name, and copies it to `value`. */
+static void check_text(struct checking *checking, const char *field, const char *text,
+                       size_t size_max, char *value)
 {
     size_t size = strlen(text);
     bool control = false;
@@ -149,16 +149,15 @@ static void take_text(struct checking *checking, const char *field, const char *
 
 /* Reads a weight: "2", or "2.0" or "2,00" as spreadsheets format it. Refuses "1.000", which may
  * mean one or a thousand. */
-static void take_weight(struct checking *checking, const char *text)
+static void check_weight(struct checking *checking, const char *text)
 {
-    char whole[24];
     size_t digits = strspn(text, "0123456789");
     const char *rest = text + digits;
     bool zeros = (rest[0] == '.' || rest[0] == ',') && rest[1] == '0' &&
                  (rest[2] == '\0' || (rest[2] == '0' && rest[3] == '\0'));
     uint64_t weight = 0;
     if (check_damage(checking, text)) {
-        (void)snprintf(whole, sizeof whole, "%.*s", (int)(digits > 20 ? 20 : digits), text);
+        const char *whole = scope_copy(&checking->scope, slice_of(text, digits > 20 ? 20 : digits));
         if ((rest[0] != '\0' && !zeros) || !decimal_parse_u64(whole, &weight) || weight < 1 ||
             weight > LIMIT_WEIGHT) {
             WRONG(checking, "weight \"%s\": write a whole number from 1 to %u, digits only", text,
@@ -239,29 +238,28 @@ static void add_label(struct checking *checking, bool role, const char *word)
 
 /* Adds the labels in a cell, separated by commas, semicolons, bars or line feeds. An item of an
  * array is a single label. */
-static void take_labels(struct checking *checking, bool role, const char *text, bool item)
+static void check_labels(struct checking *checking, bool role, const char *text, bool item)
 {
     while (*text != '\0') {
-        char word[LIMIT_LABEL_BYTES + 1];
-        char remark[MEMBER_WORDS_REMARK_BYTES];
         size_t size = item ? strlen(text) : strcspn(text, ",;|\n");
         struct slice one = slice_of(text, size);
         text += size + (text[size] != '\0');
         if (size == strspn((const char *)one.data, " ")) {
             continue;
         }
-        enum member_word found = role ? member_words_role(one, word, remark)
-                                      : member_words_class(one, word, remark);
-        if (found == MEMBER_WORD_WRONG || found == MEMBER_WORD_NEAR) {
-            WRONG(checking, "%s", remark);
+        struct member_word word = role ? member_words_role(&checking->scope, one)
+                                       : member_words_class(&checking->scope, one);
+        if (word.kind == MEMBER_WORD_WRONG || word.kind == MEMBER_WORD_NEAR) {
+            WRONG(checking, "%s", word.remark);
             continue;
         }
-        if (found == MEMBER_WORD_FREE && json_object_get(checking->free_roles, word) == NULL) {
-            (void)json_object_set_new(checking->free_roles, word, json_true());
+        if (word.kind == MEMBER_WORD_FREE &&
+            json_object_get(checking->free_roles, word.text) == NULL) {
+            (void)json_object_set_new(checking->free_roles, word.text, json_true());
             warnings_add(checking->warnings, "%s:%u: %s", checking->problems->file, checking->line,
-                         remark);
+                         word.remark);
         }
-        add_label(checking, role, word);
+        add_label(checking, role, word.text);
     }
 }
 
@@ -285,11 +283,10 @@ static bool read_public_text(const char *path, uint8_t key[AUTH_PUBLIC_KEY_BYTES
 static void read_key_file(struct checking *checking, const char *text)
 {
     struct person *person = &checking->person;
-    char path[CLI_PATH_BYTES];
-    int size = text[0] == '/' ? snprintf(path, sizeof path, "%s", text)
-                              : snprintf(path, sizeof path, "%s%s", checking->directory, text);
+    const char *path =
+        scope_format(&checking->scope, "%s%s", text[0] == '/' ? "" : checking->directory, text);
     struct key_file file = {.locked = false};
-    if (size < 0 || (size_t)size >= sizeof path) {
+    if (strlen(path) >= CLI_PATH_BYTES) {
         WRONG(checking, "key \"%.40s...\": the path is too long", text);
         return;
     }
@@ -324,7 +321,7 @@ static void read_key_file(struct checking *checking, const char *text)
     key_file_wipe(&file);
 }
 
-static void take_key(struct checking *checking, const char *text)
+static void check_key(struct checking *checking, const char *text)
 {
     struct person *person = &checking->person;
     bool prefixed = strncasecmp(text, "0x", 2) == 0;
@@ -350,10 +347,18 @@ static void take_key(struct checking *checking, const char *text)
 
 /* --- Rows --- */
 
-static void take_cell(struct checking *checking, const struct list_cell *cell)
+static void check_kind(struct checking *checking, const char *text)
 {
-    char word[LIMIT_LABEL_BYTES + 1];
-    char remark[MEMBER_WORDS_REMARK_BYTES];
+    struct member_word word = member_words_kind(&checking->scope, slice_of_text(text));
+    if (word.kind == MEMBER_WORD_KNOWN) {
+        memcpy(checking->person.kind, word.text, strlen(word.text) + 1);
+    } else {
+        WRONG(checking, "%s", word.remark);
+    }
+}
+
+static void check_cell(struct checking *checking, const struct list_cell *cell)
+{
     const char *text = list_text(checking->list, cell);
     checking->line = cell->line;
     if ((cell->field == KIND || cell->field == CLASSES || cell->field == ROLES) &&
@@ -362,32 +367,28 @@ static void take_cell(struct checking *checking, const struct list_cell *cell)
     }
     switch (cell->field) {
     case ID:
-        take_id(checking, text);
+        check_id(checking, text);
         break;
     case KEY:
-        take_key(checking, text);
+        check_key(checking, text);
         break;
     case NAME:
-        take_text(checking, "name", text, LIMIT_NAME_BYTES, checking->person.name);
+        check_text(checking, "name", text, LIMIT_NAME_BYTES, checking->person.name);
         break;
     case MODEL:
-        take_text(checking, "model", text, LIMIT_MODEL_BYTES, checking->person.model);
+        check_text(checking, "model", text, LIMIT_MODEL_BYTES, checking->person.model);
         break;
     case KIND:
-        if (member_words_kind(slice_of_text(text), word, remark) == MEMBER_WORD_KNOWN) {
-            memcpy(checking->person.kind, word, sizeof word);
-        } else {
-            WRONG(checking, "%s", remark);
-        }
+        check_kind(checking, text);
         break;
     case CLASSES:
-        take_labels(checking, false, text, cell->item);
+        check_labels(checking, false, text, cell->item);
         break;
     case ROLES:
-        take_labels(checking, true, text, cell->item);
+        check_labels(checking, true, text, cell->item);
         break;
     case WEIGHT:
-        take_weight(checking, text);
+        check_weight(checking, text);
         break;
     case CHAIR:
         if (truth_of(text) == 1) {
@@ -398,7 +399,7 @@ static void take_cell(struct checking *checking, const struct list_cell *cell)
         break;
     case SUSPENDED:
     case LEFT:
-        if (truth_of(text) != 0) { /* a date too */
+        if (truth_of(text) != 0) { /* a date also means yes */
             WRONG(checking,
                   "\"%s\" means that the member has left or is suspended: remove the row, or write "
                   "no",
@@ -435,7 +436,7 @@ static void check_row(struct checking *checking, const struct list_row *row)
     for (size_t pass = 0; pass < 2; pass++) { /* the id first, to check the key file against it */
         for (size_t i = 0; i < row->cell_count; i++) {
             if ((cells[i].field == ID) == (pass == 0)) {
-                take_cell(checking, &cells[i]);
+                check_cell(checking, &cells[i]);
             }
         }
     }
@@ -473,7 +474,7 @@ static int compare_keys(const void *left, const void *right)
     return order != 0 ? order : ((*a)->line > (*b)->line) - ((*a)->line < (*b)->line);
 }
 
-static void check_twice(const struct people *people, struct problems *problems)
+static void check_duplicates(const struct people *people, struct problems *problems)
 {
     size_t count = people_count(people);
     const struct person **sorted = count == 0 ? NULL
@@ -526,12 +527,14 @@ void member_list_check(struct people *people, const struct list *list, const cha
     checking.free_roles = json_object();
     for (size_t i = 0; i < list_row_count(list); i++) {
         check_row(&checking, list_row(list, i));
+        scope_clear(&checking.scope);
     }
     buffer_close(&checking.classes);
     buffer_close(&checking.roles);
     json_decref(checking.free_roles);
-    if (people->all.status != CONCLAVE_OK || people->labels.status != CONCLAVE_OK) {
+    if (checking.scope.failed || people->all.status != CONCLAVE_OK ||
+        people->labels.status != CONCLAVE_OK) {
         problems_add(problems, 0, "out of memory");
     }
-    check_twice(people, problems);
+    check_duplicates(people, problems);
 }

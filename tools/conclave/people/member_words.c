@@ -1,13 +1,12 @@
 /* See member_words.h. */
 #include "people/member_words.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
+#include <conclave/limits.h>
 
 #include "common/codec/envelope.h"
 #include "arguments/nearest.h"
-#include "common/json/convert.h"
 
 #define KNOWN_ROLES "the only roles with powers are chair and expert:DOMAIN"
 
@@ -15,13 +14,15 @@ static const char EXPERT[] = "expert:";
 static const char *const kinds[] = {"model", "person", "service"};
 static const char *const roles[] = {"chair", "expert"};
 
-static void lower_case(char *text)
+/* Returns a copy with the first `size` bytes in lower case. */
+static const char *lower_case(struct scope *scope, const char *text, size_t size)
 {
-    for (; *text != '\0'; text++) {
-        if (*text >= 'A' && *text <= 'Z') {
-            *text = (char)(*text - 'A' + 'a');
-        }
+    struct builder lower = builder_begin(scope);
+    for (size_t i = 0; text[i] != '\0'; i++) {
+        bool is_upper = i < size && text[i] >= 'A' && text[i] <= 'Z';
+        builder_format(&lower, "%c", is_upper ? text[i] - 'A' + 'a' : text[i]);
     }
+    return lower.text;
 }
 
 static struct slice trim(struct slice text)
@@ -35,46 +36,40 @@ static struct slice trim(struct slice text)
     return text;
 }
 
-/* Copies a label. Returns false with `remark` set if `text` is not a valid label. */
-static bool take_label(const char *what, struct slice text, char word[LIMIT_LABEL_BYTES + 1],
-                       char remark[MEMBER_WORDS_REMARK_BYTES])
+/* Checks the form of a label. `what` is its name in the remark. */
+static struct member_word parse_label(struct scope *scope, const char *what, struct slice text)
 {
     text = trim(text);
-    remark[0] = '\0';
-    if (!envelope_label_valid(text)) {
-        (void)snprintf(remark, MEMBER_WORDS_REMARK_BYTES,
-                       "%s \"%.*s\": use 1 to %u letters, digits and _ - . : without spaces", what,
-                       (int)(text.size > 100 ? 100 : text.size), (const char *)text.data,
-                       LIMIT_LABEL_BYTES);
-        return false;
+    if (envelope_label_valid(text)) {
+        return (struct member_word){MEMBER_WORD_KNOWN, scope_copy(scope, text), ""};
     }
-    memcpy(word, text.data, text.size);
-    word[text.size] = '\0';
-    return true;
+    const char *remark = scope_format(
+        scope, "%s \"%.*s\": use 1 to %u letters, digits and _ - . : without spaces", what,
+        (int)(text.size > 100 ? 100 : text.size), (const char *)text.data, LIMIT_LABEL_BYTES);
+    return (struct member_word){MEMBER_WORD_WRONG, "", remark};
 }
 
-enum member_word member_words_kind(struct slice text, char word[LIMIT_LABEL_BYTES + 1],
-                                   char remark[MEMBER_WORDS_REMARK_BYTES])
+struct member_word member_words_kind(struct scope *scope, struct slice text)
 {
-    if (!take_label("kind", text, word, remark)) {
-        return MEMBER_WORD_WRONG;
+    struct member_word word = parse_label(scope, "kind", text);
+    if (word.kind == MEMBER_WORD_WRONG) {
+        return word;
     }
-    lower_case(word);
+    word.text = lower_case(scope, word.text, SIZE_MAX);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        if (strcmp(word, kinds[i]) == 0) {
-            return MEMBER_WORD_KNOWN;
+        if (strcmp(word.text, kinds[i]) == 0) {
+            return word;
         }
     }
-    const char *near = nearest_word(word, kinds, sizeof kinds / sizeof kinds[0]);
-    (void)snprintf(remark, MEMBER_WORDS_REMARK_BYTES,
-                   "kind \"%s\" is not model, person or service%s%s%s", word,
-                   near == NULL ? "" : ": did you mean ", near == NULL ? "" : near,
-                   near == NULL ? "" : "?");
-    return MEMBER_WORD_WRONG;
+    const char *near = nearest_word(word.text, kinds, sizeof kinds / sizeof kinds[0]);
+    word.kind = MEMBER_WORD_WRONG;
+    word.remark = scope_format(scope, "kind \"%s\" is not model, person or service%s", word.text,
+                               near == NULL ? "" : scope_format(scope, ": did you mean %s?", near));
+    return word;
 }
 
 /* Removes the spaces around the colon in "Expert : technical". */
-static struct slice join_at_colon(struct slice text, char joined[LIMIT_LABEL_BYTES + 1])
+static struct slice join_at_colon(struct scope *scope, struct slice text)
 {
     const uint8_t *colon = text.size == 0 ? NULL : memchr(text.data, ':', text.size);
     if (colon == NULL) {
@@ -85,60 +80,47 @@ static struct slice join_at_colon(struct slice text, char joined[LIMIT_LABEL_BYT
     if (left.size + 1 + right.size > LIMIT_LABEL_BYTES) {
         return text;
     }
-    int size = snprintf(joined, LIMIT_LABEL_BYTES + 1, "%.*s:%.*s", (int)left.size,
-                        (const char *)left.data, (int)right.size, (const char *)right.data);
-    return slice_of(joined, (size_t)size);
+    return slice_of_text(scope_format(scope, "%.*s:%.*s", (int)left.size, (const char *)left.data,
+                                      (int)right.size, (const char *)right.data));
 }
 
-enum member_word member_words_role(struct slice text, char word[LIMIT_LABEL_BYTES + 1],
-                                   char remark[MEMBER_WORDS_REMARK_BYTES])
+struct member_word member_words_role(struct scope *scope, struct slice text)
 {
-    char joined[LIMIT_LABEL_BYTES + 1];
-    if (!take_label("role", join_at_colon(trim(text), joined), word, remark)) {
-        return MEMBER_WORD_WRONG;
+    struct member_word word = parse_label(scope, "role", join_at_colon(scope, trim(text)));
+    if (word.kind == MEMBER_WORD_WRONG) {
+        return word;
     }
-    if (strcasecmp(word, roles[0]) == 0) {
-        lower_case(word);
-        return MEMBER_WORD_KNOWN;
+    size_t name_size = strcspn(word.text, ":");
+    bool is_expert = strncasecmp(word.text, EXPERT, strlen(EXPERT)) == 0 &&
+                     word.text[strlen(EXPERT)] != '\0';
+    if (is_expert || strcasecmp(word.text, roles[0]) == 0) {
+        word.text = lower_case(scope, word.text, name_size); /* a domain keeps its letter case */
+        return word;
     }
-    if (strncasecmp(word, EXPERT, sizeof EXPERT - 1) == 0 && word[sizeof EXPERT - 1] != '\0') {
-        memcpy(word, EXPERT, sizeof EXPERT - 1); /* the domain keeps its letter case */
-        return MEMBER_WORD_KNOWN;
-    }
-    char begin[LIMIT_LABEL_BYTES + 1];
-    (void)snprintf(begin, sizeof begin, "%.*s", (int)strcspn(word, ":"), word);
-    lower_case(begin);
-    const char *near = nearest_word(begin, roles, sizeof roles / sizeof roles[0]);
-    if (near != NULL) {
-        (void)snprintf(remark, MEMBER_WORDS_REMARK_BYTES,
-                       "role \"%s\" gives no power: did you mean %s? " KNOWN_ROLES, word,
-                       near == roles[0] ? near : "expert:DOMAIN");
-        return MEMBER_WORD_NEAR;
-    }
-    (void)snprintf(remark, MEMBER_WORDS_REMARK_BYTES, "role \"%s\" gives no power: " KNOWN_ROLES,
-                   word);
-    return MEMBER_WORD_FREE;
+    const char *name =
+        lower_case(scope, scope_copy(scope, slice_of(word.text, name_size)), SIZE_MAX);
+    const char *near = nearest_word(name, roles, sizeof roles / sizeof roles[0]);
+    const char *guess = near == NULL       ? ""
+                        : near == roles[0] ? "did you mean chair? "
+                                           : "did you mean expert:DOMAIN? ";
+    word.kind = near == NULL ? MEMBER_WORD_FREE : MEMBER_WORD_NEAR;
+    word.remark =
+        scope_format(scope, "role \"%s\" gives no power: %s" KNOWN_ROLES, word.text, guess);
+    return word;
 }
 
-enum member_word member_words_removed_role(struct slice text, const json_t *stored,
-                                           char word[LIMIT_LABEL_BYTES + 1],
-                                           char remark[MEMBER_WORDS_REMARK_BYTES])
+struct member_word member_words_removed_role(struct answer stored, struct slice text)
 {
-    if (member_words_role(text, word, remark) == MEMBER_WORD_WRONG) {
-        return MEMBER_WORD_WRONG;
+    struct member_word word = member_words_role(stored.scope, text);
+    if (word.kind == MEMBER_WORD_WRONG) {
+        return word;
     }
-    remark[0] = '\0';
-    for (size_t i = 0; i < json_array_size(stored); i++) {
-        const char *role = convert_item_text(stored, i);
-        if (slice_is_text(trim(text), role)) {
-            (void)snprintf(word, LIMIT_LABEL_BYTES + 1, "%s", role);
-        }
-    }
-    return MEMBER_WORD_KNOWN;
+    const char *typed = scope_copy(stored.scope, trim(text));
+    return (struct member_word){MEMBER_WORD_KNOWN,
+                                answer_contains(stored, "", typed) ? typed : word.text, ""};
 }
 
-enum member_word member_words_class(struct slice text, char word[LIMIT_LABEL_BYTES + 1],
-                                    char remark[MEMBER_WORDS_REMARK_BYTES])
+struct member_word member_words_class(struct scope *scope, struct slice text)
 {
-    return take_label("class", text, word, remark) ? MEMBER_WORD_KNOWN : MEMBER_WORD_WRONG;
+    return parse_label(scope, "class", text);
 }

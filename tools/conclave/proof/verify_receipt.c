@@ -69,9 +69,9 @@ int verify_receipts(struct cli *cli, const uint8_t *cluster_id)
     uint8_t chair_key[AUTH_PUBLIC_KEY_BYTES];
     const char *key_text = args_text(&cli->args, "public-key");
     const char *chair_text = args_text(&cli->args, "chair-key");
-    int first = key_text == NULL ? 0 : key_take_public(cli, key_text, public_key);
+    int first = key_text == NULL ? 0 : key_read_public(cli, key_text, public_key);
     if (first == 0 && chair_text != NULL) {
-        first = key_take_public(cli, chair_text, chair_key);
+        first = key_read_public(cli, chair_text, chair_key);
     }
     if (first != 0) {
         return first;

@@ -28,7 +28,9 @@ static void a_request_survives(void **state)
                                     64, NULL, NULL, NULL),
                      0);
     memset(request.proof, 0xff, sizeof request.proof);
-    assert_int_equal(key_request_write(&request, text), CONCLAVE_OK);
+    struct scope scope = {0};
+    (void)snprintf(text, sizeof text, "%s", key_request_text(&scope, &request));
+    scope_clear(&scope);
     assert_string_equal(text,
                         "conclave-key~1~ann:1+x~" KEY "~" PROOF "~Ann%E2%80%99s%20%7Ephone%2F2");
     assert_null(key_request_read(&read, text));

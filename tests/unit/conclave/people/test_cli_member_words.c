@@ -22,16 +22,14 @@ static void a_role_is_removed_in_any_case(void **state)
         {"[]", "Chair", "chair"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char word[LIMIT_LABEL_BYTES + 1];
-        char remark[MEMBER_WORDS_REMARK_BYTES];
-        json_t *roles = json_loads(cases[i].roles, 0, NULL);
-        assert_non_null(roles);
-        assert_int_equal(
-            member_words_removed_role(slice_of_text(cases[i].typed), roles, word, remark),
-            MEMBER_WORD_KNOWN);
-        assert_string_equal(word, cases[i].removed);
-        assert_string_equal(remark, "");
-        json_decref(roles);
+        struct scope scope = {0};
+        struct answer roles = answer_own(&scope, json_loads(cases[i].roles, 0, NULL));
+        assert_non_null(roles.json);
+        struct member_word word = member_words_removed_role(roles, slice_of_text(cases[i].typed));
+        assert_int_equal(word.kind, MEMBER_WORD_KNOWN);
+        assert_string_equal(word.text, cases[i].removed);
+        assert_string_equal(word.remark, "");
+        scope_clear(&scope);
     }
 }
 
