@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 enum concerned {
     NOBODY,
@@ -36,11 +35,10 @@ static const struct {
     {"track.", NOBODY},
 };
 
-static enum concerned classify(const json_t *event)
+static enum concerned classify(struct answer event)
 {
-    const char *type = convert_text(event, "type");
-    if (strcmp(type, "member.changed") == 0 &&
-        strcmp(convert_text(event, "status"), "active") != 0) {
+    const char *type = answer_text(event, "type");
+    if (strcmp(type, "member.changed") == 0 && !answer_is(event, "status", "active")) {
         return EVERYBODY; /* chairs deal with applicants, and with the tasks of those who left */
     }
     for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
@@ -53,19 +51,22 @@ static enum concerned classify(const json_t *event)
 
 /* Adds the field `author` in the answer to a query. `params` has the parameter, and is freed.
  * Returns false if the query failed. */
-static bool add_author(struct cli *cli, const char *method, struct body *params, json_t *ids)
+static bool add_id(struct answer ids, const char *id)
 {
-    enum conclave_code code;
-    json_t *answer = session_try(cli, method, params, &code);
-    bool added = answer != NULL &&
-                 json_array_append_new(ids, json_string(convert_text(answer, "author"))) == 0;
-    json_decref(answer);
-    return added;
+    return json_array_append_new(ids.json, json_string(id)) == 0;
+}
+
+/* Adds the field `author` in the answer to a query. Returns false if the query failed. */
+static bool add_author(struct cli *cli, const char *method, struct param param, struct answer ids)
+{
+    struct answer answer =
+        cli_ask(cli, method, PARAMS(param), .scope = ids.scope, .is_fresh = true, .is_quiet = true);
+    return answer.json != NULL && add_id(ids, answer_text(answer, "author"));
 }
 
 /* Adds the owner of a subject's thread (docs/guides/DISCUSSION.md). The subject is "proposal/ID",
  * "poll/ID", "decision/POLL/QUESTION" or "meeting/ID". */
-static bool add_owner(struct cli *cli, const char *subject, json_t *ids)
+static bool add_owner(struct cli *cli, const char *subject, struct answer ids)
 {
     static const struct {
         const char *prefix, *method;
@@ -76,45 +77,34 @@ static bool add_owner(struct cli *cli, const char *subject, json_t *ids)
     for (size_t i = 0; i < sizeof subjects / sizeof subjects[0]; i++) {
         size_t size = strlen(subjects[i].prefix);
         if (strncmp(subject, subjects[i].prefix, size) == 0) {
-            char id[LIMIT_ID_BYTES + 1];
-            struct body params;
-            (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(subject + size, "/"),
-                           subject + size);
-            body_init(&params);
-            body_text(&params, "id", id);
-            return add_author(cli, subjects[i].method, &params, ids);
+            const char *id =
+                scope_copy(ids.scope, slice_of(subject + size, strcspn(subject + size, "/")));
+            return add_author(cli, subjects[i].method, param_text("id", id), ids);
         }
     }
     return subject[0] == '\0';
 }
 
-json_t *concern_members(struct cli *cli, const json_t *event)
+struct answer concern_members(struct cli *cli, struct answer event)
 {
-    ASSERT(cli != NULL && event != NULL);
     static const char *const named[] = {"member", "owner", "author", "to"};
+    const struct answer everybody = answer_borrow(event.scope, NULL);
     enum concerned concerned = classify(event);
-    json_t *ids = concerned == EVERYBODY ? NULL : json_array();
-    if (concerned != NAMED || ids == NULL) {
+    struct answer ids = concerned == EVERYBODY ? everybody : answer_own(event.scope, json_array());
+    if (concerned != NAMED || ids.json == NULL) {
         return ids;
     }
     bool complete = true;
     for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
-        const char *id = convert_text(event, named[i]);
-        complete = complete && (id[0] == '\0' || json_array_append_new(ids, json_string(id)) == 0);
+        const char *id = answer_text(event, named[i]);
+        complete = complete && (id[0] == '\0' || add_id(ids, id));
     }
-    const json_t *mentions = json_object_get(event, "mentions");
-    complete = complete &&
-               (mentions == NULL || json_array_extend(ids, (json_t *)(uintptr_t)mentions) == 0);
-    complete = complete && add_owner(cli, convert_text(event, "on"), ids);
-    if (complete && convert_u64(event, "reply_to") != 0) {
-        struct body body;
-        body_init(&body);
-        body_u64(&body, "comment", convert_u64(event, "reply_to"));
-        complete = add_author(cli, "comment.get", &body, ids);
+    answer_foreach (mention, event, "mentions") {
+        complete = complete && add_id(ids, answer_text(mention, ""));
     }
-    if (!complete) {
-        json_decref(ids);
-        return NULL;
-    }
-    return ids;
+    uint64_t reply_to = answer_u64(event, "reply_to");
+    complete =
+        complete && add_owner(cli, answer_text(event, "on"), ids) &&
+        (reply_to == 0 || add_author(cli, "comment.get", param_number("comment", reply_to), ids));
+    return complete ? ids : everybody;
 }

@@ -6,9 +6,9 @@
 
 #include "frame/cli.h"
 
-/* Returns a new array with the ids of these members. It may contain an id twice. Returns NULL if
- * the event may concern everybody. Queries the cluster for the author of the subject, and for the
- * author of the comment that is answered. */
-json_t *concern_members(struct cli *cli, const json_t *event) MUST_USE;
+/* Returns an array with the ids of these members, in the event's scope. It may contain an id twice.
+ * The result is missing if the event may concern everybody. Queries the cluster for the author of
+ * the subject, and for the author of the comment that is answered. */
+struct answer concern_members(struct cli *cli, struct answer event) MUST_USE;
 
 #endif

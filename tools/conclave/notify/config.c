@@ -23,17 +23,17 @@ struct reading {
     struct recipient everybody;
     struct recipient *section; /* NULL before the first section */
     unsigned keys_set;         /* in this section, a bit for each key */
-    char *problem;
-    bool failed; /* the rest of the file is skipped */
+    struct scope *scope;
+    const char *problem; /* if it is set, the rest of the file is skipped */
 };
 
+/* Keeps the first problem. `about` is the key or the name that has it, or "". */
 static void refuse(struct reading *reading, const char *what, const char *about)
 {
-    if (!reading->failed) {
-        (void)snprintf(reading->problem, CONFIG_PROBLEM_BYTES, "%.300s:%u: %.100s%s%.550s",
-                       reading->path, reading->line, about, about[0] == '\0' ? "" : ": ", what);
+    if (reading->problem == NULL) {
+        reading->problem = scope_format(reading->scope, "%.300s:%u: %.100s%s%s", reading->path,
+                                        reading->line, about, about[0] == '\0' ? "" : ": ", what);
     }
-    reading->failed = true;
 }
 
 static int compare(const void *left, const void *right)
@@ -95,7 +95,7 @@ static void begin_section(struct reading *reading, const char *line)
 static char *read_line(char *line, int size, void *stream)
 {
     struct reading *reading = stream;
-    if (reading->failed || fgets(line, size, reading->file) == NULL) {
+    if (reading->problem != NULL || fgets(line, size, reading->file) == NULL) {
         return NULL;
     }
     reading->line++;
@@ -108,72 +108,71 @@ static char *read_line(char *line, int size, void *stream)
     size_t mark = reading->line == 1 && strncmp(line, "\xef\xbb\xbf", 3) == 0 ? 3 : 0; /* BOM */
     size_t blanks = mark + strspn(line + mark, " \t");
     if ((length == 0 || line[length - 1] != '\n') && fgetc(reading->file) != EOF) {
-        char what[96];
-        (void)snprintf(what, sizeof what, "the line is longer than %d bytes or has a zero byte",
-                       size - 2);
-        refuse(reading, what, "");
+        refuse(reading,
+               scope_format(reading->scope, "the line is longer than %d bytes or has a zero byte",
+                            size - 2),
+               "");
         return NULL;
     }
     memmove(line, line + blanks, length - blanks + 1);
     if (line[0] == '[') {
         begin_section(reading, line);
     }
-    return reading->failed ? NULL : line;
+    return reading->problem != NULL ? NULL : line;
 }
 
 static int on_key(void *context, const char *section, const char *key, const char *value)
 {
     (void)section;
     struct reading *reading = context;
-    char problem[RECIPIENT_PROBLEM_BYTES];
     unsigned i = 0;
     while (i < RECIPIENT_KEYS && strcmp(recipient_keys[i], key) != 0) {
         i++;
     }
-    if (reading->failed) {
+    if (reading->problem != NULL) {
         return 1;
     }
     if (reading->section == NULL) {
         refuse(reading, "it stands before any [MEMBER]", key);
     } else if (i == RECIPIENT_KEYS) {
         const char *meant = nearest_word(key, recipient_keys, RECIPIENT_KEYS);
-        (void)snprintf(problem, sizeof problem, "there is no such key%s%s%s",
-                       meant == NULL ? "" : " (did you mean \"", meant == NULL ? "" : meant,
-                       meant == NULL ? "" : "\"?)");
-        refuse(reading, problem, key);
+        refuse(reading,
+               meant == NULL ? "there is no such key"
+                             : scope_format(reading->scope,
+                                            "there is no such key (did you mean \"%s\"?)", meant),
+               key);
     } else if ((reading->keys_set & 1u << i) != 0) {
         refuse(reading, "it was set in this section already", key);
-    } else if (!recipient_set(reading->section, (enum recipient_key)i, value, problem)) {
-        refuse(reading, problem, key);
+    } else {
+        const char *problem =
+            recipient_set(reading->scope, reading->section, (enum recipient_key)i, value);
+        if (problem != NULL) {
+            refuse(reading, problem, key);
+        }
     }
     reading->keys_set |= i < RECIPIENT_KEYS ? 1u << i : 0;
     return 1;
 }
 
-/* Sorts the recipients, and checks that each has a channel and is there once. */
-static bool check_all(struct config *config, const char *path, char problem[CONFIG_PROBLEM_BYTES])
+/* Sorts the recipients, and checks that each has a channel and occurs once. Returns the problem, or
+ * NULL. */
+static const char *check_all(struct scope *scope, struct config *config, const char *path)
 {
-    char what[RECIPIENT_PROBLEM_BYTES];
     if (config->count == 0) {
-        (void)snprintf(problem, CONFIG_PROBLEM_BYTES,
-                       "%.300s names no member: write a section such as [ada]", path);
-        return false;
+        return scope_format(scope, "%.300s names no member: write a section such as [ada]", path);
     }
     qsort(config->recipients, config->count, sizeof *config->recipients, compare);
     for (size_t i = 0; i < config->count; i++) {
         const struct recipient *recipient = &config->recipients[i];
+        const char *problem = recipient_check(recipient);
         if (i > 0 && compare(recipient - 1, recipient) == 0) {
-            (void)snprintf(problem, CONFIG_PROBLEM_BYTES, "%.300s: [%s] is there twice", path,
-                           recipient->member);
-            return false;
+            return scope_format(scope, "%.300s: [%s] is there twice", path, recipient->member);
         }
-        if (!recipient_complete(recipient, what)) {
-            (void)snprintf(problem, CONFIG_PROBLEM_BYTES, "%.300s: [%s]: %s", path,
-                           recipient->member, what);
-            return false;
+        if (problem != NULL) {
+            return scope_format(scope, "%.300s: [%s]: %s", path, recipient->member, problem);
         }
     }
-    return true;
+    return NULL;
 }
 
 /* Returns whether the file has more sections than a cluster has members, and rewinds it. This is
@@ -190,26 +189,24 @@ static bool has_too_many_sections(FILE *file)
     return count > LIMIT_MEMBERS;
 }
 
-bool config_read(const char *path, struct config *config, char problem[CONFIG_PROBLEM_BYTES])
+const char *config_read(struct scope *scope, const char *path, struct config *config)
 {
-    ASSERT(path != NULL && config != NULL && problem != NULL);
+    ASSERT(path != NULL && config != NULL);
     *config = (struct config){.count = 0};
     char why[FILE_OWNER_TEXT_BYTES];
     enum conclave_code code;
     struct reading reading = {.file = bounded_file_open(path, CONFIG_FILE_BYTES, NULL, &code, why),
                               .path = path,
                               .config = config,
-                              .problem = problem};
+                              .scope = scope};
     recipient_init(&reading.everybody);
     if (reading.file == NULL) {
-        (void)snprintf(problem, CONFIG_PROBLEM_BYTES, "%.300s cannot be read: %.500s", path, why);
-        return false;
+        return scope_format(scope, "%.300s cannot be read: %.500s", path, why);
     }
     if (has_too_many_sections(reading.file)) {
-        (void)snprintf(problem, CONFIG_PROBLEM_BYTES,
-                       "%.300s has more members than the limit of %u", path, LIMIT_MEMBERS);
         (void)fclose(reading.file);
-        return false;
+        return scope_format(scope, "%.300s has more members than the limit of %u", path,
+                            LIMIT_MEMBERS);
     }
     int line = ini_parse_stream(read_line, &reading, on_key, &reading);
     if (line != 0) {
@@ -217,7 +214,7 @@ bool config_read(const char *path, struct config *config, char problem[CONFIG_PR
         refuse(&reading, "this is neither [MEMBER] nor key = value", "");
     }
     (void)fclose(reading.file);
-    return !reading.failed && check_all(config, path, problem);
+    return reading.problem != NULL ? reading.problem : check_all(scope, config, path);
 }
 
 void config_close(struct config *config)

@@ -10,18 +10,16 @@
 
 #include "notify/recipient.h"
 
-#define CONFIG_FILE_BYTES    (32u * 1024u * 1024u)
-#define CONFIG_PROBLEM_BYTES (RECIPIENT_PROBLEM_BYTES + 512u)
+#define CONFIG_FILE_BYTES (32u * 1024u * 1024u)
 
 struct config {
     struct recipient *recipients;
     size_t count, capacity;
 };
 
-/* Reads a file. Returns false with "FILE:LINE: what is wrong" in `problem`. The caller frees the
+/* Reads a file. Returns the problem as "FILE:LINE: what is wrong", or NULL. The caller frees the
  * recipients by config_close in any case. */
-bool config_read(const char *path, struct config *config, char problem[CONFIG_PROBLEM_BYTES])
-    MUST_USE;
+const char *config_read(struct scope *scope, const char *path, struct config *config) MUST_USE;
 void config_close(struct config *config);
 
 #endif

@@ -10,15 +10,12 @@
  * stored message is dropped when none of its items waits any more. */
 #include "notify/deliver.h"
 
-#include <string.h>
-
 #include "common/base/clock.h"
 #include "frame/own_clock.h"
-#include "common/json/convert.h"
 #include "notify/delegate.h"
 #include "notify/message.h"
 #include "notify/send.h"
-#include "voting/todo.h"
+#include "frame/session.h"
 
 #define NEWS_RETRY_MS 60000u /* the longest wait of a message with new items */
 #define NEWS_ATTEMPTS 6u     /* new items lower the number of attempts to this */
@@ -99,12 +96,12 @@ static void delay_others(struct delivery *delivery, const struct served *member)
 }
 
 /* Sends the stored message once, and stores the outcome. */
-static int send_stored(struct delivery *delivery, struct served *member)
+static int send_stored(struct delivery *delivery, struct scope *scope, struct served *member)
 {
     struct state_member *stored = &member->stored;
     struct send_result result;
     uint64_t now_ms = delivery_now_ms(delivery);
-    send_message(member->recipient, stored->message, now_ms, &result);
+    send_message(member->recipient, answer_borrow(scope, stored->message), now_ms, &result);
     if (result.outcome == SEND_DONE) {
         say_sent(delivery, member);
         /* After a crash the message may also be among the undelivered ones. */
@@ -138,59 +135,53 @@ static int send_stored(struct delivery *delivery, struct served *member)
     return save(delivery, member);
 }
 
-/* Returns the item of an array that is about the same thing as `wanted`, or NULL. */
-static const json_t *find_item(const json_t *items, const json_t *wanted)
+/* Returns whether an array has an item that is about the same thing as `wanted`. */
+static bool has_item(struct answer items, struct answer wanted)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        if (strcmp(convert_text(item, "kind"), convert_text(wanted, "kind")) == 0 &&
-            strcmp(convert_text(item, "id"), convert_text(wanted, "id")) == 0 &&
-            strcmp(convert_text(item, "on"), convert_text(wanted, "on")) == 0) {
-            return item;
-        }
-    }
-    return NULL;
-}
-
-/* Returns whether an item of the stored message is still in the list. */
-static bool still_waits(const struct served *member, const json_t *answer)
-{
-    const json_t *sent = message_items(member->stored.message);
-    for (size_t i = 0; i < json_array_size(sent); i++) {
-        if (find_item(json_object_get(answer, "items"), json_array_get(sent, i)) != NULL) {
+    answer_foreach (item, items, "") {
+        if (answer_is(item, "kind", answer_text(wanted, "kind")) &&
+            answer_is(item, "id", answer_text(wanted, "id")) &&
+            answer_is(item, "on", answer_text(wanted, "on"))) {
             return true;
         }
     }
-    return convert_bool(answer, "more");
+    return false;
+}
+
+/* Returns whether an item of the stored message is still in the list. */
+static bool still_waits(const struct served *member, struct answer answer)
+{
+    answer_foreach (sent, answer_borrow(answer.scope, member->stored.message), "data.items") {
+        if (has_item(answer_at(answer, "items"), sent)) {
+            return true;
+        }
+    }
+    return answer_has(answer, "more");
 }
 
 /* Adds the items of the stored message that still wait to `items`, unless it has them already.
  * Returns false if there is no memory. */
-static bool join_stored(const struct served *member, const json_t *answer, json_t *items)
+static bool join_stored(const struct served *member, struct answer answer, struct answer items)
 {
-    const json_t *sent = message_items(member->stored.message);
-    bool done = true;
-    for (size_t i = 0; i < json_array_size(sent) && done; i++) {
-        json_t *item = json_array_get(sent, i);
-        bool waits = convert_bool(answer, "more") ||
-                     find_item(json_object_get(answer, "items"), item) != NULL;
-        done = !waits || find_item(items, item) != NULL || json_array_append(items, item) == 0;
+    answer_foreach (sent, answer_borrow(answer.scope, member->stored.message), "data.items") {
+        bool waits = answer_has(answer, "more") || has_item(answer_at(answer, "items"), sent);
+        if (waits && !has_item(items, sent) && json_array_append(items.json, sent.json) != 0) {
+            return false;
+        }
     }
-    return done;
+    return true;
 }
 
 /* Makes the message with the planned items, which replaces the stored one. Returns false if there
  * is no memory. */
-static bool renew_message(struct delivery *delivery, struct served *member, const json_t *answer,
-                          json_t *items, uint64_t now_ms)
+static bool renew_message(struct delivery *delivery, struct served *member, struct answer answer,
+                          struct answer items, uint64_t now_ms)
 {
     struct state_member *stored = &member->stored;
     json_t *message =
         !join_stored(member, answer, items)
             ? NULL
-            : message_make(delivery->cluster, member->recipient->member, items, now_ms);
+            : message_make(delivery->cluster, member->recipient->member, items.json, now_ms);
     if (message == NULL) {
         return false;
     }
@@ -207,7 +198,7 @@ static bool renew_message(struct delivery *delivery, struct served *member, cons
 }
 
 /* Plans the next message. Stores it, and what the member was told, if they changed. */
-static int plan_next(struct delivery *delivery, struct served *member, const json_t *answer)
+static int plan_next(struct delivery *delivery, struct served *member, struct answer answer)
 {
     struct state_member *stored = &member->stored;
     uint64_t now_ms = delivery_now_ms(delivery);
@@ -216,11 +207,12 @@ static int plan_next(struct delivery *delivery, struct served *member, const jso
     bool done = plan_make(member->recipient, answer, &stored->told, now_ms, &plan);
     bool has_news = done && json_array_size(plan.items) > 0;
     if (has_news) {
-        delegate_add(delivery->cli, member->recipient->member, plan.items);
-        done = renew_message(delivery, member, answer, plan.items, now_ms);
+        struct answer items = answer_borrow(answer.scope, plan.items);
+        delegate_add(delivery->cli, member->recipient->member, items);
+        done = renew_message(delivery, member, answer, items, now_ms);
     }
     if (!done) {
-        status = cli_error(delivery->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        status = cli_no_memory(delivery->cli);
     } else if (has_news || stored->wake_ms != plan.wake_ms ||
                stored->told.digest_ms != plan.told.digest_ms ||
                json_equal(stored->told.items, plan.told.items) == 0) {
@@ -234,35 +226,20 @@ static int plan_next(struct delivery *delivery, struct served *member, const jso
     return status;
 }
 
-/* Reads the to-do list of a member. On failure returns NULL, and sets `code` to the client's
- * code. */
-static json_t *read_list(struct delivery *delivery, struct served *member, enum conclave_code *code)
-{
-    struct cli *cli = delivery->cli;
-    json_t *answer = todo_ask(cli, member->recipient->member, code);
-    if (answer == NULL) {
-        return NULL;
-    }
-    member->read_at_ms = clock_monotonic_ms(&clock_system);
-    delivery->clock_ahead_ms = (int64_t)(own_clock_cluster_ms(cli) - clock_wall_ms(&clock_system));
-    return answer;
-}
-
 /* Returns whether a message is stored whose next attempt is due. */
 static bool is_ready(const struct delivery *delivery, const struct served *member)
 {
     return member->stored.message != NULL && member->stored.retry_ms <= delivery_now_ms(delivery);
 }
 
-int deliver_to(struct delivery *delivery, struct served *member, enum conclave_code *code)
+/* Sends what is due, given the member's to-do list. Returns 0 or the exit status. */
+static int deliver_list(struct delivery *delivery, struct served *member, struct answer answer)
 {
-    ASSERT(delivery != NULL && member != NULL && code != NULL);
     struct state_member *stored = &member->stored;
-    json_t *answer = read_list(delivery, member, code);
-    if (answer == NULL) {
-        return 0;
-    }
     int status = 0;
+    member->read_at_ms = clock_monotonic_ms(&clock_system);
+    delivery->clock_ahead_ms =
+        (int64_t)(own_clock_cluster_ms(delivery->cli) - clock_wall_ms(&clock_system));
     member->concerned_at_ms = 0;
     member->missing = false;
     if (!hours_use_zone(member->recipient->zone)) {
@@ -275,15 +252,30 @@ int deliver_to(struct delivery *delivery, struct served *member, enum conclave_c
     }
     /* After a crash the stored message may have arrived. So it is sent as it is, with its id. */
     if (status == 0 && is_ready(delivery, member)) {
-        status = send_stored(delivery, member);
+        status = send_stored(delivery, answer.scope, member);
     }
     if (status == 0) {
         status = plan_next(delivery, member, answer);
     }
     if (status == 0 && is_ready(delivery, member)) {
-        status = send_stored(delivery, member);
+        status = send_stored(delivery, answer.scope, member);
     }
-    json_decref(answer);
+    return status;
+}
+
+int deliver_to(struct delivery *delivery, struct served *member, enum conclave_code *code)
+{
+    ASSERT(delivery != NULL && member != NULL && code != NULL);
+    struct cli *cli = delivery->cli;
+    struct scope round = {.parent = &cli->scope}; /* the service runs for months */
+    struct answer list = cli_ask(cli, "todo",
+                                 PARAMS(param_text("member", member->recipient->member),
+                                        param_number("limit", LIMIT_PAGE_ITEMS)),
+                                 .scope = &round, .is_quiet = true);
+    bool has_items = json_is_array(answer_at(list, "items").json);
+    *code = list.json == NULL || has_items ? cli_source(cli)->code : CONCLAVE_INTERNAL;
+    int status = has_items ? deliver_list(delivery, member, list) : 0;
+    scope_clear(&round);
     return status;
 }
 

@@ -4,8 +4,6 @@
 
 #include "notify/state.h"
 
-#define DELIVER_CLUSTER_BYTES (CONCLAVE_CLUSTER_ID_BYTES * 2u + 1u)
-
 /* A member who gets notifications, and the state of their messages. */
 struct served {
     const struct recipient *recipient;
@@ -20,8 +18,8 @@ struct served {
 struct delivery {
     struct cli *cli;
     const struct state *state;
-    char cluster[DELIVER_CLUSTER_BYTES]; /* the cluster's id in hexadecimal digits */
-    int64_t clock_ahead_ms;              /* the cluster's time minus this machine's clock */
+    const char *cluster;    /* the cluster's id in hexadecimal digits */
+    int64_t clock_ahead_ms; /* the cluster's time minus this machine's clock */
     struct served *members;
     size_t count;
     uint64_t failed; /* number of failed attempts to deliver */

@@ -2,7 +2,6 @@
  *
  * service.c follows the log, deliver.c serves one member, plan.c decides what to send and when, and
  * send.c sends it. state.c stores what must survive a crash. */
-#include <string.h>
 
 #include "frame/commands.h"
 #include "frame/session.h"
@@ -28,7 +27,7 @@ static const char *find_setting(const struct cli *cli)
 /* Reads the recipient from the options: the member whose key is used, and the settings. */
 static int read_options(struct cli *cli, struct recipient *recipient)
 {
-    char problem[RECIPIENT_PROBLEM_BYTES];
+    const char *problem;
     recipient_init(recipient);
     if (args_given(&cli->args, "command") + args_given(&cli->args, "mail") +
             args_given(&cli->args, "webhook") >
@@ -37,11 +36,13 @@ static int read_options(struct cli *cli, struct recipient *recipient)
     }
     for (size_t i = 0; i < RECIPIENT_KEYS; i++) {
         const char *value = args_text(&cli->args, setting_options[i]);
-        if (value != NULL && !recipient_set(recipient, (enum recipient_key)i, value, problem)) {
+        if (value != NULL && (problem = recipient_set(&cli->scope, recipient, (enum recipient_key)i,
+                                                      value)) != NULL) {
             return cli_usage(cli, "--%s: %s", setting_options[i], problem);
         }
     }
-    if (!recipient_complete(recipient, problem)) {
+    problem = recipient_check(recipient);
+    if (problem != NULL) {
         return cli_usage(cli, "%s", problem);
     }
     return todo_own_id(cli, recipient->member);
@@ -51,7 +52,6 @@ static int read_options(struct cli *cli, struct recipient *recipient)
 static int read_recipients(struct cli *cli, struct recipient *own, struct config *config)
 {
     const char *path = args_text(&cli->args, "config");
-    char problem[CONFIG_PROBLEM_BYTES];
     if (path == NULL) {
         *config = (struct config){.recipients = own, .count = 1};
         return read_options(cli, own);
@@ -60,8 +60,8 @@ static int read_recipients(struct cli *cli, struct recipient *own, struct config
         return cli_usage(cli, "--%s and --config: write all settings into the file",
                          find_setting(cli));
     }
-    return config_read(path, config, problem) ? 0
-                                              : cli_error(cli, CONCLAVE_CONFIG, "", "%s", problem);
+    const char *problem = config_read(&cli->scope, path, config);
+    return problem == NULL ? 0 : cli_error(cli, CONCLAVE_CONFIG, "", "%s", problem);
 }
 
 static int run_service(struct cli *cli, struct state *state, const struct config *config)

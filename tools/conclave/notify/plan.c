@@ -1,13 +1,8 @@
 /* See plan.h. */
 #include "notify/plan.h"
 
-#include <string.h>
-
-#include "common/json/convert.h"
-
-#define HOUR_MS   UINT64_C(3600000)
-#define DAY_MS    (24 * HOUR_MS)
-#define KEY_BYTES 1024u
+#define HOUR_MS UINT64_C(3600000)
+#define DAY_MS  (24 * HOUR_MS)
 
 /* How long before a deadline a member is reminded. */
 static const uint64_t reminders_ms[] = {DAY_MS, HOUR_MS};
@@ -73,23 +68,20 @@ static const char *decide(struct planning *planning, uint64_t due_ms, bool is_kn
 
 /* Adds an item to the message if the member should be told of it now. Also records what the member
  * was told. Returns false if there is no memory. */
-static bool take_item(struct planning *planning, const json_t *item, const struct plan_told *told)
+static bool plan_item(struct planning *planning, struct answer item, const struct plan_told *told)
 {
     struct plan *plan = planning->plan;
-    char key[KEY_BYTES];
-    (void)snprintf(key, sizeof key, "%s %s %s", convert_text(item, "kind"),
-                   convert_text(item, "on"), convert_text(item, "id"));
+    const char *key = answer_format(item, "{kind} {on} {id}");
     /* A meeting is known by the time of its next occurrence. So each occurrence is a new item, and
      * a meeting that was moved is one too. */
-    bool is_meeting = strcmp(convert_text(item, "kind"), "meeting") == 0;
-    uint64_t since_ms = convert_u64(item, is_meeting ? "due" : "since");
-    const json_t *former = json_object_get(told->items, key);
-    bool is_known = former != NULL &&
-                    (uint64_t)json_integer_value(json_array_get(former, 0)) == since_ms;
-    uint64_t told_ms = is_known ? (uint64_t)json_integer_value(json_array_get(former, 1)) : 0;
-    const char *change = decide(planning, convert_u64(item, "due"), is_known, told_ms);
+    bool is_meeting = answer_is(item, "kind", "meeting");
+    uint64_t since_ms = answer_u64(item, is_meeting ? "due" : "since");
+    struct answer former = answer_field(answer_borrow(item.scope, told->items), key);
+    bool is_known = former.json != NULL && answer_u64(former, "0") == since_ms;
+    uint64_t told_ms = is_known ? answer_u64(former, "1") : 0;
+    const char *change = decide(planning, answer_u64(item, "due"), is_known, told_ms);
     if (change != NULL) {
-        json_t *copy = json_copy((json_t *)(uintptr_t)item);
+        json_t *copy = json_copy(item.json);
         if (json_object_set_new(copy, "change", json_string(change)) != 0 ||
             json_array_append(plan->items, copy) != 0) {
             json_decref(copy);
@@ -103,10 +95,10 @@ static bool take_item(struct planning *planning, const json_t *item, const struc
                                json_pack("[I, I]", (json_int_t)since_ms, (json_int_t)told_ms)) == 0;
 }
 
-bool plan_make(const struct recipient *recipient, const json_t *answer,
+bool plan_make(const struct recipient *recipient, struct answer answer,
                const struct plan_told *told, uint64_t now_ms, struct plan *plan)
 {
-    ASSERT(recipient != NULL && answer != NULL && told != NULL && plan != NULL);
+    ASSERT(recipient != NULL && answer.json != NULL && told != NULL && plan != NULL);
     *plan = (struct plan){.items = json_array(), .wake_ms = UINT64_MAX};
     plan->told = (struct plan_told){.items = json_object(), .digest_ms = told->digest_ms};
     struct planning planning = {.now_ms = now_ms, .digest_next_ms = UINT64_MAX, .plan = plan};
@@ -125,14 +117,11 @@ bool plan_make(const struct recipient *recipient, const json_t *answer,
      * others. */
     bool done =
         plan->items != NULL && plan->told.items != NULL &&
-        (!convert_bool(answer, "more") || json_object_update(plan->told.items, told->items) == 0);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        done = done && take_item(&planning, item, told);
+        (!answer_has(answer, "more") || json_object_update(plan->told.items, told->items) == 0);
+    answer_foreach (item, answer, "items") {
+        done = done && plan_item(&planning, item, told);
     }
-    return done;
+    return done && !answer.scope->failed;
 }
 
 void plan_close(struct plan *plan)

@@ -9,8 +9,7 @@
 #ifndef NOTIFY_PLAN_H
 #define NOTIFY_PLAN_H
 
-#include <jansson.h>
-
+#include "client/answer/answer.h"
 #include "notify/recipient.h"
 
 /* What a member was told. `items` has for each item of the list, by "KIND ON ID", the array
@@ -30,7 +29,7 @@ struct plan {
 
 /* Plans with `answer`, the answer to the query `todo`. Returns false if there is no memory. The
  * caller frees the plan by plan_close in any case. */
-bool plan_make(const struct recipient *recipient, const json_t *answer,
+bool plan_make(const struct recipient *recipient, struct answer answer,
                const struct plan_told *told, uint64_t now_ms, struct plan *plan) MUST_USE;
 void plan_close(struct plan *plan);
 

@@ -6,7 +6,6 @@
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/pidfd.h>
@@ -14,8 +13,6 @@
 #include <unistd.h>
 
 #include "common/base/clock.h"
-#include "common/base/memory.h"
-#include "client/answer/format.h"
 
 /* Returns a file with these contents, opened at its beginning, or -1 with errno. */
 static int make_input(struct slice input)
@@ -49,9 +46,8 @@ static bool has_name(const char *const *variables, const char *variable)
 }
 
 /* Returns the additional variables, and those of this process that have other names. No name may
- * stand twice, because a shell would take its last value, and getenv its first. The caller frees
- * the array. */
-static const char **join_variables(const char *const *variables)
+ * occur twice, because a shell would use its last value, and getenv its first. */
+static const char **join_variables(struct scope *scope, const char *const *variables)
 {
     size_t count = 0;
     size_t used = 0;
@@ -61,7 +57,7 @@ static const char **join_variables(const char *const *variables)
     while (variables[used] != NULL) {
         used++;
     }
-    const char **joined = memory_allocate_zeroed(count + used + 1, sizeof *joined);
+    const char **joined = scope_allocate(scope, count + used + 1, sizeof *joined);
     if (joined == NULL) {
         return NULL;
     }
@@ -136,40 +132,37 @@ static int await(pid_t child, uint64_t timeout_ms, bool *killed)
     return status;
 }
 
-bool program_run(const char *const *words, const char *const *variables, struct slice input,
-                 uint64_t timeout_ms, char problem[PROGRAM_PROBLEM_BYTES])
+const char *program_run(struct scope *scope, const char *const *words, const char *const *variables,
+                        struct slice input, uint64_t timeout_ms)
 {
-    ASSERT(words != NULL && words[0] != NULL && variables != NULL && problem != NULL);
+    ASSERT(words != NULL && words[0] != NULL && variables != NULL);
     ASSERT(timeout_ms <= INT32_MAX);
     pid_t child = 0;
     bool killed = false;
     int status = 0;
     int fd = make_input(input);
     int cause = fd < 0 ? errno : 0;
-    const char **joined = fd < 0 ? NULL : join_variables(variables);
+    const char **joined = fd < 0 ? NULL : join_variables(scope, variables);
     if (cause == 0) {
         cause = joined == NULL ? ENOMEM : start(words, joined, fd, &child);
     }
     if (cause == 0) {
         status = await(child, timeout_ms, &killed);
     }
-    memory_free(joined);
     if (fd >= 0) {
         (void)close(fd);
     }
     if (cause != 0) {
-        (void)snprintf(problem, PROGRAM_PROBLEM_BYTES, "%.200s cannot be run: %s", words[0],
-                       strerror(cause));
-    } else if (killed) {
-        char duration[FORMAT_DURATION_BYTES];
-        format_duration(timeout_ms, duration);
-        (void)snprintf(problem, PROGRAM_PROBLEM_BYTES, "it did not end within %s", duration);
-    } else if (WIFSIGNALED(status)) {
-        (void)snprintf(problem, PROGRAM_PROBLEM_BYTES, "signal %d ended it", WTERMSIG(status));
-    } else {
-        (void)snprintf(problem, PROGRAM_PROBLEM_BYTES, "it ended with exit status %d%s",
-                       WEXITSTATUS(status),
-                       WEXITSTATUS(status) == 127 ? ", as if a program was not found" : "");
+        return scope_format(scope, "%.200s cannot be run: %s", words[0], strerror(cause));
     }
-    return cause == 0 && !killed && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    if (killed) {
+        return scope_format(scope, "it did not end within %s", scope_duration(scope, timeout_ms));
+    }
+    if (WIFSIGNALED(status)) {
+        return scope_format(scope, "signal %d ended it", WTERMSIG(status));
+    }
+    return WEXITSTATUS(status) == 0
+               ? NULL
+               : scope_format(scope, "it ended with exit status %d%s", WEXITSTATUS(status),
+                              WEXITSTATUS(status) == 127 ? ", as if a program was not found" : "");
 }

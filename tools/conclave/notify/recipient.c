@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdio.h>
 #include <string.h>
 #include <sodium.h>
 #include <sys/stat.h>
@@ -25,20 +24,18 @@ void recipient_init(struct recipient *recipient)
 
 /* Sets the channel, which replaces an earlier one. So a member's own channel replaces that of the
  * section [*]. A secret is only kept for webhooks. */
-static bool set_target(struct recipient *recipient, enum recipient_channel channel,
-                       const char *value, char problem[RECIPIENT_PROBLEM_BYTES])
+static const char *set_target(struct scope *scope, struct recipient *recipient,
+                              enum recipient_channel channel, const char *value)
 {
     if (value[0] == '\0' || strlen(value) >= sizeof recipient->target) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES, "it must have 1 to %u bytes",
-                       RECIPIENT_TARGET_BYTES - 1);
-        return false;
+        return scope_format(scope, "it must have 1 to %u bytes", RECIPIENT_TARGET_BYTES - 1);
     }
     if (channel != RECIPIENT_WEBHOOK) {
         recipient->secret.size = 0;
     }
     recipient->channel = channel;
-    (void)snprintf(recipient->target, sizeof recipient->target, "%s", value);
-    return true;
+    memcpy(recipient->target, value, strlen(value) + 1);
+    return NULL;
 }
 
 /* Returns whether a text is a single address that can stand in a header of a mail: ASCII letters,
@@ -52,97 +49,81 @@ static bool is_address(const char *text)
            text[0] != '-' && text[strspn(text, allowed)] == '\0';
 }
 
-/* Reads a secret from a file. Refuses the file if other users have access to it. */
-static bool read_secret(const char *path, struct signature_secret *secret,
-                        char problem[RECIPIENT_PROBLEM_BYTES])
+/* Reads a secret from a file. Refuses the file if other users have access to it. Returns the
+ * problem, or NULL. */
+static const char *read_secret(struct scope *scope, const char *path,
+                               struct signature_secret *secret)
 {
     char text[SECRET_TEXT_BYTES];
     char why[FILE_OWNER_TEXT_BYTES];
     struct stat info;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     ssize_t size = fd < 0 || fstat(fd, &info) != 0 ? -1 : read(fd, text, sizeof text);
-    bool valid = false;
+    const char *problem = NULL;
     if (size < 0) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES, "%.200s cannot be read: %.250s", path,
-                       file_owner_why(path, errno, why));
+        problem = scope_format(scope, "%.200s cannot be read: %.250s", path,
+                               file_owner_why(path, errno, why));
     } else if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
-                       "other users have access to the secret: chmod 600 %.300s", path);
+        problem =
+            scope_format(scope, "other users have access to the secret: chmod 600 %.300s", path);
     } else if ((size_t)size == sizeof text) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
-                       "%.200s is not a secret: it is larger than the limit of %zu bytes", path,
-                       sizeof text - 1);
+        problem = scope_format(scope,
+                               "%.200s is not a secret: it is larger than the limit of %zu bytes",
+                               path, sizeof text - 1);
     } else if (!signature_parse_secret(slice_of(text, (size_t)size), secret)) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES,
-                       "%.200s is not a secret: make one with "
-                       "`echo whsec_$(openssl rand -base64 32)`",
-                       path);
-    } else {
-        valid = true;
+        problem = scope_format(scope,
+                               "%.200s is not a secret: make one with "
+                               "`echo whsec_$(openssl rand -base64 32)`",
+                               path);
     }
+
     sodium_memzero(text, sizeof text);
     if (fd >= 0) {
         (void)close(fd);
     }
-    return valid;
+    return problem;
 }
 
-bool recipient_set(struct recipient *recipient, enum recipient_key key, const char *value,
-                   char problem[RECIPIENT_PROBLEM_BYTES])
+const char *recipient_set(struct scope *scope, struct recipient *recipient, enum recipient_key key,
+                          const char *value)
 {
-    ASSERT(recipient != NULL && value != NULL && problem != NULL);
-    const char *wanted = NULL;
+    ASSERT(recipient != NULL && value != NULL);
+    char reason[FETCH_PROBLEM_BYTES];
     switch (key) {
     case RECIPIENT_KEY_COMMAND:
-        return set_target(recipient, RECIPIENT_COMMAND, value, problem);
+        return set_target(scope, recipient, RECIPIENT_COMMAND, value);
     case RECIPIENT_KEY_MAIL:
-        wanted = is_address(value) ? NULL : "it must be one address, such as ada@example.org";
-        if (wanted == NULL) {
-            return set_target(recipient, RECIPIENT_MAIL, value, problem);
-        }
-        break;
-    case RECIPIENT_KEY_WEBHOOK: {
-        char reason[FETCH_PROBLEM_BYTES];
-        if (fetch_accepts(value, reason)) {
-            return set_target(recipient, RECIPIENT_WEBHOOK, value, problem);
-        }
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES, "%.400s", reason);
-        return false;
-    }
+        return is_address(value) ? set_target(scope, recipient, RECIPIENT_MAIL, value)
+                                 : "it must be one address, such as ada@example.org";
+    case RECIPIENT_KEY_WEBHOOK:
+        return fetch_accepts(value, reason) ? set_target(scope, recipient, RECIPIENT_WEBHOOK, value)
+                                            : scope_format(scope, "%.400s", reason);
     case RECIPIENT_KEY_SECRET:
-        return read_secret(value, &recipient->secret, problem);
+        return read_secret(scope, value, &recipient->secret);
     case RECIPIENT_KEY_QUIET_HOURS:
-        wanted = hours_parse(value, &recipient->quiet) ? NULL : "write hours as 22:00-07:00";
-        break;
+        return hours_parse(value, &recipient->quiet) ? NULL : "write hours as 22:00-07:00";
     case RECIPIENT_KEY_DIGEST:
-        wanted = hours_parse_minute(value, &recipient->digest) ? NULL : "write a time as 08:00";
-        break;
+        return hours_parse_minute(value, &recipient->digest) ? NULL : "write a time as 08:00";
     case RECIPIENT_KEY_ZONE:
-        if (strlen(value) < sizeof recipient->zone && value[0] != '\0' && hours_use_zone(value)) {
-            (void)snprintf(recipient->zone, sizeof recipient->zone, "%s", value);
-        } else {
-            wanted = "this machine does not know the time zone; write it as Europe/Berlin";
+        if (strlen(value) >= sizeof recipient->zone || value[0] == '\0' || !hours_use_zone(value)) {
+            return "this machine does not know the time zone; write it as Europe/Berlin";
         }
-        break;
+        memcpy(recipient->zone, value, strlen(value) + 1);
+        return NULL;
     case RECIPIENT_KEYS:
         break;
     }
-    if (wanted != NULL) {
-        (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES, "%s", wanted);
-    }
-    return wanted == NULL;
+    UNREACHABLE("key of a recipient");
 }
 
-bool recipient_complete(const struct recipient *recipient, char problem[RECIPIENT_PROBLEM_BYTES])
+const char *recipient_check(const struct recipient *recipient)
 {
-    const char *missing = NULL;
     if (recipient->channel == RECIPIENT_NONE) {
-        missing = "say how to notify: by a command, by mail, or by a webhook";
-    } else if (recipient->secret.size > 0 && recipient->channel != RECIPIENT_WEBHOOK) {
-        missing = "a secret signs webhooks only: name a webhook, or leave it out";
+        return "say how to notify: by a command, by mail, or by a webhook";
     }
-    (void)snprintf(problem, RECIPIENT_PROBLEM_BYTES, "%s", missing == NULL ? "" : missing);
-    return missing == NULL;
+    return recipient->secret.size > 0 && recipient->channel != RECIPIENT_WEBHOOK
+               ? "a secret signs webhooks only: name a webhook, or leave it out"
+               : NULL;
 }
 
 void recipient_mark(const struct recipient *recipient, char mark[RECIPIENT_MARK_BYTES])

@@ -4,6 +4,7 @@
 
 #include <conclave/limits.h>
 
+#include "client/answer/scope.h"
 #include "notify/hours.h"
 #include "notify/signature.h"
 
@@ -28,8 +29,6 @@ struct recipient {
     unsigned digest;                     /* minute after midnight; RECIPIENT_NO_DIGEST: none */
 };
 
-#define RECIPIENT_PROBLEM_BYTES 512u
-
 /* The settings of a recipient: keys of the file, and options of `conclave notify`. */
 enum recipient_key {
     RECIPIENT_KEY_COMMAND,
@@ -46,14 +45,12 @@ extern const char *const recipient_keys[RECIPIENT_KEYS]; /* the names of the key
 
 void recipient_init(struct recipient *recipient);
 
-/* Checks and sets a value. Reads the file of a secret. Returns false with a sentence in
- * `problem`. */
-bool recipient_set(struct recipient *recipient, enum recipient_key key, const char *value,
-                   char problem[RECIPIENT_PROBLEM_BYTES]) MUST_USE;
+/* Checks and sets a value. Reads the file of a secret. Returns the problem, or NULL. */
+const char *recipient_set(struct scope *scope, struct recipient *recipient, enum recipient_key key,
+                          const char *value) MUST_USE;
 
-/* Returns whether the recipient has a channel, and no secret without a webhook. */
-bool recipient_complete(const struct recipient *recipient, char problem[RECIPIENT_PROBLEM_BYTES])
-    MUST_USE;
+/* Returns the problem if the recipient has no channel, or a secret without a webhook, else NULL. */
+const char *recipient_check(const struct recipient *recipient) MUST_USE;
 
 /* Writes a hash of the channel, target and secret. It shows whether they have changed, and does not
  * reveal them. */

@@ -2,12 +2,10 @@
 #include "notify/send.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "client/fetch/fetch.h"
-#include "common/json/convert.h"
 #include "notify/message.h"
 #include "notify/program.h"
 
@@ -21,80 +19,49 @@
 #define RETRY_ATTEMPTS 25u
 #define WAIT_MOST_MS   UINT64_C(86400000)
 
+static const char NO_MEMORY[] = "out of memory";
+
 /* --- Programs --- */
 
-/* Writes "NAME=value". A variable cannot contain a NUL, and JSON of the cluster has none. */
-static void write_variable(struct buffer *variable, const char *name, const char *value)
+/* Returns compact JSON as a text of the same scope, or NULL if memory runs out. */
+static const char *dump(struct answer value)
 {
-    buffer_append(variable, name, strlen(name));
-    buffer_append(variable, "=", 1);
-    buffer_append(variable, value, strlen(value));
-    buffer_append(variable, "", 1);
+    return scope_own(value.scope, json_dumps(value.json, JSON_COMPACT), free);
 }
 
 /* Runs the user's command by the shell, because it may have arguments. The message is not part of
- * the command line. */
-static void run_command(const char *command, const json_t *message, struct send_result *result)
+ * the command line. Returns the problem, or NULL. */
+static const char *run_command(const char *command, struct answer message)
 {
-    enum {
-        ID,
-        MEMBER,
-        COUNT,
-        TEXT,
-        KIND,
-        ABOUT,
-        TITLE,
-        DUE,
-        SETTLE,
-        VARIABLES
-    };
-    static const char *const names[VARIABLES] = {
-        "CONCLAVE_MESSAGE",    "CONCLAVE_MEMBER",    "CONCLAVE_COUNT",
-        "CONCLAVE_TEXT",       "CONCLAVE_ITEM_KIND", "CONCLAVE_ITEM_ID",
-        "CONCLAVE_ITEM_TITLE", "CONCLAVE_ITEM_DUE",  "CONCLAVE_ITEM_COMMAND"};
-    const json_t *first = json_array_get(message_items(message), 0);
+    struct scope *scope = message.scope;
+    struct buffer *text = scope_buffer(scope, VARIABLE_BYTES);
+    const char *input = dump(answer_at(message, "data"));
+    if (text == NULL || input == NULL) {
+        return NO_MEMORY;
+    }
+    message_text(message.json, TEXT_ITEMS, text);
+    buffer_append(text, "", 1);
+    struct answer first = answer_at(message, "data.items.0");
     const char *const words[] = {"/bin/sh", "-c", command, NULL};
-    const char *variables[VARIABLES + 1] = {NULL};
-    struct buffer buffers[VARIABLES];
-    struct buffer text;
-    char count[24];
-    bool complete = true;
-    buffer_init(&text, VARIABLE_BYTES);
-    message_text(message, TEXT_ITEMS, &text);
-    buffer_append(&text, "", 1);
-    (void)snprintf(count, sizeof count, "%zu", json_array_size(message_items(message)));
-    const char *const values[VARIABLES] = {
-        [ID] = message_id(message),
-        [MEMBER] = message_member(message),
-        [COUNT] = count,
-        [TEXT] = text.status == CONCLAVE_OK ? (const char *)text.data : "",
-        [KIND] = convert_text(first, "kind"),
-        [ABOUT] = convert_text(first, "id"),
-        [TITLE] = convert_text(first, "title"),
-        [DUE] = convert_text(first, "due"),
-        [SETTLE] = convert_text(first, "command")};
-    for (size_t i = 0; i < VARIABLES; i++) {
-        buffer_init(&buffers[i], VARIABLE_BYTES + 64u);
-        write_variable(&buffers[i], names[i], values[i]);
-        complete = complete && buffers[i].status == CONCLAVE_OK;
-        variables[i] = (const char *)buffers[i].data;
-    }
-    char *input = json_dumps(json_object_get(message, "data"), JSON_COMPACT);
-    if (!complete || input == NULL) {
-        (void)snprintf(result->problem, sizeof result->problem, "out of memory");
-    } else if (program_run(words, variables, slice_of(input, strlen(input)), PROGRAM_TIMEOUT_MS,
-                           result->problem)) {
-        result->outcome = SEND_DONE;
-    }
-    free(input);
-    for (size_t i = 0; i < VARIABLES; i++) {
-        buffer_close(&buffers[i]);
-    }
-    buffer_close(&text);
+    const char *const variables[] = {
+        answer_format(message, "CONCLAVE_MESSAGE={id}"),
+        answer_format(message, "CONCLAVE_MEMBER={subject}"),
+        answer_format(message, "CONCLAVE_COUNT={data.items:count|0}"),
+        scope_format(scope, "CONCLAVE_TEXT=%s",
+                     text->status == CONCLAVE_OK ? (const char *)text->data : ""),
+        answer_format(first, "CONCLAVE_ITEM_KIND={kind}"),
+        answer_format(first, "CONCLAVE_ITEM_ID={id}"),
+        answer_format(first, "CONCLAVE_ITEM_TITLE={title}"),
+        answer_format(first, "CONCLAVE_ITEM_DUE={due}"),
+        answer_format(first, "CONCLAVE_ITEM_COMMAND={command}"),
+        NULL};
+    return scope->failed
+               ? NO_MEMORY
+               : program_run(scope, words, variables, slice_of_text(input), PROGRAM_TIMEOUT_MS);
 }
 
-static void send_mail(const char *address, const json_t *message, uint64_t now_ms,
-                      struct send_result *result)
+/* Returns the problem, or NULL. */
+static const char *send_mail(const char *address, struct answer message, uint64_t now_ms)
 {
     /* sendmail is often in /usr/sbin, which may be missing in PATH. */
     static const char run[] =
@@ -103,16 +70,14 @@ static void send_mail(const char *address, const json_t *message, uint64_t now_m
         "exit 127; }; exec sendmail -i -- \"$1\"";
     const char *const words[] = {"/bin/sh", "-c", run, "sh", address, NULL};
     const char *const variables[] = {NULL};
-    struct buffer mail;
-    buffer_init(&mail, LIMIT_FETCH_BYTES);
-    message_mail(message, address, now_ms, &mail);
-    if (mail.status != CONCLAVE_OK) {
-        (void)snprintf(result->problem, sizeof result->problem, "out of memory");
-    } else if (program_run(words, variables, buffer_slice(&mail), PROGRAM_TIMEOUT_MS,
-                           result->problem)) {
-        result->outcome = SEND_DONE;
+    struct buffer *mail = scope_buffer(message.scope, LIMIT_FETCH_BYTES);
+    if (mail == NULL) {
+        return NO_MEMORY;
     }
-    buffer_close(&mail);
+    message_mail(message.json, address, now_ms, mail);
+    return mail->status != CONCLAVE_OK ? NO_MEMORY
+                                       : program_run(message.scope, words, variables,
+                                                     buffer_slice(mail), PROGRAM_TIMEOUT_MS);
 }
 
 /* --- Webhooks --- */
@@ -138,63 +103,62 @@ bool send_same_server(const struct recipient *a, const struct recipient *b)
            size == server_size(b->target) && strncmp(a->target, b->target, size) == 0;
 }
 
-static void post(const struct recipient *recipient, const json_t *message, uint64_t now_ms,
+static void post(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                  struct send_result *result)
 {
-    char id[MESSAGE_ID_BYTES + 16];
-    char stamp[48];
-    char signed_by[SIGNATURE_BYTES + 24] = "webhook-signature: ";
-    const char *headers[] = {"Content-Type: application/cloudevents+json; charset=utf-8", id, stamp,
+    struct scope *scope = message.scope;
+    const char *body = dump(message);
+    const char *headers[] = {"Content-Type: application/cloudevents+json; charset=utf-8",
+                             answer_format(message, "webhook-id: {id}"),
+                             scope_format(scope, "webhook-timestamp: %" PRIu64, now_ms / 1000u),
                              NULL, NULL};
-    char *body = json_dumps(message, JSON_COMPACT);
-    struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES];
-    if (body == NULL) {
-        (void)snprintf(result->problem, sizeof result->problem, "out of memory");
-        return;
+    if (body != NULL && recipient->secret.size > 0) {
+        char signature[SIGNATURE_BYTES];
+        signature_make(&recipient->secret, answer_text(message, "id"), now_ms / 1000u,
+                       slice_of_text(body), signature);
+        headers[3] = scope_format(scope, "webhook-signature: %s", signature);
     }
-    struct slice bytes = slice_of(body, strlen(body));
-    (void)snprintf(id, sizeof id, "webhook-id: %s", message_id(message));
-    (void)snprintf(stamp, sizeof stamp, "webhook-timestamp: %" PRIu64, now_ms / 1000u);
-    if (recipient->secret.size > 0) {
-        signature_make(&recipient->secret, message_id(message), now_ms / 1000u, bytes,
-                       signed_by + strlen(signed_by));
-        headers[3] = signed_by;
+    if (body == NULL || scope->failed) {
+        result->problem = NO_MEMORY;
+        return;
     }
     const struct fetch_request request = {.url = recipient->target,
                                           .headers = headers,
-                                          .body = bytes,
+                                          .body = slice_of_text(body),
                                           .timeout_ms = WEBHOOK_TIMEOUT_MS};
+    struct fetch_answer answer;
+    char problem[FETCH_PROBLEM_BYTES];
     if (fetch(&request, &answer, problem)) {
         result->outcome = send_http_outcome(answer.status);
         result->wait_ms = answer.retry_after_ms;
-        (void)snprintf(result->problem, sizeof result->problem, "the answer was HTTP status %u",
-                       answer.status);
+        result->problem = scope_format(scope, "the answer was HTTP status %u", answer.status);
         fetch_close(&answer);
     } else {
         result->silent = true;
-        (void)snprintf(result->problem, sizeof result->problem, "%s", problem);
+        result->problem = scope_copy(scope, slice_of_text(problem));
     }
-    free(body);
 }
 
-void send_message(const struct recipient *recipient, const json_t *message, uint64_t now_ms,
+void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                   struct send_result *result)
 {
-    ASSERT(recipient != NULL && message != NULL && result != NULL);
+    ASSERT(recipient != NULL && message.json != NULL && result != NULL);
     *result = (struct send_result){.outcome = SEND_FAILED};
     switch (recipient->channel) {
     case RECIPIENT_COMMAND:
-        run_command(recipient->target, message, result);
+        result->problem = run_command(recipient->target, message);
         break;
     case RECIPIENT_MAIL:
-        send_mail(recipient->target, message, now_ms, result);
+        result->problem = send_mail(recipient->target, message, now_ms);
         break;
     case RECIPIENT_WEBHOOK:
         post(recipient, message, now_ms, result);
         break;
     case RECIPIENT_NONE:
         ASSERT(false);
+    }
+    if (result->problem == NULL) {
+        result->outcome = SEND_DONE;
     }
 }
 

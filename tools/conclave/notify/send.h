@@ -3,11 +3,8 @@
 #ifndef NOTIFY_SEND_H
 #define NOTIFY_SEND_H
 
-#include <jansson.h>
-
+#include "client/answer/answer.h"
 #include "notify/recipient.h"
-
-#define SEND_PROBLEM_BYTES 600u
 
 enum send_outcome {
     SEND_DONE,
@@ -17,13 +14,13 @@ enum send_outcome {
 
 struct send_result {
     enum send_outcome outcome;
-    uint64_t wait_ms; /* how long the receiver asked to wait (Retry-After); 0: it did not */
-    bool silent;      /* the server did not answer, so other messages to it would fail too */
-    char problem[SEND_PROBLEM_BYTES]; /* the reason if not SEND_DONE */
+    uint64_t wait_ms;    /* how long the receiver asked to wait (Retry-After); 0: it did not */
+    bool silent;         /* the server did not answer, so other messages to it would fail too */
+    const char *problem; /* the reason if not SEND_DONE; in the message's scope */
 };
 
 /* Sends the message at `now_ms`. Uses the time zone of hours_use_zone in texts. */
-void send_message(const struct recipient *recipient, const json_t *message, uint64_t now_ms,
+void send_message(const struct recipient *recipient, struct answer message, uint64_t now_ms,
                   struct send_result *result);
 
 /* Returns whether two recipients have webhooks at the same server. */

@@ -1,9 +1,9 @@
 /* See service.h.
  *
- * The happy path is: start at the stored place in the log -> take an event -> mark the members
+ * The happy path is: start at the stored place in the log -> read an event -> mark the members
  * whose lists it may have changed -> read their lists and deliver -> store the place when no member
  * is marked. After a crash, the events since the stored place are handled again. This sends nothing
- * twice, because it is stored what each member was told.
+ * twice, because the state records what each member was told.
  *
  * Three rules limit the load on the cluster: events that follow each other closely are handled
  * together, a list is read at most once a second, and all lists together at most a hundred times a
@@ -11,14 +11,12 @@
  * a second. */
 #include "notify/service.h"
 
-#include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "frame/member_id.h"
 #include "common/json/convert.h"
 #include "notify/concern.h"
@@ -31,7 +29,7 @@
 #define REFRESH_GAP_MS 500u   /* between two readings without an event */
 #define RETRY_MS       1000u
 #define WAIT_MOST_MS   500u /* so that a signal soon ends the program */
-#define EVENTS_MS      100u /* the longest time for taking events before members are served */
+#define EVENTS_MS      100u /* the longest time for reading events before members are served */
 #define PLACE_GAP_MS   5000u
 
 struct service {
@@ -57,21 +55,21 @@ static uint64_t clock_ms(void)
 }
 
 /* Returns whether a failure is temporary. Reports only the first one until a node answers again. */
-static bool may_pass(struct service *service, enum conclave_code code)
+static bool is_temporary(struct service *service, enum conclave_code code)
 {
     struct cli *cli = service->delivery.cli;
-    bool passes = code == CONCLAVE_UNKNOWN_OUTCOME ||
-                  conclave_code_exit_status(code) ==
-                      conclave_code_exit_status(CONCLAVE_UNREACHABLE);
-    if (passes && !service->lost) {
+    bool is_outage = code == CONCLAVE_UNKNOWN_OUTCOME ||
+                     conclave_code_exit_status(code) ==
+                         conclave_code_exit_status(CONCLAVE_UNREACHABLE);
+    if (is_outage && !service->lost) {
         fprintf(cli->output.error, "conclave: the cluster does not answer: %s; trying again\n",
                 conclave_last_failure(cli->client)->message);
         service->lost = true;
     }
-    return passes;
+    return is_outage;
 }
 
-static void say_found(struct service *service)
+static void report_reachable(struct service *service)
 {
     if (service->lost) {
         fprintf(service->delivery.cli->output.error, "conclave: the cluster answers again\n");
@@ -101,23 +99,24 @@ static int compare_id(const void *id, const void *member)
     return strcmp(id, ((const struct served *)member)->recipient->member);
 }
 
-static void take_event(struct service *service, const struct conclave_event *event)
+static void handle_event(struct service *service, const struct conclave_event *event)
 {
     struct delivery *delivery = &service->delivery;
-    json_t *object = convert_packed_to_json(slice_of(event->packed.data, event->packed.size));
-    json_t *ids = object == NULL ? NULL : concern_members(delivery->cli, object);
-    if (ids == NULL) {
+    struct scope scope = {.parent = &delivery->cli->scope};
+    struct answer object = answer_own(
+        &scope, convert_packed_to_json(slice_of(event->packed.data, event->packed.size)));
+    struct answer ids = object.json == NULL ? object : concern_members(delivery->cli, object);
+    if (ids.json == NULL) {
         mark_all(service);
     }
-    for (size_t i = 0; i < json_array_size(ids); i++) {
-        struct served *member = bsearch(convert_item_text(ids, i), delivery->members,
-                                        delivery->count, sizeof *delivery->members, compare_id);
+    answer_foreach (id, ids, "") {
+        struct served *member = bsearch(answer_text(id, ""), delivery->members, delivery->count,
+                                        sizeof *delivery->members, compare_id);
         if (member != NULL) {
             mark(member);
         }
     }
-    json_decref(ids);
-    json_decref(object);
+    scope_clear(&scope);
 }
 
 /* Starts to follow the events from `place` on. If the cluster no longer has them, or its log is
@@ -136,9 +135,9 @@ static enum conclave_code follow_from(struct service *service, const struct conc
     return code;
 }
 
-/* Waits up to `wait_ms` for an event, and takes those that follow it at once. Returns 0 or the exit
- * status. */
-static int take_events(struct service *service, uint64_t wait_ms)
+/* Waits up to `wait_ms` for an event, and also handles those that follow it at once. Returns 0 or
+ * the exit status. */
+static int handle_events(struct service *service, uint64_t wait_ms)
 {
     struct conclave_client *client = service->delivery.cli->client;
     uint64_t end_ms = clock_ms() + wait_ms + EVENTS_MS;
@@ -148,13 +147,13 @@ static int take_events(struct service *service, uint64_t wait_ms)
         code = conclave_follow_next(client, wait_ms, &event);
         wait_ms = 0;
         if (code == CONCLAVE_OK) {
-            say_found(service);
-            take_event(service, &event);
+            report_reachable(service);
+            handle_event(service, &event);
         } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_BAD_REQUEST) {
             code = follow_from(service, &(struct conclave_place){0});
         }
     }
-    if (code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME || may_pass(service, code)) {
+    if (code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME || is_temporary(service, code)) {
         return 0;
     }
     return cli_failure(service->delivery.cli, NULL);
@@ -215,7 +214,7 @@ static struct served *choose(struct service *service)
     return oldest;
 }
 
-static void say_missing(const struct service *service, struct served *member)
+static void report_missing(const struct service *service, struct served *member)
 {
     if (!member->missing) {
         fprintf(service->delivery.cli->output.error,
@@ -234,11 +233,11 @@ static int serve(struct service *service, struct served *member)
     int status = deliver_to(&service->delivery, member, &code);
     service->read_next_ms = clock_ms() + READ_GAP_MS;
     if (code == CONCLAVE_OK) {
-        say_found(service);
+        report_reachable(service);
         return status;
     }
     if (code == CONCLAVE_UNKNOWN_MEMBER) {
-        say_missing(service, member);
+        report_missing(service, member);
         /* An event will tell when the member is admitted. */
         member->stored.wake_ms = UINT64_MAX;
         member->concerned_at_ms = 0;
@@ -246,7 +245,7 @@ static int serve(struct service *service, struct served *member)
         return 0;
     }
     service->read_next_ms = clock_ms() + RETRY_MS;
-    return may_pass(service, code) ? 0 : cli_failure(cli, NULL);
+    return is_temporary(service, code) ? 0 : cli_failure(cli, NULL);
 }
 
 static int follow(struct service *service)
@@ -262,7 +261,7 @@ static int follow(struct service *service)
         uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
                                                           : JOIN_MS;
         if (status == 0) {
-            status = take_events(service, wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS);
+            status = handle_events(service, wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS);
         }
         if (status == 0 && clock_ms() >= service->place_next_ms) {
             status = store_place(service);
@@ -283,10 +282,9 @@ static int begin(struct service *service, bool once)
     while (!stopping) {
         enum conclave_code code = conclave_cluster_id(cli->client, id);
         if (code == CONCLAVE_OK) {
-            char *hex = convert_hex(slice_of(id, sizeof id));
-            (void)snprintf(delivery->cluster, sizeof delivery->cluster, "%s",
-                           hex == NULL ? "" : hex);
-            memory_free(hex);
+            if (delivery->cluster == NULL) {
+                delivery->cluster = scope_hex(&cli->scope, slice_of(id, sizeof id));
+            }
             int status =
                 state_read_place(cli, delivery->state, delivery->cluster, &service->stored_place);
             if (status != 0 || once) {
@@ -295,10 +293,10 @@ static int begin(struct service *service, bool once)
             code = follow_from(service, &service->stored_place);
         }
         if (code == CONCLAVE_OK) {
-            say_found(service);
+            report_reachable(service);
             return 0;
         }
-        if (once || !may_pass(service, code)) {
+        if (once || !is_temporary(service, code)) {
             return cli_failure(cli, NULL);
         }
         (void)poll(NULL, 0, RETRY_MS);
@@ -315,7 +313,7 @@ static int serve_all(struct service *service)
         enum conclave_code code = CONCLAVE_OK;
         status = deliver_to(delivery, &delivery->members[i], &code);
         if (code == CONCLAVE_UNKNOWN_MEMBER) {
-            say_missing(service, &delivery->members[i]);
+            report_missing(service, &delivery->members[i]);
             delivery->failed++;
         } else if (code != CONCLAVE_OK) {
             status = cli_failure(delivery->cli, NULL);
@@ -357,7 +355,7 @@ static int compare_members(const void *first, const void *second)
 
 /* Gives a recipient the id as the cluster spells it, unless another recipient has this id. Returns
  * 0, or the exit status if the stored state of the member cannot be read. */
-static int respell(struct delivery *delivery, struct served *member, struct recipient *recipient)
+static int resolve_id(struct delivery *delivery, struct served *member, struct recipient *recipient)
 {
     struct cli *cli = delivery->cli;
     const char *id = recipient->member;
@@ -383,9 +381,9 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     struct service service = {.delivery = {.cli = cli, .state = state, .count = config->count}};
     struct delivery *delivery = &service.delivery;
     int status = 0;
-    delivery->members = memory_allocate_zeroed(config->count, sizeof *delivery->members);
+    delivery->members = scope_allocate(&cli->scope, config->count, sizeof *delivery->members);
     if (delivery->members == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     handle_signals();
     for (size_t i = 0; i < config->count && status == 0; i++) {
@@ -398,7 +396,7 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
         status = begin(&service, once);
     }
     for (size_t i = 0; i < config->count && status == 0 && !stopping; i++) {
-        status = respell(delivery, &delivery->members[i], &config->recipients[i]);
+        status = resolve_id(delivery, &delivery->members[i], &config->recipients[i]);
     }
     if (status == 0) {
         qsort(delivery->members, delivery->count, sizeof *delivery->members, compare_members);
@@ -407,6 +405,5 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     for (size_t i = 0; i < config->count; i++) {
         state_member_close(&delivery->members[i].stored);
     }
-    memory_free(delivery->members);
     return status;
 }

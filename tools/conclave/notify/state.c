@@ -12,7 +12,6 @@
 #include "common/base/file_owner.h"
 #include "files/kept_file.h"
 #include "common/json/bounds.h"
-#include "common/json/convert.h"
 #include "notify/message.h"
 
 #define FILE_BYTES_MAX  (16u * 1024u * 1024u)
@@ -82,9 +81,9 @@ static int write_object(struct cli *cli, const struct state *state, const char *
     return code == CONCLAVE_OK ? 0 : report(cli, code, path);
 }
 
-/* Reads an object. `*object` is NULL if there is no such file. */
+/* Reads an object into the scope of `object`, which stays missing if there is no such file. */
 static int read_object(struct cli *cli, const struct state *state, const char *folder,
-                       const char *name, json_t **object)
+                       const char *name, struct answer *object)
 {
     char path[PATH_BYTES];
     struct buffer text;
@@ -92,7 +91,6 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
     write_path(state, folder, name, path);
     buffer_init(&text, FILE_BYTES_MAX);
     enum conclave_code code = kept_file_read(path, &text);
-    *object = NULL;
     struct bounds bounds;
     bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, FILE_VALUES_MAX});
     if (code == CONCLAVE_OK && !bounds_take_json(&bounds, buffer_slice(&text))) {
@@ -100,10 +98,11 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
         status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged: %s", path,
                            bounds_problem(&bounds, problem));
     } else if (code == CONCLAVE_OK) {
-        *object = json_loadb((const char *)text.data, text.size, 0, NULL);
-        if (!json_is_object(*object)) {
-            json_decref(*object);
-            *object = NULL;
+        json_t *json = json_loadb((const char *)text.data, text.size, 0, NULL);
+        if (json_is_object(json)) {
+            *object = answer_own(object->scope, json);
+        } else {
+            json_decref(json);
             status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged", path);
         }
     } else if (code == CONCLAVE_TOO_LARGE) {
@@ -152,22 +151,18 @@ void state_close(struct state *state)
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
                      struct conclave_place *place)
 {
-    json_t *object;
-    *place = (struct conclave_place){0};
+    struct scope scope = {.parent = &cli->scope};
+    struct answer object = answer_borrow(&scope, NULL);
     int status = read_object(cli, state, "", "place", &object);
-    if (object == NULL) {
-        return status;
-    }
-    if (strcmp(convert_text(object, "cluster"), cluster) != 0) {
+    if (object.json != NULL && !answer_is(object, "cluster", cluster)) {
         status = cli_error(cli, CONCLAVE_WRONG_CLUSTER,
                            "use a directory for each cluster: --state DIR",
                            "%s belongs to the cluster %s, and these nodes to %s", state->directory,
-                           convert_text(object, "cluster"), cluster);
-    } else {
-        place->index = (uint64_t)json_integer_value(json_object_get(object, "index"));
-        place->position = (uint64_t)json_integer_value(json_object_get(object, "position"));
+                           answer_text(object, "cluster"), cluster);
     }
-    json_decref(object);
+    *place = (struct conclave_place){.index = answer_u64(object, "index"),
+                                     .position = answer_u64(object, "position")};
+    scope_clear(&scope);
     return status;
 }
 
@@ -185,21 +180,22 @@ int state_write_place(struct cli *cli, const struct state *state, const char *cl
 int state_read_member(struct cli *cli, const struct state *state, const char *id,
                       struct state_member *member)
 {
-    json_t *object;
-    *member = (struct state_member){.message = NULL};
+    struct scope scope = {.parent = &cli->scope};
+    struct answer object = answer_borrow(&scope, NULL);
     int status = read_object(cli, state, MEMBERS, id, &object);
-    json_t *told = json_object_get(object, "told");
-    json_t *message = json_object_get(object, "message");
-    member->told.items = json_is_object(told) ? json_incref(told) : json_object();
-    member->told.digest_ms = (uint64_t)json_integer_value(json_object_get(object, "digest"));
-    member->wake_ms = (uint64_t)json_integer_value(json_object_get(object, "wake"));
-    member->message = json_is_object(message) ? json_incref(message) : NULL;
-    member->attempts = (unsigned)json_integer_value(json_object_get(object, "attempts"));
-    member->retry_ms = (uint64_t)json_integer_value(json_object_get(object, "retry"));
-    member->pause_ms = (uint64_t)json_integer_value(json_object_get(object, "pause"));
+    json_t *told = answer_at(object, "told").json;
+    json_t *message = answer_at(object, "message").json;
+    *member = (struct state_member){
+        .told = {.items = json_is_object(told) ? json_incref(told) : json_object(),
+                 .digest_ms = answer_u64(object, "digest")},
+        .wake_ms = answer_u64(object, "wake"),
+        .message = json_is_object(message) ? json_incref(message) : NULL,
+        .attempts = (unsigned)answer_u64(object, "attempts"),
+        .retry_ms = answer_u64(object, "retry"),
+        .pause_ms = answer_u64(object, "pause")};
     (void)snprintf(member->receiver, sizeof member->receiver, "%s",
-                   convert_text(object, "receiver"));
-    json_decref(object);
+                   answer_text(object, "receiver"));
+    scope_clear(&scope);
     return status != 0 || member->told.items != NULL ? status : report(cli, CONCLAVE_NO_MEMORY, id);
 }
 
@@ -242,102 +238,85 @@ struct listing {
 };
 
 /* Adds the object in a file if it has a message. */
-static bool take_message(const char *name, void *context)
+static bool add_message(const char *name, void *context)
 {
     struct listing *listing = context;
-    char id[LIMIT_ID_BYTES + 1]; /* of a member or a message */
-    json_t *object;
-    (void)snprintf(id, sizeof id, "%.*s", (int)(strlen(name) - strlen(".json")), name);
+    struct scope scope = {.parent = &listing->cli->scope};
+    struct answer object = answer_borrow(&scope, NULL);
+    const char *id =
+        scope_format(&scope, "%.*s", (int)LIMIT_ID_BYTES,
+                     scope_copy(&scope, slice_of(name, strlen(name) - strlen(".json"))));
     listing->status = read_object(listing->cli, listing->state, listing->folder, id, &object);
-    if (!json_is_object(json_object_get(object, "message"))) {
-        json_decref(object);
-    } else if (json_array_append_new(listing->messages, object) != 0) {
+    if (json_is_object(answer_at(object, "message").json) &&
+        json_array_append(listing->messages, object.json) != 0) {
         listing->status = report(listing->cli, CONCLAVE_NO_MEMORY, name);
     }
+    scope_clear(&scope);
     return listing->status == 0;
 }
 
 static int by_time(const void *left, const void *right)
 {
-    uint64_t a = convert_u64(*(json_t *const *)left, "failed");
-    uint64_t b = convert_u64(*(json_t *const *)right, "failed");
+    uint64_t a = answer_u64(*(const struct answer *)left, "failed");
+    uint64_t b = answer_u64(*(const struct answer *)right, "failed");
     return (a > b) - (a < b);
 }
 
-/* Returns the array in the order of `failed`, and releases the reference to it. */
-static json_t *sort(json_t *messages)
+/* Returns the messages in the order of `failed`. The result is missing if memory runs out. */
+static struct answer sort(struct answer messages)
 {
-    size_t count = json_array_size(messages);
-    json_t **items = calloc(count + 1, sizeof(json_t *));
-    json_t *sorted = items == NULL ? NULL : json_array();
-    for (size_t i = 0; sorted != NULL && i < count; i++) {
-        items[i] = json_array_get(messages, i);
+    size_t count = answer_count(messages, "");
+    struct answer *items = scope_allocate(messages.scope, count + 1, sizeof *items);
+    struct answer sorted = answer_own(messages.scope, items == NULL ? NULL : json_array());
+    if (items == NULL) {
+        return sorted;
     }
-    if (sorted != NULL) {
-        qsort(items, count, sizeof(json_t *), by_time);
+    answer_foreach (message, messages, "") {
+        items[message_index] = message;
     }
-    for (size_t i = 0; sorted != NULL && i < count; i++) {
-        if (json_array_append(sorted, items[i]) != 0) {
-            json_decref(sorted);
-            sorted = NULL;
-        }
+    qsort(items, count, sizeof *items, by_time);
+    for (size_t i = 0; i < count; i++) {
+        sorted.json = json_array_append(sorted.json, items[i].json) == 0 ? sorted.json : NULL;
     }
-    free(items);
-    json_decref(messages);
     return sorted;
 }
 
 /* Reads the objects with messages in the files of a folder. */
-static json_t *read_messages(struct cli *cli, const struct state *state, const char *folder,
-                             int *status)
+static struct answer read_messages(struct cli *cli, const struct state *state, const char *folder)
 {
-    char path[PATH_BYTES];
+    const char *path = scope_format(&cli->scope, "%s/%s", state->directory, folder);
+    struct answer messages = answer_own(&cli->scope, json_array());
     struct listing listing = {
-        .cli = cli, .state = state, .folder = folder, .messages = json_array()};
-    (void)snprintf(path, sizeof path, "%s/%s", state->directory, folder);
-    enum conclave_code code = kept_directory_each(path, ".json", take_message, &listing);
-    *status = listing.status;
-    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
-        *status = report(cli, code, path);
+        .cli = cli, .state = state, .folder = folder, .messages = messages.json};
+    enum conclave_code code = kept_directory_each(path, ".json", add_message, &listing);
+    cli->status = code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? listing.status
+                                                                    : report(cli, code, path);
+    if (cli->status != 0) {
+        return answer_borrow(&cli->scope, NULL);
     }
-    json_t *sorted = sort(listing.messages);
-    if (sorted == NULL && *status == 0) {
-        *status = report(cli, CONCLAVE_NO_MEMORY, path);
-    }
-    if (*status != 0) {
-        json_decref(sorted);
-        sorted = NULL;
-    }
-    return sorted;
+    messages = sort(messages);
+    cli->status = messages.json == NULL ? report(cli, CONCLAVE_NO_MEMORY, path) : 0;
+    return messages;
 }
 
-json_t *state_undelivered(struct cli *cli, const struct state *state, int *status)
+struct answer state_undelivered(struct cli *cli, const struct state *state)
 {
-    return read_messages(cli, state, UNDELIVERED, status);
+    return read_messages(cli, state, UNDELIVERED);
 }
 
-json_t *state_waiting(struct cli *cli, const struct state *state, int *status)
+struct answer state_waiting(struct cli *cli, const struct state *state)
 {
-    json_t *members = read_messages(cli, state, MEMBERS, status);
-    json_t *waiting = members == NULL ? NULL : json_array();
-    size_t i;
-    json_t *member;
-    json_array_foreach(members, i, member)
-    {
-        json_t *one =
-            json_pack("{s:O, s:o}", "message", json_object_get(member, "message"), "retry",
-                      json_sprintf("%" PRIu64,
-                                   (uint64_t)json_integer_value(json_object_get(member, "retry"))));
-        if (json_array_append_new(waiting, one) != 0) {
-            json_decref(waiting);
-            waiting = NULL;
+    struct answer members = read_messages(cli, state, MEMBERS);
+    answer_foreach (member, members, "") {
+        json_t *waiting = json_pack("{s:O, s:s}", "message", answer_at(member, "message").json,
+                                    "retry",
+                                    scope_number(&cli->scope, answer_u64(member, "retry")));
+        if (json_array_set_new(members.json, member_index, waiting) != 0) {
+            cli->status = report(cli, CONCLAVE_NO_MEMORY, state->directory);
+            return answer_borrow(&cli->scope, NULL);
         }
     }
-    json_decref(members);
-    if (waiting == NULL && *status == 0) {
-        *status = report(cli, CONCLAVE_NO_MEMORY, state->directory);
-    }
-    return waiting;
+    return members;
 }
 
 int state_forget_undelivered(struct cli *cli, const struct state *state, const json_t *message)

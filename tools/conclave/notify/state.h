@@ -56,13 +56,12 @@ void state_member_close(struct state_member *member);
 int state_keep_undelivered(struct cli *cli, const struct state *state, const json_t *message,
                            const char *problem, uint64_t now_ms) MUST_USE;
 
-/* Reads all undelivered messages, the oldest first: [{message, problem, failed: ms}]. Returns NULL
- * with `status` set on failure. */
-json_t *state_undelivered(struct cli *cli, const struct state *state, int *status) MUST_USE;
+/* Reads all undelivered messages, the oldest first: [{message, problem, failed: ms}]. The result
+ * belongs to cli->scope. It is missing after a failure, which sets cli->status. */
+struct answer state_undelivered(struct cli *cli, const struct state *state) MUST_USE;
 
-/* Reads the messages that wait for their next attempt: [{message, retry: ms}]. Returns NULL with
- * `status` set on failure. */
-json_t *state_waiting(struct cli *cli, const struct state *state, int *status);
+/* Likewise reads the messages that wait for their next attempt: [{message, retry: ms}]. */
+struct answer state_waiting(struct cli *cli, const struct state *state) MUST_USE;
 
 /* Deletes an undelivered message after it was delivered. Returns 0 or the exit status. */
 int state_forget_undelivered(struct cli *cli, const struct state *state, const json_t *message)

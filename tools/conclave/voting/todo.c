@@ -146,7 +146,7 @@ static int run_todo(struct cli *cli)
                    : cli_error(cli, code, "", "the node's answer to todo is not valid");
     }
     if (own) {
-        delegate_add(cli, own_id, json_object_get(answer, "items"));
+        delegate_add(cli, own_id, answer_at(answer_borrow(&cli->scope, answer), "items"));
     }
     if (cli->output.json) {
         size_t i;

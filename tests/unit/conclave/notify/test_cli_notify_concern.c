@@ -18,7 +18,7 @@ static void expect(json_t *event, const char *expected)
 {
     struct cli cli = {.client = NULL};
     char text[256] = "";
-    json_t *ids = concern_members(&cli, event);
+    json_t *ids = concern_members(&cli, answer_borrow(&cli.scope, event)).json;
     size_t i;
     json_t *id;
     json_array_foreach(ids, i, id)
@@ -33,7 +33,7 @@ static void expect(json_t *event, const char *expected)
         assert_non_null(ids);
         assert_string_equal(text, expected);
     }
-    json_decref(ids);
+    cli_release(&cli);
     json_decref(event);
 }
 
@@ -83,14 +83,14 @@ static void comments_concern_the_owner_of_the_thread(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         json_t *event = json_pack("{s:s, s:s, s:s}", "type", "comment.added", "author", "ada", "on",
                                   cases[i].on);
-        json_t *ids = concern_members(&cli, event);
+        json_t *ids = concern_members(&cli, answer_borrow(&cli.scope, event)).json;
         assert_int_equal(json_array_size(ids), 2);
         assert_string_equal(json_string_value(json_array_get(ids, 1)), "eve");
         assert_true(slice_equal(fake_node_method(node, i), slice_of_text(cases[i].method)));
         json_t *params = convert_packed_to_json(fake_node_params(node, i));
         assert_string_equal(convert_text(params, "id"), "weekly");
         json_decref(params);
-        json_decref(ids);
+        cli_release(&cli);
         json_decref(event);
     }
     conclave_close(cli.client);

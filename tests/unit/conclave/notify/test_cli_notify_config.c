@@ -45,7 +45,7 @@ static void members_have_settings_of_everybody_and_their_own(void **state)
 {
     (void)state;
     struct config config;
-    char problem[CONFIG_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
     char secret[SCRATCH_PATH_BYTES];
     char text[2048];
     scratch_join(secret, directory, "secret");
@@ -58,7 +58,8 @@ static void members_have_settings_of_everybody_and_their_own(void **state)
                    "digest = 08:00\nquiet_hours = 23:00-06:30\n",
                    secret);
     write_file(path, text, 0644);
-    assert_true(config_read(path, &config, problem));
+    assert_null(config_read(&scope, path, &config));
+    scope_clear(&scope);
     assert_int_equal(config.count, 2);
     const struct recipient *ada = &config.recipients[0];
     const struct recipient *bob = &config.recipients[1];
@@ -105,12 +106,14 @@ static void mistakes_are_named_with_their_line(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct config config;
-        char problem[CONFIG_PROBLEM_BYTES] = "";
+        struct scope scope = {0};
         char expected[CONFIG_PROBLEM_BYTES];
         write_file(path, cases[i].text, 0644);
-        assert_false(config_read(path, &config, problem));
+        const char *problem = config_read(&scope, path, &config);
+        assert_non_null(problem);
         (void)snprintf(expected, sizeof expected, "%s%s", path, cases[i].problem);
         assert_string_equal(problem, expected);
+        scope_clear(&scope);
         config_close(&config);
     }
 }
@@ -119,14 +122,18 @@ static void a_secret_must_be_private(void **state)
 {
     (void)state;
     struct recipient recipient;
-    char problem[RECIPIENT_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
+    const char *problem;
     recipient_init(&recipient);
     write_file(path, "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", 0640);
-    assert_false(recipient_set(&recipient, RECIPIENT_KEY_SECRET, path, problem));
+    problem = recipient_set(&scope, &recipient, RECIPIENT_KEY_SECRET, path);
+    assert_non_null(problem);
     assert_non_null(strstr(problem, "other users have access to the secret: chmod 600 "));
     write_file(path, "secret", 0600);
-    assert_false(recipient_set(&recipient, RECIPIENT_KEY_SECRET, path, problem));
+    problem = recipient_set(&scope, &recipient, RECIPIENT_KEY_SECRET, path);
+    assert_non_null(problem);
     assert_non_null(strstr(problem, "is not a secret: make one with"));
+    scope_clear(&scope);
 }
 
 int main(void)

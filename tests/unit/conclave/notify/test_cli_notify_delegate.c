@@ -11,11 +11,11 @@
 
 static void expect(const char *delegations, const char *poll, const char *delegate)
 {
-    json_t *items = model_json("%s", delegations);
-    json_t *about = model_json("%s", poll);
+    struct scope scope = {0};
+    struct answer items = answer_own(&scope, model_json("%s", delegations));
+    struct answer about = answer_own(&scope, model_json("%s", poll));
     assert_string_equal(delegate_in(items, about), delegate);
-    json_decref(items);
-    json_decref(about);
+    scope_clear(&scope);
 }
 
 /* The examples follow the table of scopes in docs/reference/SEMANTICS.md: the narrowest scope holds

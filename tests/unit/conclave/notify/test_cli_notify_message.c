@@ -212,16 +212,17 @@ static void programs_get_input_and_variables(void **state)
     const char *const wrong[] = {"sh", "-c", "exit 3", NULL};
     const char *const missing[] = {"/no/such/program", NULL};
     const char *const endless[] = {"sh", "-c", "sleep 100 & wait", NULL};
-    char problem[PROGRAM_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
     assert_int_equal(setenv("GIVEN", "inherited", 1), 0);
     assert_int_equal(setenv("GIVEN_TOO", "kept", 1), 0);
-    assert_true(program_run(right, variables, slice_of_text("$(false) ;"), 60000, problem));
-    assert_false(program_run(wrong, variables, slice_of_text("unread"), 60000, problem));
-    assert_string_equal(problem, "it ended with exit status 3");
-    assert_false(program_run(missing, variables, slice_of_text(""), 60000, problem));
-    assert_string_equal(problem, "/no/such/program cannot be run: No such file or directory");
-    assert_false(program_run(endless, variables, slice_of_text(""), 50, problem));
-    assert_string_equal(problem, "it did not end within 50ms");
+    assert_null(program_run(&scope, right, variables, slice_of_text("$(false) ;"), 60000));
+    assert_string_equal(program_run(&scope, wrong, variables, slice_of_text("unread"), 60000),
+                        "it ended with exit status 3");
+    assert_string_equal(program_run(&scope, missing, variables, slice_of_text(""), 60000),
+                        "/no/such/program cannot be run: No such file or directory");
+    assert_string_equal(program_run(&scope, endless, variables, slice_of_text(""), 50),
+                        "it did not end within 50ms");
+    scope_clear(&scope);
 }
 
 int main(void)

@@ -68,7 +68,8 @@ static void expect(const char *time, const char *votes, const char *sent, const 
     char text[TEXT_BYTES] = "";
     struct plan plan;
     json_t *answer = list_of(votes);
-    assert_true(plan_make(&ada, answer, &told, at(time), &plan));
+    struct scope scope = {0};
+    assert_true(plan_make(&ada, answer_borrow(&scope, answer), &told, at(time), &plan));
     size_t i;
     json_t *item;
     json_array_foreach(plan.items, i, item)
@@ -84,6 +85,7 @@ static void expect(const char *time, const char *votes, const char *sent, const 
     told = plan.told;
     plan.told.items = NULL;
     plan_close(&plan);
+    scope_clear(&scope);
     json_decref(answer);
 }
 
@@ -131,7 +133,8 @@ static void expect_meeting(const char *time, const char *begins, bool is_new)
     json_t *answer = json_pack("{s:[{s:s, s:s, s:s, s:s, s:o}], s:b}", "items", "kind", "meeting",
                                "on", "meeting/weekly", "id", "weekly", "since", "1000", "due",
                                json_sprintf("%" PRIu64, at(begins)), "more", 0);
-    assert_true(plan_make(&ada, answer, &told, at(time), &plan));
+    struct scope scope = {0};
+    assert_true(plan_make(&ada, answer_borrow(&scope, answer), &told, at(time), &plan));
     assert_int_equal(json_array_size(plan.items), is_new ? 1 : 0);
     if (is_new) {
         const json_t *change = json_object_get(json_array_get(plan.items, 0), "change");
@@ -141,6 +144,7 @@ static void expect_meeting(const char *time, const char *begins, bool is_new)
     told = plan.told;
     plan.told.items = NULL;
     plan_close(&plan);
+    scope_clear(&scope);
     json_decref(answer);
 }
 
@@ -211,9 +215,12 @@ static void items_beyond_the_list_stay_told(void **state)
     struct plan plan;
     expect("2026-12-07T10:00Z", "tea=2026-12-24T12:00Z", "new:tea", "2026-12-23T12:00Z");
     json_t *answer = json_pack("{s:[], s:b}", "items", "more", 1);
-    assert_true(plan_make(&ada, answer, &told, at("2026-12-07T11:00Z"), &plan));
+    struct scope scope = {0};
+    assert_true(
+        plan_make(&ada, answer_borrow(&scope, answer), &told, at("2026-12-07T11:00Z"), &plan));
     assert_int_equal(json_object_size(plan.told.items), 1);
     plan_close(&plan);
+    scope_clear(&scope);
     json_decref(answer);
 }
 

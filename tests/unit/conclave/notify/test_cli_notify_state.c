@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "support/scratch.h"
 #include "tools/conclave/notify/message.h"
 #include "tools/conclave/notify/state.h"
@@ -25,7 +24,6 @@ static void messages_of_all_members_are_found(void **state)
     const char *const members[] = {"ada", longest};
     struct cli cli = {.output = {.file = stdout, .error = stderr}};
     struct state files = {.lock = -1};
-    int status = 0;
     memset(longest, 'm', LIMIT_ID_BYTES);
     scratch_make(directory);
     (void)snprintf(files.directory, sizeof files.directory, "%s", directory);
@@ -41,16 +39,15 @@ static void messages_of_all_members_are_found(void **state)
         state_member_close(&member);
         json_decref(items);
     }
-    json_t *waiting = state_waiting(&cli, &files, &status);
-    assert_int_equal(status, 0);
+    json_t *waiting = state_waiting(&cli, &files).json;
+    assert_int_equal(cli.status, 0);
     assert_int_equal(json_array_size(waiting), 2);
-    json_t *undelivered = state_undelivered(&cli, &files, &status);
-    assert_int_equal(status, 0);
+    json_t *undelivered = state_undelivered(&cli, &files).json;
+    assert_int_equal(cli.status, 0);
     assert_int_equal(json_array_size(undelivered), 2);
     assert_string_equal(message_member(json_object_get(json_array_get(undelivered, 1), "message")),
                         longest);
-    json_decref(undelivered);
-    json_decref(waiting);
+    cli_release(&cli);
     state_close(&files);
     scratch_remove(directory);
 }
