@@ -107,7 +107,7 @@ static void mistakes_are_named_with_their_line(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct config config;
         struct scope scope = {0};
-        char expected[CONFIG_PROBLEM_BYTES];
+        char expected[1024];
         write_file(path, cases[i].text, 0644);
         const char *problem = config_read(&scope, path, &config);
         assert_non_null(problem);
