@@ -365,7 +365,8 @@ static void run_summarize(void *context, const struct mcp_prompt *prompt,
 {
     struct agent *agent = context;
     struct discussion subject;
-    if (discussion_find(agent->cli, convert_text(call->arguments, "on"), &subject) != 0) {
+    if (discussion_find(agent->cli, &agent->scope, convert_text(call->arguments, "on"), &subject) !=
+        0) {
         agent_take_error(agent, result);
         return;
     }

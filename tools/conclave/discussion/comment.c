@@ -60,7 +60,7 @@ static int run_add(struct cli *cli)
 {
     struct discussion subject;
     uint64_t reply_to;
-    int status = discussion_find(cli, args_word(&cli->args, 0), &subject);
+    int status = discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject);
     if (status != 0 ||
         (status = session_number(cli, "reply-to", 1, UINT64_MAX - 1, 0, &reply_to)) != 0) {
         return status;
@@ -183,7 +183,8 @@ static int list_proposals(struct cli *cli, const char *id)
             continue;
         }
         struct discussion subject;
-        int status = discussion_find(cli, answer_format(question, "proposal/{proposal}"), &subject);
+        int status = discussion_find(cli, &cli->scope,
+                                     answer_format(question, "proposal/{proposal}"), &subject);
         if (status == 0) {
             output_print(&cli->output, OUTPUT_PLAIN, "\n");
             status = list(cli, &subject);
@@ -198,7 +199,7 @@ static int list_proposals(struct cli *cli, const char *id)
 static int run_list(struct cli *cli)
 {
     struct discussion subject;
-    int status = discussion_find(cli, args_word(&cli->args, 0), &subject);
+    int status = discussion_find(cli, &cli->scope, args_word(&cli->args, 0), &subject);
     if (status != 0 || (status = list(cli, &subject)) != 0) {
         return status;
     }

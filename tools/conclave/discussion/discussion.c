@@ -11,11 +11,12 @@
 #define REFERENCE_BYTES (sizeof "decision//" + 2u * LIMIT_ID_BYTES)
 
 /* Asks for the numbers of comments on the subject `prefix` + `name`. Reports no failure. */
-static struct discussion ask_count(struct cli *cli, const char *prefix, const char *name)
+static struct discussion ask_count(struct cli *cli, struct scope *scope, const char *prefix,
+                                   const char *name)
 {
-    const char *on = scope_format(&cli->scope, "%s%s", prefix, name);
-    return (struct discussion){
-        on, cli_ask(cli, "comment.count", PARAMS(param_text("on", on)), .is_quiet = true)};
+    const char *on = scope_format(scope, "%s%s", prefix, name);
+    return (struct discussion){on, cli_ask(cli, "comment.count", PARAMS(param_text("on", on)),
+                                           .scope = scope, .is_quiet = true)};
 }
 
 /* --- Counts --- */
@@ -41,7 +42,7 @@ const char *discussion_counts_text(struct answer counts)
 /* Prints the counts of a subject after `label`, and the command below them. */
 static void print_counts(struct cli *cli, const char *field, const char *label, const char *on)
 {
-    struct answer counts = ask_count(cli, "", on).counts;
+    struct answer counts = ask_count(cli, &cli->scope, "", on).counts;
     enum conclave_code code = cli_source(cli)->code;
     if (code == CONCLAVE_OK) {
         bool is_empty = answer_u64(counts, "comments") + answer_u64(counts, "hidden") == 0;
@@ -88,9 +89,10 @@ static bool is_reference(const char *name)
 
 /* Looks up the subject `prefix` + `name`. An unknown subject is no error. The client must be open.
  * Returns 0 or the exit status. */
-static int look_up(struct cli *cli, const char *prefix, const char *name, struct discussion *found)
+static int look_up(struct cli *cli, struct scope *scope, const char *prefix, const char *name,
+                   struct discussion *found)
 {
-    *found = ask_count(cli, prefix, name);
+    *found = ask_count(cli, scope, prefix, name);
     enum conclave_code code = cli_source(cli)->code;
     bool is_unknown = code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_PROPOSAL ||
                       code == CONCLAVE_UNKNOWN_POLL;
@@ -99,11 +101,12 @@ static int look_up(struct cli *cli, const char *prefix, const char *name, struct
 
 /* Completes a name without a slash. Looks for a meeting only if no proposal and no poll has this
  * id. */
-static int match_short(struct cli *cli, const char *name, struct discussion *found)
+static int match_short(struct cli *cli, struct scope *scope, const char *name,
+                       struct discussion *found)
 {
     struct discussion poll;
-    int status = look_up(cli, "proposal/", name, found);
-    if (status != 0 || (status = look_up(cli, "poll/", name, &poll)) != 0) {
+    int status = look_up(cli, scope, "proposal/", name, found);
+    if (status != 0 || (status = look_up(cli, scope, "poll/", name, &poll)) != 0) {
         return status;
     }
     if (poll.counts.json != NULL && found->counts.json != NULL) {
@@ -113,40 +116,42 @@ static int match_short(struct cli *cli, const char *name, struct discussion *fou
     if (poll.counts.json != NULL) {
         *found = poll;
     }
-    return found->counts.json != NULL ? 0 : look_up(cli, "meeting/", name, found);
+    return found->counts.json != NULL ? 0 : look_up(cli, scope, "meeting/", name, found);
 }
 
 int discussion_complete(struct cli *cli, const char **name)
 {
+    struct scope *scope = &cli->scope;
     const char *typed = *name;
     const char *prefix = is_reference(typed)          ? ""
                          : strchr(typed, '/') != NULL ? "decision/"
                                                       : "proposal/";
     struct discussion found;
-    *name = scope_format(&cli->scope, "%s%.*s", prefix, (int)(REFERENCE_BYTES - 1 - strlen(prefix)),
-                         typed);
+    *name =
+        scope_format(scope, "%s%.*s", prefix, (int)(REFERENCE_BYTES - 1 - strlen(prefix)), typed);
     if (!envelope_id_valid(slice_of_text(typed))) {
         return 0;
     }
     int status = session_connect(cli);
-    if (status != 0 || (status = look_up(cli, "proposal/", typed, &found)) != 0 ||
+    if (status != 0 || (status = look_up(cli, scope, "proposal/", typed, &found)) != 0 ||
         found.counts.json != NULL) {
         return status;
     }
-    status = look_up(cli, "meeting/", typed, &found);
+    status = look_up(cli, scope, "meeting/", typed, &found);
     if (found.counts.json != NULL) {
         *name = found.on;
     }
     return status;
 }
 
-int discussion_match(struct cli *cli, const char *name, struct discussion *found)
+int discussion_match(struct cli *cli, struct scope *scope, const char *name,
+                     struct discussion *found)
 {
     ASSERT(cli != NULL && name != NULL && found != NULL);
     const char *slash = strchr(name, '/');
     struct slice first = slash == NULL ? slice_of_text(name)
                                        : slice_of(name, (size_t)(slash - name));
-    *found = (struct discussion){"", answer_borrow(&cli->scope, NULL)};
+    *found = (struct discussion){"", answer_borrow(scope, NULL)};
     if (!envelope_id_valid(first) ||
         (slash != NULL && !envelope_id_valid(slice_of_text(slash + 1)))) {
         return 0;
@@ -155,17 +160,19 @@ int discussion_match(struct cli *cli, const char *name, struct discussion *found
     if (status != 0) {
         return status;
     }
-    return slash == NULL ? match_short(cli, name, found) : look_up(cli, "decision/", name, found);
+    return slash == NULL ? match_short(cli, scope, name, found)
+                         : look_up(cli, scope, "decision/", name, found);
 }
 
-int discussion_find(struct cli *cli, const char *name, struct discussion *found)
+int discussion_find(struct cli *cli, struct scope *scope, const char *name,
+                    struct discussion *found)
 {
     ASSERT(cli != NULL && name != NULL && found != NULL);
     if (strlen(name) + sizeof "decision/" > REFERENCE_BYTES) {
         return cli_usage(cli, "SUBJECT is longer than the name of any proposal, poll or decision");
     }
     if (strchr(name, '/') == NULL) {
-        int status = discussion_match(cli, name, found);
+        int status = discussion_match(cli, scope, name, found);
         return status != 0 || found->counts.json != NULL
                    ? status
                    : cli_error(cli, CONCLAVE_NOT_FOUND,
@@ -176,7 +183,7 @@ int discussion_find(struct cli *cli, const char *name, struct discussion *found)
     if (status != 0) {
         return status;
     }
-    *found = ask_count(cli, is_reference(name) ? "" : "decision/", name);
+    *found = ask_count(cli, scope, is_reference(name) ? "" : "decision/", name);
     enum conclave_code code = cli_source(cli)->code;
     const char *hint = code == CONCLAVE_NOT_FOUND && strncmp(found->on, "meeting/", 8) != 0
                            ? "`conclave decision list --all` shows all decisions"

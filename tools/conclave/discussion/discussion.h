@@ -4,7 +4,7 @@
 
 #include "frame/cli.h"
 
-/* The subject of a discussion. It belongs to cli->scope. */
+/* The subject of a discussion. */
 struct discussion {
     const char *on;       /* the full reference, such as "proposal/P-001" */
     struct answer counts; /* the answer of comment.count; missing if there is no such subject */
@@ -28,12 +28,14 @@ void discussion_print_poll(struct cli *cli, struct answer poll);
 int discussion_complete(struct cli *cli, const char **name) MUST_USE;
 
 /* Like discussion_find, but returns 0 if there is no such subject. `counts` is then missing. */
-int discussion_match(struct cli *cli, const char *name, struct discussion *found) MUST_USE;
+int discussion_match(struct cli *cli, struct scope *scope, const char *name,
+                     struct discussion *found) MUST_USE;
 
 /* Finds the subject that the user has named: "P-001" means "proposal/P-001" or "poll/P-001", and
  * "lunch/pizza" means "decision/lunch/pizza". Returns 0, or the exit status if there is no such
- * subject or the name is ambiguous. */
-int discussion_find(struct cli *cli, const char *name, struct discussion *found) MUST_USE;
+ * subject or the name is ambiguous. `scope` owns the result. */
+int discussion_find(struct cli *cli, struct scope *scope, const char *name,
+                    struct discussion *found) MUST_USE;
 
 /* Returns "3 comments, 1 open concern", or "no comments". */
 const char *discussion_counts_text(struct answer counts);
