@@ -1,7 +1,6 @@
 /* conclave calendar: writes meetings and deadlines as iCalendar, for calendar programs. */
 #include <errno.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "client/calendar/calendar.h"
@@ -14,18 +13,14 @@
 #define CALENDAR_BYTES (256u * 1024u * 1024u)
 #define REMIND_MAX_MS  (UINT64_C(365) * 86400000u)
 
-struct asking {
-    struct cli *cli;
-    int status;
-};
-
+/* Sends a query for calendar_make. `context` is the struct cli. */
 static json_t *ask(void *context, const char *method, json_t *params)
 {
-    struct asking *asking = context;
-    struct body body;
-    body_init(&body);
-    body_fields(&body, params);
-    json_t *answer = session_query(asking->cli, method, &body, &asking->status);
+    struct cli *cli = context;
+    struct scope scope = {.parent = &cli->scope};
+    json_t *answer =
+        json_incref(cli_ask(cli, method, PARAMS(param_fields(params)), .scope = &scope).json);
+    scope_clear(&scope);
     json_decref(params);
     return answer;
 }
@@ -56,7 +51,7 @@ static int choose_member(struct cli *cli, char id[LIMIT_ID_BYTES + 1], const cha
     return todo_own_id(cli, id);
 }
 
-static int take_reminder(struct cli *cli, uint64_t *remind_ms)
+static int parse_reminder(struct cli *cli, uint64_t *remind_ms)
 {
     const char *text = args_text(&cli->args, "remind");
     *remind_ms = 0;
@@ -106,14 +101,13 @@ static int run_calendar(struct cli *cli)
 {
     char id[LIMIT_ID_BYTES + 1];
     char problem[CALENDAR_PROBLEM_BYTES];
-    struct asking asking = {.cli = cli};
-    const struct calendar_source source = {&asking, ask};
+    const struct calendar_source source = {cli, ask};
     struct calendar_options options;
     struct buffer text;
     size_t events;
     int status = choose_member(cli, id, &options.member);
     if (status == 0) {
-        status = take_reminder(cli, &options.remind_ms);
+        status = parse_reminder(cli, &options.remind_ms);
     }
     if (status != 0) {
         return status;
@@ -124,7 +118,7 @@ static int run_calendar(struct cli *cli)
     } else if (problem[0] != '\0') {
         status = cli_error(cli, CONCLAVE_IO, "", "no calendar: %s", problem);
     } else {
-        status = asking.status;
+        status = cli->status;
     }
     buffer_close(&text);
     return status;

@@ -81,13 +81,11 @@ static bool plan_item(struct planning *planning, struct answer item, const struc
     uint64_t told_ms = is_known ? answer_u64(former, "1") : 0;
     const char *change = decide(planning, answer_u64(item, "due"), is_known, told_ms);
     if (change != NULL) {
-        json_t *copy = json_copy(item.json);
+        json_t *copy = scope_json(item.scope, json_copy(item.json));
         if (json_object_set_new(copy, "change", json_string(change)) != 0 ||
             json_array_append(plan->items, copy) != 0) {
-            json_decref(copy);
             return false;
         }
-        json_decref(copy);
         told_ms = planning->now_ms;
     }
     return (change == NULL && !is_known) ||

@@ -152,7 +152,7 @@ static int report(struct submission *submission, bool checks)
     struct drafts *drafts = &submission->drafts;
     const struct output *output = &drafts->cli->output;
     size_t present = submission->count - submission->missing_count;
-    json_t *proposals = json_array();
+    json_t *proposals = scope_json(&drafts->cli->scope, json_array());
     struct output_table table;
     output_table_init(&table);
     output_table_column(&table, "ID", OUTPUT_LEFT);
@@ -173,14 +173,13 @@ static int report(struct submission *submission, bool checks)
     json_t *warnings = drafts->warnings;
     drafts->warnings = NULL;
     if (output->json) {
-        json_t *answer = json_pack("{s:o, s:o}", "proposals", proposals, "submitted_already",
+        json_t *answer = json_pack("{s:O, s:o}", "proposals", proposals, "submitted_already",
                                    json_sprintf("%zu", present));
         output_table_drop(&table);
         warnings_give(drafts->cli, warnings, answer);
         output_json(output, checks ? "check" : "submitted", answer);
         return 0;
     }
-    json_decref(proposals);
     warnings_give(drafts->cli, warnings, NULL);
     if (output->quiet) {
         output_table_drop(&table);
