@@ -54,6 +54,11 @@ conclave_layer(proof/audit
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
+conclave_layer(client/words DEPENDS conclave_answer conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
+add_custom_command(OUTPUT english.c
+    COMMAND "${CMAKE_COMMAND}" "-DINPUT=${PROJECT_SOURCE_DIR}/src/client/words/en.json" -DOUTPUT=english.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
+    DEPENDS src/client/words/en.json cmake/Catalogue.cmake)
+target_sources(conclave_words PRIVATE english.c)
 conclave_layer(client/history
     DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)
@@ -62,7 +67,7 @@ conclave_layer(client/fetch DEPENDS conclave_base ${CMAKE_DL_LIBS})
 conclave_layer(client/calendar DEPENDS conclave_answer conclave_json conclave_codec conclave_base PkgConfig::JANSSON ${CMAKE_DL_LIBS})
 conclave_layer(client/view DEPENDS conclave_answer conclave_json conclave_library conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/report
-    DEPENDS conclave_answer conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
+    DEPENDS conclave_answer conclave_words conclave_fetch conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::CMARK
             PkgConfig::UTF8PROC PkgConfig::XXHASH)
 conclave_layer(proof/backup DEPENDS conclave_json conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::SODIUM)
 conclave_layer(node/log DEPENDS conclave_base PkgConfig::LMDB PkgConfig::XXHASH)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/catalogue.h"
 #include "common/base/memory.h"
 #include "client/answer/format.h"
 #include "files/map_file.h"
@@ -579,9 +580,13 @@ int cli_main(int argc, char **argv)
     for (int i = 1; i < argc; i++) {
         cli.output.json = cli.output.json || strcmp(argv[i], "--json") == 0;
     }
+    const char *problem = catalogue_load(&cli.scope, getenv(CATALOGUE_VARIABLE));
     int status;
     if (argc < 1 || auth_init() != CONCLAVE_OK) {
         status = cli_error(&cli, CONCLAVE_INTERNAL, "", "libsodium does not start");
+    } else if (problem != NULL) {
+        status = cli_error(&cli, CONCLAVE_CONFIG, "correct the file, or unset " CATALOGUE_VARIABLE,
+                           CATALOGUE_VARIABLE ": %s", problem);
     } else {
         status = dispatch(&cli, argc, argv);
     }

@@ -12,6 +12,19 @@
 
 #include "common/base/assert.h"
 
+/* client/words/count.h has functions with these names, which take answers. */
+#define result_has_options json_result_has_options
+#define result_is          json_result_is
+#define result_title       json_result_title
+#define result_order       json_result_order
+#define result_votes       json_result_votes
+#define result_carried     json_result_carried
+#define result_needed      json_result_needed
+#define result_pair        json_result_pair
+#define result_open_tie    json_result_open_tie
+#define result_tiebreaks   json_result_tiebreaks
+#define result_lacks_quota json_result_lacks_quota
+
 #define RESULT_NONE    "none"
 #define RESULT_IDS_MAX 513u /* the options of the largest recount, and `none` */
 

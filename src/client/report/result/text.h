@@ -23,6 +23,9 @@ void text_add_ids(struct sentence *sentence, const json_t *ids);
 /* Appends votes that are given in units of 1/100,000: "5.33331". */
 void text_add_units(struct sentence *sentence, uint64_t units);
 
+#define words_add_ranked json_words_add_ranked
+#define words_add_ties   json_words_add_ties
+
 /* Add the texts of one method (words_ranked.c), and of all ties (words_ties.c). */
 void words_add_ranked(struct text_list *list, const json_t *tally);
 void words_add_ties(struct text_list *list, const json_t *tally, bool final);

@@ -12,6 +12,12 @@
 
 #include "common/base/assert.h"
 
+/* client/words has functions with these names, which take answers. */
+#define words_result     json_words_result
+#define words_figures    json_words_figures
+#define words_stages     json_words_stages
+#define words_delegation json_words_delegation
+
 /* Says who won and why, which ties were met, and what to do about a tie that nothing resolved.
  * `final` means that the poll is closed. */
 json_t *words_result(const json_t *tally, bool final) MUST_USE;

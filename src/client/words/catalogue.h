@@ -1,0 +1,44 @@
+/* The catalogue of all messages that describe rules, results, outcomes, to-do items and times.
+ *
+ * en.json has the English messages, and the build compiles them in. It is a flat JSON object of ids
+ * and texts. A text names its values in braces: "closed early by {member}". A message that depends
+ * on a number has one id for each plural form of Unicode CLDR, such as "time.days_one" and
+ * "time.days_other". This is the JSON format of i18next v4, which translation tools know.
+ *
+ * A translation is a file of the same format. Missing and empty messages stay English. Two kinds of
+ * entries describe its language: "language" is a tag of BCP 47, and "plural.FORM" lists the numbers
+ * that take a form as shell patterns, such as "[2-4] *[!1][2-4]" for the Polish form `few`.
+ *
+ * words.h fills in the values. */
+#ifndef WORDS_CATALOGUE_H
+#define WORDS_CATALOGUE_H
+
+#include "client/answer/scope.h"
+
+/* The environment variable that names the file of a translation. */
+#define CATALOGUE_VARIABLE "CONCLAVE_CATALOGUE"
+
+struct catalogue_message {
+    const char *id;
+    const char *text;
+};
+
+extern const struct catalogue_message catalogue_english[]; /* sorted by id */
+extern const size_t catalogue_english_count;
+
+/* Uses the translation in a file until `scope` is cleared. Does nothing if `path` is NULL or "".
+ * Returns NULL, or a message for the user that says why the file cannot be used.
+ *
+ * The translation applies to the whole process, so load it before other threads start. */
+const char *catalogue_load(struct scope *scope, const char *path) MUST_USE;
+
+/* Returns the text of a message, or NULL if there is no such id. */
+const char *catalogue_find(const char *id);
+
+/* Returns the form of a message that agrees with `count`, or NULL. `id` has no suffix. */
+const char *catalogue_find_plural(const char *id, uint64_t count);
+
+/* Returns the messages whose ids begin with `prefix` as an object, which the scope owns. */
+json_t *catalogue_export(struct scope *scope, const char *prefix);
+
+#endif

@@ -1,0 +1,229 @@
+/* See count.h. */
+#include "client/words/count.h"
+
+#include <string.h>
+
+#include "client/answer/phrase.h"
+
+bool result_has_options(struct answer tally)
+{
+    return answer_count(tally, "options") > 0;
+}
+
+bool result_is(struct answer tally, const char *method)
+{
+    return answer_is(tally, "method", method);
+}
+
+const char *result_title(struct answer tally, const char *id)
+{
+    answer_foreach (option, tally, "options") {
+        if (answer_is(option, "id", id)) {
+            return answer_text(option, "title");
+        }
+    }
+    return strcmp(id, RESULT_NONE) == 0 ? answer_text(tally, "none") : "";
+}
+
+/* --- Figures --- */
+
+static uint64_t figure_of(struct answer figures, const char *id)
+{
+    return answer_u64(answer_field(figures, id), "");
+}
+
+uint64_t result_voted(struct answer tally)
+{
+    return answer_u64(tally, "yes.0") + answer_u64(tally, "no.0") + answer_u64(tally, "abstain.0") +
+           answer_u64(tally, "scored.0");
+}
+
+uint64_t result_votes(struct answer tally, const char *id)
+{
+    const char *path = result_is(tally, "approval") ? "result.approvals"
+                       : result_is(tally, "score")  ? "result.sums"
+                                                    : "result.first";
+    return figure_of(answer_at(tally, path), id);
+}
+
+uint64_t result_carried(struct answer tally, const char *id)
+{
+    return figure_of(answer_at(tally, "carried.votes"), id);
+}
+
+uint64_t result_pair(struct answer tally, const char *first, const char *second)
+{
+    return figure_of(answer_field(answer_at(tally, "result.pairs"), first), second);
+}
+
+uint64_t result_least(struct answer share, uint64_t of)
+{
+    unsigned __int128 wanted = (unsigned __int128)of * answer_u64(share, "0");
+    uint64_t parts = answer_u64(share, "1");
+    if (parts == 0) {
+        return 0;
+    }
+    return (uint64_t)(answer_is(share, "2", ">") ? wanted / parts + 1
+                                                 : (wanted + parts - 1) / parts);
+}
+
+uint64_t result_needed(struct answer tally)
+{
+    struct answer pass = answer_at(tally, "rule.pass");
+    if (answer_u64(pass, "1") == 0) {
+        return 0; /* no cluster has such a policy, but a node can send anything */
+    }
+    uint64_t answered = answer_u64(tally, "scored.1") + answer_u64(tally, "carried.scored.1");
+    uint64_t needed = result_least(pass, answer_u64(tally, "result.of"));
+    bool asks_half = 2 * answer_u64(pass, "0") >= answer_u64(pass, "1");
+    needed = needed == 0 ? 1 : needed; /* zero support never passes */
+    /* If at least half is needed, a tie between the votes for and against an option fails. */
+    bool is_equal = result_is(tally, "approval") && asks_half && 2 * needed == answered;
+    return is_equal ? needed + 1 : needed;
+}
+
+/* --- Stages of an stv count --- */
+
+static struct answer last_votes(struct answer tally)
+{
+    struct answer stages = answer_at(tally, "result.stages");
+    return answer_at(answer_item(stages, answer_count(stages, "") - 1), "votes");
+}
+
+bool result_lacks_quota(struct answer tally, const char *id)
+{
+    return answer_contains(tally, "result.leading", id) &&
+           figure_of(last_votes(tally), id) / PHRASE_VOTE_UNITS < answer_u64(tally, "result.quota");
+}
+
+const char *result_transferred(struct answer stage, const char *kind)
+{
+    static const char of[] = " of ";
+    const char *what = answer_text(stage, "what");
+    size_t size = strlen(kind);
+    bool is_kind = strncmp(what, kind, size) == 0 && strncmp(what + size, of, strlen(of)) == 0;
+    return is_kind ? what + size + strlen(of) : NULL;
+}
+
+/* --- Order --- */
+
+static bool has_id(const struct result_ids *ids, const char *id)
+{
+    for (size_t i = 0; i < ids->count; i++) {
+        if (strcmp(ids->ids[i], id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns whether the id was added: it is new, and there is room. */
+static bool add_id(struct result_ids *ids, const char *id)
+{
+    if (ids->count == RESULT_IDS_MAX || id[0] == '\0' || has_id(ids, id)) {
+        return false;
+    }
+    ids->ids[ids->count++] = id;
+    return true;
+}
+
+static void add_all(struct result_ids *ids, struct answer list)
+{
+    answer_foreach (id, list, "") {
+        (void)add_id(ids, answer_text(id, ""));
+    }
+}
+
+/* Adds the options that have an entry in `votes` and are not `excluded`, the one with the most
+ * votes first. */
+static void add_by_votes(struct answer tally, struct answer votes,
+                         const struct result_ids *excluded, struct result_ids *ids)
+{
+    size_t begin = ids->count;
+    answer_foreach (option, tally, "options") {
+        const char *id = answer_text(option, "id");
+        size_t at = ids->count;
+        if (answer_field(votes, id).json == NULL || has_id(excluded, id) || !add_id(ids, id)) {
+            continue;
+        }
+        for (; at > begin && figure_of(votes, ids->ids[at - 1]) < figure_of(votes, id); at--) {
+            ids->ids[at] = ids->ids[at - 1];
+        }
+        ids->ids[at] = id;
+    }
+}
+
+void result_order(struct answer tally, struct result_ids *ids)
+{
+    ASSERT(ids != NULL);
+    struct answer stages = answer_at(tally, "result.stages");
+    struct result_ids excluded = {0}; /* by an stv count, the last one first */
+    for (size_t i = answer_count(stages, ""); i > 0; i--) {
+        const char *id = result_transferred(answer_item(stages, i - 1), "exclusion");
+        (void)add_id(&excluded, id == NULL ? "" : id);
+    }
+    *ids = (struct result_ids){0};
+    add_all(ids, answer_at(tally, "result.leading"));
+    answer_foreach (place, tally, "result.order") {
+        add_all(ids, place);
+    }
+    add_by_votes(tally, last_votes(tally), &excluded, ids);
+    for (size_t i = 0; i < excluded.count; i++) {
+        (void)add_id(ids, excluded.ids[i]);
+    }
+    add_by_votes(tally, answer_at(tally, "result.approvals"), &excluded, ids);
+    add_by_votes(tally, answer_at(tally, "result.sums"), &excluded, ids);
+    add_by_votes(tally, answer_at(tally, "result.first"), &excluded, ids);
+    answer_foreach (option, tally, "options") {
+        (void)add_id(ids, answer_text(option, "id"));
+    }
+}
+
+/* --- Ties --- */
+
+struct answer result_open_tie(struct answer tally)
+{
+    answer_foreach (tie, tally, "result.ties") {
+        if (answer_is(tie, "by", "nobody")) {
+            return tie;
+        }
+    }
+    return answer_borrow(tally.scope, NULL);
+}
+
+struct answer result_tiebreaks(struct answer tally)
+{
+    if (answer_has(tally, "tiebreaks")) {
+        return answer_at(tally, "tiebreaks");
+    }
+    /* Nodes of earlier releases do not say which ties matter. */
+    struct answer ties = answer_own(tally.scope, json_array());
+    answer_foreach (tie, tally, "result.ties") {
+        if (answer_has(tie, "by") && !answer_is(tie, "by", "nobody") &&
+            json_array_append(ties.json, tie.json) != 0) {
+            scope_fail(tally.scope);
+        }
+    }
+    return ties;
+}
+
+static bool has_share(struct answer tally, uint64_t votes, uint64_t of)
+{
+    return votes > 0 && answer_u64(tally, "rule.pass.1") > 0 &&
+           votes >= result_least(answer_at(tally, "rule.pass"), of);
+}
+
+bool result_fails_by_tie(struct answer tally)
+{
+    answer_foreach (option, tally, "options") {
+        const char *id = answer_text(option, "id");
+        uint64_t above = result_pair(tally, id, RESULT_NONE);
+        if (result_is(tally, "ranked")
+                ? above == result_pair(tally, RESULT_NONE, id) && has_share(tally, above, 2 * above)
+                : has_share(tally, result_votes(tally, id), answer_u64(tally, "result.of"))) {
+            return true;
+        }
+    }
+    return !result_has_options(tally) && has_share(tally, answer_u64(tally, "verdict.support.0"),
+                                                   answer_u64(tally, "verdict.support.1"));
+}

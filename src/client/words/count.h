@@ -1,0 +1,69 @@
+/* Reads the count of a question from its tally (docs/reference/PROTOCOL.md, "tally").
+ *
+ * result.h explains the count in sentences, and the command line also draws it. Options are named
+ * by their ids, and "none of these" by the id `none`. */
+#ifndef WORDS_COUNT_H
+#define WORDS_COUNT_H
+
+#include "client/answer/answer.h"
+
+#define RESULT_NONE    "none"
+#define RESULT_IDS_MAX 513u /* the options of the largest recount, and `none` */
+
+/* The ids of options. They belong to the tally. */
+struct result_ids {
+    size_t count;
+    const char *ids[RESULT_IDS_MAX];
+};
+
+/* Returns whether the question has several options. */
+bool result_has_options(struct answer tally);
+
+/* Returns whether the method of the question has this name: approval, score, ranked or stv. */
+bool result_is(struct answer tally, const char *method);
+
+/* Returns the title of an option, or of `none`. */
+const char *result_title(struct answer tally, const char *id);
+
+/* Sorts all options by the result, the best one first. Leaves out `none`. */
+void result_order(struct answer tally, struct result_ids *ids);
+
+/* Returns how many members of the electorate answered the question. Experts outside the electorate
+ * do not count, because they only review. */
+uint64_t result_voted(struct answer tally);
+
+/* Returns the figure by which options are compared: approvals, sum of scores, or first
+ * preferences. */
+uint64_t result_votes(struct answer tally, const char *id);
+
+/* Returns the part of result_votes that delegates carried. */
+uint64_t result_carried(struct answer tally, const char *id);
+
+/* Returns the smallest whole number that reaches a share of `of`. The share is [n, d], or
+ * [n, d, ">"] if the number must exceed it. Returns 0 if the share is missing. */
+uint64_t result_least(struct answer share, uint64_t of);
+
+/* Returns the number of votes that an option needs to pass (approval and score). */
+uint64_t result_needed(struct answer tally);
+
+/* Returns the weight of the ballots that prefer the first option to the second (ranked). */
+uint64_t result_pair(struct answer tally, const char *first, const char *second);
+
+/* Returns the tie for seats that no rule resolved, if there is one. */
+struct answer result_open_tie(struct answer tally);
+
+/* Returns the ties that a rule resolved and that may have decided a seat. */
+struct answer result_tiebreaks(struct answer tally);
+
+/* Returns whether a question that failed, or one of its options, has the share to pass. Only a tie
+ * between the votes for and against causes that. */
+bool result_fails_by_tie(struct answer tally);
+
+/* Returns whether an option is among the leading ones of an stv count without having the quota. */
+bool result_lacks_quota(struct answer tally, const char *id);
+
+/* Returns the option whose votes a stage of an stv count transfers, or NULL if the stage is of
+ * another kind. `kind` is "surplus" or "exclusion". */
+const char *result_transferred(struct answer stage, const char *kind);
+
+#endif

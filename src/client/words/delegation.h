@@ -1,0 +1,15 @@
+/* Says which votes delegates carried, and why others were not carried. */
+#ifndef WORDS_DELEGATION_H
+#define WORDS_DELEGATION_H
+
+#include "client/words/words.h"
+
+/* Returns a list of texts about the `delegation` of a poll or a decision. The list is empty if
+ * delegations do not count in the poll. `is_final` means that the poll has ended. */
+struct answer words_delegation(struct answer delegation, bool is_final);
+
+/* Says why a delegation did not count: "the delegate did not vote" for `no_ballot`. Returns an
+ * unknown reason as it is. */
+const char *words_not_carried(struct scope *scope, const char *reason);
+
+#endif

@@ -1,0 +1,147 @@
+/* See figures.h. */
+#include "client/words/figures.h"
+
+#include "client/answer/phrase.h"
+#include "client/words/count.h"
+
+#define FIGURES_SHOWN 10u
+
+/* Returns the number that reaches the share at `share` of the number at `of`. */
+static uint64_t least(struct answer tally, const char *share, const char *of)
+{
+    return result_least(answer_at(tally, share), answer_u64(tally, of));
+}
+
+const char *words_turnout(struct answer tally)
+{
+    struct scope *scope = tally.scope;
+    uint64_t voted = result_voted(tally);
+    const char *text = words_count(scope, "figures.turnout", voted, "roll",
+                                   words_number(tally, "roll.heads"), "share",
+                                   phrase_share(scope, voted, answer_u64(tally, "roll.heads")));
+    if (!answer_has(tally, "rule.quorum")) {
+        return text;
+    }
+    if (answer_is(tally, "rule.quorum.2", "weight")) {
+        text = words_say(scope, "figures.turnout_weight", "text", text, "have",
+                         words_number(tally, "verdict.quorum.0"), "of",
+                         words_number(tally, "verdict.quorum.1"));
+    }
+    bool is_met = answer_has(tally, "verdict.quorum_met");
+    return words_say(scope, is_met ? "figures.quorum_met" : "figures.quorum_missed", "text", text,
+                     "needed",
+                     phrase_number(scope, least(tally, "rule.quorum", "verdict.quorum.1")));
+}
+
+const char *words_support(struct answer tally)
+{
+    struct scope *scope = tally.scope;
+    uint64_t abstained = answer_u64(tally, "abstain.0");
+    uint64_t needed = least(tally, "rule.pass", "verdict.support.1");
+    bool is_weighted = answer_u64(tally, "roll.heads") != answer_u64(tally, "roll.weight");
+    const char *id = result_is(tally, "score")
+                         ? (is_weighted ? "figures.points_weight" : "figures.points")
+                         : (is_weighted ? "figures.yes_weight" : "figures.yes");
+    needed = needed == 0 ? 1 : needed; /* zero support never passes */
+    const char *text = words_say(scope, id, "have", words_number(tally, "verdict.support.0"), "of",
+                                 words_number(tally, "verdict.support.1"), "needed",
+                                 phrase_number(scope, needed));
+    if (answer_u64(tally, "verdict.support.0") >= needed && !answer_has(tally, "verdict.passes")) {
+        text = words_say(scope, "figures.tie", "text", text);
+    }
+    return abstained > 0 ? words_count(scope, "figures.abstained", abstained, "text", text) : text;
+}
+
+const char *words_vetoes(struct answer tally)
+{
+    struct scope *scope = tally.scope;
+    const char *class = words_label(answer_text(tally, "rule.veto.class"));
+    uint64_t reject = least(tally, "rule.veto.reject", "verdict.veto.1");
+    uint64_t revise = least(tally, "rule.veto.revise", "verdict.veto.1");
+    if (!answer_has(tally, "rule.veto")) {
+        return "";
+    }
+    if (answer_u64(tally, "verdict.veto.1") == 0) {
+        return words_say(scope, "figures.no_vetoers", "class", class);
+    }
+    return words_count(scope, revise < reject ? "figures.vetoes_revise" : "figures.vetoes",
+                       answer_u64(tally, "verdict.veto.0"), "of",
+                       words_number(tally, "verdict.veto.1"), "class", class, "revise",
+                       phrase_number(scope, revise), "reject", phrase_number(scope, reject));
+}
+
+const char *words_experts(struct answer tally)
+{
+    struct answer experts = answer_at(tally, "rule.experts");
+    uint64_t objections = answer_u64(tally, "verdict.objections");
+    if (!answer_has(experts, "")) {
+        return "";
+    }
+    const char *text = words_count(
+        tally.scope, "figures.experts", answer_u64(tally, "verdict.approvals"), "domain",
+        words_label(answer_text(experts, "domain")), "needed", words_number(experts, "approvals"));
+    return objections == 0 ? text
+                           : words_count(tally.scope, "figures.objections", objections, "text",
+                                         text, "allowed", words_number(experts, "objections"));
+}
+
+/* --- Options --- */
+
+static const char *sums(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct scope *scope = tally.scope;
+    struct answer figures = words_list(scope);
+    struct result_ids ids;
+    result_order(tally, &ids);
+    for (size_t i = 0; i < ids.count && i < FIGURES_SHOWN; i++) {
+        words_add(figures,
+                  words_say(scope, "figures.option", "option", words_option(question, ids.ids[i]),
+                            "votes", phrase_number(scope, result_votes(tally, ids.ids[i]))));
+    }
+    const char *items = words_list_join(figures, words_comma());
+    if (ids.count > FIGURES_SHOWN) {
+        items =
+            words_count(scope, "figures.more_options", ids.count - FIGURES_SHOWN, "items", items);
+    }
+    return words_say(scope, result_is(tally, "score") ? "figures.sums" : "figures.approvals",
+                     "items", items, "of", words_number(tally, "result.of"), "needed",
+                     phrase_number(scope, result_needed(tally)));
+}
+
+/* Returns "in this order: fox, owl = cat, bear". */
+static const char *places(struct words_question question, struct answer order)
+{
+    struct scope *scope = order.scope;
+    struct answer shown = words_list(scope);
+    size_t count = answer_count(order, "");
+    for (size_t i = 0; i < count && i < FIGURES_SHOWN; i++) {
+        struct builder place = builder_begin(scope);
+        answer_foreach (id, answer_item(order, i), "") {
+            builder_add_item(&place, " = ", words_option(question, answer_text(id, "")));
+        }
+        words_add(shown, place.text);
+    }
+    const char *items = words_list_join(shown, words_comma());
+    if (count > FIGURES_SHOWN) {
+        items = words_count(scope, "figures.more_places", count - FIGURES_SHOWN, "items", items);
+    }
+    return words_say(scope, "figures.places", "items", items);
+}
+
+const char *words_figures(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct answer order = answer_at(tally, "result.order");
+    uint64_t valid = answer_u64(tally, "result.valid");
+    if (result_is(tally, "ranked")) {
+        return answer_count(order, "") > 1 ? places(question, order) : "";
+    }
+    if (!result_is(tally, "stv")) {
+        return answer_u64(tally, "result.of") > 0 ? sums(question) : "";
+    }
+    return valid == 0 ? ""
+                      : words_count(tally.scope, "figures.quota", answer_u64(tally, "seats"),
+                                    "quota", words_number(tally, "result.quota"), "votes",
+                                    words_count(tally.scope, "figures.votes", valid));
+}

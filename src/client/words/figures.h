@@ -1,0 +1,22 @@
+/* Explains the numbers of a tally, such as "16 of 18 in favour, 10 needed", to people who do not
+ * know its policy. */
+#ifndef WORDS_FIGURES_H
+#define WORDS_FIGURES_H
+
+#include "client/words/question.h"
+
+/* Returns how many members voted, and whether they meet the quorum. */
+const char *words_turnout(struct answer tally);
+
+/* Returns how much support a question without options has, and how much it needs. */
+const char *words_support(struct answer tally);
+
+/* These return "" if the rule has no veto, or needs no experts. */
+const char *words_vetoes(struct answer tally);
+const char *words_experts(struct answer tally);
+
+/* Returns the figures of the options: "apple 5, banana 4 of 8, 5 needed". Returns "" if nobody
+ * voted, or if a ranking has only one place. */
+const char *words_figures(struct words_question question);
+
+#endif

@@ -1,0 +1,33 @@
+/* The short form of a rule, with which people can check a count: "yes / (yes + no) > 1/2". rule.h
+ * has the sentences. A `policy` is a policy map. */
+#ifndef WORDS_FORMULA_H
+#define WORDS_FORMULA_H
+
+#include "client/words/words.h"
+
+#define CONDITIONS_MAX 4u
+
+/* A condition of a question, with the numbers of its tally. */
+struct condition {
+    const char *name; /* "quorum", "veto", "support" or "experts" */
+    struct condition_part {
+        const char *text; /* "4/5 >= 1/2 of heads" */
+        bool holds;
+        bool good; /* counts in favour of the question */
+    } parts[2];
+    size_t part_count;
+    const char *note; /* for example "yes / (yes + no)" */
+};
+
+/* Returns a policy on one line: "yes / (yes + no) > 1/2, quorum 1/2 of heads". */
+const char *words_formula(struct answer policy);
+
+/* Writes the conditions of a question, in the order in which they are checked. Returns their
+ * number. */
+size_t words_conditions(struct answer tally, struct condition conditions[CONDITIONS_MAX]);
+
+/* Returns one of three ids, by the `base` of the policy. */
+const char *words_by_base(struct answer policy, const char *decisive, const char *cast,
+                          const char *eligible);
+
+#endif

@@ -1,0 +1,29 @@
+/* A question of a poll, with the way in which texts name its options. */
+#ifndef WORDS_QUESTION_H
+#define WORDS_QUESTION_H
+
+#include "client/words/words.h"
+
+enum words_names {
+    /* For the terminal and reports, whose tables show ids. Winners also get their titles. */
+    WORDS_IDS_AND_TITLES,
+    WORDS_IDS,   /* for AI agents: the texts contain nothing that a member wrote */
+    WORDS_TITLES /* for the pages */
+};
+
+struct words_question {
+    struct answer tally; /* docs/reference/PROTOCOL.md, "tally" */
+    bool is_final;       /* the poll has ended */
+    enum words_names names;
+};
+
+/* Returns the name of an option, or of "none of these". */
+const char *words_option(struct words_question question, const char *id);
+
+/* Returns the names of the options in an array of ids: "fox, owl and cat". */
+const char *words_options(struct words_question question, struct answer ids);
+
+/* Returns a text of a member in quotes. `names` must not be WORDS_IDS. */
+const char *words_title(struct words_question question, const char *title);
+
+#endif

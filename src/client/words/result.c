@@ -1,0 +1,147 @@
+/* Says who won. See result.h. */
+#include "client/words/result.h"
+
+#include <strings.h>
+
+#include "client/words/count.h"
+#include "client/words/result_parts.h"
+
+#define TITLES_SHOWN 3u
+
+static bool has_sums(struct answer tally)
+{
+    return result_is(tally, "approval") || result_is(tally, "score");
+}
+
+/* Says why no option passed. */
+static const char *failure(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct scope *scope = tally.scope;
+    const char *note = words_tie_note(tally);
+    const char *text;
+    if (has_sums(tally) && answer_u64(tally, "result.of") == 0) {
+        text = words_say(scope, "result.no_votes");
+    } else if (has_sums(tally)) {
+        const char *id = result_is(tally, "score") ? "result.lacks_points" : "result.lacks_votes";
+        text = words_count(scope, id, result_needed(tally));
+    } else if (result_is(tally, "ranked") && answer_has(tally, "none")) {
+        text = words_say(scope, "result.none_wins", "none", words_option(question, RESULT_NONE));
+    } else {
+        text = words_say(scope, "result.no_ranking");
+    }
+    return note[0] == '\0' ? text
+                           : words_say(scope, "result.failed_by_tie", "text", text, "note", note);
+}
+
+/* Names the leading options: `b ("A longer rule")`. Leaves out a title that only repeats the id,
+ * and all titles if there are many options. */
+static const char *leaders(struct words_question question)
+{
+    struct answer leading = answer_at(question.tally, "result.leading");
+    if (question.names != WORDS_IDS_AND_TITLES || answer_count(leading, "") > TITLES_SHOWN) {
+        return words_options(question, leading);
+    }
+    struct answer names = words_list(leading.scope);
+    answer_foreach (option, leading, "") {
+        const char *id = answer_text(option, "");
+        const char *title = result_title(question.tally, id);
+        bool says_more = title[0] != '\0' && strcasecmp(title, id) != 0;
+        words_add(names,
+                  words_note(names.scope, id, says_more ? words_title(question, title) : ""));
+    }
+    return words_and(names);
+}
+
+/* Extends the text about the winners of a question that passed. */
+static const char *explain_passed(struct answer tally, const char *text)
+{
+    struct scope *scope = tally.scope;
+    size_t winners = answer_count(tally, "result.leading");
+    uint64_t seats = answer_u64(tally, "seats");
+    bool is_score = result_is(tally, "score");
+    if (has_sums(tally) && answer_count(tally, "options") != winners &&
+        words_tie_note(tally)[0] == '\0') {
+        text = answer_count(tally, "result.passes") > winners
+                   ? words_say(scope, is_score ? "result.most_points" : "result.most_votes", "text",
+                               text)
+                   : words_count(scope, is_score ? "result.only_points" : "result.only_votes",
+                                 result_needed(tally), "text", text);
+    }
+    return seats > winners ? words_count(scope, "result.open_seats", seats - winners, "text", text)
+                           : text;
+}
+
+/* Returns "" for a question that is tied or cancelled. */
+static const char *ending(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct scope *scope = tally.scope;
+    struct answer outcome = answer_at(tally, "verdict.outcome");
+    size_t count = answer_count(tally, "result.leading");
+    if (answer_is(outcome, "", "cancelled") || answer_is(outcome, "", "tied")) {
+        return "";
+    }
+    if (result_is(tally, "stv") && !question.is_final) {
+        return words_say(scope, "result.stv_open");
+    }
+    if (answer_is(outcome, "", "failed")) {
+        return failure(question);
+    }
+    if (count == 0) {
+        return words_say(scope, question.is_final ? "result.few_voted" : "result.few_voted_yet");
+    }
+    const char *id = words_id(scope, question.is_final ? "result.final." : "result.open.",
+                              answer_text(outcome, ""));
+    const char *text = leaders(question);
+    text = id == NULL ? text : words_count(scope, id, count, "options", text);
+    text = answer_is(outcome, "", "passed") ? explain_passed(tally, text) : text;
+    return words_note(scope, text, words_tie_note(tally));
+}
+
+const char *words_winners(struct words_question question)
+{
+    return answer_is(question.tally, "verdict.outcome", "tied") ? words_open_tie(question)
+                                                                : ending(question);
+}
+
+/* Says which options of an stv count were elected without the quota. */
+static const char *without_quota(struct words_question question)
+{
+    struct answer ids = words_list(question.tally.scope);
+    answer_foreach (option, question.tally, "result.leading") {
+        const char *id = answer_text(option, "");
+        words_add(ids, result_lacks_quota(question.tally, id) ? id : "");
+    }
+    size_t count = answer_count(ids, "");
+    return count == 0 ? ""
+                      : words_count(ids.scope, "result.without_quota", count, "options",
+                                    words_options(question, ids));
+}
+
+struct answer words_result(struct words_question question)
+{
+    struct answer list = words_list(question.tally.scope);
+    ASSERT(result_has_options(question.tally));
+    words_add(list, ending(question));
+    if (result_is(question.tally, "ranked")) {
+        words_add_ranked(list, question);
+    }
+    words_add(list, without_quota(question));
+    words_add_ties(list, question);
+    return list;
+}
+
+const char *words_mark(struct words_question question, const char *id)
+{
+    struct answer tally = question.tally;
+    if (answer_contains(result_open_tie(tally), "options", id)) {
+        return words_say(tally.scope, "result.tied");
+    }
+    if (!answer_contains(tally, "result.leading", id)) {
+        return "";
+    }
+    return question.is_final ? words_lookup(tally.scope, "result.mark.",
+                                            answer_text(tally, "verdict.outcome"), "")
+                             : words_say(tally.scope, "result.leads");
+}

@@ -1,0 +1,29 @@
+/* Explains the result of a question with several options to people who do not know its method:
+ * "fox beats every other option one to one". */
+#ifndef WORDS_RESULT_H
+#define WORDS_RESULT_H
+
+#include "client/words/question.h"
+
+/* Returns a list of texts: who won and why, which ties the count met, and what to do about a tie
+ * that no rule resolved. */
+struct answer words_result(struct words_question question);
+
+/* Returns the main text of words_result: who won, or why nobody did. */
+const char *words_winners(struct words_question question);
+
+/* Returns what an option has achieved, in a word or two: "won", "leads", "tied". Returns "" for
+ * options that lost. */
+const char *words_mark(struct words_question question, const char *id);
+
+/* Returns a few words to follow the outcome of any question if a rule for ties took part in it,
+ * such as "tie broken by the listed order". Otherwise returns "". */
+const char *words_tie_note(struct answer tally);
+
+/* Describes a stage of an stv count. `index` counts from 0. */
+const char *words_stage(struct words_question question, size_t index);
+
+/* Returns a list with all stages, each with its number. */
+struct answer words_stages(struct words_question question);
+
+#endif

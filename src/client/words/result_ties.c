@@ -1,0 +1,91 @@
+/* Says which ties a count met, and what resolved them. See result.h. */
+#include <string.h>
+
+#include "client/words/count.h"
+#include "client/words/result_parts.h"
+
+#define STAGES_SHOWN 3u
+
+static const char *tied_options(struct words_question question, struct answer tie)
+{
+    return words_options(question, answer_at(tie, "options"));
+}
+
+const char *words_open_tie(struct words_question question)
+{
+    struct answer tie = result_open_tie(question.tally);
+    struct answer sure = answer_at(question.tally, "result.sure");
+    if (tie.json == NULL) {
+        return "";
+    }
+    const char *text = words_count(tie.scope,
+                                   answer_count(sure, "") > 0 ? "tie.seats_beside" : "tie.seats",
+                                   answer_u64(tie, "seats"), "options", tied_options(question, tie),
+                                   "sure", words_options(question, sure));
+    return words_say(tie.scope, question.is_final ? "tie.final" : "tie.open", "text", text);
+}
+
+/* Says how a tie that no rule resolved can be decided. */
+static const char *next_vote(struct words_question question, struct answer tie)
+{
+    bool has_sure = answer_count(question.tally, "result.sure") > 0;
+    const char *text = words_say(tie.scope, has_sure ? "tie.again_rest" : "tie.again", "options",
+                                 tied_options(question, tie));
+    return answer_count(tie, "options") == answer_count(question.tally, "options")
+               ? text
+               : words_say(tie.scope, "tie.again_or_all", "text", text);
+}
+
+/* Says which option won a tie for the last seats, or a tie at a stage of an stv count. */
+static const char *resolved_tie(struct words_question question, struct answer tie)
+{
+    if (answer_is(tie, "where", "last seats")) {
+        return words_count(tie.scope, "tie.last_seats", answer_u64(tie, "seats"), "options",
+                           tied_options(question, tie), "winners",
+                           words_options(question, answer_at(tie, "to")));
+    }
+    bool is_out = answer_has(tie, "out");
+    const char *id = answer_is(tie, "by", "listed")
+                         ? (is_out ? "tie.stage_listed_last" : "tie.stage_listed_first")
+                         : (is_out ? "tie.stage_had_fewer" : "tie.stage_had_more");
+    const char *where = answer_text(tie, "where"); /* "stage 3" */
+    return words_say(tie.scope, id, "options", tied_options(question, tie), "stage",
+                     words_label(where + strcspn(where, "0123456789")), "option",
+                     words_options(question, answer_at(tie, is_out ? "out" : "to")));
+}
+
+void words_add_ties(struct answer list, struct words_question question)
+{
+    struct answer open = result_open_tie(question.tally);
+    words_add(list, words_open_tie(question));
+    if (open.json != NULL && question.is_final) {
+        words_add(list, next_vote(question, open));
+    }
+    struct answer ties = result_tiebreaks(question.tally);
+    size_t count = answer_count(ties, "");
+    size_t skipped = count > STAGES_SHOWN + 1 ? count - STAGES_SHOWN : 0;
+    for (size_t i = skipped; i < count; i++) {
+        words_add(list, resolved_tie(question, answer_item(ties, i)));
+    }
+    if (skipped > 0) {
+        words_add(list, words_count(list.scope, "tie.more", skipped));
+    }
+}
+
+const char *words_tie_note(struct answer tally)
+{
+    struct answer verdict = answer_at(tally, "verdict");
+    if (answer_is(verdict, "outcome", "failed")) {
+        return result_fails_by_tie(tally) ? words_say(tally.scope, "tie.fails") : "";
+    }
+    if (answer_is(verdict, "outcome", "no_quorum") || answer_is(verdict, "outcome", "cancelled")) {
+        return "";
+    }
+    struct answer ties = result_tiebreaks(tally);
+    answer_foreach (tie, ties, "") {
+        if (answer_is(tie, "by", "listed")) {
+            return words_say(tally.scope, "tie.by_listed");
+        }
+    }
+    return answer_count(ties, "") > 0 ? words_say(tally.scope, "tie.by_stage") : "";
+}

@@ -1,0 +1,252 @@
+/* See step.h. */
+#include "client/words/step.h"
+
+#include <string.h>
+
+#include "client/words/time.h"
+
+static const char *with_spaces(struct scope *scope, const char *name)
+{
+    struct builder text = builder_begin(scope);
+    builder_add(&text, name);
+    for (size_t i = 0; i < text.size; i++) {
+        text.memory[i] = name[i] == '-' || name[i] == '_' ? ' ' : name[i];
+    }
+    return text.text;
+}
+
+/* Returns who reviews in a step: "a chair", "technical experts". */
+static const char *reviewers(struct answer step)
+{
+    static const char expert[] = "expert:";
+    const char *by = words_label(answer_text(step, "by"));
+    if (strncmp(by, expert, strlen(expert)) == 0) {
+        return words_say(step.scope, "step.by_experts", "domain", by + strlen(expert));
+    }
+    return words_say(step.scope, strcmp(by, "chair") == 0 ? "step.by_chair" : "step.by_role",
+                     "role", by);
+}
+
+/* Returns a message with the number at `path`, or "" if the number is 0. */
+static const char *unless_zero(struct answer step, const char *path, const char *id)
+{
+    uint64_t count = answer_u64(step, path);
+    return count == 0 ? "" : words_count(step.scope, id, count);
+}
+
+/* --- The step of a proposal --- */
+
+const char *words_step_name(struct answer step)
+{
+    return with_spaces(step.scope, answer_text(step, "name"));
+}
+
+const char *words_stuck(struct answer step)
+{
+    const char *stuck = answer_text(step, "stuck");
+    return words_lookup(step.scope, "step.stuck.", stuck, words_label(stuck));
+}
+
+static const char *active_step(struct answer step, uint64_t now_ms)
+{
+    struct scope *scope = step.scope;
+    struct answer parts = words_list(scope);
+    uint64_t due_ms = answer_u64(step, "due");
+    words_add(parts, words_say(scope, now_ms == 0 ? "step.active" : "step.active_since", "step",
+                               words_step_name(step), "day",
+                               words_day(scope, answer_u64(step, "since"), now_ms, false)));
+    if (answer_u64(step, "needed") > 0) {
+        words_add(parts, words_count(scope, "step.approvals", answer_u64(step, "needed"), "have",
+                                     words_number(step, "approvals")));
+    }
+    words_add(parts, unless_zero(step, "objections", "step.objections"));
+    words_add(parts, unless_zero(step, "concerns", "step.concerns"));
+    words_add(parts, unless_zero(step, "tasks", "step.tasks"));
+    if (!answer_is(step, "poll", "")) {
+        words_add(parts, words_say(scope, "step.poll", "poll", answer_text(step, "poll")));
+    }
+    if (due_ms > 0 && now_ms > 0) {
+        bool is_late = answer_has(step, "late") || due_ms < now_ms;
+        words_add(parts, words_say(scope, is_late ? "step.was_due" : "step.due", "day",
+                                   words_day(scope, due_ms, now_ms, true)));
+    }
+    const char *text = words_list_join(parts, words_comma());
+    return answer_is(step, "stuck", "")
+               ? text
+               : words_say(scope, "step.needs_chair", "text", text, "reason", words_stuck(step));
+}
+
+const char *words_step(struct answer step, uint64_t now_ms)
+{
+    if (!answer_has(step, "")) {
+        return "";
+    }
+    const char *id = words_id(step.scope, "step.state.", answer_text(step, "state"));
+    return id == NULL ? active_step(step, now_ms)
+                      : words_say(step.scope, id, "step", words_step_name(step));
+}
+
+static const char *waits_for_reviews(struct answer step)
+{
+    struct scope *scope = step.scope;
+    uint64_t approvals = answer_u64(step, "approvals");
+    uint64_t needed = answer_u64(step, "needed");
+    uint64_t objections = answer_u64(step, "objections");
+    return words_sentences(
+        scope,
+        words_count(scope, approvals == 0 ? "waits.approvals" : "waits.more_approvals",
+                    needed > approvals ? needed - approvals : 0, "reviewers", reviewers(step)),
+        objections == 0 ? ""
+                        : words_count(scope, "waits.objections", objections, "allowed",
+                                      words_number(step, "allowed")));
+}
+
+/* Returns what an active step waits for, unless it is a review. */
+static const char *waits_in_step(struct answer step, const char *author)
+{
+    struct scope *scope = step.scope;
+    if (answer_is(step, "kind", "vote")) {
+        return words_say(scope, "waits.votes");
+    }
+    if (answer_is(step, "kind", "discussion")) {
+        return answer_u64(step, "concerns") > 0 ? unless_zero(step, "concerns", "waits.concerns")
+                                                : words_say(scope, "waits.discussion");
+    }
+    return answer_u64(step, "tasks") > 0 ? unless_zero(step, "tasks", "waits.tasks")
+                                         : words_say(scope, "waits.plan", "author", author);
+}
+
+const char *words_waits_for(struct answer proposal)
+{
+    struct scope *scope = proposal.scope;
+    struct answer step = answer_at(proposal, "step");
+    const char *author = words_label(answer_text(proposal, "author"));
+    bool is_active = answer_is(step, "state", "active");
+    bool is_voting = answer_is(proposal, "stage", "voting");
+    if (answer_is(proposal, "stage", "revision") || answer_is(step, "state", "returned")) {
+        return words_sentence(scope, words_say(scope, "waits.revision", "author", author));
+    }
+    if (answer_is(proposal, "stage", "rejected") || answer_is(proposal, "stage", "withdrawn") ||
+        !(is_active || is_voting || answer_is(proposal, "stage", "submitted"))) {
+        return "";
+    }
+    if (!answer_is(step, "stuck", "")) {
+        return words_sentence(scope, words_say(scope, "waits.chair", "reason", words_stuck(step)));
+    }
+    if (!is_active) {
+        return words_sentence(scope, words_say(scope, is_voting ? "waits.votes" : "waits.poll"));
+    }
+    return answer_is(step, "kind", "review") ? waits_for_reviews(step)
+                                             : words_sentence(scope, waits_in_step(step, author));
+}
+
+/* --- A step of a track, in sentences --- */
+
+static const char *length_at(struct answer step, const char *path)
+{
+    return words_length(step.scope, answer_u64(step, path));
+}
+
+/* Returns a policy's id as a title: “Simple majority”. */
+static const char *policy_title(struct scope *scope, const char *id)
+{
+    return words_say(scope, "text.title", "title", words_capital(scope, with_spaces(scope, id)));
+}
+
+static const char *vote_step(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct answer others = words_list(scope);
+    const char *category;
+    json_t *policy;
+    json_object_foreach(answer_at(step, "policies").json, category, policy)
+    {
+        const char *id = answer_text(answer_borrow(scope, policy), "");
+        words_add(others, words_say(scope, "track.category", "policy", policy_title(scope, id),
+                                    "category", category));
+    }
+    return words_note(scope,
+                      words_say(scope, "track.vote", "length", length_at(step, "open_for"),
+                                "policy", policy_title(scope, answer_text(step, "policy"))),
+                      words_list_join(others, words_comma()));
+}
+
+static const char *review_step(struct answer step)
+{
+    const char *objections = answer_u64(step, "objections") == 0
+                                 ? words_say(step.scope, "track.no_objection")
+                                 : unless_zero(step, "objections", "track.objections");
+    return words_count(step.scope, "track.review", answer_u64(step, "approvals"), "reviewers",
+                       reviewers(step), "length", length_at(step, "within"), "objections",
+                       objections);
+}
+
+const char *words_track_step(struct answer step)
+{
+    struct scope *scope = step.scope;
+    const char *late = words_lookup(scope, "track.late.", answer_text(step, "late"), "");
+    if (answer_is(step, "kind", "vote")) {
+        return words_sentence(scope, vote_step(step));
+    }
+    if (answer_is(step, "kind", "review")) {
+        return words_sentences(scope, review_step(step), late);
+    }
+    if (answer_is(step, "kind", "discussion")) {
+        return words_sentences(scope,
+                               words_say(scope, "track.discussion", "least",
+                                         length_at(step, "at_least"), "most",
+                                         length_at(step, "at_most")),
+                               late);
+    }
+    const char *reports =
+        answer_u64(step, "report_every") == 0
+            ? ""
+            : words_say(scope, "track.reports", "length", length_at(step, "report_every"));
+    return words_sentences(
+        scope, words_say(scope, "track.work", "length", length_at(step, "within")), reports, late);
+}
+
+/* --- A step of a track, for a table --- */
+
+static const char *vote_cell(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct builder policies = builder_begin(scope);
+    const char *classes = answer_format(step, "{classes:list}");
+    const char *category;
+    json_t *policy;
+    builder_add(&policies, answer_text(step, "policy"));
+    json_object_foreach(answer_at(step, "policies").json, category, policy)
+    {
+        builder_format(&policies, "%s%s: %s", words_comma(), category,
+                       answer_text(answer_borrow(scope, policy), ""));
+    }
+    return scope_join(
+        scope, "; ", words_say(scope, "track.cell_vote", "policies", policies.text),
+        classes[0] == '\0' ? "" : words_say(scope, "track.cell_voters", "classes", classes),
+        answer_has(step, "delegation") ? words_say(scope, "track.cell_delegation") : "");
+}
+
+const char *words_track_step_short(struct answer step)
+{
+    struct scope *scope = step.scope;
+    uint64_t every_ms = answer_u64(step, "report_every");
+    if (answer_is(step, "kind", "vote")) {
+        return vote_cell(step);
+    }
+    if (answer_is(step, "kind", "review")) {
+        const char *objections = answer_u64(step, "objections") == 0
+                                     ? words_say(scope, "track.cell_no_objection")
+                                     : unless_zero(step, "objections", "track.cell_objections");
+        return words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by",
+                           answer_text(step, "by"), "objections", objections);
+    }
+    if (answer_is(step, "kind", "discussion")) {
+        return words_say(scope, "track.cell_discussion", "length",
+                         words_length_short(scope, answer_u64(step, "at_least")));
+    }
+    return scope_join(scope, "; ", words_say(scope, "track.cell_work"),
+                      every_ms == 0 ? ""
+                                    : words_say(scope, "track.cell_reports", "length",
+                                                words_length_short(scope, every_ms)));
+}

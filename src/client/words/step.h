@@ -1,0 +1,31 @@
+/* Words the steps of tracks, and where a proposal is on its track (docs/guides/TRACKS.md). */
+#ifndef WORDS_STEP_H
+#define WORDS_STEP_H
+
+#include "client/words/words.h"
+
+/* --- The step of a proposal (docs/reference/PROTOCOL.md, "step") --- */
+
+/* Returns the name as words: "technical review" for `technical-review`. */
+const char *words_step_name(struct answer step);
+
+/* Returns the state for a table: "in technical review since Monday, 1 of 2 approvals, due Friday".
+ * Leaves out the days if `now_ms` is 0. Returns "" if the step is missing. */
+const char *words_step(struct answer step, uint64_t now_ms);
+
+/* Says why the proposal waits for a chair: "its poll had no quorum". */
+const char *words_stuck(struct answer step);
+
+/* Returns a sentence that names what a proposal waits for: "1 more approval by a chair." Returns ""
+ * if the proposal has ended. */
+const char *words_waits_for(struct answer proposal);
+
+/* --- A step of a track map --- */
+
+/* Returns sentences that describe the step. */
+const char *words_track_step(struct answer step);
+
+/* Returns when the step ends, for a table: "2 approvals by expert:technical, no objection". */
+const char *words_track_step_short(struct answer step);
+
+#endif

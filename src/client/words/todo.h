@@ -1,0 +1,30 @@
+/* Words the items of a to-do list (the query `todo`).
+ *
+ * A new kind needs its messages `todo.*.KIND` in en.json, its command in
+ * tools/conclave/voting/todo_item.c, and a row in docs/guides/MEMBERS.md. A kind without messages,
+ * which a later release may send, is shown by its name. */
+#ifndef WORDS_TODO_H
+#define WORDS_TODO_H
+
+#include "client/words/words.h"
+
+/* Returns the kind in a word or two, for a table: "vote", "needs an owner". */
+const char *words_todo_short(struct answer item);
+
+/* Says why the item is on the list: "a question waits for your answer". The text contains nothing
+ * that a member wrote. */
+const char *words_todo(struct answer item);
+
+/* Says the same with the item's detail: "a question by bob waits for your answer". */
+const char *words_todo_detailed(struct answer item);
+
+/* Returns the label of the link that settles the item: "Answer". */
+const char *words_todo_action(struct answer item);
+
+/* Returns sentences that tell an AI agent why the item is on the list, and how to settle it. */
+const char *words_todo_advice(struct answer item);
+
+/* Returns what happens at the item's deadline: "closes", "begins" or "due". */
+const char *words_todo_due(struct answer item);
+
+#endif

@@ -1,0 +1,148 @@
+/* See words.h. */
+#include "client/words/words.h"
+
+#include <string.h>
+#include <utf8proc.h>
+
+#include "client/answer/phrase.h"
+#include "client/words/catalogue.h"
+
+#define ITEMS_SHOWN 10u
+
+static const char *find_value(struct scope *scope, struct slice name, const uint64_t *count,
+                              const char *const *values)
+{
+    for (; values[0] != NULL; values += 2) {
+        ASSERT(values[1] != NULL);
+        if (slice_is_text(name, values[0])) {
+            return values[1];
+        }
+    }
+    ASSERT(count != NULL && slice_is_text(name, "count")); /* catalogue_load checks translations */
+    return phrase_number(scope, *count);
+}
+
+const char *words_fill(struct scope *scope, const uint64_t *count, const char *const *id_and_values)
+{
+    const char *id = id_and_values[0];
+    const char *at = count == NULL ? catalogue_find(id) : catalogue_find_plural(id, *count);
+    ASSERT(at != NULL);
+    struct builder text = builder_begin(scope);
+    for (const char *open; (open = strchr(at, '{')) != NULL;) {
+        struct slice name = slice_of(open + 1, strcspn(open + 1, "}"));
+        builder_add_slice(&text, slice_of(at, (size_t)(open - at)));
+        builder_add(&text, find_value(scope, name, count, id_and_values + 1));
+        at = open + name.size + 2;
+    }
+    builder_add(&text, at);
+    return text.text;
+}
+
+const char *words_id(struct scope *scope, const char *family, const char *word)
+{
+    const char *id = scope_join(scope, "", family, word);
+    /* A plural form is not a word of the family, because its values differ. */
+    bool is_form = strstr(word, "_one") != NULL || strstr(word, "_other") != NULL;
+    return !is_form && (catalogue_find(id) != NULL || catalogue_find_plural(id, 0) != NULL) ? id
+                                                                                            : NULL;
+}
+
+const char *words_lookup(struct scope *scope, const char *family, const char *word,
+                         const char *otherwise)
+{
+    const char *id = words_id(scope, family, word);
+    return id == NULL ? otherwise : words_say(scope, id);
+}
+
+const char *words_label(const char *text)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+                                  "._-:+/";
+    return text[strspn(text, letters)] == '\0' ? text : "?";
+}
+
+const char *words_number(struct answer answer, const char *path)
+{
+    return phrase_number(answer.scope, answer_u64(answer, path));
+}
+
+/* --- Sentences --- */
+
+const char *words_capital(struct scope *scope, const char *text)
+{
+    utf8proc_int32_t letter;
+    utf8proc_uint8_t capital[4];
+    utf8proc_ssize_t size = utf8proc_iterate((const utf8proc_uint8_t *)text, -1, &letter);
+    if (size <= 0 || letter == 0) {
+        return text;
+    }
+    int capital_size = (int)utf8proc_encode_char(utf8proc_totitle(letter), capital);
+    return scope_format(scope, "%.*s%s", capital_size, (const char *)capital, text + size);
+}
+
+const char *words_sentence(struct scope *scope, const char *text)
+{
+    return text[0] == '\0' ? ""
+                           : words_say(scope, "text.sentence", "text", words_capital(scope, text));
+}
+
+const char *words_sentences_array(struct scope *scope, const char *const *texts)
+{
+    struct builder sentences = builder_begin(scope);
+    for (; *texts != NULL; texts++) {
+        builder_add_item(&sentences, " ", words_sentence(scope, *texts));
+    }
+    return sentences.text;
+}
+
+const char *words_note(struct scope *scope, const char *text, const char *note)
+{
+    return note[0] == '\0' ? text : words_say(scope, "text.note", "text", text, "note", note);
+}
+
+const char *words_comma(void)
+{
+    return catalogue_find("text.comma");
+}
+
+/* --- Lists --- */
+
+struct answer words_list(struct scope *scope)
+{
+    return answer_own(scope, json_array());
+}
+
+void words_add(struct answer list, const char *text)
+{
+    if (text[0] != '\0' && json_array_append_new(list.json, json_string(text)) != 0) {
+        scope_fail(list.scope);
+    }
+}
+
+static const char *join_first(struct answer list, size_t count, const char *separator)
+{
+    struct builder text = builder_begin(list.scope);
+    for (size_t i = 0; i < count; i++) {
+        builder_add_item(&text, separator, answer_text(answer_item(list, i), ""));
+    }
+    return text.text;
+}
+
+const char *words_list_join(struct answer list, const char *separator)
+{
+    return join_first(list, answer_count(list, ""), separator);
+}
+
+const char *words_and(struct answer list)
+{
+    size_t count = answer_count(list, "");
+    if (count > ITEMS_SHOWN + 1) {
+        return words_count(list.scope, "text.and_more", count - ITEMS_SHOWN, "items",
+                           join_first(list, ITEMS_SHOWN, words_comma()));
+    }
+    if (count < 2) {
+        return answer_text(list, "0");
+    }
+    return words_say(list.scope, "text.and", "items", join_first(list, count - 1, words_comma()),
+                     "last", answer_text(answer_item(list, count - 1), ""));
+}

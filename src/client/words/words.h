@@ -1,0 +1,71 @@
+/* Fills the messages of the catalogue (catalogue.h) with values. The other files of this folder use
+ * these functions to word one fact each, for the command line, MCP, reports, notifications and
+ * pages:
+ *
+ *     words_say(scope, "step.due", "day", day)          "due Friday"
+ *     words_count(scope, "time.days", 3)                "3 days"
+ *
+ * A message begins with a small letter and has no full stop, so that it fits into a field or into
+ * another message. words_sentence makes a sentence of it. All texts belong to the scope. They may
+ * contain titles of members, which the caller escapes.
+ *
+ * tests/unit/client/words/test_catalogue.c finds ids by their quotes. So write an id as one string,
+ * or as the prefix of a family that ends with a dot. */
+#ifndef WORDS_WORDS_H
+#define WORDS_WORDS_H
+
+#include "client/answer/answer.h"
+
+/* The arguments after the id are pairs of a name and a text. words_count chooses the plural form,
+ * and also gives the number as {count}. */
+#define words_say(scope_, ...) words_fill(scope_, NULL, (const char *const[]){__VA_ARGS__, NULL})
+
+#define words_count(scope_, id_, ...) WORDS_COUNT(scope_, id_, __VA_ARGS__, NULL)
+#define WORDS_COUNT(scope_, id_, count_, ...) \
+    words_fill(scope_, (const uint64_t[]){count_}, (const char *const[]){id_, __VA_ARGS__})
+
+const char *words_fill(struct scope *scope, const uint64_t *count, const char *const *id_and_values)
+    MUST_USE;
+
+/* Returns the id of a family's message for a word of an answer, such as "outcome.final.passed".
+ * Returns NULL if the family lacks the word, which a later release may have added. */
+const char *words_id(struct scope *scope, const char *family, const char *word);
+
+/* Returns the message of a family for a word, or `otherwise`. The message has no values. */
+const char *words_lookup(struct scope *scope, const char *family, const char *word,
+                         const char *otherwise);
+
+/* Returns an id or a label, or "?" if it has characters that ids cannot have. Such a word cannot
+ * carry a sentence of a member to an AI agent. */
+const char *words_label(const char *text);
+
+/* Returns the number at `path`: "12,345". */
+const char *words_number(struct answer answer, const char *path);
+
+/* These return "" for "". */
+const char *words_capital(struct scope *scope, const char *text);
+const char *words_sentence(struct scope *scope, const char *text);
+
+/* Returns "text (note)", or only the text if the note is "". */
+const char *words_note(struct scope *scope, const char *text, const char *note);
+
+/* Joins the texts that are not "": as sentences, or with commas. */
+#define words_sentences(scope_, ...) \
+    words_sentences_array(scope_, (const char *const[]){__VA_ARGS__, NULL})
+#define words_commas(scope_, ...) scope_join(scope_, words_comma(), __VA_ARGS__)
+const char *words_sentences_array(struct scope *scope, const char *const *texts);
+const char *words_comma(void);
+
+/* --- Lists. A list is a JSON array of texts. --- */
+
+struct answer words_list(struct scope *scope);
+
+/* Adds a text, unless it is "". */
+void words_add(struct answer list, const char *text);
+
+const char *words_list_join(struct answer list, const char *separator);
+
+/* Returns "a, b and c". Of a long list, returns the first ten texts and how many follow. */
+const char *words_and(struct answer list);
+
+#endif
