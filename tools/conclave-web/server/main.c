@@ -2,9 +2,11 @@
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/catalogue.h"
 #include "common/auth/auth.h"
 #include "common/auth/process.h"
 #include "common/base/file_owner.h"
@@ -222,5 +224,14 @@ int main(int argc, char **argv)
         (void)fprintf(stderr, "conclave-web: %s\n", error.text);
         return (int)exit_status_of(code);
     }
-    return config.action == SETTINGS_CHECK ? EXIT_STOPPED : (int)start(&config);
+    struct scope translation = {0};
+    const char *problem = catalogue_load(&translation, getenv(CATALOGUE_VARIABLE));
+    enum exit_status status = problem == NULL ? EXIT_STOPPED : EXIT_CONFIG;
+    if (problem != NULL) {
+        (void)fprintf(stderr, "conclave-web: " CATALOGUE_VARIABLE ": %s\n", problem);
+    } else if (config.action != SETTINGS_CHECK) {
+        status = start(&config);
+    }
+    scope_clear(&translation);
+    return (int)status;
 }

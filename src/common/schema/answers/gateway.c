@@ -15,7 +15,7 @@ const struct shape shapes_of_gateway[] = {
 
     GATEWAY("tally_words", "Sentences about a question. They are empty if they do not apply.",
         F("rule", LIST(TEXT), "The whole rule"),
-        F("veto_warning", TEXT, "For a voter whose score would be a veto"),
+        F("veto_warning", TEXT, "For a voter whose answer is a veto"),
         F("outcome", TEXT, ""),
         F("reason", TEXT, ""),
         F("explanation", LIST(TEXT), ""),
@@ -30,7 +30,7 @@ const struct shape shapes_of_gateway[] = {
     GATEWAY("track_words", "", F("steps", LIST(TEXT), "A sentence for each step")),
     GATEWAY("proposal_words", "", F("waits_for", TEXT, "")),
     GATEWAY("todo_words", "", F("what", TEXT, ""), F("action", TEXT, ""), F("due", TEXT, "")),
-    GATEWAY("catalogue", "The messages with which a client words times.",
+    GATEWAY("catalogue", "The messages with which a client words times and events.",
         F("language", TEXT, ""),
         F("messages", BY_KEY(TEXT), "By id")),
 

@@ -2299,7 +2299,7 @@ export type TrackPutResult = {
   version: Integer;
 };
 
-/** The messages with which a client words times. */
+/** The messages with which a client words times and events. */
 export type Catalogue = {
   language: string;
   /** By id */
@@ -3265,7 +3265,7 @@ export type Count = {
 export type TallyWords = {
   /** The whole rule */
   rule: Array<string>;
-  /** For a voter whose score would be a veto */
+  /** For a voter whose answer is a veto */
   veto_warning: string;
   outcome: string;
   reason: string;

@@ -8,6 +8,7 @@
 #include "common/json/field_schema.h"
 #include "common/json/shape_schema.h"
 #include "server/api/routes.h"
+#include "server/api/words.h"
 
 const struct openapi_route openapi_own_routes[] = {
     {.path = "events",
@@ -66,6 +67,13 @@ static json_t *parameters_of(const struct route *route)
                                   in_path ? "path" : "query", "required",
                                   in_path || field->needed == SCHEMA_REQUIRED, "description",
                                   field->help, "schema", field_schema(field)));
+    }
+    if (api_has_words(route->query->rule.name)) {
+        (void)json_array_append_new(
+            parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name", WORDS_PARAMETER, "in",
+                                  "query", "required", false, "description",
+                                  "Add sentences for people, in the fields `words`", "schema",
+                                  "type", "boolean"));
     }
     return parameters;
 }

@@ -14,6 +14,7 @@
 #include "server/api/job.h"
 #include "server/api/paging.h"
 #include "server/api/routes.h"
+#include "server/api/words.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
 
@@ -42,6 +43,7 @@ struct read {
     struct read_target source;
     uint64_t known;    /* the index that the gateway knew when it asked */
     uint64_t since_ms; /* when it asked */
+    bool wants_words;  /* the answer gets sentences (words.h) */
     struct waiter *waiters;
     struct read *next;
     /* At first a stored document that may be outdated, or NULL. Later the new answer. */
@@ -80,6 +82,9 @@ static const char *ask_query(struct read *read, struct conclave_client *client,
     paging_link(read->source.route.query, read->target, json, link);
     bool has_index = json_object_del(json, name) == 0;
     (void)json_object_del(json, "challenge"); /* part of hello, only for the gateway itself */
+    if (read->wants_words) {
+        api_add_words(read->source.route.query->rule.name, answer_borrow(&read->job.scope, json));
+    }
     job_answer_json(&read->job, json);
     return has_index ? name : NULL;
 }
@@ -302,7 +307,7 @@ static bool find_source(const struct http_request *request, const char *path,
         source->rule = access_readers();
         return true;
     }
-    bool found = routes_find(path, http_has_parameters(request), &source->route);
+    bool found = routes_find(path, routes_has_parameters(request), &source->route);
     source->rule = found ? &source->route.query->rule : NULL;
     return found;
 }
@@ -342,6 +347,7 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     job_open(&read->job, gateway, &params);
     read->source = *source;
     read->waiters = waiter;
+    read->wants_words = routes_wants_words(request);
     read->answer = document == NULL || shows_nodes ? NULL : cache_take(gateway->api->cache, target);
     memcpy(read->target, target, strlen(target) + 1);
     start(read);

@@ -139,6 +139,29 @@ static char *value_in_path(const char *pattern, const char *path, const char *na
     return NULL;
 }
 
+static bool is_true(const char *flag)
+{
+    return strcmp(flag, "true") == 0 || flag[0] == '\0';
+}
+
+bool routes_wants_words(const struct http_request *request)
+{
+    const char *value = http_parameter(request, WORDS_PARAMETER);
+    return value != NULL && is_true(value);
+}
+
+static bool is_words(void *context, const char *name, const char *value)
+{
+    (void)context;
+    (void)value;
+    return strcmp(name, WORDS_PARAMETER) == 0;
+}
+
+bool routes_has_parameters(const struct http_request *request)
+{
+    return !http_parameters(request, NULL, is_words);
+}
+
 /* Writes a value with the field's type. */
 static bool write_value(const struct schema_field *field, const char *text, struct buffer *params,
                         char problem[ROUTES_PROBLEM_BYTES])
@@ -154,7 +177,7 @@ static bool write_value(const struct schema_field *field, const char *text, stru
         }
         codec_write_u64(params, number);
     } else if (field->type == SCHEMA_FLAG) {
-        bool yes = strcmp(text, "true") == 0 || text[0] == '\0';
+        bool yes = is_true(text);
         if (!yes && strcmp(text, "false") != 0) {
             (void)snprintf(problem, ROUTES_PROBLEM_BYTES, "%s is neither true nor false",
                            field->name);
@@ -187,6 +210,10 @@ struct given {
 static bool is_known(void *context, const char *name, const char *value)
 {
     const struct given *given = context;
+    if (strcmp(name, WORDS_PARAMETER) == 0) {
+        (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES, "%s is neither true nor false", name);
+        return is_true(value) || strcmp(value, "false") == 0;
+    }
     for (const struct schema_field *field = given->fields; field->name != NULL; field++) {
         if (strcmp(field->name, name) == 0) {
             return true;

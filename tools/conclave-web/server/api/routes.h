@@ -8,6 +8,9 @@
 
 #define ROUTES_PROBLEM_BYTES 256u
 
+/* The parameter that asks the gateway for sentences (words.h). Every route takes it. */
+#define WORDS_PARAMETER "words"
+
 struct route {
     const char *path; /* "polls/{poll}/tally", below /api/v1/ */
     const struct schema_query *query;
@@ -18,6 +21,11 @@ struct route routes_get(size_t i);
 
 /* Returns whether a field of the route's query is part of its path. */
 bool routes_in_path(const struct route *route, const struct schema_field *field);
+
+bool routes_wants_words(const struct http_request *request);
+
+/* Returns whether the request has a parameter besides WORDS_PARAMETER. */
+bool routes_has_parameters(const struct http_request *request);
 
 /* Finds the route of a path such as "polls/lunch/tally". Returns false if none fits.
  *

@@ -122,9 +122,6 @@ const char *http_path(const struct http_request *request);
 /* Returns the path below the root and the query string, as they were sent. */
 const char *http_target(const struct http_request *request);
 
-/* Returns whether the query string has a parameter. */
-bool http_has_parameters(const struct http_request *request);
-
 /* Returns the decoded value of a parameter of the query string, or NULL. A parameter without "="
  * has the value "". */
 const char *http_parameter(const struct http_request *request, const char *name);

@@ -152,11 +152,6 @@ const char *http_target(const struct http_request *request)
     return below_root(request, evhttp_request_get_uri(request->raw));
 }
 
-bool http_has_parameters(const struct http_request *request)
-{
-    return request->parameters != NULL;
-}
-
 const char *http_parameter(const struct http_request *request, const char *name)
 {
     const struct query_parameter *parameter = request->parameters;
