@@ -6,18 +6,16 @@
 
 #define BALLOT_CAST(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
-    F(answers, LIST, REQUIRED, 0, 0, "[answer]") \
+    F(answers, LIST, REQUIRED, 0, 0, "The answers") \
     F(claimed_at, TIME, OPTIONAL, 0, UINT64_MAX, "The time of the vote on the voter's clock") \
-    F(imported, MAP, OPTIONAL, 0, 0, "{file: str, sha256: bin 32, bytes: bin, timestamp?: str}") \
-    F(by, MAP, OPTIONAL, 0, 0, "{model: str, version?: str, prompt: bin 32, question: bin 32}")
+    F(imported, MAP, OPTIONAL, 0, 0, "The file that it was imported from") \
+    F(by, MAP, OPTIONAL, 0, 0, "The model that cast it")
 
 #define BALLOT_COMMANDS(C) \
     C(ballot_cast, BALLOT_CAST, "ballot.cast", STATE_VERSION_2, VOTERS, \
       .summary = "Cast a ballot", \
-      .details = "Members on the poll's roll may vote, even if they have been suspended or " \
-                 "retired since. `sha256` must be the hash of `bytes`.", \
-      .result = "{ballot: number of this member's ballot in the poll, from 1, answered: " \
-                "questions answered}", \
+      .details = "`imported.sha256` must be the hash of `bytes`. " \
+                 "[SEMANTICS](SEMANTICS.md#ballots) has the rules.", \
       .example = "{'poll': 'lunch', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'Because'}]}")
 
 #define BALLOT_GET(F) \
@@ -32,11 +30,10 @@
 
 #define BALLOT_QUERIES(Q) \
     Q(ballot_get, BALLOT_GET, "ballot.get", .path = "polls/{poll}/ballots/{member}", \
-      .result = "ballot", .example = "{'poll': 'lunch', 'member': 'bob'}") \
+      .example = "{'poll': 'lunch', 'member': 'bob'}") \
     Q(ballot_list, BALLOT_LIST, "ballot.list", .path = "polls/{poll}/ballots", \
-      .result = "{items: [ballot], more}", \
-      .details = "In the order in which the voters were admitted. With `brief`, the node " \
-                 "does not read the log, so `why`, `imported` and `by` are nil.", \
+      .details = "In the order of the voters' admission. With `brief`, the node does not read " \
+                 "the log, so `why`, `imported` and `by` are nil.", \
       .example = "{'poll': 'lunch', 'limit': 1}")
 
 #define BALLOT_IN(F) \

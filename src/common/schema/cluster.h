@@ -19,7 +19,7 @@
 
 #define CLUSTER_SIGNERS(F) \
     F(number, NUMBER, REQUIRED, 0, 0, "The number of the signer set") \
-    F(nodes, LIST, REQUIRED, 0, 0, "[[node id, key: bin 32], ...]")
+    F(nodes, LIST, REQUIRED, 0, 0, "The signers")
 
 #define CLUSTER_TIME(F) F(time, TIME, REQUIRED, 1, UINT64_MAX, "The new log time")
 
@@ -28,8 +28,8 @@
 
 #define GENESIS(F) \
     F(name, TEXT, REQUIRED, 1, LIMIT_NAME_BYTES, "The cluster's name") \
-    F(nodes, LIST, REQUIRED, 0, 0, "[[node id, peer address, client address, key: bin 32], ...]") \
-    F(chair, MAP, REQUIRED, 0, 0, "{id, key: bin 32, name?: str}") \
+    F(nodes, LIST, REQUIRED, 0, 0, "The first nodes") \
+    F(chair, MAP, REQUIRED, 0, 0, "The first chair") \
     F(created, TIME, REQUIRED, 0, UINT64_MAX, "The time of its creation") \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
     F(rules, NUMBER, OPTIONAL, STATE_VERSION_2, UINT32_MAX, "The first state machine version")
@@ -37,21 +37,15 @@
 #define CLUSTER_COMMANDS(C) \
     C(cluster_archive, CLUSTER_ARCHIVE, "cluster.archive", STATE_VERSION_3, CHAIRS, \
       .summary = "Allow old log entries to be archived", \
-      .details = \
-          "Every node may [archive](../operating/OPERATIONS.md#archive-the-log-has-grown-large) " \
-          "the entries " \
-          "before this one. `before` must not be later than the command's own entry, and must be " \
-          "later than the former value (`bad_value`). This cannot be revoked.", \
-      .result = "{before}", .example = "{'before': 3}") \
+      .details = "`before` must not be later than the command's own entry, and must be later " \
+                 "than the former value (`bad_value`). This cannot be revoked.", \
+      .example = "{'before': 3}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \
       .summary = "Change read access, automatic replacement and the checks of ballots", \
-      .details = "At least one field is needed. `auto_replace_s` is at least 10, or 0 (the " \
-                 "default). After this number of seconds without contact to a voter, the leader " \
-                 "replaces it by a standby ([batches](#batches), type 2). With 0 it never does. " \
-                 "`ballot_checks` says which nodes check the signature of a ballot: " \
-                 "`every_node`, or only its `receiver`. A cluster that is founded under " \
-                 "version 5 begins with `every_node`, an upgraded one with `receiver`. " \
-                 "Version 2 has only `reads`, and `ballot_checks` needs version 5.", \
+      .details = "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
+                 "10. `ballot_checks` says which nodes check a ballot's signature. A cluster " \
+                 "that is founded under version 5 begins with `every_node`, an upgraded one with " \
+                 "`receiver`. Version 2 has only `reads`, and `ballot_checks` needs version 5.", \
       .example = "{'reads': 'members'}") \
     C(cluster_set_aside, CLUSTER_SET_ASIDE, "cluster.set-aside", STATE_VERSION_5, CHAIRS, \
       .summary = "Set aside what the nodes cannot apply", \
@@ -62,41 +56,29 @@
       .done = "{part} of entry {entry} was set aside: the cluster goes on") \
     C(cluster_signers, CLUSTER_SIGNERS, "cluster.signers", STATE_VERSION_4, CHAIRS, \
       .summary = "Put a signer set in force", \
-      .details = "Puts a [signer set](RECORD.md#signers) in force without the signatures of the " \
-                 "former one. `number` must be the next one, and `nodes` equal to `next` in " \
-                 "`record.signers` (`bad_value`).", \
+      .details = "The former [signer set](RECORD.md#signers) need not sign it. `number` must be " \
+                 "the next one, and `nodes` equal to `next` in `record.signers` (`bad_value`).", \
       .example = "{'number': 2, 'nodes': []}") \
     C(cluster_time, CLUSTER_TIME, "cluster.time", STATE_VERSION_4, CHAIRS, \
       .summary = "Set log time back", \
       .details = "Takes effect with the next entry ([log time](#log-time-opening-and-closing)). " \
                  "The time must be earlier than log time (`bad_value`), and within a minute of " \
                  "the nodes' clocks (else the RPC error `not_supported`).", \
-      .result = "{back_ms, epoch: bin 6}", .example = "{'time': 5}") \
+      .example = "{'time': 5}") \
     C(cluster_upgrade, CLUSTER_UPGRADE, "cluster.upgrade", STATE_VERSION_3, CHAIRS, \
       .summary = "Upgrade the state machine", \
-      .details = "Puts a later version in force, from the next command on ([batches](#batches)). " \
-                 "Under version 2 this command exists only in batches of version 2.", \
-      .result = "{rules}", .example = "{'rules': 5}") \
+      .details = "Takes effect with the next command ([batches](#batches)). Under version 2 this " \
+                 "command exists only in batches of version 2.", \
+      .example = "{'rules': 5}") \
     C(genesis, GENESIS, "genesis", STATE_VERSION_2, NONE, .summary = "Found a cluster", \
-      .details = "The first entry of the log; see [Founding a cluster](#founding-a-cluster).", \
+      .details = "See [Founding a cluster](#founding-a-cluster). By default `reads` is public, " \
+                 "and `rules` 2. A batch of version 1 does not know `rules`.", \
       .example = "{'name': 'hive', 'nodes': [], 'chair': {}, 'created': 1}")
 
 #define CLUSTER_GET(F)
 
 #define CLUSTER_QUERIES(Q) \
-    Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", \
-      .result = "{name, cluster, created, chair, reads, auto_replace_s, ballot_checks, " \
-                "archive_before: entries " \
-                "before it may be archived (0: none), nodes: [[id, peer address, client address, " \
-                "key: bin 32 or nil], ...], digest: bin 16, time, rules: in force, notices: " \
-                "{found, ignored}, counts: {members, proposals, polls, ballots, commands, " \
-                "refused, seats_taken}, restored: nil or {index, clusters: [bin 16, ...], " \
-                "recovery?: {node, decided, signed}}}", \
-      .details = "`restored` has the index of the `cluster.restore` and the cluster's earlier " \
-                 "ids. `ballots` counts all accepted ballots, `commands` all decided commands, " \
-                 "`refused` those that a rule refused. The key of a node that joined after " \
-                 "genesis is nil until the log has it.", \
-      .example = "{}")
+    Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", .example = "{}")
 
 #define CLUSTER_CHANGED(F) \
     F(reads, WORD, REQUIRED, 0, 0, "public or members") \

@@ -37,12 +37,10 @@
       .summary = "Comment on a proposal, poll, decision or meeting", \
       .details = "The default kind is `comment`. `@id` in the text mentions a member, from " \
                  "version 5 on in any letter case.", \
-      .result = "{comment: its number}", \
       .example = "{'on': 'proposal/P-001', 'kind': 'question', 'body': 'Who pays, @bob?'}") \
     C(comment_edit, COMMENT_EDIT, "comment.edit", STATE_VERSION_4, CONTRIBUTORS, \
       .summary = "Change the text of your comment", \
       .details = "Only the author may do this. Earlier texts stay readable.", \
-      .result = "{version: number of this text, from 1}", \
       .example = "{'comment': 1, 'body': 'Who pays for it?'}") \
     C(comment_hide, COMMENT_HIDE, "comment.hide", STATE_VERSION_4, CHAIRS, \
       .summary = "Hide the text of a comment", \
@@ -88,14 +86,10 @@
 
 #define COMMENT_QUERIES(Q) \
     Q(comment_count, COMMENT_COUNT, "comment.count", .path = "comments/count", \
-      .result = "{comments: visible ones, hidden, questions: open ones, concerns: open ones}", \
       .example = "{'on': 'proposal/P-001'}") \
     Q(comment_get, COMMENT_GET, "comment.get", .path = "comments/{comment}", \
-      .result = "comment with `versions: [{version, time, index, body}], warnings?: [str]`", \
-      .details = "Each of the `warnings` is a sentence about an `@` name that reaches nobody.", \
       .example = "{'comment': 1}") \
     Q(comment_list, COMMENT_LIST, "comment.list", .path = "comments", \
-      .result = "{items: [comment], more}", \
       .details = "The thread of a subject, in the order of the comments' numbers.", \
       .example = "{'on': 'proposal/P-001', 'open': true}") \
     Q(comment_threads, COMMENT_THREADS, "comment.threads", .path = "comments/threads", \
@@ -110,7 +104,7 @@
     F(author, ID, REQUIRED, 0, 0, "Its author") \
     F(kind, WORD, REQUIRED, 0, 0, "comment, question, suggestion or concern") \
     F(reply_to, NUMBER, REQUIRED, 0, 0, "The comment that it answers, or 0") \
-    F(mentions, LIST, REQUIRED, 0, 0, "[id] of the members that it mentions")
+    F(mentions, LIST, REQUIRED, 0, 0, "The members that it mentions")
 
 #define COMMENT_CHANGED(F) \
     F(comment, NUMBER, REQUIRED, 0, 0, "Its number") \
@@ -119,7 +113,7 @@
     F(kind, WORD, REQUIRED, 0, 0, "comment, question, suggestion or concern") \
     F(change, WORD, REQUIRED, 0, 0, "edited, hidden, unhidden, resolved or reopened") \
     F(by, ID, REQUIRED, 0, 0, "The member who changed it") \
-    F(mentions, LIST, REQUIRED, 0, 0, "[id] of the members that it mentions")
+    F(mentions, LIST, REQUIRED, 0, 0, "The members that it mentions")
 
 #define COMMENT_EVENTS(E) \
     E(comment_added, COMMENT_ADDED, "comment.added", "a member commented") \

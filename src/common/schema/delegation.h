@@ -17,10 +17,8 @@
 #define DELEGATION_COMMANDS(C) \
     C(delegation_set, DELEGATION_SET, "delegation.set", STATE_VERSION_4, MEMBERS, \
       .summary = "Let another member's ballot count for you when you do not vote", \
-      .details = "It counts in polls that allow delegations. Your own ballot always takes " \
-                 "precedence. Without `poll` and `category` it is for all polls. The delegation " \
-                 "with the narrowest scope holds alone. Only members on a poll's roll can " \
-                 "delegate for it.", \
+      .details = "Without `poll` and `category` it is for all polls. Only members on a poll's " \
+                 "roll can delegate for it. [SEMANTICS](SEMANTICS.md#delegation) has the rules.", \
       .example = "{'to': 'bob', 'category': 'technical'}") \
     C(delegation_end, DELEGATION_END, "delegation.end", STATE_VERSION_4, MEMBERS, \
       .summary = "End a delegation, so that a wider one can hold again", \
@@ -34,11 +32,8 @@
 
 #define DELEGATION_QUERIES(Q) \
     Q(delegation_list, DELEGATION_LIST, "delegation.list", .path = "delegations", \
-      .result = "{items: [delegation], more, next?}", \
-      .details = \
-          "Either `member` or `to` is needed. Delegations that have expired, or whose poll is " \
-          "over, are left out. A page can end after many of them, even if it is empty. It " \
-          "then has `next`: the `after` of the next page.", \
+      .details = "Either `member` or `to` is needed. Delegations that have expired, or whose " \
+                 "poll is over, are left out.", \
       .example = "{'member': 'bob'}")
 
 #define DELEGATION_CHANGED(F) \

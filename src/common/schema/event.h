@@ -13,15 +13,10 @@
 
 #define EVENT_QUERIES(Q) \
     Q(event_list, EVENT_LIST, "event.list", .path = "log/events", \
-      .result = "{items: [event], more, next: [index, position], stored_since: ms or 0}", \
-      .details = "The [events](#events) of the log from a place on, as watchers got them. Needs " \
-                 "either `from` or `since`. The next page begins at `next`. A page may be empty " \
-                 "although `more` is true. `not_found` if the events of `from` are not stored; " \
-                 "the message names the first index whose events are. `since` begins with the " \
-                 "first stored events if it is earlier. If log time was set back, `since` and " \
-                 "`until` include some events outside of their period. `stored_since` is 0 if " \
-                 "all events of the cluster are " \
-                 "stored, or else the log time of the first ones.", \
+      .details = "Needs `from` or `since`. `not_found` if the [events](#events) of `from` are " \
+                 "not stored; the message names the first index whose events are. An earlier " \
+                 "`since` begins with the first stored events. If log time was set back, `since` " \
+                 "and `until` include some events outside of their period.", \
       .example = "{'from': 1}")
 
 EVENT_QUERIES(SCHEMA_PARAMS)

@@ -11,8 +11,7 @@
 
 /* The last fields of meeting.call and meeting.update, from state machine version 5 on. */
 #define MEETING_ZONE(F) \
-    F(zone, MAP, OPTIONAL, 0, 0, \
-      "{name: str, offset: seconds east of UTC, changes?: [[ms, seconds]]}") \
+    F(zone, MAP, OPTIONAL, 0, 0, "Its time zone") \
     F(local, TIME, OPTIONAL, 1, UINT64_MAX, \
       "`at` plus the zone's offset; only needed for a local time that clocks skip on that day")
 
@@ -24,7 +23,7 @@
     F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly or never") \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
     F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, \
-      "[str]: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text") \
+      "Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text") \
     MEETING_ZONE(F)
 
 #define MEETING_CANCEL(F) \
@@ -38,7 +37,7 @@
     F(for_ms, NUMBER, OPTIONAL, 1, LIMIT_MEETING_MS, "How long it lasts") \
     F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly or never") \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
-    F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, "[str]: all its topics, as in meeting.call") \
+    F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, "All its topics, as in meeting.call") \
     MEETING_ZONE(F)
 
 #define MEETING_SET_OCCURRENCE(F) \
@@ -90,34 +89,16 @@
     F(after, TEXT, OPTIONAL, 0, 0, "Start after this day, such as 2027-01-14") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
-#define MEETING_OCCURRENCE_SHAPE \
-    "{day: str, status: \"regular\", \"cancelled\" or \"moved\", at: ms, regular: ms, reason: " \
-    "str or nil}"
-
 #define MEETING_QUERIES(Q) \
     Q(meeting_get, MEETING_GET, "meeting.get", .path = "meetings/{id}", \
-      .result = "{id, title, at, for_ms, repeat, place, agenda: [str], author, status: called or " \
-                "cancelled, reason, next, sequence, index, time, changed, previous?: ms or nil, " \
-                "zone?: {name: str, offset: seconds, changes: [[ms, seconds]]} or nil, local?: " \
-                "ms, exceptions?: [" MEETING_OCCURRENCE_SHAPE "]}", \
-      .details = "`at` is the beginning of the first occurrence, and `next` that of the " \
-                 "occurrence that is running or comes next. `next` is null if the meeting is " \
-                 "over or cancelled, and `repeat` if it does not repeat. `sequence` counts the " \
-                 "changes, and `changed` is the time of the last one. `previous` is the " \
-                 "beginning of the occurrence before `next`, and `local` the local time of the " \
-                 "first. `exceptions` has the occurrences that are cancelled or moved.", \
       .example = "{'id': 'weekly'}") \
-    Q(meeting_list, MEETING_LIST, "meeting.list", .path = "meetings", \
-      .result = "{items: [meeting], more}", \
-      .details = "In the order of their ids, or with `coming` in the order of `next`.", \
+    Q(meeting_list, MEETING_LIST, "meeting.list", .path = "meetings", .details = "By id.", \
       .example = "{'coming': true}") \
     Q(meeting_occurrences, MEETING_OCCURRENCES, "meeting.occurrences", \
       .path = "meetings/{id}/occurrences", \
-      .result = "{items: [" MEETING_OCCURRENCE_SHAPE "], more}", \
-      .details = "The occurrences that have not ended, also cancelled ones, in the order of " \
-                 "their regular days. `at` differs from `regular` if one is moved. There are " \
-                 "none if the meeting is cancelled or does not repeat. The list ends 100 years " \
-                 "ahead.", \
+      .details = \
+          "The occurrences that have not ended, also cancelled ones, by their regular days, up " \
+          "to 100 years ahead. There are none if the meeting is cancelled or does not repeat.", \
       .example = "{'id': 'weekly', 'limit': 10}")
 
 #define MEETING_CALLED_EVENT(F) \

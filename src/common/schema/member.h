@@ -48,24 +48,19 @@
 
 #define MEMBER_COMMANDS(C) \
     C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
-      .summary = "Add a key of your own, for another device", \
-      .details = "Any key in force signs the command, and `proof` is the new key's signature " \
-                 "over the statement for new keys. A member can have at most 16 keys at a time " \
-                 "and 256 in all, and a key can be used only once in a cluster.", \
+      .summary = "Add a key of your own, for another device", .details = "See [Keys](#keys).", \
       .example = "{'key': 'hex:00', 'proof': 'hex:00', 'name': 'laptop'}") \
     C(member_admit, MEMBER_ADMIT, "member.admit", STATE_VERSION_2, CHAIRS, \
       .summary = "Admit a member", \
       .details = "By default `kind` is model, `weight` 1 and `status` active. `status` is known " \
                  "from version 4 on. An applicant cannot have the role `chair`.", \
-      .result = "{number}", \
       .example = "{'id': 'dora', 'key': " \
                  "'hex:646f72610000000000000000000000000000000000000000000000000000000a', " \
                  "'classes': ['general'], 'roles': ['expert:technical'], 'weight': 3}") \
     C(member_remove_key, MEMBER_REMOVE_KEY, "member.remove-key", STATE_VERSION_4, KEY_HOLDERS, \
       .summary = "Remove one of a member's keys permanently", \
       .details = "Members remove their own keys, also the one that signs the command. Chairs " \
-                 "remove those of others. Earlier commands with this key stay valid. The last " \
-                 "key of a member can only be revoked (`member.revoke`).", \
+                 "remove those of others. A member's last key can only be revoked.", \
       .example = "{'key': 'hex:00', 'reason': 'phone sold'}") \
     C(member_revoke, MEMBER_REVOKE, "member.revoke", STATE_VERSION_2, CHAIRS, \
       .summary = "Revoke all keys of a member permanently", \
@@ -77,18 +72,15 @@
       .done = "revoked the keys of {id} permanently") \
     C(member_rotate_key, MEMBER_ROTATE_KEY, "member.rotate-key", STATE_VERSION_2, KEY_HOLDERS, \
       .summary = "Replace your own key", \
-      .details = "The old key signs the command, and `proof` is the new key's signature over the " \
-                 "rotation statement. The new key keeps the name of the old one, and other keys " \
-                 "of the member stay. A member can have at most 256 keys in all (64 before " \
-                 "version 4), and a key can be used only once in a cluster.", \
-      .result = "{keys}", .example = "{'key': 'hex:00', 'proof': 'hex:00'}") \
+      .details = \
+          "The old key signs the command, and passes its name on. Other [keys](#keys) stay.", \
+      .example = "{'key': 'hex:00', 'proof': 'hex:00'}") \
     C(member_update, MEMBER_UPDATE, "member.update", STATE_VERSION_2, CHAIRS, \
       .summary = "Change a member", \
-      .details = "Replaces the given fields. The statuses `applicant` and `historic` exist from " \
-                 "version 4 on. From then on, single classes and roles can be " \
-                 "added and removed, so that two chairs do not undo each other's changes. " \
-                 "`bad_value` if the command also replaces the same set, adds and removes the " \
-                 "same label, or removes a label that the member does not have.", \
+      .details = "Replaces the given fields. The statuses `applicant` and `historic`, and adding " \
+                 "and removing labels, need version 4. `bad_value` if the command also replaces " \
+                 "the same set, adds and removes the same label, or removes a label that the " \
+                 "member does not have.", \
       .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
 
 #define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")
@@ -100,17 +92,10 @@
     F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case")
 
 #define MEMBER_QUERIES(Q) \
-    Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", \
-      .result = "member with `keys: [{key: bin 32, from: index, until: index or nil, until_time, " \
-                "ended: nil, \"replaced\", \"removed\" or \"revoked\", reason: str or nil, " \
-                "name: str or nil}]`, in order", \
-      .details = "A key is in force while `until` is nil. `key` is the oldest one in force.", \
-      .example = "{'id': 'bob'}") \
+    Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
-      .result = "{items: [member], more: bool}", \
-      .details = "Ordered by id. With `applicants`, only applicants, in the order of admission. " \
-                 "With `spelled`, at most 8 members whose ids equal it if letter case is " \
-                 "ignored; the other params have no effect then. Older nodes ignore `spelled`.", \
+      .details = "By id. `spelled` finds at most 8 members, and overrides the other params. " \
+                 "Older nodes ignore it.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \

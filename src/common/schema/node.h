@@ -28,11 +28,10 @@
 
 #define NODE_COMMANDS(C) \
     C(node_add, NODE_ADD, "node.add", STATE_VERSION_2, CHAIRS, .summary = "Add a node", \
-      .details = "`token` is the SHA-256 of a join token. The node first receives the log as a " \
-                 "standby. With the role voter, it gets its vote when it has the log. Then the " \
-                 "node in `replaces` is removed (`last_voter` if it is the only voter). An id is " \
-                 "never used again. A cluster can have 7 nodes at a time, and 1,024 over its " \
-                 "lifetime (64 before version 4; `limit_reached`).", \
+      .details = "The node first receives the log as a standby. A voter gets its vote when it " \
+                 "has the log. `last_voter` if `replaces` is the only voter. An id is never used " \
+                 "again. A cluster can have 7 nodes at a time, and 1,024 over its lifetime (64 " \
+                 "before version 4; `limit_reached`).", \
       .example = \
           "{'id': 4, 'peer': '127.0.0.1:7104', 'client': '127.0.0.1:7204', 'role': 'standby', " \
           "'token': 'hex:0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20'}") \
@@ -50,21 +49,14 @@
     C(node_update, NODE_UPDATE, "node.update", STATE_VERSION_2, CHAIRS, \
       .summary = "Change a node's role or addresses", \
       .details = "At least two voters must remain. Without `force`, the leader delays a change " \
-                 "after which no majority would be up. A node that this command makes a standby " \
-                 "does not replace a failed voter automatically, unless `spare` is true (from " \
-                 "version 3 on). From version 4 on, `role` is optional, and `peer` and `client` " \
-                 "change the addresses (`bad_value` if another node has one of them).", \
+                 "after which no majority would be up. `spare` needs version 3, and is false by " \
+                 "default. The addresses need version 4 (`bad_value` if another node has one), " \
+                 "and so does omitting `role`.", \
       .example = "{'id': 3, 'role': 'standby'}")
 
 #define NODE_LIST(F)
 
-#define NODE_QUERIES(Q) \
-    Q(node_list, NODE_LIST, "node.list", .path = "nodes", \
-      .result = "{auto_replace_s, archive_before, items: [{id, peer, client, role: \"voter\", " \
-                "\"standby\" or \"removed\" (as wanted), spare: bool, replaces: node id or nil, " \
-                "index}]}", \
-      .details = "A spare is a standby that may replace a failed voter automatically.", \
-      .example = "{}")
+#define NODE_QUERIES(Q) Q(node_list, NODE_LIST, "node.list", .path = "nodes", .example = "{}")
 
 #define LEADER_CHANGED(F) \
     F(leader, NODE, REQUIRED, 0, 0, "The leader; 0: none") \

@@ -6,13 +6,12 @@
 
 #define POLICY_PUT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The policy's id") \
-    F(policy, MAP, REQUIRED, 0, 0, "policy map")
+    F(policy, MAP, REQUIRED, 0, 0, "Its rules")
 
 #define POLICY_COMMANDS(C) \
     C(policy_put, POLICY_PUT, "policy.put", STATE_VERSION_2, CHAIRS, \
       .summary = "Make a policy, or the next version of one", \
       .details = "Polls that are already open keep the version that they have.", \
-      .result = "{version}", \
       .example = "{'id': 'hive-60', 'policy': {'method': 'score', 'min': 1, 'max': 10, 'pass': " \
                  "[60, 100, '>=']}}")
 
@@ -25,11 +24,10 @@
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
 #define POLICY_QUERIES(Q) \
-    Q(policy_get, POLICY_GET, "policy.get", .path = "policies/{id}", .result = "policy", \
+    Q(policy_get, POLICY_GET, "policy.get", .path = "policies/{id}", \
       .example = "{'id': 'simple-majority', 'version': 1}") \
     Q(policy_list, POLICY_LIST, "policy.list", .path = "policies", \
-      .result = "{items: [policy], more}", .details = "The newest versions, by id.", \
-      .example = "{'limit': 1}")
+      .details = "The newest versions, by id.", .example = "{'limit': 1}")
 
 #define POLICY_CHANGED(F) \
     F(policy, ID, REQUIRED, 0, 0, "The policy") \

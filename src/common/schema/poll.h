@@ -13,13 +13,13 @@
 #define POLL_OPEN(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The poll's id") \
     F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The poll's title") \
-    F(questions, LIST, REQUIRED, 0, 0, "[question]") \
+    F(questions, LIST, REQUIRED, 0, 0, "Its questions") \
     F(closes_at, TIME, OPTIONAL, 0, UINT64_MAX, "The last moment for ballots") \
     F(open_for_ms, NUMBER, OPTIONAL, 0, 0, "How long the poll is open") \
     F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The classes whose members may vote") \
-    F(imported, MAP, OPTIONAL, 0, 0, "{source: str, sha256: bin 32}") \
+    F(imported, MAP, OPTIONAL, 0, 0, "The minutes that it was imported from") \
     F(category, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The category, for delegations") \
-    F(delegation, MAP, OPTIONAL, 0, 0, "{steps: 1 to 5 (1), quorum: bool (false)}")
+    F(delegation, MAP, OPTIONAL, 0, 0, "Allows delegations")
 
 #define POLL_COMMANDS(C) \
     C(poll_cancel, POLL_CANCEL, "poll.cancel", STATE_VERSION_2, CHAIRS, \
@@ -27,14 +27,10 @@
       .details = "Every question has the outcome `cancelled`.", \
       .example = "{'id': 'lunch', 'reason': 'the kitchen is closed'}", .done = "cancelled {id}") \
     C(poll_close, POLL_CLOSE, "poll.close", STATE_VERSION_2, CHAIRS, \
-      .summary = "Close a poll now and decide it", \
-      .result = "{decisions: [[question id, outcome], ...]}", .example = "{'id': 'lunch'}") \
+      .summary = "Close a poll now and decide it", .example = "{'id': 'lunch'}") \
     C(poll_open, POLL_OPEN, "poll.open", STATE_VERSION_2, CHAIRS, .summary = "Open a poll", \
-      .details = \
-          "Either `closes_at` or `open_for_ms` is needed. The electorate consists of the active " \
-          "members with one of the `classes` (default: all active members). From version 4 on, " \
-          "the electorate of an `imported` poll with `classes` has members of any status.", \
-      .result = "{roll: heads, weight, closes_at}", \
+      .details = "Either `closes_at` or `open_for_ms` is needed. Without `classes`, all active " \
+                 "members are on the [roll](SEMANTICS.md#the-roll).", \
       .example = "{'id': 'dinner', 'title': 'Dinner', 'open_for_ms': 1000, 'questions': [{'id': " \
                  "'soup', 'title': 'Soup?', 'policy': 'simple-majority'}]}")
 
@@ -86,33 +82,22 @@
 
 #define POLL_QUERIES(Q) \
     Q(decision_get, DECISION_GET, "decision.get", .path = "decisions/{poll}/{question}", \
-      .result = "decision", .example = "{'poll': 'lunch', 'question': 'pizza'}") \
+      .example = "{'poll': 'lunch', 'question': 'pizza'}") \
     Q(decision_list, DECISION_LIST, "decision.list", .path = "decisions", \
-      .result = "{items: [decision], more}", \
-      .details = "`after` is `poll/question`. With `in_force`, only decisions that passed and " \
-                 "were not superseded, the newest first. The answer can have `next`, as that of " \
-                 "poll.list.", \
+      .details = \
+          "`in_force` lists the decisions that passed and were not superseded, the newest first.", \
       .example = "{'limit': 4}") \
-    Q(poll_get, POLL_GET, "poll.get", .path = "polls/{id}", \
-      .result = "poll with its questions and running or final tallies", \
-      .example = "{'id': 'lunch'}") \
+    Q(poll_get, POLL_GET, "poll.get", .path = "polls/{id}", .example = "{'id': 'lunch'}") \
     Q(poll_list, POLL_LIST, "poll.list", .path = "polls", \
-      .result = "{items: [poll without questions], more}", \
-      .details = "With `since` or `member`, a page can end after many polls that do not match, " \
-                 "even if it is empty. It then has `next`: the `after` of the next page.", \
       .example = "{'state': 'open', 'limit': 2}") \
     Q(poll_roll, POLL_ROLL, "poll.roll", .path = "polls/{id}/roll", \
-      .result = "{items: [{member, weight, classes, elector: bool, domains: [expert domains], " \
-                "voted: bool, carried_by: id or nil, not_carried: reason or nil}], more}", \
-      .details = "In the order in which the members were admitted.", \
-      .example = "{'id': 'lunch', 'limit': 3}") \
+      .details = "In the order of admission.", .example = "{'id': 'lunch', 'limit': 3}") \
     Q(poll_waiting, POLL_WAITING, "poll.waiting", .path = "polls/waiting", \
       .summary = "List the open polls in which a member has not voted yet", \
       .details = "Shows only open polls that have the member on their roll, and no ballot of the " \
                  "member. Imported polls are left out.", \
       .items = fields_of_poll_waiting_item, .example = "{'member': 'bob'}") \
     Q(tally, TALLY, "tally", .path = "polls/{poll}/tally", \
-      .result = "{poll, state, closed_early, questions: [tally]}", \
       .example = "{'poll': 'lunch', 'question': 'pizza'}")
 
 #define POLL_ITEMS(I) I(poll_waiting, POLL_WAITING_ITEM)
@@ -120,7 +105,7 @@
 #define POLL_CLOSED(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
     F(by, WORD, REQUIRED, 0, 0, "deadline, settled, chair or cancelled") \
-    F(decisions, LIST, REQUIRED, 0, 0, "[[question, outcome], ...]")
+    F(decisions, LIST, REQUIRED, 0, 0, "The outcome of each question")
 
 #define POLL_OPENED(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \

@@ -9,14 +9,14 @@
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
     F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The new category") \
     F(body, PROSE, OPTIONAL, 0, LIMIT_PROPOSAL_BODY_BYTES, "The new text") \
-    F(replaces, LIST, OPTIONAL, 0, 0, "[id]")
+    F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces")
 
 #define PROPOSAL_SUBMIT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
     F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The title") \
     F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The category") \
     F(body, PROSE, REQUIRED, 0, LIMIT_PROPOSAL_BODY_BYTES, "The text") \
-    F(replaces, LIST, OPTIONAL, 0, 0, "[id]") \
+    F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
     F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)")
 
 #define PROPOSAL_TRANSFER(F) \
@@ -33,13 +33,12 @@
       .details = \
           "At least one field is needed. Possible only in the stages `submitted` and `revision`. " \
           "From version 4 on, `replaces` is the new list; `[]` replaces nothing.", \
-      .result = "{revision, sha256}", .example = "{'id': 'P-001', 'body': 'More text'}") \
+      .example = "{'id': 'P-001', 'body': 'More text'}") \
     C(proposal_submit, PROPOSAL_SUBMIT, "proposal.submit", STATE_VERSION_2, CONTRIBUTORS, \
       .summary = "Submit a proposal", \
-      .details = "`replaces` and `track` exist from version 4 on. `replaces` names up to 8 " \
-                 "proposals in force, which this one supersedes if it is accepted. On a track " \
-                 "with `admits` only applicants submit, one open proposal each.", \
-      .result = "{revision: 1, sha256: bin 32}", \
+      .details = \
+          "`replaces` ([up to 8](SEMANTICS.md#replacing-a-proposal)) and `track` need version 4. " \
+          "On a track with `admits` only applicants submit, one open proposal each.", \
       .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
     C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
       .summary = "Give a proposal to another author", \
@@ -71,14 +70,9 @@
 
 #define PROPOSAL_QUERIES(Q) \
     Q(proposal_get, PROPOSAL_GET, "proposal.get", .path = "proposals/{id}", \
-      .result = "proposal with `body` and `history: [{revision, title, category, sha256, author, " \
-                "index, time}]`", \
       .example = "{'id': 'P-001', 'revision': 1}") \
     Q(proposal_list, PROPOSAL_LIST, "proposal.list", .path = "proposals", \
-      .result = "{items: [proposal without body and history], more}", \
-      .details = "With `search` or `underway`, a page can end after many proposals that do not " \
-                 "match, also without items. `next` is then where to start after. `search` finds " \
-                 "letters from A to Z in either case.", \
+      .details = "`search` finds letters from A to Z in either case.", \
       .example = "{'stage': 'submitted', 'limit': 5}")
 
 #define PROPOSAL_CHANGED(F) \

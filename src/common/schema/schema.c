@@ -5,7 +5,6 @@
 
 #include "common/codec/writer.h"
 #include "common/schema/all.h"
-#include "common/schema/shapes.h"
 
 /* --- Tables --- */
 
@@ -51,16 +50,7 @@ static const struct schema_command commands[] = {SCHEMA_COMMANDS(COMMAND)};
 static const struct schema_query queries[] = {SESSION_METHODS(METHOD) SCHEMA_QUERIES(QUERY)};
 static const struct schema_event events[] = {SCHEMA_EVENTS(EVENT)};
 
-#define SHAPE(name_, text_) {#name_, (text_)},
-static const struct schema_shape shapes[] = {SCHEMA_SHAPES(SHAPE)};
-
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-
-const struct schema_shape *schema_shapes(size_t *count)
-{
-    *count = COUNT_OF(shapes);
-    return shapes;
-}
 
 const struct schema_command *schema_commands(size_t *count)
 {

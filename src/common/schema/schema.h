@@ -4,6 +4,7 @@
  * The following are made from the descriptions: the decoders of bodies and params, the role table,
  * plain commands of the command line with their help, the tables of the documentation, and the
  * fuzzers' seeds. docs/internals/HACKING.md, "Adding a command", shows an example.
+ * Answers and the results of commands are described in the same spirit by shape.h.
  *
  * Each subject has a file with its descriptions (member.h, poll.h, ...). They are X macros, like
  * CONCLAVE_CODES in conclave/codes.h:
@@ -31,7 +32,7 @@
  *
  * `min` and `max` limit the bytes of a text, the value of a number, or the number of labels. If
  * `max` is 0, there is no upper limit. The help of a WORD lists the allowed words: "active,
- * suspended or retired". The help of a LIST or MAP is the notation of its value in PROTOCOL.md. */
+ * suspended or retired". shape.h describes the value of a LIST or MAP. */
 #define SCHEMA_TYPES(T) \
     T(ID, struct slice, CODEC_STRING, "id", "ID")       /* of an existing object */ \
     T(NEW_ID, struct slice, CODEC_STRING, "id", "ID")   /* of a new object */ \
@@ -40,8 +41,8 @@
     T(WORD, struct slice, CODEC_STRING, "str", "WORD")  /* one of the words in its help */ \
     T(BYTES, struct slice, CODEC_BYTES, "bin", "HEX") \
     T(FLAG, bool, CODEC_BOOL, "bool", NULL) \
-    T(NUMBER, uint64_t, CODEC_U64, "unsigned", "N") \
-    T(NODE, uint64_t, CODEC_U64, "node id", "NODE") \
+    T(NUMBER, uint64_t, CODEC_U64, "uint", "N") \
+    T(NODE, uint64_t, CODEC_U64, "node", "NODE") \
     T(INDEX, uint64_t, CODEC_U64, "index", "INDEX") /* of a log entry */ \
     T(TIME, uint64_t, CODEC_U64, "ms", "TIME")      /* milliseconds since 1970 */ \
     T(LABELS, const msgpack_object *, CODEC_ARRAY, "[label]", "LABEL") \
@@ -82,7 +83,6 @@ struct schema_command {
     schema_fields *fields;
     const char *summary; /* one line without a full stop */
     const char *details; /* sentences in Markdown, or NULL */
-    const char *result;  /* notation of the reply's `result` in PROTOCOL.md; NULL: {} */
     const char *example; /* a body in JSON, with ' for " and "hex:..." for bytes */
     /* The text that a plain command of the command line prints after success: "withdrew {id}".
      * Braces enclose a field of the body or of the result. NULL: there is no plain command for this
@@ -93,7 +93,6 @@ struct schema_command {
 struct schema_query {
     struct role_rule rule; /* its name is the method: "poll.get" */
     schema_fields *fields; /* its params */
-    const char *result;    /* notation of the answer in PROTOCOL.md */
     const char *details;   /* sentences in Markdown, or NULL */
     const char *example;   /* the params, in the same notation */
     /* The fields of the items in the answer, which a plain command of the command line prints as a
@@ -111,14 +110,7 @@ struct schema_event {
     const char *when;
 };
 
-/* The shape of an object that occurs in several answers (shapes.h). */
-struct schema_shape {
-    const char *name; /* "ballot" */
-    const char *text;
-};
-
 /* Return all descriptions and set `count`. */
-const struct schema_shape *schema_shapes(size_t *count);
 const struct schema_command *schema_commands(size_t *count);
 const struct schema_query *schema_queries(size_t *count);
 const struct schema_event *schema_events(size_t *count);

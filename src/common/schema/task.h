@@ -25,7 +25,6 @@
       .details = "Chairs and the proposal's author add tasks for everybody who is active or an " \
                  "applicant. Other " \
                  "members add tasks for themselves.", \
-      .result = "{task: unsigned}", \
       .example = "{'on': 'decision/lunch/pizza', 'title': 'Order it', 'owner': 'bob'}") \
     C(task_update, TASK_UPDATE, "task.update", STATE_VERSION_4, CONTRIBUTORS, \
       .summary = "Change a task", \
@@ -60,24 +59,14 @@
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
 #define TASK_QUERIES(Q) \
-    Q(task_get, TASK_GET, "task.get", .path = "tasks/{task}", .result = "task", \
-      .example = "{'task': 1}") \
+    Q(task_get, TASK_GET, "task.get", .path = "tasks/{task}", .example = "{'task': 1}") \
     Q(task_history, TASK_HISTORY, "task.history", .path = "tasks/{task}/history", \
-      .result = "{items: [{change, time, author, status, owner, due, title, note}], more}", \
-      .details = "The changes of a task, oldest first. The first one added it. `status`, `owner` " \
-                 "and `due` are those after the change. `title` and `note` are null if the " \
-                 "change has none.", \
-      .example = "{'task': 1}") \
-    Q(task_list, TASK_LIST, "task.list", .path = "tasks", .result = "{items: [task], more}", \
-      .details = "Unfinished tasks come first, by their deadline. `place` is where an item " \
-                 "stands in this order.", \
+      .details = "Oldest first.", .example = "{'task': 1}") \
+    Q(task_list, TASK_LIST, "task.list", .path = "tasks", \
+      .details = "Unfinished tasks come first, by their deadline.", \
       .example = "{'owner': 'bob', 'unfinished': true}") \
     Q(decision_overdue, DECISION_OVERDUE, "decision.overdue", .path = "decisions/overdue", \
-      .result = "{items: [{place, on, id, poll, question, outcome, title, text, time, tasks, " \
-                "unfinished, due}], more}", \
-      .details = "Decisions with a task that is overdue, the earliest deadline first. `on` has " \
-                 "the tasks: the decision, or the proposal that it accepted. `tasks` and " \
-                 "`unfinished` are their numbers, and `due` is the earliest deadline.", \
+      .details = "Decisions with an overdue task, the earliest deadline first.", \
       .example = "{'limit': 5}")
 
 #define TASK_ADDED(F) \

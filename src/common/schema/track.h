@@ -1,31 +1,4 @@
-/* Tracks, and the steps and reviews of proposals: commands, queries and events. See schema.h.
- *
- * A track map has 1 to 12 steps. All times are in milliseconds:
- *
- *     {title?, for?: str, categories?: [str], admits?: bool, steps: [step]}
- *     {name: id, kind: "review", by: label, approvals, objections? (0), within, late?,
- *      keep_reviews?: bool}
- *     {name: id, kind: "discussion", at_least, at_most, late?}
- *     {name: id, kind: "vote", policy: id, policies?: {category: policy id}, open_for,
- *      classes?: [label], delegation?: {steps? (1), quorum?: bool (false)}}
- *     {name: id, kind: "work", within, report_every?, late?}
- *
- * With `admits`, only applicants submit proposals on the track, and a proposal that passes its vote
- * makes its author an active member. `by` is a class or a role, such as "chair" or
- * "expert:technical". `late` is remind (default), escalate, return or next. track.get and
- * track.list answer {id, version, author, index, time, track}, with the defaults filled in. The
- * preset `direct` has no steps.
- *
- * The answers of proposal.get and proposal.list have `track`, the track's id, and `step`, which is
- * nil on the track `direct`, and otherwise:
- *
- *     {version, name, kind, number, of, state, stuck, since, due, late: bool, by, approvals,
- *      needed, objections, allowed, concerns, tasks, poll, report_due}
- *
- * `number` and `of` mean "step 2 of 6". `state` is active; returned (waits for a revision); done,
- * rejected or withdrawn (the track has ended). `stuck` says why the proposal waits for a chair, or
- * is nil. Times and counts that the kind of step does not have are 0, texts are nil.
- */
+/* Tracks, and the steps and reviews of proposals: commands, queries and events. See schema.h. */
 #ifndef SCHEMA_TRACK_H
 #define SCHEMA_TRACK_H
 
@@ -33,7 +6,7 @@
 
 #define TRACK_PUT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The track's id") \
-    F(track, MAP, REQUIRED, 0, 0, "track map")
+    F(track, MAP, REQUIRED, 0, 0, "Its steps and settings")
 
 #define PROPOSAL_MOVE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
@@ -59,12 +32,10 @@
       .details = "For the members whom the step names, except the proposal's authors. A later " \
                  "review replaces your earlier one. If `revision` is given and the proposal has " \
                  "been revised since, the review is refused.", \
-      .result = "{approvals, needed, objections, allowed, step: str or nil}", \
       .example = "{'id': 'P-003', 'verdict': 'approve'}") \
     C(track_put, TRACK_PUT, "track.put", STATE_VERSION_4, CHAIRS, \
       .summary = "Make a track, or the next version of one", \
       .details = "Proposals that are already on the track keep the version that they have.", \
-      .result = "{version}", \
       .example = "{'id': 'quick', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': " \
                  "'chair', 'approvals': 1, 'within': 86400000}]}}")
 
@@ -116,9 +87,9 @@
       .summary = "List the steps that a proposal has taken on its track", \
       .details = "The last one is the present step, unless the track has ended.", \
       .items = fields_of_proposal_steps_item, .example = "{'id': 'P-003'}") \
-    Q(track_get, TRACK_GET, "track.get", .path = "tracks/{id}", .result = "track", \
+    Q(track_get, TRACK_GET, "track.get", .path = "tracks/{id}", \
       .example = "{'id': 'charter', 'version': 1}") \
-    Q(track_list, TRACK_LIST, "track.list", .path = "tracks", .result = "{items: [track], more}", \
+    Q(track_list, TRACK_LIST, "track.list", .path = "tracks", \
       .details = "The newest versions, by id.", .example = "{'limit': 1}")
 
 #define TRACK_ITEMS(I) \

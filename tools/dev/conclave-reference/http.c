@@ -1,35 +1,42 @@
-/* Prints the table of routes in docs/reference/HTTP.md. */
-#include <string.h>
-
+/* Prints the tables of routes in docs/reference/HTTP.md. */
 #include "reference.h"
+#include "server/api/openapi.h"
 #include "server/api/routes.h"
+
+static void print_queries(FILE *file)
+{
+    struct route route;
+    (void)fprintf(file, "|path|method|\n|-|-|\n");
+    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
+        const char *method = route.query->rule.name;
+        (void)fprintf(file, "|`%s`|[`%s`](PROTOCOL.md#", route.path[0] == '\0' ? "/" : route.path,
+                      method);
+        for (; *method != '\0'; method++) { /* the anchor of a heading has no dots */
+            if (*method != '.') {
+                (void)fputc(*method, file);
+            }
+        }
+        (void)fprintf(file, ")|\n");
+    }
+}
+
+static void print_own_routes(FILE *file)
+{
+    (void)fprintf(file, "|path|parameters|purpose|\n|-|-|-|\n");
+    for (const struct openapi_route *route = openapi_own_routes; route->path != NULL; route++) {
+        (void)fprintf(file, "|`%s`|", route->path);
+        for (const struct openapi_parameter *each = route->parameters; each->name != NULL; each++) {
+            (void)fprintf(file, "%s`%s%s`", each == route->parameters ? "" : ", ", each->name,
+                          each->required ? "" : "?");
+        }
+        (void)fprintf(file, "|%s|\n", route->summary);
+    }
+}
 
 void http_print(FILE *file, const char *table)
 {
-    struct route route;
     (void)table;
-    (void)fprintf(file, "| path | parameters | method |\n| --- | --- | --- |\n");
-    for (size_t i = 0; (route = routes_get(i)).path != NULL; i++) {
-        const char *separator = "";
-        (void)fprintf(file, "| `%s` | ", route.path[0] == '\0' ? "/" : route.path);
-        for (const struct schema_field *field = route.query->fields(); field->name != NULL;
-             field++) {
-            char part[64];
-            (void)snprintf(part, sizeof part, "{%s}", field->name);
-            if (strstr(route.path, part) == NULL) {
-                (void)fprintf(file, "%s`%s`%s", separator, field->name,
-                              field->needed == SCHEMA_REQUIRED ? " (needed)" : "");
-                separator = ", ";
-            }
-        }
-        (void)fprintf(file, " | `%s` |\n", route.query->rule.name);
-    }
-    (void)fprintf(
-        file,
-        "| `reports` | `period`, `format`, `zone` | [a report](../guides/REPORTS.md) |\n"
-        "| `insights` | `poll` | [how the votes of a poll came about](../guides/INSIGHT.md) |\n"
-        "| `calendar` | `member`, `format` | meetings and deadlines as iCalendar or JSON "
-        "|\n"
-        "| `health` | | the state of all nodes, and warnings with the command that helps |\n"
-        "| `events` | `after`, `types` | [a stream](#events) |\n");
+    print_queries(file);
+    (void)fputc('\n', file);
+    print_own_routes(file);
 }

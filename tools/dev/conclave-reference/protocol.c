@@ -1,155 +1,316 @@
-/* The tables of docs/reference/PROTOCOL.md, in Markdown. */
+/* Prints the generated sections of docs/reference/PROTOCOL.md, in Markdown. */
 #include "reference.h"
 
 #include <inttypes.h>
 #include <string.h>
 
 #include "common/schema/schema.h"
+#include "common/schema/shape.h"
 
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
+#define PATH_BYTES      64u
+#define OR              "\\|" /* a bar that does not end the cell of a table */
 
-/* --- Fields: {id, name?: str, weight?: 1..1000000000} --- */
+/* --- Types --- */
 
-/* Prints the words of a WORD, which its help lists, with quotes: "public" or "members". */
-static void print_words(FILE *file, const char *help)
+/* Returns whether a field is one that only the HTTP API adds. */
+static bool is_of_gateway(const struct shape_field *field)
 {
-    static const char separators[] = ", ";
-    while (*help != '\0') {
-        size_t size = strcspn(help, separators);
-        const char *quote = size == 2 && strncmp(help, "or", 2) == 0 ? "" : "\"";
-        (void)fprintf(file, "%s%.*s%s", quote, (int)size, help, quote);
-        help += size;
-        size = strspn(help, separators);
-        (void)fprintf(file, "%.*s", (int)size, help);
-        help += size;
+    return field->type->form == SHAPE_NAMED &&
+           shape_named(field->type->text)->kind == SHAPE_OF_GATEWAY;
+}
+
+/* Returns whether the page explains a shape once in its text, and not wherever it is included. */
+static bool is_common(const char *name)
+{
+    return strcmp(name, "state_index") == 0 || strcmp(name, "applied_index") == 0;
+}
+
+/* Prints "open, closed or cancelled" as "open"|"closed"|"cancelled". */
+static void print_words(FILE *file, const char *words)
+{
+    (void)fputc('"', file);
+    while (*words != '\0') {
+        size_t skip = strncmp(words, ", ", 2) == 0 ? 2 : strncmp(words, " or ", 4) == 0 ? 4 : 0;
+        (void)(skip > 0 ? fputs("\"" OR "\"", file) : fputc(*words, file));
+        words += skip > 0 ? skip : 1;
+    }
+    (void)fputc('"', file);
+}
+
+static void print_type(FILE *file, const struct shape_type *type);
+
+/* Prints the fields of a type between `open` and `close`, each with its name if it has one. */
+static void print_inline(FILE *file, const struct shape_type *type, const char *open,
+                         const char *separator, const char *close)
+{
+    (void)fputs(open, file);
+    for (const struct shape_field *field = type->fields; field->type != NULL; field++) {
+        (void)fputs(field == type->fields ? "" : separator, file);
+        if (field->presence == SHAPE_INCLUDED) {
+            (void)fputs("...", file);
+        } else if (field->name[0] != '\0') {
+            (void)fprintf(file, "%s%s: ", field->name, field->presence == SHAPE_ALWAYS ? "" : "?");
+        }
+        print_type(file, field->type);
+    }
+    (void)fputs(close, file);
+}
+
+/* Returns whether the fields of an object have rows of their own, because one of them has help. */
+static bool has_rows(const struct shape_type *type)
+{
+    const struct shape_field *field = type->form == SHAPE_OBJECT ? type->fields : NULL;
+    while (field != NULL && field->type != NULL && field->help[0] == '\0') {
+        field++;
+    }
+    return field != NULL && field->type != NULL;
+}
+
+static void print_type(FILE *file, const struct shape_type *type)
+{
+    static const char *const names[] = {
+        [SHAPE_ID] = "id",           [SHAPE_TEXT] = "str",      [SHAPE_FLAG] = "bool",
+        [SHAPE_NUMBER] = "uint",     [SHAPE_SIGNED] = "int",    [SHAPE_TIME] = "ms",
+        [SHAPE_JSON_NUMBER] = "int", [SHAPE_BYTES] = "bin",     [SHAPE_OBJECT] = "map",
+        [SHAPE_PLAIN_ITEM] = "map",  [SHAPE_ANY_EVENT] = "map", [SHAPE_ANY_RESULT] = "map"};
+    if (type->form == SHAPE_WORD) {
+        print_words(file, type->text);
+    } else if (type->form == SHAPE_NAMED) {
+        (void)fprintf(file, "[%s](#%s-shape)", type->text, type->text);
+    } else if (type->form == SHAPE_NULLABLE) {
+        print_inline(file, type, "", "", OR "nil");
+    } else if (type->form == SHAPE_LIST || type->form == SHAPE_TUPLE) {
+        print_inline(file, type, "[", ", ", "]");
+    } else if (type->form == SHAPE_BY_KEY) {
+        print_inline(file, type, "{str: ", "", "}");
+    } else if (type->form == SHAPE_ONE_OF) {
+        print_inline(file, type, "", OR, "");
+    } else if (type->form == SHAPE_OBJECT && !has_rows(type)) {
+        print_inline(file, type, "{", ", ", "}");
+    } else if (type->size > 0) {
+        (void)fprintf(file, "bin %zu", type->size);
+    } else {
+        (void)fputs(names[type->form], file);
     }
 }
 
-static void print_type(FILE *file, const struct schema_field *field)
+/* Prints the type of a field of schema.h. `own_types` has the types of some fields, or is NULL. */
+static void print_plain_type(FILE *file, const struct schema_field *field,
+                             const struct shape *own_types)
 {
-    const char *notation = schema_type_notation(field->type);
-    if (field->type == SCHEMA_WORD) {
+    const struct shape_field *own = shape_find_field(own_types, field->name);
+    if (own != NULL) {
+        print_type(file, own->type);
+    } else if (field->type == SCHEMA_WORD) {
         print_words(file, field->help);
     } else if (field->type == SCHEMA_LIST || field->type == SCHEMA_MAP) {
-        (void)fprintf(file, "%s", field->help);
+        (void)fprintf(file, "[%s](#%s-shape)", field->name, field->name);
     } else if (field->type == SCHEMA_NUMBER && field->max > 0) {
         (void)fprintf(file, "%" PRIu64 "..%" PRIu64, field->min, field->max);
     } else if (field->type == SCHEMA_BYTES && field->min > 0 && field->min == field->max) {
-        (void)fprintf(file, "%s %" PRIu64, notation, field->min);
+        (void)fprintf(file, "bin %" PRIu64, field->min);
     } else {
-        (void)fprintf(file, "%s", notation);
+        (void)fputs(schema_type_notation(field->type), file);
     }
 }
 
-static void print_fields(FILE *file, const struct schema_field *fields)
+/* --- Tables --- */
+
+static void print_head(FILE *file, const char *title)
 {
-    (void)fprintf(file, "{");
+    (void)fprintf(file, "\n|%s|type|note|\n|-|-|-|\n", title);
+}
+
+/* Returns whether a field's help, which is written for the command line, adds nothing to its name
+ * and type here: "The poll", "The member's id". */
+static bool is_obvious(const struct schema_field *field)
+{
+    const char *last_word = strrchr(field->help, ' ');
+    size_t words = 1;
+    for (const char *at = field->help; *at != '\0'; at++) {
+        words += *at == ' ';
+    }
+    if (field->type == SCHEMA_WORD || strcmp(field->name, "limit") == 0) {
+        return true;
+    }
+    return words > 1 && words <= 3 && strncmp(field->help, "Only ", 5) != 0 &&
+           strcmp(last_word + 1, field->name) == 0;
+}
+
+static void print_plain_rows(FILE *file, const struct schema_field *fields,
+                             const struct shape *own_types)
+{
     for (const struct schema_field *field = fields; field->name != NULL; field++) {
-        (void)fprintf(file, "%s%s%s", field == fields ? "" : ", ", field->name,
-                      field->needed == SCHEMA_OPTIONAL ? "?" : "");
-        if (strcmp(field->name, schema_type_notation(field->type)) != 0) { /* not "id: id" */
-            (void)fprintf(file, ": ");
-            print_type(file, field);
-        }
+        (void)fprintf(file, "|`%s%s`|", field->name, field->needed == SCHEMA_OPTIONAL ? "?" : "");
+        print_plain_type(file, field, own_types);
+        (void)fprintf(file, "|%s|\n", is_obvious(field) ? "" : field->help);
     }
-    (void)fprintf(file, "}");
 }
 
-/* --- Commands --- */
-
-static const char *who_may(role_set roles)
+/* Prints a row for each field of an object. `prefix` is the path of a nested one: "veto.". */
+static void print_rows(FILE *file, const struct shape_type *object, const char *prefix)
 {
-    static const struct {
-        role_set roles;
-        const char *text;
-    } names[] = {
-        {ROLES_NONE, "-"},
-        {ROLES_CHAIRS, "chair"},
-        {ROLES_EDITORS, "author, chair"},
-        {ROLES_MEMBERS, "member"},
-        {ROLES_CONTRIBUTORS, "member, applicant"},
-        {ROLES_VOTERS, "on the roll"},
-        {ROLES_KEY_HOLDERS, "the member, unless historic or revoked"},
-    };
-    for (size_t i = 0; i < COUNT_OF(names); i++) {
-        if (names[i].roles == roles) {
-            return names[i].text;
+    for (const struct shape_field *field = object->fields; field->type != NULL; field++) {
+        const struct shape_type *type = field->type;
+        bool is_included = field->presence == SHAPE_INCLUDED;
+        if (type->form == SHAPE_PLAIN_ITEM) {
+            print_plain_rows(file, schema_find_query(slice_of_text(type->text))->items(), NULL);
+            continue;
+        }
+        if (is_of_gateway(field) || (is_included && is_common(type->text))) {
+            continue;
+        }
+        (void)(is_included ? fputs("|...|", file)
+                           : fprintf(file, "|`%s%s%s`|", prefix, field->name,
+                                     field->presence == SHAPE_ALWAYS ? "" : "?"));
+        print_type(file, type);
+        (void)fprintf(file, "|%s|\n", field->help);
+        type = type->form == SHAPE_NULLABLE ? type->fields->type : type;
+        if (has_rows(type)) {
+            char path[PATH_BYTES];
+            (void)snprintf(path, sizeof path, "%s%s.", prefix, field->name);
+            print_rows(file, type, path);
         }
     }
-    UNREACHABLE("roles without a name");
+}
+
+static void print_paragraph(FILE *file, const char *text)
+{
+    if (text != NULL && text[0] != '\0') {
+        (void)fprintf(file, "\n%s\n", text);
+    }
+}
+
+/* --- Commands and methods --- */
+
+static const struct {
+    role_set roles;
+    const char *name;
+} groups[] = {
+    {ROLES_ALL, "anybody"},
+    {ROLES_READERS, "readers"},
+    {ROLES_KEY_HOLDERS, "key holders"},
+    {ROLES_CONTRIBUTORS, "contributors"},
+    {ROLES_MEMBERS, "members"},
+    {ROLES_VOTERS, "voters"},
+    {ROLES_EDITORS, "editors"},
+    {ROLES_CHAIRS, "chairs"},
+};
+
+static void print_permission(FILE *file, role_set roles)
+{
+    for (size_t i = 0; i < COUNT_OF(groups); i++) {
+        if (groups[i].roles == roles) {
+            (void)fprintf(file, "For %s.", groups[i].name);
+            return;
+        }
+    }
+    ASSERT(roles == ROLES_NONE);
+    (void)fprintf(file, "For nobody.");
 }
 
 static void print_commands(FILE *file)
 {
     size_t count;
     const struct schema_command *commands = schema_commands(&count);
-    (void)fprintf(file, "| kind | who | body | result |\n| --- | --- | --- | --- |\n");
-    for (size_t i = 0; i < count; i++) {
-        const struct schema_command *command = &commands[i];
-        (void)fprintf(file, "| `%s` | %s | `", command->rule.name, who_may(command->rule.allowed));
-        print_fields(file, command->fields());
-        (void)fprintf(file, "` %s.", command->summary);
+    for (const struct schema_command *command = commands; command < commands + count; command++) {
+        const char *kind = command->rule.name;
+        const struct shape *result = shape_find(SHAPE_OF_RESULT, kind);
+        (void)fprintf(file, "\n#### `%s`\n\n%s. ", kind, command->summary);
+        print_permission(file, command->rule.allowed);
         if (command->since > STATE_VERSION_2) {
-            (void)fprintf(file, " From version %" PRIu32 " on.", command->since);
+            (void)fprintf(file, " Version %" PRIu32 ".", command->since);
         }
-        (void)fprintf(file, "%s%s | `%s` |\n", command->details == NULL ? "" : " ",
-                      command->details == NULL ? "" : command->details,
-                      command->result == NULL ? "{}" : command->result);
+        (void)fputc('\n', file);
+        print_paragraph(file, command->details);
+        print_head(file, "field");
+        print_plain_rows(file, command->fields(), shape_find(SHAPE_OF_BODY, kind));
+        if (result != NULL) {
+            print_rows(file, result->type, "result.");
+        }
     }
+    (void)fputc('\n', file);
 }
 
-/* --- Methods --- */
+/* Prints an answer in one line if it is just a named shape or a page, and otherwise as a table. */
+static void print_answer(FILE *file, const struct shape_type *answer)
+{
+    const struct shape_field *first = answer->fields;
+    first += first->presence == SHAPE_INCLUDED && is_common(first->type->text);
+    if (first->type == NULL) {
+        return;
+    }
+    bool is_shape = first->presence == SHAPE_INCLUDED && first[1].type == NULL;
+    bool is_page = strcmp(first->name, "items") == 0 && first[1].presence == SHAPE_INCLUDED &&
+                   first[2].type == NULL;
+    if (is_shape || is_page) {
+        (void)fputs(is_page ? "\nPages of " : "\nAnswer: ", file);
+        print_type(file, is_page ? first->type->fields->type : first->type);
+        (void)fputs(".\n", file);
+    } else {
+        print_head(file, "answer");
+        print_rows(file, answer, "");
+    }
+}
 
 static void print_methods(FILE *file)
 {
     size_t count;
     const struct schema_query *queries = schema_queries(&count);
-    (void)fprintf(file, "| method | params | result |\n| --- | --- | --- |\n");
-    for (size_t i = 0; i < count; i++) {
-        const struct schema_query *query = &queries[i];
-        (void)fprintf(file, "| `%s` | `", query->rule.name);
-        print_fields(file, query->fields());
-        (void)fprintf(file, "` | ");
-        if (query->items != NULL) {
-            (void)fprintf(file, "`{items: [");
-            print_fields(file, query->items());
-            (void)fprintf(file, "], more}`");
-        } else {
-            const char *quote = query->result[0] == '{' ? "`" : "";
-            (void)fprintf(file, "%s%s%s", quote, query->result, quote);
+    for (const struct schema_query *query = queries; query < queries + count; query++) {
+        (void)fprintf(file, "\n#### `%s`\n", query->rule.name);
+        if (query->rule.allowed != ROLES_READERS) {
+            (void)fputc('\n', file);
+            print_permission(file, query->rule.allowed);
+            (void)fputc('\n', file);
         }
-        (void)fprintf(file, "%s%s |\n", query->details == NULL ? "" : ". ",
-                      query->details == NULL ? "" : query->details);
+        print_paragraph(file, query->details);
+        if (schema_count(query->fields()) > 0) {
+            print_head(file, "param");
+            print_plain_rows(file, query->fields(), NULL);
+        }
+        print_answer(file, shape_find(SHAPE_OF_ANSWER, query->rule.name)->type);
     }
+    (void)fputc('\n', file);
 }
 
-/* --- Shapes --- */
+/* --- Shapes and events --- */
 
 static void print_shapes(FILE *file)
 {
-    size_t count;
-    const struct schema_shape *shapes = schema_shapes(&count);
-    (void)fprintf(file, "| shape | |\n| --- | --- |\n");
-    for (size_t i = 0; i < count; i++) {
-        (void)fprintf(file, "| %s | ", shapes[i].name);
-        for (const char *at = shapes[i].text; *at != '\0'; at++) {
-            (void)fprintf(file, "%s%c", *at == '|' ? "\\" : "", *at);
+    const struct shape *shape;
+    for (size_t i = 0; (shape = shape_get(i)) != NULL; i++) {
+        if (shape->kind != SHAPE_OF_VALUE || is_common(shape->name)) {
+            continue;
         }
-        (void)fprintf(file, " |\n");
+        (void)fprintf(file, "\n#### `%s` shape\n", shape->name);
+        print_paragraph(file, shape->help);
+        if (shape->type->form == SHAPE_OBJECT) {
+            print_head(file, "field");
+            print_rows(file, shape->type, "");
+        } else if (shape->type->form != SHAPE_ANY_EVENT) {
+            (void)fputc('\n', file);
+            print_type(file, shape->type);
+            (void)fputc('\n', file);
+        }
     }
+    (void)fputc('\n', file);
 }
-
-/* --- Events --- */
 
 static void print_events(FILE *file)
 {
     size_t count;
     const struct schema_event *events = schema_events(&count);
-    (void)fprintf(file, "| event | fields | when |\n| --- | --- | --- |\n");
+    (void)fprintf(file, "|type|fields|when|\n|-|-|-|\n");
     for (size_t i = 0; i < count; i++) {
-        (void)fprintf(file, "| `%s` | `", events[i].type);
-        print_fields(file, events[i].fields());
-        (void)fprintf(file, "` | %s |\n", events[i].when);
+        const struct schema_field *fields = events[i].fields();
+        (void)fprintf(file, "|`%s`|", events[i].type);
+        for (const struct schema_field *field = fields; field->name != NULL; field++) {
+            (void)fprintf(file, "%s%s: ", field == fields ? "" : ", ", field->name);
+            print_plain_type(file, field, NULL);
+        }
+        (void)fprintf(file, "|%s|\n", events[i].when);
     }
 }
 
@@ -173,45 +334,28 @@ static const struct {
     {"chair", ROLES_MEMBERS | ROLE_SET(ROLE_CHAIR)},
 };
 
-static void print_head(FILE *file, const char *title)
+static void print_roles(FILE *file)
 {
-    (void)fprintf(file, "| %s |", title);
+    (void)fprintf(file, "|for|");
     for (size_t i = 0; i < COUNT_OF(columns); i++) {
-        (void)fprintf(file, " %s |", columns[i].title);
+        (void)fprintf(file, "%s|", columns[i].title);
     }
     (void)fprintf(file, "\n|");
     for (size_t i = 0; i <= COUNT_OF(columns); i++) {
-        (void)fprintf(file, " --- |");
+        (void)fprintf(file, "-|");
+    }
+    for (size_t group = 0; group < COUNT_OF(groups); group++) {
+        const role_set roles = groups[group].roles;
+        const struct role_rule rule = {"", roles, roles == ROLES_READERS ? ROLES_ALL : roles};
+        (void)fprintf(file, "\n|%s|", groups[group].name);
+        for (size_t i = 0; i < COUNT_OF(columns); i++) {
+            (void)fprintf(file, "%s|",
+                          role_allows(&rule, columns[i].held, false)  ? "yes"
+                          : role_allows(&rule, columns[i].held, true) ? "public"
+                                                                      : "-");
+        }
     }
     (void)fprintf(file, "\n");
-}
-
-static void print_rule(FILE *file, const struct role_rule *rule)
-{
-    (void)fprintf(file, "| `%s` |", rule->name);
-    for (size_t i = 0; i < COUNT_OF(columns); i++) {
-        (void)fprintf(file, " %s |",
-                      role_allows(rule, columns[i].held, false)  ? "yes"
-                      : role_allows(rule, columns[i].held, true) ? "public"
-                                                                 : "-");
-    }
-    (void)fprintf(file, "\n");
-}
-
-static void print_roles(FILE *file)
-{
-    size_t count;
-    const struct schema_query *queries = schema_queries(&count);
-    print_head(file, "method");
-    for (size_t i = 0; i < count; i++) {
-        print_rule(file, &queries[i].rule);
-    }
-    (void)fprintf(file, "\n");
-    const struct schema_command *commands = schema_commands(&count);
-    print_head(file, "command");
-    for (size_t i = 0; i < count; i++) {
-        print_rule(file, &commands[i].rule);
-    }
 }
 
 void protocol_print(FILE *file, const char *table)

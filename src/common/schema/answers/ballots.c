@@ -14,8 +14,7 @@ const struct shape shapes_of_ballots[] = {
         MAY("by", OBJECT(F("model", TEXT, ""), MAY("version", TEXT, ""), F("prompt", BYTES(32), ""),
                          F("question", BYTES(32), "")), "")),
     SHAPE("answer",
-        "A ballot must answer or review at least one question. It replaces the member's earlier "
-        "ballot whole, if all questions in either allow a `revote` (else `ballot_final`).",
+        "A ballot must answer or review at least one question.",
         F("q", ID, "The question"),
         MAY("a", NAMED("choice"), "May be omitted with `review`"),
         MAY("why", TEXT, "The rationale, or a veto's justification"),

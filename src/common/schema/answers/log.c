@@ -24,7 +24,7 @@ const struct shape shapes_of_log[] = {
         F("more", FLAG, ""),
         F("next", TUPLE(ITEM("index", NUMBER), ITEM("position", NUMBER)), "The next page"),
         F("stored_since", TIME, "The time of the first stored events; 0 if all are stored")),
-    ALIAS("event", "", ANY_EVENT),
+    ALIAS("event", "One of the [events](#events).", ANY_EVENT),
     SHAPE("event_place", "",
         F("index", NUMBER, "The log entry"),
         F("time", TIME, "Its log time"),

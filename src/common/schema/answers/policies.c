@@ -19,7 +19,7 @@ const struct shape shapes_of_policies[] = {
         F("policy", NAMED("policy_map"), ""),
         WORDS("policy_words")),
     SHAPE("policy_map",
-        "Answers have all defaults. From version 4 on, settings that "
+        "Answers have the defaults filled in. From version 4 on, settings that "
         "[can never work](SEMANTICS.md#what-can-never-work) are refused.",
         DEFAULTED("title", TEXT, ""),
         DEFAULTED("for", TEXT, "The proposals for which it is meant"),

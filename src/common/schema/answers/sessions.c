@@ -85,7 +85,7 @@ const struct shape shapes_of_sessions[] = {
         F("health", WORD("ok, degraded or not ready"), ""),
         F("why", TEXT, "The reason, or empty"),
         F("ready", FLAG, ""),
-        F("refusal", TEXT, "Why another node refuses this one's disk, or empty"),
+        F("refusal", TEXT, "Why another node refuses this one's disk and so excludes it, or empty"),
         F("peers", LIST(NAMED("peer")), ""),
         F("tls", NULLABLE(OBJECT(F("certificate_ends", TIME, ""), F("ca_ends", TIME, ""))), ""),
         F("connections", NUMBER, "Of clients"),
@@ -102,7 +102,8 @@ const struct shape shapes_of_sessions[] = {
         F("address", TEXT, ""),
         F("connected", FLAG, ""),
         F("error", TEXT, "Empty, or such as `refused`, `unauthorised`, `wrong_cluster`, "
-                         "`timed_out`, `closed`, `tls`, `certificate`, `log_lost`"),
+                         "`timed_out`, `closed`, `tls`, `certificate`, `log_lost` (until it is "
+                         "removed)"),
         F("reason", TEXT, "A sentence, or empty"),
         F("last_seen_ms", NULLABLE(NUMBER), "How long ago"),
         F("rules", NULLABLE(NUMBER), "Its `rules_max`"),

@@ -10,6 +10,7 @@
 
 #include "common/codec/writer.h"
 #include "common/schema/all.h"
+#include "common/schema/shape.h"
 #include "unit/support/model_json.h"
 
 static void check_rule(const struct role_rule *rule)
@@ -66,8 +67,8 @@ static void descriptions_are_whole(void **state)
     for (size_t i = 0; i < count; i++) {
         const char *name = queries[i].rule.name;
         assert_ptr_equal(schema_find_query(slice_of_text(name)), &queries[i]);
-        assert_true(queries[i].items != NULL ? queries[i].summary != NULL
-                                             : queries[i].result != NULL);
+        assert_true(queries[i].items == NULL || queries[i].summary != NULL);
+        assert_non_null(shape_find(SHAPE_OF_ANSWER, name));
         check_rule(&queries[i].rule);
         check_example(name, queries[i].fields(), queries[i].example);
     }

@@ -233,7 +233,7 @@ export type StatusAnswer = {
   /** The reason, or empty */
   why: string;
   ready: boolean;
-  /** Why another node refuses this one's disk, or empty */
+  /** Why another node refuses this one's disk and so excludes it, or empty */
   refusal: string;
   peers: Array<Peer>;
   tls: {
@@ -1386,7 +1386,7 @@ export type Peer = {
   seat: 'voter' | 'standby' | 'none';
   address: string;
   connected: boolean;
-  /** Empty, or such as `refused`, `unauthorised`, `wrong_cluster`, `timed_out`, `closed`, `tls`, `certificate`, `log_lost` */
+  /** Empty, or such as `refused`, `unauthorised`, `wrong_cluster`, `timed_out`, `closed`, `tls`, `certificate`, `log_lost` (until it is removed) */
   error: string;
   /** A sentence, or empty */
   reason: string;
@@ -1465,7 +1465,7 @@ export type Status = {
   /** The reason, or empty */
   why: string;
   ready: boolean;
-  /** Why another node refuses this one's disk, or empty */
+  /** Why another node refuses this one's disk and so excludes it, or empty */
   refusal: string;
   peers: Array<Peer>;
   tls: {
@@ -1546,7 +1546,7 @@ export type Health = {
 /** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
 export type ChoiceInput = 'yes' | 'no' | 'abstain' | number | Array<string | Array<string>> | Record<string, number>;
 
-/** A ballot must answer or review at least one question. It replaces the member's earlier ballot whole, if all questions in either allow a `revote` (else `ballot_final`). */
+/** A ballot must answer or review at least one question. */
 export type AnswerInput = {
   /** The question */
   q: string;
@@ -1567,18 +1567,18 @@ export type Bytes = Uint8Array;
 export type BallotCastBody = {
   /** The poll */
   poll: string;
-  /** [answer] */
+  /** The answers */
   answers: Array<AnswerInput>;
   /** The time of the vote on the voter's clock */
   claimed_at?: number;
-  /** {file: str, sha256: bin 32, bytes: bin, timestamp?: str} */
+  /** The file that it was imported from */
   imported?: {
     file: string;
     sha256: Bytes;
     bytes: Bytes;
     timestamp?: string;
   };
-  /** {model: str, version?: str, prompt: bin 32, question: bin 32} */
+  /** The model that cast it */
   by?: {
     model: string;
     version?: string;
@@ -1613,7 +1613,7 @@ export type ClusterSetAsideBody = {
 export type ClusterSignersBody = {
   /** The number of the signer set */
   number: number;
-  /** [[node id, key: bin 32], ...] */
+  /** The signers */
   nodes: Array<[node: number, key: Bytes]>;
 };
 
@@ -1633,9 +1633,9 @@ export type ClusterUpgradeBody = {
 export type GenesisBody = {
   /** The cluster's name */
   name: string;
-  /** [[node id, peer address, client address, key: bin 32], ...] */
+  /** The first nodes */
   nodes: Array<[node: number, peer: string, client: string, key: Bytes]>;
-  /** {id, key: bin 32, name?: str} */
+  /** The first chair */
   chair: {
     id: string;
     key: Bytes;
@@ -1741,9 +1741,9 @@ export type MeetingCallBody = {
   repeat?: 'weekly' | 'monthly' | 'never';
   /** Where it is: an address or a link */
   place?: string;
-  /** [str]: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
+  /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
   agenda?: Array<string>;
-  /** {name: str, offset: seconds east of UTC, changes?: [[ms, seconds]]} */
+  /** Its time zone */
   zone?: ZoneInput;
   /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
   local?: number;
@@ -1783,9 +1783,9 @@ export type MeetingUpdateBody = {
   repeat?: 'weekly' | 'monthly' | 'never';
   /** Where it is: an address or a link */
   place?: string;
-  /** [str]: all its topics, as in meeting.call */
+  /** All its topics, as in meeting.call */
   agenda?: Array<string>;
-  /** {name: str, offset: seconds east of UTC, changes?: [[ms, seconds]]} */
+  /** Its time zone */
   zone?: ZoneInput;
   /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
   local?: number;
@@ -1918,7 +1918,7 @@ export type NodeUpdateBody = {
 
 export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
 
-/** Answers have all defaults. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
+/** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
 export type PolicyMapInput = {
   title?: string;
   /** The proposals for which it is meant */
@@ -1984,7 +1984,7 @@ export type PolicyMapInput = {
 export type PolicyPutBody = {
   /** The policy's id */
   id: string;
-  /** policy map */
+  /** Its rules */
   policy: PolicyMapInput;
 };
 
@@ -2040,7 +2040,7 @@ export type PollOpenBody = {
   id: string;
   /** The poll's title */
   title: string;
-  /** [question] */
+  /** Its questions */
   questions: Array<QuestionInput>;
   /** The last moment for ballots */
   closes_at?: number;
@@ -2048,14 +2048,14 @@ export type PollOpenBody = {
   open_for_ms?: number;
   /** The classes whose members may vote */
   classes?: Array<string>;
-  /** {source: str, sha256: bin 32} */
+  /** The minutes that it was imported from */
   imported?: {
     source: string;
     sha256: Bytes;
   };
   /** The category, for delegations */
   category?: string;
-  /** {steps: 1 to 5 (1), quorum: bool (false)} */
+  /** Allows delegations */
   delegation?: DelegationRuleInput;
 };
 
@@ -2069,7 +2069,7 @@ export type ProposalReviseBody = {
   category?: string;
   /** The new text */
   body?: string;
-  /** [id] */
+  /** The proposals that it replaces */
   replaces?: Array<string>;
 };
 
@@ -2083,7 +2083,7 @@ export type ProposalSubmitBody = {
   category?: string;
   /** The text */
   body: string;
-  /** [id] */
+  /** The proposals that it replaces */
   replaces?: Array<string>;
   /** Its track (default: the one for its category, or direct) */
   track?: string;
@@ -2214,7 +2214,7 @@ export type TrackMapInput = {
 export type TrackPutBody = {
   /** The track's id */
   id: string;
-  /** track map */
+  /** Its steps and settings */
   track: TrackMapInput;
 };
 
@@ -2497,7 +2497,7 @@ export type CommentAddedEvent = {
   kind: 'comment' | 'question' | 'suggestion' | 'concern';
   /** The comment that it answers, or 0 */
   reply_to: Integer;
-  /** [id] of the members that it mentions */
+  /** The members that it mentions */
   mentions: Mentions;
 };
 
@@ -2520,7 +2520,7 @@ export type CommentChangedEvent = {
   change: 'edited' | 'hidden' | 'unhidden' | 'resolved' | 'reopened';
   /** The member who changed it */
   by: string;
-  /** [id] of the members that it mentions */
+  /** The members that it mentions */
   mentions: Mentions;
 };
 
@@ -2752,7 +2752,7 @@ export type PollClosedEvent = {
   /** The poll */
   poll: string;
   by: 'deadline' | 'settled' | 'chair' | 'cancelled';
-  /** [[question, outcome], ...] */
+  /** The outcome of each question */
   decisions: Decisions;
 };
 
@@ -2986,6 +2986,7 @@ export type TrackChangedEvent = {
   version: Integer;
 };
 
+/** One of the [events](#events). */
 export type Event =
   | BallotInEvent
   | ArchiveAllowedEvent
@@ -3108,7 +3109,7 @@ export type Node = {
 
 export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
 
-/** Answers have all defaults. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
+/** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
 export type PolicyMap = {
   title: string;
   /** The proposals for which it is meant */
