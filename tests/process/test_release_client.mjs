@@ -69,7 +69,7 @@ const paramsOf = (scenario, index) => ({
 // Calls each method in the release's PROTOCOL.md that reads. Returns a list of [method, answer].
 async function callAll(cluster, scenario) {
   const page = fs.readFileSync(path.join(releaseSource, 'docs/PROTOCOL.md'), 'utf8');
-  const table = /<!-- (?:roles: printed|methods: written by tools\/dev\/reference) -->([^]*?)\n\n/.exec(page)[1];
+  const table = /<!-- (?:roles: printed|methods: written by tools\/(?:dev\/)?reference) -->([^]*?)\n\n/.exec(page)[1];
   const methods = [...table.matchAll(/^\| `([a-z.]+)`/gm)].map(([, method]) => method).filter((method) => !['submit', 'prove'].includes(method));
   const params = paramsOf(scenario, Number(scenario.steps.get('vote, again').index));
   assert.deepEqual(Object.keys(params).sort(), methods.sort(), 'methods in the PROTOCOL.md of the release');

@@ -3,8 +3,7 @@
  * REFUSALS(X) lists X(ENUM, "name", CODE, details, "sentence"). From state machine version 4 on the
  * name, the code and the details are stored and hashed (docs/reference/PROTOCOL.md, "Reply"), so
  * they must not change after a release. A refusal that needs other details is a new row. The
- * sentence is made when a reply is sent or shown, and may be reworded at any time. The value of a
- * detail replaces
+ * sentence is made when a reply is sent or shown, and may be reworded. A detail's value replaces
  * `{detail}`; times become dates.
  *
  * A sentence names the subject and the fault. If the remedy is not obvious, the sentence has it,
