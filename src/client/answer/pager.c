@@ -8,6 +8,15 @@
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 
+static void fail_for_memory(struct pager *pager)
+{
+    struct source *source = pager->source;
+    source->code = pager->code = CONCLAVE_NO_MEMORY;
+    if (!pager->query.is_quiet) {
+        source->report(source->context, pager->code, conclave_code_text(pager->code));
+    }
+}
+
 struct pager pager_begin(struct source *source, const char *cursor,
                          const struct source_query *query)
 {
@@ -23,10 +32,7 @@ struct pager pager_begin(struct source *source, const char *cursor,
     pager.query.scope = scope_child(owner);
     pager.page = answer_borrow(owner, NULL);
     if (pager.params == NULL || pager.query.scope == NULL) {
-        source->code = pager.code = CONCLAVE_NO_MEMORY;
-        if (!query->is_quiet) {
-            source->report(source->context, pager.code, conclave_code_text(pager.code));
-        }
+        fail_for_memory(&pager);
         return pager;
     }
     params_write(query->params, pager.params);
@@ -87,7 +93,7 @@ bool pager_next(struct pager *pager)
         answer_borrow(pager->query.scope, convert_next_page(pager->page.json, pager->cursor));
     pager->after = json_string_value(answer_keep(next.scope, next).json);
     if (pager->after == NULL && json_is_string(next.json)) {
-        pager->code = CONCLAVE_NO_MEMORY; /* the owner of the scope reports it */
+        fail_for_memory(pager);
     }
     pager->is_last = pager->wanted == 0 || pager->after == NULL;
     return pager->code == CONCLAVE_OK;

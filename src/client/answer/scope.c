@@ -11,6 +11,7 @@
 #include "client/answer/builder.h"
 #include "client/answer/format.h"
 #include "common/base/memory.h"
+#include "common/codec/text.h"
 
 #define SHORT_TEXT_BYTES 256u /* most texts fit, and are formatted only once */
 
@@ -177,6 +178,12 @@ const char *scope_hex(struct scope *scope, struct slice bytes)
 {
     char *text = scope_allocate(scope, bytes.size + 1, 2);
     return text == NULL ? "" : sodium_bin2hex(text, bytes.size * 2 + 1, bytes.data, bytes.size);
+}
+
+const char *scope_safe(struct scope *scope, const char *text)
+{
+    char *safe = scope_own(scope, text_safe_copy(slice_of_text(text), TEXT_ONE_LINE), memory_free);
+    return safe == NULL ? "" : safe;
 }
 
 const char *scope_time(struct scope *scope, uint64_t time_ms)

@@ -56,6 +56,9 @@ const char *scope_copy(struct scope *scope, struct slice text) MUST_USE;
 const char *scope_number(struct scope *scope, uint64_t number) MUST_USE;
 const char *scope_hex(struct scope *scope, struct slice bytes) MUST_USE;
 
+/* Returns a text as one line that is safe to print on a terminal (text_safe). */
+const char *scope_safe(struct scope *scope, const char *text) MUST_USE;
+
 /* Return the texts of format_time, format_time_exact and format_duration. */
 const char *scope_time(struct scope *scope, uint64_t time_ms) MUST_USE;
 const char *scope_time_exact(struct scope *scope, uint64_t time_ms) MUST_USE;

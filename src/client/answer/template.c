@@ -30,6 +30,12 @@ static void add_number(struct builder *text, struct answer value)
     builder_add(text, phrase_number(text->scope, answer_u64(value, "")));
 }
 
+static void add_yes(struct builder *text, struct answer value)
+{
+    (void)value;
+    builder_add(text, "yes");
+}
+
 static void add_count(struct builder *text, struct answer value)
 {
     builder_format(text, "%zu", answer_count(value, ""));
@@ -64,6 +70,7 @@ static const struct form {
     {":time", add_time},         /* 2026-08-01 12:00:00Z */
     {":duration", add_duration}, /* 1d 3h */
     {":number", add_number},     /* 12,345 */
+    {":yes", add_yes},           /* for a flag: {late:yes|no} */
     {":count", add_count},       /* the number of items */
     {":list", add_list},         /* a, b */
     {":quoted", add_quoted},     /* "a", "b" */
