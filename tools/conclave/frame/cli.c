@@ -150,6 +150,7 @@ static void report_json(struct cli *cli, enum conclave_code code, const char *me
     output_json(&on_error, "error", object);
 }
 
+/* Prints an error. Its texts are in buffers of a fixed size, so that it works without memory. */
 static int report(struct cli *cli, enum conclave_code code, const char *message, const char *hint,
                   const json_t *reply)
 {
@@ -331,7 +332,7 @@ static int parse_options(struct cli *cli, int argc, char **argv, const size_t pl
 {
     const struct args_option *tables[2] = {cli_global_options,
                                            cli->command == NULL ? NULL : cli->command->options};
-    char **rest = memory_allocate_zeroed((size_t)argc + 1, sizeof *rest);
+    char **rest = scope_allocate(&cli->settings, (size_t)argc + 1, sizeof *rest);
     if (rest == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
     }
@@ -347,11 +348,11 @@ static int parse_options(struct cli *cli, int argc, char **argv, const size_t pl
                      ? cli_error(cli, CONCLAVE_USAGE, cli->args.hint, "%s", cli->args.problem)
                      : cli_usage(cli, "%s", cli->args.problem);
     }
-    memory_free(rest); /* frees only the array; the strings belong to argv */
     return status;
 }
 
-static int split_endpoints(struct cli *cli, const char *text)
+/* Adds the addresses of a list with commas. */
+static int add_endpoints(struct cli *cli, const char *text)
 {
     while (*text != '\0') {
         size_t size = strcspn(text, ",");
@@ -359,37 +360,25 @@ static int split_endpoints(struct cli *cli, const char *text)
             if (cli->endpoint_count == LIMIT_ENDPOINTS) {
                 return cli_usage(cli, "more than %u endpoints", LIMIT_ENDPOINTS);
             }
-            cli->endpoints[cli->endpoint_count++] = text;
+            cli->endpoints[cli->endpoint_count++] =
+                scope_copy(&cli->settings, slice_of(text, size));
         }
         text += size + (text[size] == ',');
     }
-    return 0;
+    return cli->settings.failed ? cli_no_memory(cli) : 0;
 }
 
-static int take_endpoints(struct cli *cli)
+static int read_endpoints(struct cli *cli)
 {
-    struct buffer joined;
-    buffer_init(&joined, LIMIT_FRAME_BYTES);
     const char *environment = getenv("CONCLAVE_ENDPOINTS");
-    for (size_t i = 0; i < args_count(&cli->args, "endpoint"); i++) {
-        const char *given = args_nth(&cli->args, "endpoint", i);
-        buffer_append(&joined, given, strlen(given));
-        buffer_append(&joined, ",", 1);
+    size_t count = args_count(&cli->args, "endpoint");
+    int status = 0;
+    if (count == 0) {
+        bool is_set = environment != NULL && environment[0] != '\0';
+        status = add_endpoints(cli, is_set ? environment : DEFAULT_ENDPOINTS);
     }
-    if (joined.size == 0) {
-        const char *text = environment != NULL && environment[0] != '\0' ? environment
-                                                                         : DEFAULT_ENDPOINTS;
-        buffer_append(&joined, text, strlen(text));
-    }
-    buffer_append(&joined, "", 1);
-    if (joined.status != CONCLAVE_OK) {
-        buffer_close(&joined);
-        return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
-    }
-    cli->endpoint_text = (char *)joined.data;
-    int status = split_endpoints(cli, cli->endpoint_text);
-    for (char *at = cli->endpoint_text; *at != '\0'; at++) {
-        *at = *at == ',' ? '\0' : *at;
+    for (size_t i = 0; i < count && status == 0; i++) {
+        status = add_endpoints(cli, args_nth(&cli->args, "endpoint", i));
     }
     if (status == 0 && cli->endpoint_count == 0) {
         status = cli_usage(cli, "--endpoint has no address");
@@ -397,7 +386,7 @@ static int take_endpoints(struct cli *cli)
     return status;
 }
 
-static int take_key_path(struct cli *cli)
+static int read_key_path(struct cli *cli)
 {
     const char *given = args_text(&cli->args, "key");
     given = given == NULL ? getenv("CONCLAVE_KEY") : given;
@@ -426,7 +415,7 @@ static const char *file_of(struct cli *cli, const char *option, const char *vari
     return given == NULL || given[0] == '\0' ? NULL : given;
 }
 
-static int take_tls(struct cli *cli)
+static int read_tls(struct cli *cli)
 {
     cli->ca = file_of(cli, "ca", "CONCLAVE_CA");
     cli->certificate = file_of(cli, "cert", "CONCLAVE_CERT");
@@ -443,7 +432,7 @@ static int take_tls(struct cli *cli)
 
 /* Reads the chair's public key from CONCLAVE_CHAIR_KEY, for commands that verify signatures of
  * nodes: receipts, audits, witnesses and backups. */
-static int take_chair_key(struct cli *cli)
+static int read_chair_key(struct cli *cli)
 {
     const char *text = getenv("CONCLAVE_CHAIR_KEY");
     if (text == NULL || text[0] == '\0') {
@@ -458,7 +447,7 @@ static int take_chair_key(struct cli *cli)
     return 0;
 }
 
-static int take_globals(struct cli *cli, uint64_t timeout_ms)
+static int read_globals(struct cli *cli, uint64_t timeout_ms)
 {
     cli->stale = args_given(&cli->args, "stale");
     cli->output.quiet = args_given(&cli->args, "quiet");
@@ -472,14 +461,14 @@ static int take_globals(struct cli *cli, uint64_t timeout_ms)
         (!format_parse_duration(timeout, &cli->timeout_ms) || cli->timeout_ms == 0)) {
         return cli_usage(cli, "--timeout %s: not a duration such as 500ms, 10s or 2m", timeout);
     }
-    int status = take_key_path(cli);
+    int status = read_key_path(cli);
     if (status == 0) {
-        status = take_tls(cli);
+        status = read_tls(cli);
     }
     if (status == 0) {
-        status = take_chair_key(cli);
+        status = read_chair_key(cli);
     }
-    return status != 0 ? status : take_endpoints(cli);
+    return status != 0 ? status : read_endpoints(cli);
 }
 
 /* `timeout_ms` applies without --timeout. */
@@ -495,7 +484,7 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
     if (cli->args.word_count > command->words_max) {
         return cli_usage(cli, "%s is one word too many", args_word(&cli->args, command->words_max));
     }
-    int status = take_globals(cli, timeout_ms);
+    int status = read_globals(cli, timeout_ms);
     if (status != 0) {
         return status;
     }
@@ -517,7 +506,7 @@ static int run_command(struct cli *cli, uint64_t timeout_ms)
 static int run_nothing(struct cli *cli)
 {
     bool is_person = cli->output.terminal && isatty(STDIN_FILENO) == 1 && !cli->output.json;
-    int status = take_key_path(cli);
+    int status = read_key_path(cli);
     if (status != 0 || !is_person || access(cli->key_path, F_OK) != 0) {
         return status != 0 ? status : cli_usage(cli, "no command is given");
     }
@@ -568,6 +557,7 @@ static int dispatch(struct cli *cli, int argc, char **argv)
 void cli_release(struct cli *cli)
 {
     scope_clear(&cli->scope);
+    scope_clear(&cli->settings);
 }
 
 int cli_main(int argc, char **argv)
@@ -592,9 +582,7 @@ int cli_main(int argc, char **argv)
     }
     conclave_close(cli.client);
     (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */
-    memory_free(cli.endpoint_text);
     cli_release(&cli);
-    json_decref(cli.member_ids);
     json_decref(cli.output.warnings);
     args_close(&cli.args);
     (void)fflush(cli.output.error);

@@ -58,12 +58,12 @@ struct cli {
     const struct command *command;
     struct args args;
     struct output output;
-    struct scope scope;    /* owns answers and texts until the command ends */
+    struct scope scope;    /* owns answers and texts until the command or the tool call ends */
+    struct scope settings; /* owns the endpoints until the program ends */
     struct source cluster; /* use it through cli_source */
     int status;            /* the exit status of the last failure that was reported */
     bool stale;
     uint64_t timeout_ms;
-    char *endpoint_text; /* the memory that `endpoints` points into */
     const char *endpoints[LIMIT_ENDPOINTS];
     size_t endpoint_count;
     struct conclave_client *client; /* NULL until the command connects */
@@ -86,7 +86,6 @@ struct cli {
     json_t *problems; /* errors in a file, included in the next JSON error; NULL: none */
     /* The file from which the command is made, so that errors get its lines. NULL: none. */
     struct map_file *source;
-    json_t *member_ids; /* owns the ids that member_id_resolve has returned; NULL: none */
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };
 

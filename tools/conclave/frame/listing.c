@@ -3,11 +3,8 @@
 
 #include <stdarg.h>
 
-#include "client/answer/format.h"
 #include "arguments/past.h"
-#include "common/json/convert.h"
 
-#define LINE_BYTES 256u
 /* The first page is small, so that the first line comes soon even if the items are large. If its
  * rows are short, they wait for the second page, because more rows give better widths. */
 #define FIRST_PAGE_ITEMS 100u
@@ -55,16 +52,17 @@ void listing_add_row(struct output_table *table, const struct listing_column *co
 
 void listing_say_more(const struct output *output, const char *format, ...)
 {
-    char text[LINE_BYTES];
+    struct scope scope = {.parent = NULL};
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    const char *text = scope_vformat(&scope, format, arguments);
     va_end(arguments);
     if (output->terminal) {
         output_styled_words(output, OUTPUT_DIM, 0, text);
     } else if (output->error_terminal && output_flush(output)) {
         (void)fprintf(output->error, "conclave: %s\n", text);
     }
+    scope_clear(&scope);
 }
 
 void listing_print_json(struct json_stream *stream, json_t *page, bool is_last)
@@ -80,22 +78,19 @@ void listing_print_json(struct json_stream *stream, json_t *page, bool is_last)
     }
 }
 
-static void print_page(struct printer *printer, json_t *page, bool is_last)
+static void print_page(struct printer *printer, struct answer page, bool is_last)
 {
     const struct listing *listing = printer->listing;
-    json_t *items = json_object_get(page, "items");
-    printer->more = convert_bool(page, "more");
+    printer->more = answer_has(page, "more");
     if (printer->cli->output.json) {
-        listing_print_json(&printer->stream, page, is_last);
+        listing_print_json(&printer->stream, page.json, is_last);
         return;
     }
-    for (size_t i = 0; i < json_array_size(items); i++) {
+    answer_foreach (item, page, "items") {
         if (listing->add_row != NULL) {
-            listing->add_row(&printer->table, json_array_get(items, i), listing->context);
+            listing->add_row(&printer->table, item.json, listing->context);
         } else {
-            listing_add_row(&printer->table, listing->columns,
-                            answer_borrow(&printer->cli->scope, json_array_get(items, i)),
-                            listing->context);
+            listing_add_row(&printer->table, listing->columns, item, listing->context);
         }
     }
     bool waits = printer->page_count++ == 0 && printer->table.text_bytes < FIRST_ROWS_BYTES;
@@ -107,20 +102,19 @@ static void print_page(struct printer *printer, json_t *page, bool is_last)
 static int finish(struct printer *printer, const struct wishes *wishes, int status)
 {
     struct cli *cli = printer->cli;
-    if (status == 0 && printer->table.failed) {
-        status =
-            cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
+    if (status == 0 && (printer->table.failed || cli->scope.failed)) {
+        status = cli_no_memory(cli);
     }
     if (cli->output.json || status != 0) {
         output_table_drop(&printer->table);
         return json_stream_close(&printer->stream, status);
     }
-    char since[FORMAT_TIME_BYTES];
-    char nothing[LINE_BYTES];
-    format_time(wishes->since_ms, since);
-    (void)snprintf(nothing, sizeof nothing, "%s since %s", printer->listing->nothing, since);
-    output_table_finish(&printer->table, &cli->output,
-                        wishes->since_ms > 0 ? nothing : printer->listing->nothing);
+    const char *nothing = printer->listing->nothing;
+    if (wishes->since_ms > 0) {
+        nothing = scope_format(&cli->scope, "%s since %s", nothing,
+                               scope_time(&cli->scope, wishes->since_ms));
+    }
+    output_table_finish(&printer->table, &cli->output, nothing);
     if (wishes->is_cut && printer->more) {
         listing_say_more(&cli->output,
                          "there are more than these %u: add --all, --limit N or --since TIME",
@@ -132,64 +126,79 @@ static int finish(struct printer *printer, const struct wishes *wishes, int stat
 /* --- Reading --- */
 
 /* Prints the list in the order `recent`, although the cluster does not have that order. */
-static void print_sorted(struct printer *printer, struct pages *pages, uint64_t since_ms,
+static void print_sorted(struct printer *printer, struct pager *pager, uint64_t since_ms,
                          uint64_t wanted)
 {
+    struct scope scope = {.parent = &printer->cli->scope};
     struct recent_sorter sorter = {
-        .pages = pages, .rank = printer->listing->rank, .since_ms = since_ms, .wanted = wanted};
-    json_t *page;
-    while ((page = recent_next_page(&sorter)) != NULL) {
+        .pager = pager, .rank = printer->listing->rank, .since_ms = since_ms, .wanted = wanted};
+    for (struct answer page; (page = recent_next_page(&sorter, &scope)).json != NULL;) {
         print_page(printer, page, sorter.is_last);
-        json_decref(page);
+        scope_clear(&scope);
     }
+    scope_clear(&scope);
 }
 
 /* Removes the items of the current page that are not shown, and those after the first `*wanted`.
  * Counts `*wanted` down, and ends the list if it reaches 0. */
-static void filter_page(const struct listing *listing, struct pages *pages, uint64_t *wanted)
+static void filter_page(const struct listing *listing, struct pager *pager, uint64_t *wanted)
 {
-    for (size_t i = 0; i < json_array_size(pages->items);) {
-        bool is_shown = listing->is_shown(json_array_get(pages->items, i));
+    struct answer items = answer_at(pager->page, "items");
+    for (size_t i = 0; i < answer_count(items, "");) {
+        bool is_shown = listing->is_shown(answer_item(items, i).json);
         if (is_shown && *wanted > 0) {
             (*wanted)--;
             i++;
             continue;
         }
-        if (is_shown && json_object_set(pages->page, "more", json_true()) != 0) {
-            pages->status = cli_error(pages->cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                                      conclave_code_text(CONCLAVE_NO_MEMORY));
+        if (is_shown && json_object_set(pager->page.json, "more", json_true()) != 0) {
+            scope_fail(items.scope);
         }
-        (void)json_array_remove(pages->items, i);
+        (void)json_array_remove(items.json, i);
     }
-    pages->is_last = pages->is_last || *wanted == 0;
+    pager->is_last = pager->is_last || *wanted == 0;
 }
 
-static void print_pages(struct printer *printer, struct pages *pages, const struct wishes *wishes)
+static void print_pages(struct printer *printer, struct pager *pager, const struct wishes *wishes)
 {
-    uint64_t wanted = pages->wanted;
+    uint64_t wanted = pager->wanted;
     /* Sorting all items of an old cluster would delay the first row for a long time. */
-    bool needs_order = wanted != PAGES_ALL || wishes->since_ms > 0 ||
-                       args_given(&pages->cli->args, "recent");
+    bool needs_order = wanted != PAGER_ALL || wishes->since_ms > 0 ||
+                       args_given(&printer->cli->args, "recent");
     if (printer->listing->is_shown != NULL) {
-        pages->wanted = PAGES_ALL; /* the node cannot count the items that are shown */
+        pager->wanted = PAGER_ALL; /* the node cannot count the items that are shown */
     }
-    while (pages_next(pages)) {
+    while (pager_next(pager)) {
         if (printer->listing->is_shown != NULL) {
-            filter_page(printer->listing, pages, &wanted);
+            filter_page(printer->listing, pager, &wanted);
         }
-        if (convert_bool(pages->page, "recent")) {
-            (void)json_object_del(pages->page, "recent");
-            (void)json_object_del(pages->page, "next"); /* --after does not take it */
+        if (answer_has(pager->page, "recent")) {
+            (void)json_object_del(pager->page.json, "recent");
+            (void)json_object_del(pager->page.json, "next"); /* --after does not accept it */
         } else if (wishes->is_recent && needs_order && printer->listing->rank != NULL) {
-            print_sorted(printer, pages, wishes->since_ms, wanted);
+            print_sorted(printer, pager, wishes->since_ms, wanted);
             return;
         }
-        print_page(printer, pages->page, pages->is_last);
+        print_page(printer, pager->page, pager->is_last);
     }
+}
+
+int listing_read_options(struct cli *cli, struct pager *pager)
+{
+    const char *after = args_text(&cli->args, "after");
+    int status = session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &pager->wanted);
+    if (status != 0 || after == NULL || after[0] == '\0') {
+        return status;
+    }
+    pager->after = after;
+    uint64_t number;
+    return pager_is_numbered(pager->query.method)
+               ? session_number(cli, "after", 1, UINT64_MAX - 1, 0, &number)
+               : 0;
 }
 
 /* Reads the options of a short list, and adds them to the params. Returns 0 or the exit status. */
-static int take_wishes(struct cli *cli, const struct listing *listing, struct pages *pages,
+static int read_wishes(struct cli *cli, const struct listing *listing, struct pager *pager,
                        struct wishes *wishes)
 {
     const struct args *args = &cli->args;
@@ -205,39 +214,42 @@ static int take_wishes(struct cli *cli, const struct listing *listing, struct pa
     wishes->is_cut = is_for_people && cli->output.terminal && !has_since &&
                      !args_given(args, "all") && !args_given(args, "limit");
     if (wishes->is_cut) {
-        pages->wanted = LISTING_SHORT_ITEMS;
+        pager->wanted = LISTING_SHORT_ITEMS;
     }
     if (wishes->is_recent) {
-        body_bool(&pages->params, "recent", true);
+        body_bool(pager->params, "recent", true);
     }
     if (has_since) {
-        body_u64(&pages->params, "since", wishes->since_ms);
+        body_u64(pager->params, "since", wishes->since_ms);
     }
     return status;
 }
 
-int listing_run(struct cli *cli, const struct listing *listing, struct body *params)
+int listing_show(struct cli *cli, const struct listing *listing, const struct param *params)
 {
     ASSERT(cli != NULL && listing != NULL);
-    struct pages pages;
     struct wishes wishes = {.since_ms = 0};
     struct printer printer = {.cli = cli, .listing = listing};
-    pages_open(&pages, cli, listing->method, listing->cursor, params);
-    pages.page_items = FIRST_PAGE_ITEMS;
-    pages_take_options(&pages);
-    if (pages.status == 0 && listing->is_short) {
-        pages.status = take_wishes(cli, listing, &pages, &wishes);
+    struct pager pager = pager_open(cli_source(cli), listing->cursor, listing->method, params);
+    pager.page_items = FIRST_PAGE_ITEMS;
+    int status = pager.code == CONCLAVE_OK ? listing_read_options(cli, &pager) : cli->status;
+    if (status == 0 && listing->is_short) {
+        status = read_wishes(cli, listing, &pager, &wishes);
     }
     json_stream_open(&printer.stream, &cli->output, listing->schema);
     listing_table_init(&printer.table, listing->columns);
-    print_pages(&printer, &pages, &wishes);
-    return finish(&printer, &wishes, pages_close(&pages));
+    if (status == 0) {
+        print_pages(&printer, &pager, &wishes);
+        status = pager.code == CONCLAVE_OK ? 0 : cli->status;
+    }
+    return finish(&printer, &wishes, status);
 }
 
-int listing_show(struct cli *cli, const struct listing *listing, const struct param *params)
+int listing_run(struct cli *cli, const struct listing *listing, struct body *params)
 {
-    struct body body;
-    body_init(&body);
-    params_write(params, &body);
-    return listing_run(cli, listing, &body);
+    int status = listing_show(cli, listing, PARAMS(param_body(params)));
+    if (params != NULL) {
+        body_close(params);
+    }
+    return status;
 }

@@ -1,4 +1,4 @@
-/* Runs a command that lists items: reads them a page at a time (pages.h), and prints each page at
+/* Runs a command that lists items: reads them a page at a time (pager.h), and prints each page at
  * once, as rows of a table or as items of one JSON object. Memory does not grow with the list.
  *
  * Tables of things that pile up over the years begin with the open and the newest items. On a
@@ -10,6 +10,7 @@
 
 #include "terminal/json_stream.h"
 #include "frame/pages.h"
+#include "frame/session.h"
 #include "frame/recent.h"
 
 #define LISTING_SHORT_ITEMS 20u
@@ -25,7 +26,7 @@ struct listing_column {
 
 struct listing {
     const char *method;  /* the query: "poll.list" */
-    const char *cursor;  /* as in struct pages */
+    const char *cursor;  /* as in pager_open */
     const char *schema;  /* name of the JSON object: "polls" */
     const char *nothing; /* printed instead of a table without rows */
     const struct listing_column *columns;
@@ -73,6 +74,16 @@ void listing_add_row(struct output_table *table, const struct listing_column *co
 
 /* Takes the params of the query (NULL: none). Returns the exit status. */
 int listing_run(struct cli *cli, const struct listing *listing, struct body *params) MUST_USE;
+
+/* The options of listing_read_options. */
+#define PAGES_OPTIONS                                                                  \
+    {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"}, \
+    {                                                                                  \
+        .name = "after", .argument = "ID", .help = "Start after this item"             \
+    }
+
+/* Restricts a list by the options --after and --limit. Returns 0 or the exit status. */
+int listing_read_options(struct cli *cli, struct pager *pager) MUST_USE;
 
 /* Starts a table with these columns. */
 void listing_table_init(struct output_table *table, const struct listing_column *columns);

@@ -5,26 +5,19 @@
 #include <strings.h>
 
 #include "common/codec/envelope.h"
-#include "frame/pages.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
-
-#define LIST_BYTES 640u
 
 /* The members who have an id in another letter case. */
 struct spellings {
     size_t count;
-    char list[LIST_BYTES]; /* their ids: "Pell or pell" */
+    struct builder list; /* their ids: "Pell or pell" */
 };
 
 /* Finds other spellings of `id`, unless a member has exactly this id. Finds none if the user may
  * not read members, so that the cluster decides about the command itself. */
 static int find_spellings(struct cli *cli, const char *id, struct spellings *found)
 {
-    struct body params;
-    struct pages pages;
-    enum conclave_code code;
-    *found = (struct spellings){.count = 0};
+    *found = (struct spellings){.list = builder_begin(&cli->scope)};
     if (id == NULL || !envelope_id_valid(slice_of_text(id))) {
         return 0;
     }
@@ -32,32 +25,31 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
     if (status != 0) {
         return status;
     }
-    body_init(&params);
-    body_text(&params, "id", id);
     /* A member's id never changes, so even a node that is catching up may confirm it. */
-    json_decref(session_try_since(cli, "member.get", &params, 1, &code));
-    if (code == CONCLAVE_OK || code == CONCLAVE_UNAUTHORISED) {
-        return 0;
-    }
-    if (code != CONCLAVE_UNKNOWN_MEMBER) {
-        return code == conclave_last_failure(cli->client)->code
-                   ? cli_failure(cli, NULL)
-                   : cli_error(cli, code, "", "the node's answer to member.get is not valid");
-    }
-    body_init(&params);
-    body_text(&params, "spelled", id); /* older nodes ignore this, and list all members */
-    pages_open(&pages, cli, "member.list", "id", &params);
-    while (pages_next(&pages)) {
-        for (size_t i = 0; i < json_array_size(pages.items); i++) {
-            const char *other = convert_text(json_array_get(pages.items, i), "id");
-            size_t used = strlen(found->list);
-            if (strcasecmp(other, id) == 0) {
-                (void)snprintf(found->list + used, sizeof found->list - used, "%s%s",
-                               found->count++ == 0 ? "" : " or ", other);
+    struct source *source = cli_source(cli);
+    struct scope scope = {.parent = &cli->scope};
+    (void)!source_ask(source, "member.get", PARAMS(param_text("id", id)), .scope = &scope,
+                      .since_index = 1, .is_quiet = true)
+        .json;
+    enum conclave_code code = source->code;
+    if (code == CONCLAVE_UNKNOWN_MEMBER) {
+        /* Older nodes ignore `spelled`, and list all members. */
+        struct pager members = pager_open(source, "id", "member.list",
+                                          PARAMS(param_text("spelled", id)), .scope = &scope);
+        pager_foreach (member, &members) {
+            if (strcasecmp(answer_text(member, "id"), id) == 0) {
+                builder_add_item(&found->list, " or ", answer_text(member, "id"));
+                found->count++;
             }
         }
+        status = members.code == CONCLAVE_OK ? 0 : cli->status;
+    } else if (code != CONCLAVE_OK && code != CONCLAVE_UNAUTHORISED) {
+        status = code == conclave_last_failure(cli->client)->code
+                     ? cli_failure(cli, NULL)
+                     : cli_error(cli, code, "", "the node's answer to member.get is not valid");
     }
-    return pages_close(&pages);
+    scope_clear(&scope);
+    return status == 0 && found->count > 0 && found->list.size == 0 ? cli_no_memory(cli) : status;
 }
 
 int member_id_resolve(struct cli *cli, const char **id)
@@ -72,14 +64,9 @@ int member_id_resolve(struct cli *cli, const char **id)
         return cli_error(cli, CONCLAVE_UNKNOWN_MEMBER, "",
                          "\"%s\" is ambiguous, because several members have this id in another "
                          "letter case: write %s",
-                         *id, found.list);
+                         *id, found.list.text);
     }
-    cli->member_ids = cli->member_ids == NULL ? json_object() : cli->member_ids;
-    if (json_object_get(cli->member_ids, found.list) == NULL &&
-        json_object_set_new(cli->member_ids, found.list, json_string(found.list)) != 0) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
-    }
-    *id = convert_text(cli->member_ids, found.list);
+    *id = found.list.text;
     return 0;
 }
 
@@ -115,7 +102,7 @@ int member_id_check_new(struct cli *cli, const char *id)
     return cli_error(cli, CONCLAVE_DUPLICATE_ID,
                      "ids that differ only in letter case are one person: give somebody else "
                      "another id",
-                     "\"%s\" is already a member, as %s", id, found.list);
+                     "\"%s\" is already a member, as %s", id, found.list.text);
 }
 
 bool member_id_is_field(const char *source, const char *field)

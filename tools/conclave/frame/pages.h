@@ -37,13 +37,6 @@ void pages_open(struct pages *pages, struct cli *cli, const char *method, const 
  * `status`. */
 void pages_take_options(struct pages *pages);
 
-/* The options of pages_take_options. */
-#define PAGES_OPTIONS                                                                  \
-    {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"}, \
-    {                                                                                  \
-        .name = "after", .argument = "ID", .help = "Start after this item"             \
-    }
-
 /* Flushes the command's output, frees the current page, and reads the next one, which may be empty.
  * Returns false after the last page, after a failure, and if the output cannot be written. */
 bool pages_next(struct pages *pages) MUST_USE;

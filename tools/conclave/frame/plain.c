@@ -2,47 +2,26 @@
 #include "frame/plain.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/decimal.h"
-#include "client/answer/format.h"
+#include "common/schema/schema.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
-#include "terminal/text.h"
-#include "common/json/convert.h"
-#include "common/schema/schema.h"
 
-#define PLAIN_MAX     64u
-#define NAME_BYTES    32u
-#define SUMMARY_BYTES 160u
-#define USAGE_BYTES   256u
-#define EXAMPLE_BYTES 512u
-#define DONE_BYTES    4096u
+/* Owns the texts and options of all plain commands until the program ends. */
+static struct scope table_scope;
 
-/* The texts of one command. */
-struct plain {
-    char summary[SUMMARY_BYTES];
-    char usage[USAGE_BYTES];
-    char example[EXAMPLE_BYTES];
-    char names[SCHEMA_FIELDS_MAX][NAME_BYTES];         /* of the options */
-    struct args_option options[SCHEMA_FIELDS_MAX + 1]; /* the last one ends the table */
-};
-
-static struct plain made[PLAIN_MAX];
-static size_t made_count;
-
-/* Appends to a text that always fits into `size` bytes. */
-__attribute__((format(printf, 3, 4))) static void append(char *text, size_t size,
-                                                         const char *format, ...)
+/* Returns a copy of `text` in which each character of `from` is replaced by that of `to`. */
+static const char *translate(struct scope *scope, const char *text, const char *from,
+                             const char *to)
 {
-    size_t used = strlen(text);
-    va_list arguments;
-    va_start(arguments, format);
-    int written = vsnprintf(text + used, size - used, format, arguments);
-    va_end(arguments);
-    ASSERT(written >= 0 && (size_t)written < size - used);
+    char *copy = scope_allocate(scope, strlen(text) + 1, 1);
+    for (size_t i = 0; copy != NULL && text[i] != '\0'; i++) {
+        const char *found = strchr(from, text[i]);
+        copy[i] = found == NULL ? text[i] : to[found - from];
+    }
+    return copy == NULL ? "" : copy;
 }
 
 /* Returns whether the field is an argument of the command, not an option. */
@@ -60,87 +39,84 @@ static const char *who_may(role_set roles)
                                     : "";
 }
 
-/* Writes the options, and the usage after the command's name: "ID --reason TEXT [--force]". */
-static void write_options(struct plain *plain, const struct schema_field *fields)
+static const char *option_name(const struct schema_field *field)
 {
+    return translate(&table_scope, field->name, "_", "-");
+}
+
+/* Returns the table of options, or NULL if there are none. */
+static const struct args_option *make_options(const struct schema_field *fields)
+{
+    struct args_option *options =
+        scope_allocate(&table_scope, SCHEMA_FIELDS_MAX + 1, sizeof *options);
     size_t count = 0;
-    for (const struct schema_field *field = fields; field->name != NULL; field++) {
-        const char *space = field == fields ? "" : " ";
+    for (const struct schema_field *field = fields; options != NULL && field->name != NULL;
+         field++) {
         const char *argument = schema_type_argument(field->type);
-        if (is_word(fields, field)) {
-            append(plain->usage, USAGE_BYTES, "%s", argument);
-            continue;
+        if (!is_word(fields, field)) {
+            ASSERT(argument != NULL || field->type == SCHEMA_FLAG);
+            options[count++] = (struct args_option){
+                .name = option_name(field), .argument = argument, .help = field->help};
         }
-        ASSERT(argument != NULL || field->type == SCHEMA_FLAG);
-        char *name = plain->names[count];
-        append(name, NAME_BYTES, "%s", field->name);
-        for (char *at = name; *at != '\0'; at++) {
-            *at = *at == '_' ? '-' : *at;
-        }
-        plain->options[count++] =
-            (struct args_option){.name = name, .argument = argument, .help = field->help};
-        bool optional = field->needed == SCHEMA_OPTIONAL;
-        append(plain->usage, USAGE_BYTES, "%s%s--%s%s%s%s", space, optional ? "[" : "", name,
-               argument == NULL ? "" : " ", argument == NULL ? "" : argument, optional ? "]" : "");
     }
+    return count == 0 ? NULL : options;
 }
 
-/* Parses the example of a description, which is JSON with ' instead of ". */
-static json_t *read_example(const char *example)
+/* Returns the usage after the command's name: "ID --reason TEXT [--force]". */
+static const char *make_usage(const struct schema_field *fields)
 {
-    char text[EXAMPLE_BYTES] = "";
-    append(text, EXAMPLE_BYTES, "%s", example);
-    for (char *at = text; *at != '\0'; at++) {
-        *at = *at == '\'' ? '"' : *at;
-    }
-    json_t *value = json_loads(text, 0, NULL);
-    ASSERT(json_is_object(value)); /* a test parses every example */
-    return value;
-}
-
-/* Writes the example as a command line: "conclave proposal withdraw P-001 --reason 'too late'". */
-static void write_example(struct plain *plain, const char *group, const char *verb,
-                          const struct schema_field *fields, const char *example)
-{
-    json_t *values = read_example(example);
-    append(plain->example, EXAMPLE_BYTES, "conclave %s %s", group, verb);
-    size_t option = 0;
+    struct builder usage = builder_begin(&table_scope);
     for (const struct schema_field *field = fields; field->name != NULL; field++) {
-        const char *name = is_word(fields, field) ? NULL : plain->names[option++];
-        const json_t *value = json_object_get(values, field->name);
-        if (value == NULL) {
+        const char *argument = schema_type_argument(field->type);
+        bool optional = field->needed == SCHEMA_OPTIONAL;
+        if (is_word(fields, field)) {
+            builder_add(&usage, argument);
             continue;
         }
-        if (name != NULL) {
-            append(plain->example, EXAMPLE_BYTES, " --%s", name);
-        }
-        if (json_is_integer(value)) {
-            append(plain->example, EXAMPLE_BYTES, " %" PRIu64, (uint64_t)json_integer_value(value));
-        } else if (json_is_string(value)) {
-            const char *text = json_string_value(value);
-            const char *quote = strchr(text, ' ') == NULL ? "" : "'";
-            append(plain->example, EXAMPLE_BYTES, " %s%s%s", quote, text, quote);
-        }
+        builder_format(&usage, "%s%s--%s%s%s%s", field == fields ? "" : " ", optional ? "[" : "",
+                       option_name(field), argument == NULL ? "" : " ",
+                       argument == NULL ? "" : argument, optional ? "]" : "");
     }
-    append(plain->example, EXAMPLE_BYTES, "\n");
-    json_decref(values);
+    return usage.text;
+}
+
+/* Returns the example as a command line: "conclave proposal withdraw P-001 --reason 'too late'".
+ * The example of a description is JSON with ' instead of ". */
+static const char *make_example(const char *group, const char *verb,
+                                const struct schema_field *fields, const char *example)
+{
+    struct scope scope = {.parent = &table_scope};
+    struct answer values =
+        answer_own(&scope, json_loads(translate(&scope, example, "'", "\""), 0, NULL));
+    struct builder line = builder_begin(&table_scope);
+    builder_format(&line, "conclave %s %s", group, verb);
+    for (const struct schema_field *field = fields; field->name != NULL; field++) {
+        struct answer value = answer_field(values, field->name);
+        if (value.json != NULL && !is_word(fields, field)) {
+            builder_format(&line, " --%s", option_name(field));
+        }
+        bool has_space = strchr(answer_text(value, ""), ' ') != NULL;
+        builder_add(&line, answer_format(value, has_space ? " '{}'" : "[ {}]"));
+    }
+    builder_add(&line, "\n");
+    scope_clear(&scope);
+    return line.text;
 }
 
 /* --- Running --- */
 
-static struct slice name_of(const struct cli *cli, char name[2 * NAME_BYTES])
+/* Returns the name of the description: "proposal.withdraw". */
+static const char *name_of(struct cli *cli)
 {
-    name[0] = '\0';
-    append(name, 2 * NAME_BYTES, "%s.%s", cli->group->name, cli->command->verb);
-    return slice_of_text(name);
+    return scope_format(&cli->scope, "%s.%s", cli->group->name, cli->command->verb);
 }
 
 /* Replaces the id of a member on the command line by its spelling in the cluster. */
 static int resolve_member(struct cli *cli, const struct schema_field *field, const char *option)
 {
-    char source[2 * NAME_BYTES];
-    bool signs = schema_find_command(name_of(cli, source)) != NULL;
-    if (!member_id_is_field(source, field->name) ||
+    const char *name = name_of(cli);
+    bool signs = schema_find_command(slice_of_text(name)) != NULL;
+    if (!member_id_is_field(name, field->name) ||
         (option != NULL && !args_given(&cli->args, option))) {
         return 0;
     }
@@ -187,7 +163,6 @@ static int write_fields(struct cli *cli, const struct schema_field *fields, cons
 {
     const struct args_option *option = cli->command->options;
     int status = 0;
-    body_init(body);
     for (const struct schema_field *field = fields; field->name != NULL && status == 0; field++) {
         const char *name = is_word(fields, field) ? NULL : (option++)->name;
         size_t i = 0;
@@ -199,136 +174,92 @@ static int write_fields(struct cli *cli, const struct schema_field *fields, cons
             status = status == 0 ? write_field(cli, field, name, body) : status;
         }
     }
-    if (status != 0) {
-        body_close(body);
-    }
     return status;
 }
 
-/* Writes `done` with the values of its {fields}, from the command line or from the reply. */
-static void write_done(const struct cli *cli, const char *done, const json_t *reply,
-                       struct buffer *line)
+/* Returns `done` with the values of its {fields}, from the reply or from the command line. */
+static const char *done_line(struct cli *cli, const char *done, struct answer reply)
 {
-    while (*done != '\0') {
-        size_t size = strcspn(done, "{");
-        buffer_append(line, done, size);
-        done += size;
-        if (*done == '{') {
-            char name[NAME_BYTES] = "";
-            size = strcspn(done, "}");
-            ASSERT(done[size] == '}');
-            append(name, NAME_BYTES, "%.*s", (int)size - 1, done + 1);
-            const char *value = convert_text(json_object_get(reply, "result"), name);
-            value = value[0] != '\0'                   ? value
-                    : args_given(&cli->args, name)     ? args_text(&cli->args, name)
-                    : args_word(&cli->args, 0) != NULL ? args_word(&cli->args, 0)
-                                                       : "";
-            text_safe(line, slice_of_text(value), TEXT_ONE_LINE);
-            done += size + 1;
-        }
+    struct builder line = builder_begin(&cli->scope);
+    for (const char *open; (open = strchr(done, '{')) != NULL; done = strchr(open, '}') + 1) {
+        const char *name = scope_copy(&cli->scope, slice_of(open + 1, strcspn(open + 1, "}")));
+        const char *value = answer_text(answer_at(reply, "result"), name);
+        value = value[0] != '\0'                   ? value
+                : args_given(&cli->args, name)     ? args_text(&cli->args, name)
+                : args_word(&cli->args, 0) != NULL ? args_word(&cli->args, 0)
+                                                   : "";
+        builder_add_slice(&line, slice_of(done, (size_t)(open - done)));
+        builder_add(&line, scope_safe(&cli->scope, value));
     }
-    buffer_append(line, "", 1);
+    builder_add(&line, done);
+    return line.text;
 }
 
 static int run_command(struct cli *cli)
 {
     static const char *const none[] = {NULL};
-    char name[2 * NAME_BYTES];
-    const struct schema_command *schema = schema_find_command(name_of(cli, name));
-    ASSERT(schema != NULL && schema->done != NULL);
-    struct body body;
-    json_t *reply;
-    int status = write_fields(cli, schema->fields(), none, &body);
-    if (status == 0) {
-        status = session_submit(cli, name, &body, &reply);
+    const struct schema_command *schema = schema_find_command(slice_of_text(name_of(cli)));
+    struct body *body = body_new(&cli->scope);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
     }
+    ASSERT(schema != NULL && schema->done != NULL);
+    int status = write_fields(cli, schema->fields(), none, body);
     if (status != 0) {
         return status;
     }
-    struct buffer line;
-    buffer_init(&line, DONE_BYTES);
-    write_done(cli, schema->done, reply, &line);
-    status = session_done(cli, reply, "%s",
-                          line.status == CONCLAVE_OK ? (const char *)line.data : "done");
-    buffer_close(&line);
-    return status;
+    struct answer reply = cli_submit(cli, schema->rule.name, PARAMS(param_body(body)));
+    return cli_done(cli, reply, done_line(cli, schema->done, reply));
 }
 
-static void write_cell(struct output_table *table, const struct schema_field *column,
-                       const json_t *item)
+/* Returns the column for a field of a query's items. */
+static struct listing_column make_column(struct scope *scope, const struct schema_field *fields,
+                                         const struct schema_field *field)
 {
-    char time[FORMAT_TIME_BYTES];
-    if (column->type == SCHEMA_TIME) {
-        format_time(convert_u64(item, column->name), time);
-        output_table_cell(table, time);
-    } else if (column->type == SCHEMA_FLAG) {
-        output_table_cell(table, convert_bool(item, column->name) ? "yes" : "no");
-    } else {
-        output_table_cell(table, convert_text(item, column->name));
-    }
-}
-
-/* The table of a query, which has a column for each field of its items. */
-struct plain_table {
-    const struct schema_field *fields;
-    char headers[OUTPUT_COLUMNS_MAX][NAME_BYTES];
-    struct listing_column columns[OUTPUT_COLUMNS_MAX + 1];
-};
-
-static void make_columns(struct plain_table *plain)
-{
-    for (size_t i = 0; plain->fields[i].name != NULL; i++) {
-        const struct schema_field *field = &plain->fields[i];
-        ASSERT(i < OUTPUT_COLUMNS_MAX);
-        append(plain->headers[i], NAME_BYTES, "%s", field->name);
-        for (char *at = plain->headers[i]; *at != '\0'; at++) {
-            *at = *at == '_' ? ' ' : (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
-        }
-        bool is_last = field[1].name == NULL;
-        unsigned spare = i == 0 ? 0 : OUTPUT_SPARE;
-        plain->columns[i].header = plain->headers[i];
-        plain->columns[i].flags = field->type == SCHEMA_NUMBER ? OUTPUT_RIGHT | spare
-                                  : field->type == SCHEMA_TIME ? spare
-                                  : field->type != SCHEMA_TEXT ? OUTPUT_LEFT
-                                  : is_last                    ? OUTPUT_WRAP
-                                                               : OUTPUT_SHRINK;
-    }
-}
-
-/* `context` is the struct plain_table. */
-static void add_row(struct output_table *table, const json_t *item, void *context)
-{
-    const struct plain_table *plain = context;
-    for (const struct schema_field *field = plain->fields; field->name != NULL; field++) {
-        write_cell(table, field, item);
-    }
+    bool is_last = field[1].name == NULL;
+    unsigned spare = field == fields ? 0 : OUTPUT_SPARE;
+    const char *form = field->type == SCHEMA_TIME   ? ":time|-"
+                       : field->type == SCHEMA_FLAG ? ":yes|no"
+                                                    : "";
+    return (struct listing_column){.header = translate(scope, field->name,
+                                                       "_abcdefghijklmnopqrstuvwxyz",
+                                                       " ABCDEFGHIJKLMNOPQRSTUVWXYZ"),
+                                   .flags = field->type == SCHEMA_NUMBER ? OUTPUT_RIGHT | spare
+                                            : field->type == SCHEMA_TIME ? spare
+                                            : field->type != SCHEMA_TEXT ? OUTPUT_LEFT
+                                            : is_last                    ? OUTPUT_WRAP
+                                                                         : OUTPUT_SHRINK,
+                                   .template = scope_format(scope, "{%s%s}", field->name, form)};
 }
 
 static int run_query(struct cli *cli)
 {
-    static const char *const paged[] = {"after", "limit", NULL}; /* listing_run adds them */
-    char name[2 * NAME_BYTES];
-    const struct schema_query *schema = schema_find_query(name_of(cli, name));
+    static const char *const paged[] = {"after", "limit", NULL}; /* listing_show adds them */
+    const struct schema_query *schema = schema_find_query(slice_of_text(name_of(cli)));
+    struct body *params = body_new(&cli->scope);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
     ASSERT(schema != NULL && schema->items != NULL);
-    struct body params;
-    int status = write_fields(cli, schema->fields(), paged, &params);
+    int status = write_fields(cli, schema->fields(), paged, params);
     if (status != 0) {
         return status;
     }
+    const struct schema_field *fields = schema->items();
+    struct listing_column columns[OUTPUT_COLUMNS_MAX + 1] = {{.header = NULL}};
+    for (size_t i = 0; fields[i].name != NULL; i++) {
+        ASSERT(i < OUTPUT_COLUMNS_MAX);
+        columns[i] = make_column(&cli->scope, fields, &fields[i]);
+    }
     const char *verb = cli->command->verb;
     bool is_noun = verb[strlen(verb) - 1] == 's'; /* a plural, such as "steps", names the items */
-    char nothing[NAME_BYTES] = "";
-    append(nothing, NAME_BYTES, "%s%s", is_noun ? "no " : "none", is_noun ? verb : "");
-    struct plain_table plain = {.fields = schema->items()};
-    make_columns(&plain);
-    const struct listing listing = {.method = name,
-                                    .cursor = plain.fields->name,
-                                    .schema = name,
-                                    .nothing = nothing,
-                                    .columns = plain.columns,
-                                    .add_row = add_row,
-                                    .context = &plain};
-    return listing_run(cli, &listing, &params);
+    const struct listing listing = {.method = schema->rule.name,
+                                    .cursor = fields->name,
+                                    .schema = schema->rule.name,
+                                    .nothing = is_noun ? scope_format(&cli->scope, "no %s", verb)
+                                                       : "none",
+                                    .columns = columns};
+    return listing_show(cli, &listing, PARAMS(param_body(params)));
 }
 
 /* --- The table --- */
@@ -344,21 +275,19 @@ static struct command make(const char *group, const char *verb, const struct sch
                            const char *example, const char *summary, const char *may,
                            const char *details, int (*run)(struct cli *cli))
 {
-    ASSERT(made_count < PLAIN_MAX);
-    struct plain *plain = &made[made_count++];
     unsigned words = fields->name != NULL && is_word(fields, fields) ? 1 : 0;
-    append(plain->summary, SUMMARY_BYTES, "%s%s", summary, may);
-    write_options(plain, fields);
-    write_example(plain, group, verb, fields, example);
-    return (struct command){.verb = verb,
-                            .summary = plain->summary,
-                            .usage = plain->usage,
-                            .details = details,
-                            .examples = plain->example,
-                            .options = plain->options[0].name == NULL ? NULL : plain->options,
-                            .words_min = words,
-                            .words_max = words,
-                            .run = run};
+    struct command command = {.verb = verb,
+                              .summary = scope_format(&table_scope, "%s%s", summary, may),
+                              .usage = make_usage(fields),
+                              .details = details,
+                              .examples = make_example(group, verb, fields, example),
+                              .options = make_options(fields),
+                              .words_min = words,
+                              .words_max = words,
+                              .run = run};
+    ASSERT(
+        !table_scope.failed); /* a few KB at the start of the program; a test parses each example */
+    return command;
 }
 
 size_t plain_commands(const char *group, struct command *commands, size_t most)

@@ -1,10 +1,9 @@
 /* See recent.h. */
 #include "frame/recent.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include "common/json/convert.h"
 
 #define SORTED_ITEMS 500u /* in one page of the result */
 
@@ -47,10 +46,12 @@ static void keep_best(struct selection *selection, size_t most)
     }
 }
 
-static void consider(const struct recent_sorter *sorter, struct selection *selection, json_t *item)
+static void consider(const struct recent_sorter *sorter, struct selection *selection,
+                     struct answer item)
 {
     const struct candidate after = {sorter->after, sorter->after_id, NULL};
-    const struct candidate candidate = {sorter->rank(item), convert_text(item, "id"), item};
+    const struct candidate candidate = {sorter->rank(item.json), answer_text(item, "id"),
+                                        item.json};
     if (candidate.rank.time_ms < sorter->since_ms ||
         (after.id[0] != '\0' && compare(&candidate, &after) <= 0)) {
         return;
@@ -58,31 +59,25 @@ static void consider(const struct recent_sorter *sorter, struct selection *selec
     if (selection->count == 2 * selection->wanted) {
         keep_best(selection, selection->wanted);
     }
-    (void)json_incref(item);
+    (void)json_incref(item.json);
     selection->candidates[selection->count++] = candidate;
 }
 
-/* Reads the whole list. Returns the log index of its last page as a new reference, or NULL if the
- * list was not read to its end. */
-static json_t *select_best(const struct recent_sorter *sorter, struct selection *selection)
+/* Reads the whole list. Returns false if it was not read to its end. */
+static bool select_best(const struct recent_sorter *sorter, struct selection *selection)
 {
-    struct pages *pages = sorter->pages;
-    json_t *index = NULL;
-    pages_rewind(pages);
-    while (pages_next(pages)) {
-        for (size_t i = 0; i < json_array_size(pages->items); i++) {
-            consider(sorter, selection, json_array_get(pages->items, i));
-        }
-        index = pages->is_last ? json_incref(json_object_get(pages->page, "index")) : NULL;
+    pager_rewind(sorter->pager);
+    pager_foreach (item, sorter->pager) {
+        consider(sorter, selection, item);
     }
     keep_best(selection, selection->wanted);
-    return index;
+    return sorter->pager->is_last && sorter->pager->code == CONCLAVE_OK;
 }
 
 /* Returns the selected items as a page, or NULL if memory runs out. Continues after them. */
-static json_t *take_page(struct recent_sorter *sorter, const struct selection *selection,
-                         json_t *index)
+static json_t *make_page(struct recent_sorter *sorter, const struct selection *selection)
 {
+    json_t *index = answer_at(sorter->pager->page, "index").json;
     json_t *items = json_array();
     for (size_t i = 0; i < selection->count; i++) {
         const struct candidate *candidate = &selection->candidates[i];
@@ -93,26 +88,20 @@ static json_t *take_page(struct recent_sorter *sorter, const struct selection *s
         sorter->after = candidate->rank;
         (void)snprintf(sorter->after_id, sizeof sorter->after_id, "%s", candidate->id);
     }
-    sorter->wanted -= sorter->wanted == PAGES_ALL ? 0 : selection->count;
+    sorter->wanted -= sorter->wanted == PAGER_ALL ? 0 : selection->count;
     sorter->is_last = !selection->more || sorter->wanted == 0;
     return json_pack("{s:O, s:o, s:b}", "index", index, "items", items, "more", selection->more);
 }
 
-json_t *recent_next_page(struct recent_sorter *sorter)
+struct answer recent_next_page(struct recent_sorter *sorter, struct scope *scope)
 {
     ASSERT(sorter != NULL && sorter->rank != NULL);
-    if (sorter->is_last) {
-        return NULL;
-    }
+    struct answer page = answer_borrow(scope, NULL);
     struct selection selection = {.wanted = sorter->wanted < SORTED_ITEMS ? sorter->wanted
                                                                           : SORTED_ITEMS};
-    json_t *index = select_best(sorter, &selection);
-    json_t *page = index == NULL ? NULL : take_page(sorter, &selection, index);
-    if (index != NULL && page == NULL) {
-        sorter->pages->status = cli_error(sorter->pages->cli, CONCLAVE_NO_MEMORY, NULL, "%s",
-                                          conclave_code_text(CONCLAVE_NO_MEMORY));
+    if (!sorter->is_last && select_best(sorter, &selection)) {
+        page = answer_own(scope, make_page(sorter, &selection));
     }
-    json_decref(index);
     keep_best(&selection, 0);
     return page;
 }

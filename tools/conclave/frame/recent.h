@@ -6,7 +6,9 @@
 #ifndef CONCLAVE_RECENT_H
 #define CONCLAVE_RECENT_H
 
-#include "frame/pages.h"
+#include <conclave/limits.h>
+
+#include "client/answer/pager.h"
 
 /* The place of an item, as in governance/state/recent.h. */
 struct recent_rank {
@@ -19,18 +21,18 @@ typedef struct recent_rank recent_rank_of(const json_t *item);
 
 /* The caller sets the first four members, and leaves the others zero. */
 struct recent_sorter {
-    struct pages *pages;
+    struct pager *pager;
     recent_rank_of *rank;
     uint64_t since_ms;
-    uint64_t wanted; /* the most items that are still to be returned, or PAGES_ALL */
+    uint64_t wanted; /* the most items that are still to be returned, or PAGER_ALL */
     bool is_last;    /* no page follows the one that was returned */
     /* The last item that was returned. */
     struct recent_rank after;
     char after_id[2u * LIMIT_ID_BYTES + 2u]; /* "": none */
 };
 
-/* Returns the next page {index, items, more} as a new reference. Returns NULL at the end, and after
- * a failure, which sets the status of `pages`. */
-json_t *recent_next_page(struct recent_sorter *sorter) MUST_USE;
+/* Returns the next page {index, items, more}. It is missing at the end and after a failure, which
+ * sets the code of the pager or `failed` of the scope. */
+struct answer recent_next_page(struct recent_sorter *sorter, struct scope *scope) MUST_USE;
 
 #endif

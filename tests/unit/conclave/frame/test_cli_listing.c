@@ -52,13 +52,6 @@ static enum conclave_code answer_page(void *context, struct slice method, struct
     return written ? CONCLAVE_OK : CONCLAVE_INTERNAL;
 }
 
-static void add_row(struct output_table *table, const json_t *item, void *context)
-{
-    (void)context;
-    output_table_cell(table, convert_text(item, "id"));
-    output_table_cell(table, convert_text(item, "time"));
-}
-
 /* Only item 2 is open. */
 static struct recent_rank rank_of(const json_t *item)
 {
@@ -87,13 +80,12 @@ static struct result run(struct list_source source, enum form form, const char *
                                                  ARGS_END};
     static const struct args_option *const tables[] = {options};
     static const struct listing_column columns[] = {
-        {"ID", OUTPUT_LEFT}, {"N", OUTPUT_RIGHT}, {NULL, 0}};
+        {"ID", OUTPUT_LEFT, "{id}"}, {"N", OUTPUT_RIGHT, "{time}"}, {NULL, 0}};
     static const struct listing listing = {.method = "poll.list",
                                            .cursor = "id",
                                            .schema = "polls",
                                            .nothing = "none",
                                            .columns = columns,
-                                           .add_row = add_row,
                                            .is_short = true,
                                            .is_recent = true,
                                            .rank = rank_of};
@@ -116,10 +108,11 @@ static struct result run(struct list_source source, enum form form, const char *
                    .terminal = form == TERMINAL,
                    .json = form == JSON}};
     assert_true(args_parse(&cli.args, argv, count, tables, 1));
-    result.status = listing_run(&cli, &listing, NULL);
+    result.status = listing_show(&cli, &listing, NULL);
     result.requests = fake_node_request_count(node);
     (void)fclose(cli.output.file);
     (void)fclose(cli.output.error);
+    cli_release(&cli);
     args_close(&cli.args);
     conclave_close(cli.client);
     fake_node_stop(node);
