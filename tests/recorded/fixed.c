@@ -1,17 +1,20 @@
 /* Makes a process repeatable, by LD_PRELOAD: fixes its clocks and its random numbers.
  *
- * RECORDED_NOW   a file with the wall time, in decimal seconds since 1970. The wall clock stands
- *                still until the file changes.
- * RECORDED_SEED  if set, random numbers are derived from this text.
- * RECORDED_TIMER if "stopped", the monotonic clock advances only while the process sleeps. A
- *                client adds the elapsed time to the cluster's time, so its output would otherwise
- *                depend on the speed of the machine. */
+ * RECORDED_NOW     a file with the wall time, in decimal seconds since 1970. The wall clock stands
+ *                  still until the file changes.
+ * RECORDED_SEED    if set, random numbers are derived from this text.
+ * RECORDED_TIMER   if "stopped", the monotonic clock advances only while the process sleeps. A
+ *                  client adds the elapsed time to the cluster's time, so its output would
+ *                  otherwise depend on the speed of the machine.
+ * RECORDED_SERIAL  if set, no thread can be created. An import then sends its commands in order. */
 #ifndef _GNU_SOURCE
 #define _GNU_SOURCE
 #endif
 #include <dlfcn.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -89,6 +92,17 @@ int poll(struct pollfd *files, nfds_t count, int timeout_ms)
         timer_ns += timeout_ms * (NANOSECONDS / 1000);
     }
     return ready;
+}
+
+int pthread_create(pthread_t *restrict thread, const pthread_attr_t *restrict attributes,
+                   void *(*start)(void *), void *restrict argument)
+{
+    int (*system_create)(pthread_t *, const pthread_attr_t *, void *(*)(void *), void *);
+    *(void **)&system_create = dlsym(RTLD_NEXT, "pthread_create");
+    if (getenv("RECORDED_SERIAL") != NULL) {
+        return EAGAIN;
+    }
+    return system_create(thread, attributes, start, argument);
 }
 
 /* One step of a hash, with the finalizer of SplitMix64. */

@@ -6,12 +6,13 @@
 
 readonly NODE=127.0.0.1:28901 GATEWAY=127.0.0.1:28850
 
-# Runs a command in a network namespace of its own, so that all runs can use the same ports. The
+# Runs a command in namespaces of its own, so that all runs can use the same ports. The
 # user's environment is left outside.
 isolated() {
     env -i PATH="$PATH:/usr/sbin:/sbin" UBSAN_OPTIONS="${UBSAN_OPTIONS-}" \
         TSAN_OPTIONS="${TSAN_OPTIONS-}" ASAN_OPTIONS="${ASAN_OPTIONS-}:verify_asan_link_order=0" \
-        unshare --user --map-root-user --net sh -c 'ip link set lo up && exec "$@"' - "$@"
+        unshare --user --map-root-user --net --mount \
+        sh -c 'ip link set lo up && exec "$@"' - "$@"
 }
 
 build_preload() { # FILE
@@ -82,6 +83,10 @@ as() { # MEMBER COMMAND...: runs the command with the member's key
     CONCLAVE_KEY=keys/$1.key "${@:2}"
 }
 
+serial() { # COMMAND...: runs an import that sends one command at a time, so that their order is fixed
+    RECORDED_SERIAL=1 "$@"
+}
+
 terminal() { # COLUMNS COMMAND...: runs the command with its output on a terminal, in colour
     export -f conclave as
     case_seed=${case_seed-} script -qec "stty -opost cols $1; $(printf '%q ' "${@:2}") </dev/null" \
@@ -120,13 +125,6 @@ measured() {
         -e 's/("(uptime_ms|free|connections|in_flight|[a-z0-9_]*_us)": ?)"?[0-9]+"?/\1N/g' \
         -e '/"disk": \{/,/\}/s/"[0-9]+"/N/' -e 's/("disk":\{"size":)"[0-9]+"/\1N/g' \
         -e '/leader/s/ +([0-9]+(ms|s|m) ?)+(\x1b\[0m)? *$/ UPTIME/'
-}
-
-# Hides log indexes, and sorts the lines. Files are imported by many commands at once, so their
-# order and the number of log entries vary.
-unordered() {
-    sed -E -e 's/(log |"(index|applied|number|[a-z]*_index)": ?"?)[0-9]+/\1N/g' \
-        -e 's/^(number +)[0-9]+/\1N/' -e 's/ +[0-9]+(  [a-z]+=)/ N\1/' | LC_ALL=C sort
 }
 
 fold_json() { # breaks compact JSON into lines
