@@ -30,6 +30,7 @@ add_script_tests(process process process test_poisoned test_release_client)
 add_script_tests(web process web)
 add_script_tests(mcp process mcp)
 add_script_tests(chaos chaos process)
+add_script_test(recorded process "${TEST_DIR}/recorded/run")
 
 # The tests that need the programs of a release. A release is named by its latest state machine version (tests/process/support/release).
 foreach(VERSION 3 4)
