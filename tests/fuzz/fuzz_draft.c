@@ -12,6 +12,10 @@
 #include "fuzz/harness.h"
 #include "common/json/convert.h"
 
+#define PROBLEM_MOST 322u /* a message quotes only the beginning of a long input */
+
+static struct scope scope; /* owns the drafts and texts of a test */
+
 static struct buffer packed;
 
 void fuzz_open(void)
@@ -37,13 +41,13 @@ static void write_draft(const struct draft *draft)
 static void run_ballot(const json_t *value)
 {
     struct draft draft;
-    draft_init(&draft, "p");
-    if (draft_take_json(&draft, value)) {
+    draft_init(&draft, &scope, "p");
+    if (draft_read_json(&draft, value)) {
         write_draft(&draft);
     } else {
-        ASSERT(draft.problem[0] != '\0' && strlen(draft.problem) < sizeof draft.problem);
+        ASSERT(draft.problem[0] != '\0' && strlen(draft.problem) < PROBLEM_MOST);
     }
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void run_policy(json_t *value)
@@ -67,10 +71,10 @@ static void run_policy(json_t *value)
 /* Reads lines of words. The first byte of a line selects the option. */
 static void run_words(struct slice input)
 {
-    static bool (*const takes[])(struct draft *, const char *) = {
-        draft_take_answer, draft_take_why, draft_take_veto, draft_take_review};
+    static bool (*const takes[])(struct draft *, const char *) = {draft_add_answer, draft_add_why,
+                                                                  draft_add_veto, draft_add_review};
     struct draft draft;
-    draft_init(&draft, "p");
+    draft_init(&draft, &scope, "p");
     bool good = true;
     while (good && input.size > 0) {
         const uint8_t *end = memchr(input.data, '\n', input.size);
@@ -93,7 +97,7 @@ static void run_words(struct slice input)
     if (good) {
         write_draft(&draft);
     }
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Input: a byte that selects ballot, policy or words, then the JSON or the words. */

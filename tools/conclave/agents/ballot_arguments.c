@@ -30,8 +30,8 @@ void ballot_arguments_add(json_t *properties, json_t *required)
 }
 
 /* Writes a value as people type it: "yes", "7", "fox=owl,cat" or "fox:7,owl:3". A missing value is
- * "". Returns the text, which can be the value itself. */
-static const char *type_value(const json_t *value, char text[OPTION_ANSWER_BYTES])
+ * "". */
+static const char *type_value(struct scope *scope, const json_t *value)
 {
     const char *given = json_string_value(value);
     json_t *parsed =
@@ -39,12 +39,13 @@ static const char *type_value(const json_t *value, char text[OPTION_ANSWER_BYTES
     if (given != NULL && parsed == NULL) {
         return given;
     }
+    const char *text;
     if (json_is_real(value) || json_is_boolean(value)) {
         char *number = json_dumps(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
-        (void)snprintf(text, OPTION_ANSWER_BYTES, "%s", number == NULL ? "?" : number);
+        text = scope_format(scope, "%s", number == NULL ? "?" : number);
         free(number);
     } else {
-        option_answer_text(parsed == NULL ? value : parsed, text);
+        text = option_answer_text(answer_borrow(scope, parsed == NULL ? value : parsed));
     }
     json_decref(parsed);
     return text;
@@ -52,25 +53,24 @@ static const char *type_value(const json_t *value, char text[OPTION_ANSWER_BYTES
 
 /* --- Questions with several options --- */
 
-static bool take_options(struct draft *draft, struct draft_answer *answer, const json_t *question,
+static bool take_options(struct draft *draft, struct draft_answer *answer, struct answer question,
                          const json_t *item)
 {
-    char text[OPTION_ANSWER_BYTES];
-    char problem[OPTION_PROBLEM_BYTES] = "";
-    const char *choice = type_value(json_object_get(item, "answer"), text);
-    bool good = choice[0] == '\0' || draft_set_options(answer, question, NULL, choice, problem);
-    const char *veto = good ? type_value(json_object_get(item, "veto"), text) : "";
+    const char *problem = "";
+    const char *choice = type_value(draft->scope, json_object_get(item, "answer"));
+    bool good = choice[0] == '\0' || draft_set_options(answer, question, NULL, choice, &problem);
+    const char *veto = good ? type_value(draft->scope, json_object_get(item, "veto")) : "";
     if (strcasecmp(veto, "true") == 0) {
-        (void)snprintf(problem, sizeof problem, "name the options to veto in `veto`, such as x,y");
+        problem = "name the options to veto in `veto`, such as x,y";
         good = false;
     } else if (veto[0] != '\0' && strcasecmp(veto, "false") != 0 && strcmp(veto, "none") != 0) {
-        good = draft_set_vetoes(answer, question, NULL, veto, problem);
+        good = draft_set_vetoes(answer, question, NULL, veto, &problem);
     }
-    const char *review = good ? type_value(json_object_get(item, "review"), text) : "";
+    const char *review = good ? type_value(draft->scope, json_object_get(item, "review")) : "";
     good = good &&
-           (review[0] == '\0' || draft_set_reviews(answer, question, NULL, review, problem));
+           (review[0] == '\0' || draft_set_reviews(answer, question, NULL, review, &problem));
     if (!good) {
-        (void)snprintf(draft->problem, sizeof draft->problem, "%s: %s", answer->question, problem);
+        draft->problem = scope_format(draft->scope, "%s: %s", answer->question, problem);
     }
     return good;
 }
@@ -83,21 +83,20 @@ static bool take_veto(struct draft *draft, struct draft_answer *answer, const ch
     if (answer->veto || veto[0] == '\0' || strcasecmp(veto, "false") == 0) {
         return true;
     }
-    (void)snprintf(draft->problem, sizeof draft->problem, "%s: `veto` must be true or false",
-                   answer->question);
+    draft->problem =
+        scope_format(draft->scope, "%s: `veto` must be true or false", answer->question);
     return false;
 }
 
 static bool take_choice(struct draft *draft, struct draft_answer *answer, const json_t *item)
 {
     static const char *const reviews[] = {"approve", "object"};
-    char text[OPTION_ANSWER_BYTES];
-    const char *choice = type_value(json_object_get(item, "answer"), text);
+    const char *choice = type_value(draft->scope, json_object_get(item, "answer"));
     if ((choice[0] != '\0' && !draft_set_choice(draft, answer, choice)) ||
-        !take_veto(draft, answer, type_value(json_object_get(item, "veto"), text))) {
+        !take_veto(draft, answer, type_value(draft->scope, json_object_get(item, "veto")))) {
         return false;
     }
-    const char *review = type_value(json_object_get(item, "review"), text);
+    const char *review = type_value(draft->scope, json_object_get(item, "review"));
     for (size_t i = 0; i < sizeof reviews / sizeof reviews[0]; i++) {
         review = strcasecmp(review, reviews[i]) == 0 ? reviews[i] : review;
     }
@@ -110,14 +109,14 @@ static bool take_answer(struct draft *draft, const json_t *poll, const json_t *i
 {
     const char *id = convert_text(item, "question");
     const char *why = convert_text(item, "why");
-    const json_t *question = reasons_question(poll, id);
+    struct answer question = reasons_question(answer_borrow(draft->scope, poll), id);
     size_t before = draft->answer_count;
     struct draft_answer *answer = draft_answer(draft, slice_of_text(id));
     if (answer == NULL) {
         return false;
     }
     if (draft->answer_count == before) {
-        (void)snprintf(draft->problem, sizeof draft->problem, "%s is answered twice", id);
+        draft->problem = scope_format(draft->scope, "%s is answered twice", id);
         return false;
     }
     if (!(option_question(question) ? take_options(draft, answer, question, item)
@@ -125,10 +124,13 @@ static bool take_answer(struct draft *draft, const json_t *poll, const json_t *i
         return false;
     }
     if (answer->choice[0] == '\0' && answer->review[0] == '\0') {
-        (void)snprintf(draft->problem, sizeof draft->problem, "%s has no `answer`", id);
+        draft->problem = scope_format(draft->scope, "%s has no `answer`", id);
         return false;
     }
-    return why[0] == '\0' || draft_set_why(draft, answer, why);
+    if (why[0] != '\0') {
+        draft_set_why(draft, answer, why);
+    }
+    return true;
 }
 
 static int by_question(const void *a, const void *b)

@@ -76,9 +76,9 @@ static void add_word(struct buffer *message, const char *text)
 /* Adds an answer, a veto or a review of a ballot, as people type it. */
 static void add_choice(struct buffer *message, const json_t *value)
 {
-    char text[OPTION_ANSWER_BYTES];
-    option_answer_text(value, text);
-    add_word(message, text);
+    struct scope scope = {0};
+    add_word(message, option_answer_text(answer_borrow(&scope, value)));
+    scope_clear(&scope);
 }
 
 /* Adds the options with their titles, so that a person understands the ids in the answer. */
@@ -188,7 +188,6 @@ static json_t *make_state(const json_t *poll, const json_t *replaced, const stru
     uint8_t digest[SHA256_BYTES];
     json_t *ballot = draft_json(draft);
     char *text = json_dumps(ballot, JSON_COMPACT | JSON_SORT_KEYS);
-    json_decref(ballot);
     if (text == NULL) {
         return NULL;
     }

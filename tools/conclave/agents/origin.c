@@ -13,7 +13,8 @@ static const char *find_required(const json_t *poll, const struct draft *draft)
 {
     for (size_t i = 0; i < draft->answer_count; i++) {
         const char *id = draft->answers[i].question;
-        const json_t *rule = json_object_get(reasons_question(poll, id), "rule");
+        const json_t *rule =
+            answer_at(reasons_question(answer_borrow(draft->scope, poll), id), "rule").json;
         if (strcmp(convert_text(rule, "by"), "required") == 0) {
             return id;
         }
@@ -38,9 +39,8 @@ bool origin_set(struct agent *agent, const json_t *poll, struct draft *draft,
     const char *model = convert_text(member, "model");
     const char *required = find_required(poll, draft);
     if (model[0] != '\0') {
-        (void)snprintf(by.model, sizeof by.model, "%s", model);
-        (void)snprintf(by.version, sizeof by.version, "%s",
-                       agent->model_version == NULL ? "" : agent->model_version);
+        by.model = scope_copy(draft->scope, slice_of_text(model));
+        by.version = agent->model_version == NULL ? "" : agent->model_version;
         shown_digest(poll, by.prompt);
         draft->by = by;
     } else if (required != NULL && strcmp(convert_text(member, "kind"), "model") == 0) {

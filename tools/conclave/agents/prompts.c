@@ -281,19 +281,19 @@ static const json_t *find_question(const json_t *poll, const char *id, size_t *i
 }
 
 /* Returns whether a text is a valid answer to the question. If not, sets `result` to the error. */
-static bool check_answer(const json_t *question, const char *text, struct mcp_result *result)
+static bool check_answer(struct scope *scope, const json_t *question, const char *text,
+                         struct mcp_result *result)
 {
     const json_t *rule = json_object_get(question, "rule");
     if (strcmp(text, "abstain") == 0) {
         return true;
     }
-    if (option_question(question)) {
-        char problem[OPTION_PROBLEM_BYTES];
-        json_t *answer = option_answer_parse(question, NULL, text, problem);
+    if (option_question(answer_borrow(scope, question))) {
+        const char *problem;
+        json_t *answer = option_answer_parse(answer_borrow(scope, question), NULL, text, &problem);
         if (answer == NULL) {
             agent_fail(result, "`answer`: %s", problem);
         }
-        json_decref(answer);
         return result->outcome == MCP_DONE;
     }
     if (strcmp(convert_text(question, "method"), "score") != 0) {
@@ -324,9 +324,11 @@ static void run_write_rationale(void *context, const struct mcp_prompt *prompt,
     const json_t *question =
         poll == NULL ? NULL
                      : find_question(poll, convert_text(call->arguments, "question"), &i, result);
-    if (question != NULL && !rationale_of(question, true, false).taken) {
+    if (question != NULL &&
+        !rationale_of(answer_borrow(&agent->scope, question), true, false).is_allowed) {
         agent_fail(result, "this question takes no rationale: its policy does not accept any");
-    } else if (question != NULL && (given[0] == '\0' || check_answer(question, given, result))) {
+    } else if (question != NULL &&
+               (given[0] == '\0' || check_answer(&agent->scope, question, given, result))) {
         char first[256] = "Decide how you would answer the question in the next message, and write "
                           "the reason for your answer.";
         char task[sizeof first + sizeof rationale_task];

@@ -39,7 +39,10 @@ const char *quote_word(const json_t *from, const char *name)
 
 const char *quote_choice(const json_t *from, const char *name, char text[OPTION_ANSWER_BYTES])
 {
-    option_answer_text(json_object_get(from, name), text);
+    struct scope scope = {0};
+    (void)snprintf(text, OPTION_ANSWER_BYTES, "%s",
+                   option_answer_text(answer_field(answer_borrow(&scope, from), name)));
+    scope_clear(&scope);
     /* Ids are separated by commas and `=`. There are no spaces, so this cannot be a sentence. */
     for (const char *at = text; *at != '\0'; at++) {
         if (strchr(word_letters, *at) == NULL && *at != ',' && *at != '=') {

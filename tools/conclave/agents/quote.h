@@ -11,11 +11,15 @@
 #ifndef AGENTS_QUOTE_H
 #define AGENTS_QUOTE_H
 
+#include <conclave/limits.h>
 #include <jansson.h>
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"
 #include "voting/option_answer.h"
+
+/* Enough for any answer: each option and `none` with a separator and ":approve". */
+#define OPTION_ANSWER_BYTES ((LIMIT_OPTIONS + 1u) * (LIMIT_ID_BYTES + 9u) + 1u)
 
 /* The author of a text if the cluster's answer does not name one. */
 #define QUOTE_SOMEBODY "a member"

@@ -139,7 +139,7 @@ static void add_count(json_t *shown, const json_t *question, bool opened)
 {
     const json_t *verdict = json_object_get(question, "verdict");
     json_t *count = json_object();
-    if (option_question(question)) {
+    if (option_question(answer_borrow(NULL, question))) {
         quote_numbers(count, question, "answers");
         add_figures(count, json_object_get(question, "result"));
     } else if (strcmp(convert_text(question, "method"), "score") == 0) {

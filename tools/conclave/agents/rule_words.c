@@ -145,7 +145,7 @@ void rule_words(const json_t *question, char text[RULE_WORDS_BYTES])
     const json_t *rule = json_object_get(question, "rule");
     const json_t *veto = json_object_get(rule, "veto");
     const json_t *experts = json_object_get(rule, "experts");
-    bool has_options = option_question(question);
+    bool has_options = option_question(answer_borrow(NULL, question));
     text[0] = '\0';
     if (has_options) {
         add_option_pass(text, rule);
@@ -177,9 +177,9 @@ void rule_words_answers(const json_t *question, char text[RULE_WORDS_BYTES])
     const json_t *rule = json_object_get(question, "rule");
     bool is_score = has_method(rule, "score");
     text[0] = '\0';
-    if (!option_question(question) && !is_score) {
+    if (!option_question(answer_borrow(NULL, question)) && !is_score) {
         add(text, "yes, no or abstain");
-    } else if (!option_question(question)) {
+    } else if (!option_question(answer_borrow(NULL, question))) {
         add(text, "a score from %s to %s, or abstain", quote_word(rule, "min"),
             quote_word(rule, "max"));
     } else if (is_score) {

@@ -55,15 +55,17 @@ static bool add_options(struct agent *agent, const char *poll, json_t *question,
                         struct mcp_result *result)
 {
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
-    if (!option_question(question)) {
+    if (!option_question(answer_borrow(NULL, question))) {
         return true;
     }
     if (conclave_cluster_id(agent->cli->client, cluster_id) != CONCLAVE_OK) {
         agent_fail_client(agent, NULL, result);
         return false;
     }
-    json_t *shown = option_order(cluster_id, poll, question, reading_member(agent));
-    if (json_object_set_new(question, "shown", shown) != 0) {
+    json_t *shown = option_order(cluster_id, poll, answer_borrow(&agent->scope, question),
+                                 reading_member(agent))
+                        .json;
+    if (json_object_set(question, "shown", shown) != 0) {
         agent_fail(result, "out of memory");
         return false;
     }

@@ -52,29 +52,25 @@ static void add_delegate(json_t *properties, json_t *required)
 static void fail_reason(const struct draft_answer *answer, const struct rationale *rationale,
                         const char *problem, struct mcp_result *result)
 {
-    struct buffer rules;
+    const char *rules = rationale_describe(rationale);
     char message[QUOTE_MESSAGE_BYTES];
     char text[QUOTE_MESSAGE_BYTES];
     char key[24];
     json_t *headings = json_object();
-    for (size_t i = 0; i < json_array_size(rationale->sections); i++) {
+    for (size_t i = 0; i < json_array_size(rationale->sections.json); i++) {
         (void)snprintf(key, sizeof key, "%zu", i);
-        (void)json_object_set(headings, key, json_array_get(rationale->sections, i));
+        (void)json_object_set(headings, key, json_array_get(rationale->sections.json, i));
     }
-    buffer_init(&rules, QUOTE_MESSAGE_BYTES / 2);
-    rationale_describe(rationale, &rules);
-    buffer_append(&rules, "", 1);
     /* `problem` can contain a truncated heading, which quote_message would not recognise. */
     const char *what = strchr(problem, '"') == NULL ? problem : "a section is missing";
-    if (rules.status != CONCLAVE_OK) {
+    if (strlen(rules) >= QUOTE_MESSAGE_BYTES / 2) {
         (void)snprintf(message, sizeof message, "%s. poll_get shows the rules for reasons", what);
     } else {
         (void)snprintf(message, sizeof message, "%s%s%s", what,
-                       rules.size == 1 ? "" : ". A reason here has ", (const char *)rules.data);
+                       rules[0] == '\0' ? "" : ". A reason here has ", rules);
     }
     quote_message(message, headings, text);
     agent_fail(result, "nothing was cast: `why` of %s: %.1900s", answer->question, text);
-    buffer_close(&rules);
     json_decref(headings);
 }
 
@@ -97,17 +93,17 @@ static bool check_poll(const json_t *poll, const char *given, const struct draft
     }
     for (size_t i = 0; i < draft->answer_count; i++) {
         const struct draft_answer *answer = &draft->answers[i];
-        const json_t *question = reasons_question(poll, answer->question);
-        char problem[RATIONALE_PROBLEM_BYTES];
-        if (question == NULL) {
+        struct answer question =
+            reasons_question(answer_borrow(draft->scope, poll), answer->question);
+        if (question.json == NULL) {
             agent_fail(result, "nothing was cast: the poll %s has no question %s", draft->poll,
                        answer->question);
             return false;
         }
         struct rationale rationale =
             rationale_of(question, answer->choice[0] != '\0', answer->veto);
-        if (rationale.taken &&
-            !rationale_check(&rationale, answer->why == NULL ? "" : answer->why, problem)) {
+        const char *problem = rationale_problem(&rationale, answer->why == NULL ? "" : answer->why);
+        if (rationale.is_allowed && problem[0] != '\0') {
             fail_reason(answer, &rationale, problem, result);
             return false;
         }
@@ -131,7 +127,8 @@ static const json_t *find_answer(const json_t *answers, const char *question)
  * score as a veto, which is not explicit. */
 static bool is_stated_veto(const json_t *poll, const json_t *earlier)
 {
-    const json_t *question = reasons_question(poll, convert_text(earlier, "q"));
+    const json_t *question =
+        reasons_question(answer_borrow(NULL, poll), convert_text(earlier, "q")).json;
     const json_t *veto = json_object_get(json_object_get(question, "rule"), "veto");
     bool has_veto = convert_bool(earlier, "veto") ||
                     json_array_size(json_object_get(earlier, "veto")) > 0;
@@ -235,13 +232,13 @@ static json_t *measure_reasons(struct agent *agent, const struct draft *draft)
 {
     struct reasons reasons;
     json_t *hints = json_array();
-    reasons_open(&reasons, agent->cli, NULL, 1, true);
+    reasons_open(&reasons, agent->cli, answer_borrow(draft->scope, NULL), 1, true);
     for (size_t i = 0; i < draft->answer_count; i++) {
         const struct draft_answer *answer = &draft->answers[i];
         struct reason_measures measures;
-        char hint[REASONS_HINT_BYTES] = "";
+        const char *hint = "";
         if (answer->why != NULL && reasons_measure(&reasons, draft->poll, answer, &measures)) {
-            reasons_hint(&measures, hint);
+            hint = reasons_hint(draft->scope, &measures);
         }
         if (hint[0] != '\0') {
             json_t *item = json_pack("{s:s, s:i, s:s}", "question", answer->question, "words",
@@ -253,7 +250,6 @@ static json_t *measure_reasons(struct agent *agent, const struct draft *draft)
             (void)json_array_append_new(hints, item);
         }
     }
-    reasons_close(&reasons);
     return hints;
 }
 
@@ -379,7 +375,7 @@ static void run_vote(struct agent *agent, const struct agent_tool *tool,
     struct body body;
     struct outbox_call sent;
     const char *id = convert_text(call->arguments, "poll");
-    draft_init(&draft, id);
+    draft_init(&draft, &agent->scope, id);
     json_t *poll = make_ballot(agent, json_object_get(call->arguments, "answers"), &draft, result);
     if (poll != NULL) {
         json_t *reply = NULL;
@@ -399,7 +395,6 @@ static void run_vote(struct agent *agent, const struct agent_tool *tool,
         outbox_end(&sent);
     }
     json_decref(poll);
-    draft_close(&draft);
 }
 
 const struct agent_tool agent_voting[] = {

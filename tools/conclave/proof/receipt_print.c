@@ -197,7 +197,10 @@ static void print_answers(const struct output *output, const struct audit_receip
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, OUTPUT_BOLD, convert_text(answer, "q"));
         output_print(output, OUTPUT_PLAIN, "  ");
-        answer_line_print(output, answer);
+        struct scope scope = {0};
+        output_safe(output, OUTPUT_PLAIN, answer_line(answer_borrow(&scope, answer)));
+        output_print(output, OUTPUT_PLAIN, "\n");
+        scope_clear(&scope);
         if (convert_text(answer, "why_sha256")[0] != '\0') {
             output_block(output, 6, convert_text(answer, "why"));
             output_print(output, OUTPUT_DIM, "      sha256 %s\n",

@@ -1,48 +1,22 @@
 /* See answer_line.h. */
 #include "voting/answer_line.h"
 
-#include <string.h>
-
-#include "common/json/convert.h"
 #include "voting/option_answer.h"
 
-static void add(struct buffer *line, const char *text)
+const char *answer_line(struct answer answer)
 {
-    buffer_append(line, text, strlen(text));
-}
-
-void answer_line(const json_t *answer, struct buffer *line)
-{
-    ASSERT(line != NULL);
-    char text[OPTION_ANSWER_BYTES];
-    const json_t *vetoes = json_object_get(answer, "veto");
-    option_answer_text(json_object_get(answer, "a"), text);
-    add(line, text[0] == '\0' ? "-" : text);
-    if (json_array_size(vetoes) > 0) {
-        option_answer_text(vetoes, text);
-        add(line, ", veto ");
-        add(line, text);
-    } else if (json_is_true(vetoes)) {
-        add(line, ", veto");
+    struct builder line = builder_begin(answer.scope);
+    struct answer veto = answer_at(answer, "veto");
+    const char *choice = option_answer_text(answer_at(answer, "a"));
+    const char *review = option_answer_text(answer_at(answer, "review"));
+    builder_add(&line, choice[0] == '\0' ? "-" : choice);
+    if (json_array_size(veto.json) > 0) {
+        builder_format(&line, ", veto %s", option_answer_text(veto));
+    } else if (json_is_true(veto.json)) {
+        builder_add(&line, ", veto");
     }
-    option_answer_text(json_object_get(answer, "review"), text);
-    if (text[0] != '\0') {
-        add(line, " (");
-        add(line, text);
-        add(line, ")");
+    if (review[0] != '\0') {
+        builder_format(&line, " (%s)", review);
     }
-}
-
-void answer_line_print(const struct output *output, const json_t *answer)
-{
-    ASSERT(output != NULL);
-    struct buffer line;
-    buffer_init(&line, LIMIT_FRAME_BYTES);
-    answer_line(answer, &line);
-    buffer_append(&line, "", 1);
-    output_safe(output, OUTPUT_PLAIN,
-                line.status == CONCLAVE_OK ? (const char *)line.data
-                                           : conclave_code_text(line.status));
-    output_print(output, OUTPUT_PLAIN, "\n");
-    buffer_close(&line);
+    return line.text;
 }

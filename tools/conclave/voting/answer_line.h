@@ -2,16 +2,10 @@
 #ifndef VOTING_ANSWER_LINE_H
 #define VOTING_ANSWER_LINE_H
 
-#include <jansson.h>
+#include "client/answer/answer.h"
 
-#include "common/base/buffer.h"
-#include "terminal/output.h"
-
-/* Appends the answer, veto and review in an item of `answers` of ballot.get or ballot.cast: "yes",
- * "7, veto", "- (approve)", "fox,owl, veto cat". Adds no terminating zero. */
-void answer_line(const json_t *answer, struct buffer *line);
-
-/* Prints this text and ends the line. */
-void answer_line_print(const struct output *output, const json_t *answer);
+/* Returns the answer, veto and review in an item of `answers` of ballot.get or ballot.cast: "yes",
+ * "7, veto", "- (approve)", "fox,owl, veto cat". */
+const char *answer_line(struct answer answer) MUST_USE;
 
 #endif

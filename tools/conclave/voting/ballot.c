@@ -1,47 +1,34 @@
 /* conclave ballot: lists and shows the ballots of a poll. */
-#include <inttypes.h>
 #include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 #include "voting/answer_line.h"
 #include "voting/option_answer.h"
 #include "voting/option_words.h"
 #include "voting/reasons.h"
 
-static const struct listing_column columns[] = {
-    {"MEMBER", OUTPUT_LEFT}, {"BALLOT", OUTPUT_RIGHT}, {"WEIGHT", OUTPUT_RIGHT},
-    {"LOG", OUTPUT_RIGHT},   {"ANSWERS", OUTPUT_WRAP}, {NULL, 0},
-};
-
-static void add_row(struct output_table *table, const json_t *item, void *context)
+static const char *answers_of(struct answer ballot, void *context)
 {
     (void)context;
-    struct buffer line;
-    size_t j;
-    const json_t *one;
-    buffer_init(&line, LIMIT_FRAME_BYTES);
-    json_array_foreach(json_object_get(item, "answers"), j, one)
-    {
-        const char *question = convert_text(one, "q");
-        buffer_append(&line, " ", j > 0);
-        buffer_append(&line, question, strlen(question));
-        buffer_append(&line, "=", 1);
-        answer_line(one, &line);
+    struct builder line = builder_begin(ballot.scope);
+    answer_foreach (answer, ballot, "answers") {
+        builder_format(&line, "%s%s=%s", answer_index == 0 ? "" : " ", answer_text(answer, "q"),
+                       answer_line(answer));
     }
-    buffer_append(&line, "", 1);
-    output_table_cell(table, convert_text(item, "member"));
-    output_table_cell(table, convert_text(item, "ballot"));
-    output_table_cell(table, convert_text(item, "weight"));
-    output_table_cell(table, convert_text(item, "index"));
-    output_table_cell(table, line.status == CONCLAVE_OK ? (const char *)line.data
-                                                        : conclave_code_text(line.status));
-    buffer_close(&line);
+    return line.text;
 }
+
+static const struct listing_column columns[] = {
+    {"MEMBER", OUTPUT_LEFT, .template = "{member}"},
+    {"BALLOT", OUTPUT_RIGHT, .template = "{ballot}"},
+    {"WEIGHT", OUTPUT_RIGHT, .template = "{weight}"},
+    {"LOG", OUTPUT_RIGHT, .template = "{index}"},
+    {"ANSWERS", OUTPUT_WRAP, .text = answers_of},
+    {0},
+};
 
 static int run_list(struct cli *cli)
 {
@@ -49,133 +36,90 @@ static int run_list(struct cli *cli)
                                            .cursor = "member",
                                            .schema = "ballots",
                                            .nothing = "no ballots",
-                                           .columns = columns,
-                                           .add_row = add_row};
-    struct body params;
-    body_init(&params);
-    body_text(&params, "poll", args_word(&cli->args, 0));
-    if (!cli->output.json) {
-        body_bool(&params, "brief", true); /* nodes of earlier releases ignore it */
-    }
-    return listing_run(cli, &listing, &params);
+                                           .columns = columns};
+    /* `brief` leaves out the rationales. Nodes of earlier releases ignore it. */
+    return listing_show(cli, &listing,
+                        PARAMS(param_text("poll", args_word(&cli->args, 0)),
+                               param_if(!cli->output.json, param_flag("brief", true))));
 }
 
-/* If an answer is about options, reads the poll, which has their titles. Returns a new reference,
- * or NULL. */
-static json_t *read_titles(struct cli *cli, const json_t *ballot, int *status)
+static bool names_options(struct answer ballot)
 {
-    const json_t *answers = json_object_get(ballot, "answers");
-    bool needed = false;
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        const json_t *answer = json_object_get(json_array_get(answers, i), "a");
-        needed = needed || json_is_array(answer) || json_is_object(answer);
+    answer_foreach (answer, ballot, "answers") {
+        const json_t *choice = answer_at(answer, "a").json;
+        if (json_is_array(choice) || json_is_object(choice)) {
+            return true;
+        }
     }
-    *status = 0;
-    if (!needed) {
-        return NULL;
-    }
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", convert_text(ballot, "poll"));
-    return session_query(cli, "poll.get", &params, status);
+    return false;
 }
 
 /* Prints an answer about options in words, and then its vetoes and reviews. */
-static void print_options(const struct output *output, const json_t *question, const json_t *answer)
+static void print_options(const struct output *output, struct answer question, struct answer answer)
 {
-    static const char *const gates[] = {"veto", "review"};
-    option_words_print(output, 4 + strlen(convert_text(answer, "q")), question,
-                       json_object_get(answer, "a"));
-    for (size_t i = 0; i < sizeof gates / sizeof gates[0]; i++) {
-        char text[OPTION_ANSWER_BYTES];
-        const json_t *gate = json_object_get(answer, gates[i]);
-        if (json_array_size(gate) + json_object_size(gate) > 0) {
-            option_answer_text(gate, text);
-            output_print(output, OUTPUT_PLAIN, "      %s  ", gates[i]);
-            output_safe(output, OUTPUT_PLAIN, text);
+    static const char *const keys[] = {"veto", "review"};
+    output_words(output, 4 + strlen(answer_text(answer, "q")),
+                 option_words(question, answer_at(answer, "a").json));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (answer_count(answer, keys[i]) > 0) {
+            output_print(output, OUTPUT_PLAIN, "      %s  ", keys[i]);
+            output_safe(output, OUTPUT_PLAIN, option_answer_text(answer_at(answer, keys[i])));
             output_print(output, OUTPUT_PLAIN, "\n");
         }
     }
 }
 
-static void print_answers(const struct output *output, const json_t *answers, const json_t *poll)
+static void print_answers(const struct output *output, struct answer ballot, struct answer poll)
 {
-    size_t i;
-    const json_t *answer;
-    json_array_foreach(answers, i, answer)
-    {
-        const char *id = convert_text(answer, "q");
-        const json_t *question = reasons_question(poll, id);
+    answer_foreach (answer, ballot, "answers") {
+        struct answer question = reasons_question(poll, answer_text(answer, "q"));
         output_print(output, OUTPUT_PLAIN, "  ");
-        output_safe(output, OUTPUT_BOLD, id);
+        output_safe(output, OUTPUT_BOLD, answer_text(answer, "q"));
         output_print(output, OUTPUT_PLAIN, "  ");
-        if (question != NULL && option_question(question) && !convert_is_null(answer, "a")) {
+        if (option_question(question) && answer_has(answer, "a")) {
             print_options(output, question, answer);
         } else {
-            answer_line_print(output, answer);
+            output_safe(output, OUTPUT_PLAIN, answer_line(answer));
+            output_print(output, OUTPUT_PLAIN, "\n");
         }
-        output_block(output, 6, convert_text(answer, "why"));
+        output_block(output, 6, answer_text(answer, "why"));
     }
-}
-
-/* Prints which model voted, and the hashes of its prompt and of the questions. */
-static void print_by(const struct output *output, const json_t *by)
-{
-    char model[2 * LIMIT_MODEL_BYTES + 2];
-    const char *version = convert_text(by, "version");
-    snprintf(model, sizeof model, "%s%s%s", convert_text(by, "model"),
-             version[0] == '\0' ? "" : " ", version);
-    output_field(output, "model", model);
-    output_field(output, "  prompt", convert_text(by, "prompt"));
-    output_field(output, "  question", convert_text(by, "question"));
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
     int status = member_id_word(cli, 1);
     if (status != 0) {
         return status;
     }
-    body_init(&params);
-    body_text(&params, "poll", args_word(&cli->args, 0));
-    body_text(&params, "member", args_word(&cli->args, 1));
-    json_t *answer = session_query(cli, "ballot.get", &params, &status);
-    if (answer == NULL) {
-        return status;
+    struct answer ballot = cli_ask(cli, "ballot.get",
+                                   PARAMS(param_text("poll", args_word(&cli->args, 0)),
+                                          param_text("member", args_word(&cli->args, 1))));
+    if (cli_printed(cli, "ballot", ballot)) {
+        return cli->status;
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "ballot", answer);
-        return 0;
-    }
-    json_t *poll = read_titles(cli, answer, &status);
-    if (status != 0) {
-        json_decref(answer);
-        return status;
+    struct answer poll = answer_borrow(&cli->scope, NULL); /* has the titles of the options */
+    if (names_options(ballot)) {
+        poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(ballot, "poll"))));
+        if (poll.json == NULL) {
+            return cli->status;
+        }
     }
     const struct output *output = &cli->output;
-    const json_t *imported = json_object_get(answer, "imported");
-    char claimed[FORMAT_TIME_BYTES] = "";
-    char place[96];
-    if (!convert_is_null(answer, "claimed_at")) {
-        format_time(convert_u64(answer, "claimed_at"), claimed);
-    }
-    snprintf(place, sizeof place, "%" PRIu64 ", position %" PRIu64, convert_u64(answer, "index"),
-             convert_u64(answer, "position"));
-    output_field(output, "poll", convert_text(answer, "poll"));
-    output_field(output, "member", convert_text(answer, "member"));
-    output_field(output, "ballot", convert_text(answer, "ballot"));
-    output_field(output, "weight", convert_text(answer, "weight"));
-    output_field(output, "log", place);
-    output_field(output, "claimed time", claimed);
-    output_field(output, "imported", convert_text(imported, "file"));
-    output_field(output, "  sha256", convert_text(imported, "sha256"));
-    output_field(output, "  timestamp", convert_text(imported, "timestamp"));
-    print_by(output, json_object_get(answer, "by"));
+    output_field(output, "poll", answer_text(ballot, "poll"));
+    output_field(output, "member", answer_text(ballot, "member"));
+    output_field(output, "ballot", answer_text(ballot, "ballot"));
+    output_field(output, "weight", answer_text(ballot, "weight"));
+    output_field(output, "log", answer_format(ballot, "{index|0}, position {position|0}"));
+    output_field(output, "claimed time", answer_format(ballot, "{claimed_at:time}"));
+    output_field(output, "imported", answer_text(ballot, "imported.file"));
+    output_field(output, "  sha256", answer_text(ballot, "imported.sha256"));
+    output_field(output, "  timestamp", answer_text(ballot, "imported.timestamp"));
+    output_field(output, "model", answer_format(ballot, "{by.model}[ {by.version}]"));
+    output_field(output, "  prompt", answer_text(ballot, "by.prompt"));
+    output_field(output, "  question", answer_text(ballot, "by.question"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    print_answers(output, json_object_get(answer, "answers"), poll);
-    json_decref(poll);
-    json_decref(answer);
+    print_answers(output, ballot, poll);
     return 0;
 }
 

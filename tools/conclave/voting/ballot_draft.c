@@ -1,52 +1,29 @@
 /* Collects the answers of a ballot before it is sent. See ballot_draft.h. */
 #include "voting/ballot_draft.h"
 
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "client/library/ballot_body.h"
 #include "common/base/decimal.h"
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "client/answer/format.h"
 #include "common/json/convert.h"
 
-void draft_init(struct draft *draft, const char *poll)
+void draft_init(struct draft *draft, struct scope *scope, const char *poll)
 {
-    ASSERT(draft != NULL && poll != NULL);
-    draft->poll = poll;
-    draft->answer_count = 0;
-    draft->by = (struct draft_by){.model = ""};
-    draft->problem[0] = '\0';
-}
-
-void draft_answer_close(struct draft_answer *answer)
-{
-    ASSERT(answer != NULL);
-    memory_free(answer->why);
-    json_decref(answer->options);
-    json_decref(answer->vetoes);
-    json_decref(answer->reviews);
-    *answer = (struct draft_answer){.why = NULL};
-}
-
-void draft_close(struct draft *draft)
-{
-    ASSERT(draft != NULL);
-    for (size_t i = 0; i < draft->answer_count; i++) {
-        draft_answer_close(&draft->answers[i]);
-    }
-    draft->answer_count = 0;
+    ASSERT(draft != NULL && scope != NULL && poll != NULL);
+    *draft = (struct draft){
+        .scope = scope, .poll = poll, .by = {.model = "", .version = ""}, .problem = ""};
 }
 
 struct draft_answer *draft_answer(struct draft *draft, struct slice question)
 {
     ASSERT(draft != NULL);
     if (!envelope_id_valid(question)) {
-        snprintf(draft->problem, sizeof draft->problem, "\"%.*s\" is not a valid question id",
-                 (int)(question.size < 64 ? question.size : 64), (const char *)question.data);
+        draft->problem = scope_format(draft->scope, "\"%.*s\" is not a valid question id",
+                                      (int)(question.size < 64 ? question.size : 64),
+                                      (const char *)question.data);
         return NULL;
     }
     for (size_t i = 0; i < draft->answer_count; i++) {
@@ -55,12 +32,12 @@ struct draft_answer *draft_answer(struct draft *draft, struct slice question)
         }
     }
     if (draft->answer_count == LIMIT_QUESTIONS) {
-        snprintf(draft->problem, sizeof draft->problem, "more than %u questions", LIMIT_QUESTIONS);
+        draft->problem = scope_format(draft->scope, "more than %u questions", LIMIT_QUESTIONS);
         return NULL;
     }
     struct draft_answer *answer = &draft->answers[draft->answer_count++];
-    *answer = (struct draft_answer){0};
-    memcpy(answer->question, question.data, question.size);
+    *answer = (struct draft_answer){
+        .question = scope_copy(draft->scope, question), .choice = "", .review = ""};
     return answer;
 }
 
@@ -70,7 +47,7 @@ static struct draft_answer *split(struct draft *draft, const char *text, const c
 {
     size_t size = strcspn(text, "=");
     if (text[size] != '=') {
-        snprintf(draft->problem, sizeof draft->problem, "\"%.100s\" is not %s", text, form);
+        draft->problem = scope_format(draft->scope, "\"%.100s\" is not %s", text, form);
         return NULL;
     }
     *value = text + size + 1;
@@ -92,25 +69,22 @@ bool draft_set_choice(struct draft *draft, struct draft_answer *answer, const ch
     uint64_t score;
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (strcasecmp(choice, words[i]) == 0) {
-            snprintf(answer->choice, sizeof answer->choice, "%s", words[i]);
+            answer->choice = words[i];
             return true;
         }
     }
-    size_t size = whole_number_size(choice);
-    if (size < sizeof answer->choice) {
-        memcpy(answer->choice, choice, size);
-        answer->choice[size] = '\0';
-        if (decimal_parse_u64(answer->choice, &score)) {
-            return true;
-        }
-        answer->choice[0] = '\0';
+    const char *digits = scope_copy(draft->scope, slice_of(choice, whole_number_size(choice)));
+    if (decimal_parse_u64(digits, &score)) {
+        answer->choice = digits;
+        return true;
     }
-    snprintf(draft->problem, sizeof draft->problem,
-             "%s=%.40s: an answer is yes, no, abstain or a whole number", answer->question, choice);
+    draft->problem = scope_format(draft->scope,
+                                  "%s=%.40s: an answer is yes, no, abstain or a whole number",
+                                  answer->question, choice);
     return false;
 }
 
-bool draft_take_answer(struct draft *draft, const char *text)
+bool draft_add_answer(struct draft *draft, const char *text)
 {
     const char *value;
     struct draft_answer *answer = split(draft, text, "QUESTION=ANSWER", &value);
@@ -118,35 +92,29 @@ bool draft_take_answer(struct draft *draft, const char *text)
         return false;
     }
     if (answer->choice[0] != '\0') {
-        snprintf(draft->problem, sizeof draft->problem, "%s is answered twice", answer->question);
+        draft->problem = scope_format(draft->scope, "%s is answered twice", answer->question);
         return false;
     }
     return draft_set_choice(draft, answer, value);
 }
 
-bool draft_set_why(struct draft *draft, struct draft_answer *answer, const char *why)
+void draft_set_why(struct draft *draft, struct draft_answer *answer, const char *why)
 {
     ASSERT(draft != NULL && answer != NULL && why != NULL);
-    size_t size = strlen(why) + 1;
-    char *copy = memory_allocate(size);
-    if (copy == NULL) {
-        snprintf(draft->problem, sizeof draft->problem, "out of memory");
-        return false;
-    }
-    memcpy(copy, why, size);
-    memory_free(answer->why);
-    answer->why = copy;
-    return true;
+    answer->why = scope_copy(draft->scope, slice_of_text(why));
 }
 
-bool draft_take_why(struct draft *draft, const char *text)
+bool draft_add_why(struct draft *draft, const char *text)
 {
     const char *value;
     struct draft_answer *answer = split(draft, text, "QUESTION=TEXT", &value);
-    return answer != NULL && draft_set_why(draft, answer, value);
+    if (answer != NULL) {
+        draft_set_why(draft, answer, value);
+    }
+    return answer != NULL;
 }
 
-bool draft_take_veto(struct draft *draft, const char *text)
+bool draft_add_veto(struct draft *draft, const char *text)
 {
     struct draft_answer *answer = draft_answer(draft, slice_of_text(text));
     if (answer != NULL) {
@@ -158,15 +126,15 @@ bool draft_take_veto(struct draft *draft, const char *text)
 bool draft_set_review(struct draft *draft, struct draft_answer *answer, const char *review)
 {
     if (strcmp(review, "approve") != 0 && strcmp(review, "object") != 0) {
-        snprintf(draft->problem, sizeof draft->problem, "%s=%.40s: a review is approve or object",
-                 answer->question, review);
+        draft->problem = scope_format(draft->scope, "%s=%.40s: a review is approve or object",
+                                      answer->question, review);
         return false;
     }
-    snprintf(answer->review, sizeof answer->review, "%s", review);
+    answer->review = scope_copy(draft->scope, slice_of_text(review));
     return true;
 }
 
-bool draft_take_review(struct draft *draft, const char *text)
+bool draft_add_review(struct draft *draft, const char *text)
 {
     const char *value;
     struct draft_answer *answer = split(draft, text, "QUESTION=approve or QUESTION=object", &value);
@@ -175,53 +143,46 @@ bool draft_take_review(struct draft *draft, const char *text)
 
 /* --- Options --- */
 
-/* Replaces an owned value by a new one, and writes it as text unless `text` is NULL. */
-static bool keep(json_t **kept, json_t *value, char text[OPTION_ANSWER_BYTES])
-{
-    if (value == NULL) {
-        return false;
-    }
-    if (text != NULL) {
-        option_answer_text(value, text);
-    }
-    json_decref(*kept);
-    *kept = value;
-    return true;
-}
-
-bool draft_set_options(struct draft_answer *answer, const json_t *question, const json_t *shown,
-                       const char *text, char problem[OPTION_PROBLEM_BYTES])
+bool draft_set_options(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem)
 {
     ASSERT(answer != NULL);
-    json_t *value = option_answer_parse(question, shown, text, problem);
-    return keep(&answer->options, value, answer->choice);
+    json_t *options = option_answer_parse(question, shown, text, problem);
+    if (options != NULL) {
+        answer->options = options;
+        answer->choice = option_answer_text(answer_borrow(question.scope, options));
+    }
+    return options != NULL;
 }
 
-bool draft_set_vetoes(struct draft_answer *answer, const json_t *question, const json_t *shown,
-                      const char *text, char problem[OPTION_PROBLEM_BYTES])
+bool draft_set_vetoes(struct draft_answer *answer, struct answer question, const json_t *shown,
+                      const char *text, const char **problem)
 {
     ASSERT(answer != NULL);
     json_t *vetoes = option_vetoes_parse(question, shown, text, problem);
-    bool approval = strcmp(convert_text(question, "method"), "approval") == 0;
-    for (size_t i = 0; approval && i < json_array_size(vetoes); i++) {
-        const char *id = convert_item_text(vetoes, i);
-        if (convert_has_text(answer->options, id)) {
-            (void)snprintf(problem, OPTION_PROBLEM_BYTES, "you approve %s, so you cannot veto it",
-                           id);
-            json_decref(vetoes);
+    answer_foreach (vetoed, answer_borrow(question.scope, vetoes), "") {
+        if (answer_is(question, "method", "approval") &&
+            answer_contains(answer_borrow(question.scope, answer->options), "",
+                            answer_text(vetoed, ""))) {
+            *problem = answer_format(vetoed, "you approve {}, so you cannot veto it");
             return false;
         }
     }
-    answer->veto = keep(&answer->vetoes, vetoes, NULL);
+    answer->vetoes = vetoes == NULL ? answer->vetoes : vetoes;
+    answer->veto = vetoes != NULL;
     return answer->veto;
 }
 
-bool draft_set_reviews(struct draft_answer *answer, const json_t *question, const json_t *shown,
-                       const char *text, char problem[OPTION_PROBLEM_BYTES])
+bool draft_set_reviews(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem)
 {
     ASSERT(answer != NULL);
     json_t *reviews = option_reviews_parse(question, shown, text, problem);
-    return keep(&answer->reviews, reviews, answer->review);
+    if (reviews != NULL) {
+        answer->reviews = reviews;
+        answer->review = option_answer_text(answer_borrow(question.scope, reviews));
+    }
+    return reviews != NULL;
 }
 
 /* --- Writing --- */
@@ -257,7 +218,7 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
     } else if (answer->review[0] != '\0') {
         codec_write_text(&out->review, answer->review);
     }
-    return CONCLAVE_OK;
+    return (*draft)->scope->failed ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
 }
 
 void draft_write(const struct draft *draft, uint64_t claimed_ms, struct body *body)

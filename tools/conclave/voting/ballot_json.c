@@ -1,33 +1,29 @@
 /* Reads ballots from JSON and writes them as JSON. */
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
-#include "client/answer/format.h"
 #include "arguments/nearest.h"
 #include "terminal/text.h"
 #include "common/json/convert.h"
 #include "import/minutes/minutes_value.h"
 #include "voting/ballot_draft.h"
 
-#define SHOWN_BYTES 64u
 /* 2^53: a double represents all integers up to here exactly */
 #define SCORE_MOST 9007199254740992.0
 
 /* --- Reading --- */
 
 /* Returns the value as JSON for a message, truncated to 40 bytes. */
-static const char *show(const json_t *value, char text[SHOWN_BYTES])
+static const char *show(const struct draft *draft, const json_t *value)
 {
-    char *whole = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
-    snprintf(text, SHOWN_BYTES, "%.40s%s", whole == NULL ? "?" : whole,
-             whole != NULL && strlen(whole) > 40 ? "..." : "");
-    free(whole);
-    return text;
+    const char *whole = scope_own(
+        draft->scope, json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII), free);
+    return whole == NULL
+               ? "?"
+               : scope_format(draft->scope, "%.40s%s", whole, strlen(whole) > 40 ? "..." : "");
 }
 
 /* Returns a field of an object, and remembers it as the place of the next error. */
@@ -73,33 +69,30 @@ static bool check_keys(struct draft *draft, const json_t *item)
             for (size_t j = 0; j < sizeof meant / sizeof meant[0]; j++) {
                 near = strcasecmp(key, meant[j][0]) == 0 ? meant[j][1] : near;
             }
-            snprintf(draft->problem, sizeof draft->problem,
-                     "an answer has q, a, why, veto and review, not \"%.60s\"%s%s%s", key,
-                     near == NULL ? "" : ": did you mean \"", near == NULL ? "" : near,
-                     near == NULL ? "" : "\"?");
+            draft->problem = scope_format(
+                draft->scope, "an answer has q, a, why, veto and review, not \"%.60s\"%s%s%s", key,
+                near == NULL ? "" : ": did you mean \"", near == NULL ? "" : near,
+                near == NULL ? "" : "\"?");
             return false;
         }
     }
     return true;
 }
 
-static struct draft_answer *take_question(struct draft *draft, const json_t *item)
+static struct draft_answer *read_question(struct draft *draft, const json_t *item)
 {
     const json_t *question = field_of(draft, item, "q");
-    char text[SHOWN_BYTES];
     size_t before = draft->answer_count;
     if (!json_is_string(question) && !json_is_integer(question)) {
-        snprintf(draft->problem, sizeof draft->problem, "an answer has no question id in \"q\": %s",
-                 show(item, text));
+        draft->problem = scope_format(draft->scope, "an answer has no question id in \"q\": %s",
+                                      show(draft, item));
         return NULL;
     }
-    if (json_is_integer(question)) { /* an id of digits without quotes */
-        snprintf(text, sizeof text, "%" JSON_INTEGER_FORMAT, json_integer_value(question));
-    }
-    const char *id = json_is_string(question) ? json_string_value(question) : text;
+    /* An id of digits may lack its quotes. */
+    const char *id = answer_format(answer_borrow(draft->scope, question), "{}");
     struct draft_answer *answer = draft_answer(draft, slice_of_text(id));
     if (answer != NULL && draft->answer_count == before) {
-        snprintf(draft->problem, sizeof draft->problem, "%s is answered twice", answer->question);
+        draft->problem = scope_format(draft->scope, "%s is answered twice", answer->question);
         return NULL;
     }
     return answer;
@@ -123,9 +116,9 @@ static bool is_ids(const json_t *value, bool has_ranks)
 
 /* Returns the scores as whole numbers, or NULL if one has another form. The output of `conclave
  * ballot show --json` has numbers as texts. */
-static json_t *scores_of(const json_t *value)
+static json_t *scores_of(struct scope *scope, const json_t *value)
 {
-    json_t *scores = json_object();
+    json_t *scores = scope_json(scope, json_object());
     json_t *object = (json_t *)(uintptr_t)value; /* json_object_foreach takes no const object */
     const char *id;
     json_t *item;
@@ -136,22 +129,26 @@ static json_t *scores_of(const json_t *value)
                                           : json_is_integer(item);
         if (!known || score > LIMIT_SCORE ||
             json_object_set_new(scores, id, json_integer((json_int_t)score)) != 0) {
-            json_decref(scores);
             return NULL;
         }
     }
     return scores;
 }
 
-/* Stores an answer, vetoes or reviews about options, and writes them as text unless `text` is NULL.
+/* Stores an answer or reviews about options, and their text. Returns false if `value` is missing.
  */
-static bool keep_options(json_t **kept, json_t *value, char text[OPTION_ANSWER_BYTES])
+static bool keep_options(struct answer value, json_t **kept, const char **text)
 {
-    *kept = value;
-    if (value != NULL && text != NULL) {
-        option_answer_text(value, text);
+    *kept = value.json;
+    if (value.json != NULL) {
+        *text = option_answer_text(value);
     }
-    return value != NULL;
+    return value.json != NULL;
+}
+
+static struct answer copy_value(const struct draft *draft, const json_t *value)
+{
+    return answer_own(draft->scope, json_deep_copy(value));
 }
 
 /* Returns whether the value is a map of ids to "approve" or "object". */
@@ -172,57 +169,56 @@ static bool is_reviews(const json_t *value)
 
 /* --- Answers --- */
 
-static bool take_choice(struct draft *draft, struct draft_answer *answer, const json_t *value)
+static bool read_choice(struct draft *draft, struct draft_answer *answer, const json_t *value)
 {
-    char number[24];
-    char shown[SHOWN_BYTES];
     if (value == NULL || json_is_null(value)) {
         return true;
     }
     if (is_ids(value, true)) {
-        return keep_options(&answer->options, json_deep_copy(value), answer->choice);
+        return keep_options(copy_value(draft, value), &answer->options, &answer->choice);
     }
     if (json_object_size(value) > 0 &&
-        keep_options(&answer->options, scores_of(value), answer->choice)) {
+        keep_options(answer_borrow(draft->scope, scores_of(draft->scope, value)), &answer->options,
+                     &answer->choice)) {
         return true;
     }
     if (json_is_string(value)) {
         if (draft_set_choice(draft, answer, json_string_value(value))) {
             return true;
         }
-        snprintf(
-            draft->problem, sizeof draft->problem,
+        draft->problem = scope_format(
+            draft->scope,
             "%s: \"a\" is %s; an answer is \"yes\", \"no\", \"abstain\" or a whole number, and "
             "options are named in a list, as in [\"fox\"]",
-            answer->question, show(value, shown));
+            answer->question, show(draft, value));
         return false;
     }
     double real = json_is_number(value) ? json_number_value(value) : -1;
     if (json_is_integer(value)) {
-        snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
-        return draft_set_choice(draft, answer, number);
+        return draft_set_choice(
+            draft, answer,
+            scope_format(draft->scope, "%" JSON_INTEGER_FORMAT, json_integer_value(value)));
     }
     if (real >= 0 && real <= SCORE_MOST && (double)(uint64_t)real == real) {
-        snprintf(number, sizeof number, "%.0f", real);
-        return draft_set_choice(draft, answer, number);
+        return draft_set_choice(draft, answer, scope_format(draft->scope, "%.0f", real));
     }
     bool is_text = !json_is_array(value) && !json_is_object(value);
-    snprintf(draft->problem, sizeof draft->problem, "%s: \"a\" is %s; %s", answer->question,
-             show(value, shown),
-             is_text ? "an answer is \"yes\", \"no\", \"abstain\" or a whole number"
-                     : "options are named as in [\"fox\", \"owl\"], and scored as in {\"fox\": 7}");
+    draft->problem = scope_format(
+        draft->scope, "%s: \"a\" is %s; %s", answer->question, show(draft, value),
+        is_text ? "an answer is \"yes\", \"no\", \"abstain\" or a whole number"
+                : "options are named as in [\"fox\", \"owl\"], and scored as in {\"fox\": 7}");
     return false;
 }
 
 /* Reads `veto`: true, the options to veto, or the text of the justification. An empty field,
  * "false" and "no" mean no veto. */
-static bool take_veto(struct draft *draft, struct draft_answer *answer, const json_t *value)
+static bool read_veto(struct draft *draft, struct draft_answer *answer, const json_t *value)
 {
-    char shown[SHOWN_BYTES];
     bool veto;
     const char *text;
     if (json_array_size(value) > 0 && is_ids(value, false)) {
-        answer->veto = keep_options(&answer->vetoes, json_deep_copy(value), NULL);
+        answer->vetoes = copy_value(draft, value).json;
+        answer->veto = answer->vetoes != NULL;
         return answer->veto;
     }
     bool known = minutes_veto(value, &veto, &text);
@@ -231,68 +227,72 @@ static bool take_veto(struct draft *draft, struct draft_answer *answer, const js
         return true;
     }
     if (!known || text == NULL) { /* a single word such as "yes" is no justification */
-        snprintf(draft->problem, sizeof draft->problem,
-                 "%s: \"veto\" is %s; it must be true or false, without quotes, or the text that "
-                 "justifies the veto",
-                 answer->question, show(value, shown));
+        draft->problem = scope_format(
+            draft->scope,
+            "%s: \"veto\" is %s; it must be true or false, without quotes, or the text that "
+            "justifies the veto",
+            answer->question, show(draft, value));
         return false;
     }
     if (answer->why != NULL && answer->why[0] != '\0' && strcmp(answer->why, text) != 0) {
-        snprintf(draft->problem, sizeof draft->problem,
-                 "%s: \"veto\" and \"why\" both have a text, but a ballot has only one: write both "
-                 "texts in \"why\", and \"veto\": true",
-                 answer->question);
+        draft->problem = scope_format(
+            draft->scope,
+            "%s: \"veto\" and \"why\" both have a text, but a ballot has only one: write both "
+            "texts in \"why\", and \"veto\": true",
+            answer->question);
         return false;
     }
     answer->veto = true;
-    return draft_set_why(draft, answer, text);
+    draft_set_why(draft, answer, text);
+    return true;
 }
 
 /* Returns the text of a field, or "" if the field is empty. Returns NULL with `problem` set if
  * the value is not a text. */
-static const char *take_text(struct draft *draft, const struct draft_answer *answer,
+static const char *read_text(struct draft *draft, const struct draft_answer *answer,
                              const json_t *item, const char *key)
 {
     const json_t *value = field_of(draft, item, key);
-    char shown[SHOWN_BYTES];
     if (is_empty(value)) {
         return "";
     }
     const char *text = json_string_value(value);
     if (text == NULL) {
-        snprintf(draft->problem, sizeof draft->problem, "%s: \"%s\" is %s; it must be a text",
-                 answer->question, key, show(value, shown));
+        draft->problem = scope_format(draft->scope, "%s: \"%s\" is %s; it must be a text",
+                                      answer->question, key, show(draft, value));
     }
     return text;
 }
 
-static bool take_json_answer(struct draft *draft, const json_t *item)
+static bool read_answer(struct draft *draft, const json_t *item)
 {
-    char shown[SHOWN_BYTES];
     if (!json_is_object(item)) {
         draft->problem_in = item;
         draft->problem_key = NULL;
-        snprintf(draft->problem, sizeof draft->problem,
-                 "an answer is an object such as {\"q\": \"P-001\", \"a\": \"yes\"}, not %s",
-                 show(item, shown));
+        draft->problem = scope_format(
+            draft->scope,
+            "an answer is an object such as {\"q\": \"P-001\", \"a\": \"yes\"}, not %s",
+            show(draft, item));
         return false;
     }
-    struct draft_answer *answer = check_keys(draft, item) ? take_question(draft, item) : NULL;
-    if (answer == NULL || !take_choice(draft, answer, field_of(draft, item, "a"))) {
+    struct draft_answer *answer = check_keys(draft, item) ? read_question(draft, item) : NULL;
+    if (answer == NULL || !read_choice(draft, answer, field_of(draft, item, "a"))) {
         return false;
     }
-    const char *why = take_text(draft, answer, item, "why");
+    const char *why = read_text(draft, answer, item, "why");
     const json_t *reviews = json_object_get(item, "review");
     bool has_reviews = is_reviews(reviews) &&
-                       keep_options(&answer->reviews, json_deep_copy(reviews), answer->review);
+                       keep_options(copy_value(draft, reviews), &answer->reviews, &answer->review);
     const char *review = why == NULL   ? NULL
                          : has_reviews ? ""
-                                       : take_text(draft, answer, item, "review");
-    if (review == NULL || (review[0] != '\0' && !draft_set_review(draft, answer, review)) ||
-        (why[0] != '\0' && !draft_set_why(draft, answer, why))) {
+                                       : read_text(draft, answer, item, "review");
+    if (review == NULL || (review[0] != '\0' && !draft_set_review(draft, answer, review))) {
         return false;
     }
-    return take_veto(draft, answer, field_of(draft, item, "veto"));
+    if (why[0] != '\0') {
+        draft_set_why(draft, answer, why);
+    }
+    return read_veto(draft, answer, field_of(draft, item, "veto"));
 }
 
 /* Returns false with `problem` set if a field of an answer is outside of the array "answers", where
@@ -302,9 +302,10 @@ static bool check_place(struct draft *draft, const json_t *ballot)
     static const char *const keys[] = {"q", "a", "why", "veto", "review"};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (!is_empty(field_of(draft, ballot, keys[i]))) {
-            snprintf(draft->problem, sizeof draft->problem,
-                     "\"%s\" is outside the answers: move it into the answer that it belongs to",
-                     keys[i]);
+            draft->problem = scope_format(
+                draft->scope,
+                "\"%s\" is outside the answers: move it into the answer that it belongs to",
+                keys[i]);
             return false;
         }
     }
@@ -312,47 +313,47 @@ static bool check_place(struct draft *draft, const json_t *ballot)
 }
 
 /* Reads `by`: {model, version?, prompt, question}. */
-static bool take_by(struct draft *draft, const json_t *value)
+static bool read_by(struct draft *draft, const json_t *value)
 {
     struct draft_by *by = &draft->by;
-    const char *model = convert_text(value, "model");
-    const char *version = convert_text(value, "version");
+    struct answer given = answer_borrow(draft->scope, value);
+    const char *model = answer_text(given, "model");
+    const char *version = answer_text(given, "version");
     if (value == NULL || json_is_null(value)) {
         return true;
     }
     if (model[0] == '\0' || strlen(model) > LIMIT_MODEL_BYTES ||
         strlen(version) > LIMIT_MODEL_BYTES ||
-        !convert_hex_parse(convert_text(value, "prompt"), by->prompt, sizeof by->prompt) ||
-        !convert_hex_parse(convert_text(value, "question"), by->question, sizeof by->question)) {
-        snprintf(draft->problem, sizeof draft->problem,
-                 "\"by\" needs \"model\", and \"prompt\" and \"question\" as SHA-256 in "
-                 "hexadecimal; --prompt FILE sets it for you");
+        !convert_hex_parse(answer_text(given, "prompt"), by->prompt, sizeof by->prompt) ||
+        !convert_hex_parse(answer_text(given, "question"), by->question, sizeof by->question)) {
+        draft->problem = "\"by\" needs \"model\", and \"prompt\" and \"question\" as SHA-256 in "
+                         "hexadecimal; --prompt FILE sets it for you";
         return false;
     }
-    snprintf(by->model, sizeof by->model, "%s", model);
-    snprintf(by->version, sizeof by->version, "%s", version);
+    by->model = scope_copy(draft->scope, slice_of_text(model));
+    by->version = scope_copy(draft->scope, slice_of_text(version));
     return true;
 }
 
-bool draft_take_json(struct draft *draft, const json_t *ballot)
+bool draft_read_json(struct draft *draft, const json_t *ballot)
 {
     ASSERT(draft != NULL);
     const char *poll = json_string_value(field_of(draft, ballot, "poll"));
     if (poll != NULL && poll[0] != '\0' && strcmp(poll, draft->poll) != 0) {
-        snprintf(draft->problem, sizeof draft->problem, "the file is a ballot for the poll %.64s",
-                 poll);
+        draft->problem =
+            scope_format(draft->scope, "the file is a ballot for the poll %.64s", poll);
         return false;
     }
     const json_t *answers = field_of(draft, ballot, "answers");
     if (!json_is_array(answers)) {
-        snprintf(draft->problem, sizeof draft->problem, "the file has no array \"answers\"");
+        draft->problem = "the file has no array \"answers\"";
         return false;
     }
-    if (!check_place(draft, ballot) || !take_by(draft, field_of(draft, ballot, "by"))) {
+    if (!check_place(draft, ballot) || !read_by(draft, field_of(draft, ballot, "by"))) {
         return false;
     }
     for (size_t i = 0; i < json_array_size(answers); i++) {
-        if (!take_json_answer(draft, json_array_get(answers, i))) {
+        if (!read_answer(draft, json_array_get(answers, i))) {
             return false;
         }
     }
@@ -406,33 +407,30 @@ static json_t *answer_json(const struct draft_answer *answer)
 }
 
 /* Returns `by` as JSON, or NULL if memory runs out. */
-static json_t *by_json(const struct draft_by *by)
+static json_t *by_json(struct scope *scope, const struct draft_by *by)
 {
-    char *prompt = convert_hex(slice_of(by->prompt, sizeof by->prompt));
-    char *question = convert_hex(slice_of(by->question, sizeof by->question));
-    json_t *json =
-        json_pack("{s:s, s:s, s:s}", "model", by->model, "prompt", prompt, "question", question);
+    json_t *json = json_pack("{s:s, s:s, s:s}", "model", by->model, "prompt",
+                             scope_hex(scope, slice_of(by->prompt, sizeof by->prompt)), "question",
+                             scope_hex(scope, slice_of(by->question, sizeof by->question)));
     if (by->version[0] != '\0') {
         (void)json_object_set_new(json, "version", json_string(by->version));
     }
-    memory_free(prompt);
-    memory_free(question);
     return json;
 }
 
 json_t *draft_json(const struct draft *draft)
 {
     ASSERT(draft != NULL);
-    json_t *answers = json_array();
+    json_t *ballot =
+        scope_json(draft->scope, json_pack("{s:s, s:[]}", "poll", draft->poll, "answers"));
     for (size_t i = 0; i < draft->answer_count; i++) {
-        if (json_array_append_new(answers, answer_json(&draft->answers[i])) != 0) {
-            json_decref(answers);
+        if (json_array_append_new(json_object_get(ballot, "answers"),
+                                  answer_json(&draft->answers[i])) != 0) {
             return NULL;
         }
     }
-    json_t *ballot = json_pack("{s:s, s:o}", "poll", draft->poll, "answers", answers);
-    if (draft->by.model[0] != '\0' && json_object_set_new(ballot, "by", by_json(&draft->by)) != 0) {
-        json_decref(ballot);
+    if (draft->by.model[0] != '\0' &&
+        json_object_set_new(ballot, "by", by_json(draft->scope, &draft->by)) != 0) {
         return NULL;
     }
     return ballot;

@@ -92,7 +92,6 @@ void ballot_keep(struct cli *cli, const struct draft *draft)
         free(shown);
     }
     free(text);
-    json_decref(ballot);
 }
 
 /* --- While the ballot is being sent --- */
@@ -125,7 +124,6 @@ void ballot_keep_begin(const struct draft *draft)
     const char *why;
     bool saved = text != NULL && save(draft->poll, text, sending.path, &why);
     free(text);
-    json_decref(ballot);
     if (!saved) {
         sending.path[0] = '\0'; /* ballot_keep_end tries again, and reports a failure */
         return;

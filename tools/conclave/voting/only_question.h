@@ -2,18 +2,16 @@
 #ifndef VOTING_ONLY_QUESTION_H
 #define VOTING_ONLY_QUESTION_H
 
-#include <jansson.h>
-
 #include "frame/cli.h"
 
-/* Returns "QUESTION=TEXT", which the caller frees with memory_free. If `given` has no "=", adds the
- * id of the only question of `poll` (poll.get in JSON) before it. Returns NULL with `status` set if
- * the poll has several questions. */
-char *only_question_add(struct cli *cli, const json_t *poll, const char *given, int *status)
-    MUST_USE;
+/* Returns "QUESTION=TEXT". If `given` has no "=", adds the id of the only question of `poll`
+ * (poll.get) before it. Returns NULL with cli->status set if the poll has several questions. */
+const char *only_question_add(struct cli *cli, struct answer poll, const char *given) MUST_USE;
 
-/* Writes the ids of the questions, such as "pizza, pasta". If not all fit, writes "..." for the
- * rest. */
-void only_question_names(const json_t *questions, char *text, size_t size);
+#define ONLY_QUESTION_NAMES_MOST 299u /* bytes of ids in an error message */
+
+/* Returns the ids of the questions, such as "pizza, pasta". If they need more than `most_bytes`,
+ * "..." stands for the last ones. */
+const char *only_question_names(struct answer questions, size_t most_bytes) MUST_USE;
 
 #endif

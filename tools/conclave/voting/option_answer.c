@@ -2,23 +2,21 @@
 #include "voting/option_answer.h"
 
 #include <inttypes.h>
-#include <stdint.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "common/base/decimal.h"
-#include "common/json/convert.h"
 #include "voting/option_names.h"
 
-#define DIGITS "0123456789"
+#define DIGITS     "0123456789"
+#define VALUE_MOST 23u /* bytes of a score or a review */
 
-bool option_question(const json_t *question)
+bool option_question(struct answer question)
 {
-    return json_array_size(json_object_get(question, "options")) > 0;
+    return answer_count(question, "options") > 0;
 }
 
-bool option_numbered(const json_t *question)
+bool option_numbered(struct answer question)
 {
     const struct option_names names = option_names_of(question, "", NULL);
     for (size_t i = 0; i < names.count; i++) {
@@ -28,6 +26,13 @@ bool option_numbered(const json_t *question)
         }
     }
     return true;
+}
+
+/* Sets the problem, and returns NULL. */
+static json_t *refuse(const struct option_names *names, const char *problem)
+{
+    *names->problem = problem;
+    return NULL;
 }
 
 /* --- Lists of options --- */
@@ -50,7 +55,7 @@ static bool add_rank(json_t *ranks, const char *id, bool equal)
 }
 
 /* Skips a separator. Returns true if it is "=", which gives the next option the same rank. */
-static bool take_separator(const char **at)
+static bool consume_separator(const char **at)
 {
     bool equal = **at == '=';
     *at += strchr(",=>", **at) != NULL && **at != '\0';
@@ -60,104 +65,95 @@ static bool take_separator(const char **at)
 /* Parses options in the order of the text. */
 static json_t *parse_list(const struct option_names *names, const char *text)
 {
-    json_t *ranks = json_array();
-    json_t *seen = json_object();
+    json_t *ranks = scope_json(names->scope, json_array());
+    json_t *seen = scope_json(names->scope, json_object());
     bool equal = false;
     const char *at = text;
-    bool done = ranks != NULL && seen != NULL;
-    snprintf(names->problem, OPTION_PROBLEM_BYTES, "out of memory");
     do {
-        const char *id = done ? option_names_take(names, &at) : NULL;
-        if (id != NULL && json_object_get(seen, id) != NULL) {
-            snprintf(names->problem, OPTION_PROBLEM_BYTES, "%s is there twice: name it once", id);
-            id = NULL;
+        const char *id = option_names_consume(names, &at);
+        if (id == NULL) {
+            return NULL;
         }
-        done = id != NULL && json_object_set_new(seen, id, json_true()) == 0 &&
-               add_rank(ranks, id, equal);
-        equal = done && take_separator(&at);
-    } while (done && (*at != '\0' || at[-1] == ',' || at[-1] == '=' || at[-1] == '>'));
-    json_decref(seen);
-    if (!done) {
-        json_decref(ranks);
-        return NULL;
-    }
-    names->problem[0] = '\0';
+        if (json_object_get(seen, id) != NULL) {
+            return refuse(names, scope_format(names->scope, "%s is there twice: name it once", id));
+        }
+        if (json_object_set_new(seen, id, json_true()) != 0 || !add_rank(ranks, id, equal)) {
+            return refuse(names, "out of memory");
+        }
+        equal = consume_separator(&at);
+    } while (*at != '\0' || at[-1] == ',' || at[-1] == '=' || at[-1] == '>');
     return ranks;
 }
 
 /* --- Options with a value --- */
 
 /* Parses the value of an option: a score, or a review if `rule` is NULL. */
-static json_t *parse_value(const struct option_names *names, const json_t *rule, const char *id,
-                           const char *text, size_t size)
+static json_t *parse_value(const struct option_names *names, const struct answer *rule,
+                           const char *id, struct slice text)
 {
-    char word[24] = "";
+    struct scope *scope = names->scope;
+    const char *word = text.size <= VALUE_MOST ? scope_copy(scope, text) : "";
     uint64_t score;
-    if (size < sizeof word) {
-        memcpy(word, text, size);
-    }
     if (rule == NULL) {
         if (strcasecmp(word, "approve") == 0 || strcasecmp(word, "object") == 0) {
-            return json_string(strcasecmp(word, "object") == 0 ? "object" : "approve");
+            return scope_json(scope,
+                              json_string(strcasecmp(word, "object") == 0 ? "object" : "approve"));
         }
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "the review of %s is approve or object, as in %s:approve", id, id);
-        return NULL;
+        return refuse(
+            names,
+            scope_format(scope, "the review of %s is approve or object, as in %s:approve", id, id));
     }
-    if (decimal_parse_u64(word, &score) && score >= convert_u64(rule, "min") &&
-        score <= convert_u64(rule, "max")) {
-        return json_integer((json_int_t)score);
+    if (decimal_parse_u64(word, &score) && score >= answer_u64(*rule, "min") &&
+        score <= answer_u64(*rule, "max")) {
+        return scope_json(scope, json_integer((json_int_t)score));
     }
-    snprintf(names->problem, OPTION_PROBLEM_BYTES,
-             "the score of %s must be a whole number from %s to %s, as in %s:%s", id,
-             convert_text(rule, "min"), convert_text(rule, "max"), id, convert_text(rule, "max"));
-    return NULL;
+    return refuse(names,
+                  scope_format(scope, "the score of %s must be a whole number from %s, as in %s:%s",
+                               id, answer_format(*rule, "{min} to {max}"), id,
+                               answer_text(*rule, "max")));
 }
 
 /* Parses "fox:7,owl:3", or reviews if `rule` is NULL. */
-static json_t *parse_pairs(const struct option_names *names, const json_t *rule, const char *text)
+static json_t *parse_pairs(const struct option_names *names, const struct answer *rule,
+                           const char *text)
 {
-    json_t *pairs = json_object();
-    const char *at = text;
-    bool done = pairs != NULL;
-    while (done) {
-        const char *id = option_names_take(names, &at);
+    json_t *pairs = scope_json(names->scope, json_object());
+    for (const char *at = text;; at += *at == ',') {
+        const char *id = option_names_consume(names, &at);
         if (id == NULL) {
-            break;
+            return NULL;
         }
         at += *at == ':' || *at == '=';
         at += strspn(at, " ");
         size_t size = strcspn(at, ", ");
-        json_t *value = parse_value(names, rule, id, at, size);
-        if (value != NULL && json_object_get(pairs, id) != NULL) {
-            snprintf(names->problem, OPTION_PROBLEM_BYTES, "%s is there twice: name it once", id);
-            json_decref(value);
-            value = NULL;
+        json_t *value = parse_value(names, rule, id, slice_of(at, size));
+        if (value == NULL) {
+            return NULL;
         }
-        done = value != NULL && json_object_set_new(pairs, id, value) == 0;
+        if (json_object_get(pairs, id) != NULL) {
+            return refuse(names, scope_format(names->scope, "%s is there twice: name it once", id));
+        }
+        if (json_object_set(pairs, id, value) != 0) {
+            return refuse(names, "out of memory");
+        }
         at += size;
         at += strspn(at, " ");
-        if (done && *at == '\0') {
-            names->problem[0] = '\0';
+        if (*at == '\0') {
             return pairs;
         }
-        at += *at == ',';
     }
-    json_decref(pairs);
-    return NULL;
 }
 
 /* Parses the scores, which every option needs. */
-static json_t *parse_scores(const struct option_names *names, const json_t *question,
-                            const char *text)
+static json_t *parse_scores(const struct option_names *names, struct answer rule, const char *text)
 {
-    json_t *scores = parse_pairs(names, json_object_get(question, "rule"), text);
+    json_t *scores = parse_pairs(names, &rule, text);
     for (size_t i = 0; scores != NULL && i < names->count; i++) {
         if (json_object_get(scores, names->ids[i]) == NULL) {
-            snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                     "%s has no score: give every option one, or answer abstain", names->ids[i]);
-            json_decref(scores);
-            return NULL;
+            return refuse(names,
+                          scope_format(names->scope,
+                                       "%s has no score: give every option one, or answer abstain",
+                                       names->ids[i]));
         }
     }
     return scores;
@@ -165,95 +161,91 @@ static json_t *parse_scores(const struct option_names *names, const json_t *ques
 
 /* --- Answers --- */
 
-/* Checks an approval, in which `none` stands alone and means an empty list. */
-static bool check_approval(const struct option_names *names, const json_t *question, json_t *list)
+/* Returns a valid approval, or NULL. `none` must stand alone, and becomes an empty list. */
+static json_t *check_approval(const struct option_names *names, struct answer question,
+                              struct answer list)
 {
-    uint64_t most = convert_u64(json_object_get(question, "rule"), "most");
-    size_t count = json_array_size(list);
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(convert_item_text(list, i), "none") == 0) {
-            snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                     "none means that you approve no option, so it stands alone");
-            return count == 1 && json_array_clear(list) == 0;
-        }
+    uint64_t most = answer_u64(question, "rule.most");
+    size_t count = answer_count(list, "");
+    if (answer_contains(list, "", "none")) {
+        return count == 1 && json_array_clear(list.json) == 0
+                   ? list.json
+                   : refuse(names, "none means that you approve no option, so it stands alone");
     }
     if (most > 0 && count > most) {
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "you can approve at most %" PRIu64 " option%s here, not %zu", most,
-                 most == 1 ? "" : "s", count);
-        return false;
+        return refuse(names,
+                      scope_format(names->scope,
+                                   "you can approve at most %" PRIu64 " option%s here, not %zu",
+                                   most, most == 1 ? "" : "s", count));
     }
-    return true;
+    return list.json;
 }
 
-/* Checks a ranking for `unranked: skip`, which needs two options to compare. */
-static bool check_ranking(const struct option_names *names, const json_t *question,
-                          const json_t *list)
+/* Returns a valid ranking, or NULL. `unranked: skip` needs two options to compare. */
+static json_t *check_ranking(const struct option_names *names, struct answer question,
+                             struct answer list)
 {
-    const char *unranked = convert_text(json_object_get(question, "rule"), "unranked");
-    if (strcmp(unranked, "skip") == 0 && json_array_size(list) == 1 &&
-        !json_is_array(json_array_get(list, 0))) {
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "rank at least two options, because options that you leave out are not compared");
-        return false;
+    if (answer_is(question, "rule.unranked", "skip") && answer_count(list, "") == 1 &&
+        answer_count(list, "0") == 0) {
+        return refuse(
+            names,
+            "rank at least two options, because options that you leave out are not compared");
     }
-    return true;
+    return list.json;
 }
 
-json_t *option_answer_parse(const json_t *question, const json_t *shown, const char *text,
-                            char problem[OPTION_PROBLEM_BYTES])
+json_t *option_answer_parse(struct answer question, const json_t *shown, const char *text,
+                            const char **problem)
 {
-    ASSERT(question != NULL && text != NULL && problem != NULL);
-    const char *method = convert_text(question, "method");
-    bool approval = strcmp(method, "approval") == 0;
-    bool score = strcmp(method, "score") == 0;
+    ASSERT(question.json != NULL && text != NULL && problem != NULL);
+    bool approval = answer_is(question, "method", "approval");
+    bool score = answer_is(question, "method", "score");
     const char *separate = shown == NULL ? ",>=" : ",>= ";
-    problem[0] = '\0';
+    *problem = "";
     text += strspn(text, " ");
     if (strcasecmp(text, "abstain") == 0) {
-        return json_string("abstain");
+        return scope_json(question.scope, json_string("abstain"));
     }
     struct option_names names = option_names_of(question, score ? ":=," : separate, problem);
     if (score) {
-        return parse_scores(&names, question, text);
+        return parse_scores(&names, answer_at(question, "rule"), text);
     }
     names.shown = option_numbered(question) ? shown : NULL;
-    if (approval || !convert_is_null(question, "none")) {
-        option_names_add(&names, "none", convert_text(question, "none"));
+    if (approval || answer_has(question, "none")) {
+        option_names_add(&names, "none", answer_text(question, "none"));
     }
-    json_t *list = parse_list(&names, text);
-    for (size_t i = 0; list != NULL && i < json_array_size(list); i++) {
-        if (json_is_array(json_array_get(list, i)) && strcmp(method, "ranked") != 0) {
-            snprintf(problem, OPTION_PROBLEM_BYTES,
-                     approval ? "separate the options that you approve by commas"
-                              : "two options cannot have the same rank here: name them one after "
-                                "the other, best first");
-            json_decref(list);
-            return NULL;
-        }
-    }
-    if (list != NULL && !(approval ? check_approval(&names, question, list)
-                                   : check_ranking(&names, question, list))) {
-        json_decref(list);
+    struct answer list = answer_borrow(question.scope, parse_list(&names, text));
+    if (list.json == NULL) {
         return NULL;
     }
-    problem[0] = list != NULL ? '\0' : problem[0];
-    return list;
+    answer_foreach (rank, list, "") {
+        if (json_is_array(rank.json) && !answer_is(question, "method", "ranked")) {
+            return refuse(&names,
+                          approval
+                              ? "separate the options that you approve by commas"
+                              : "two options cannot have the same rank here: name them one after "
+                                "the other, best first");
+        }
+    }
+    return approval ? check_approval(&names, question, list)
+                    : check_ranking(&names, question, list);
 }
 
-json_t *option_vetoes_parse(const json_t *question, const json_t *shown, const char *text,
-                            char problem[OPTION_PROBLEM_BYTES])
+json_t *option_vetoes_parse(struct answer question, const json_t *shown, const char *text,
+                            const char **problem)
 {
-    ASSERT(question != NULL && text != NULL && problem != NULL);
+    ASSERT(question.json != NULL && text != NULL && problem != NULL);
+    *problem = "";
     struct option_names names = option_names_of(question, shown == NULL ? "," : ", ", problem);
     names.shown = option_numbered(question) ? shown : NULL;
     return parse_list(&names, text);
 }
 
-json_t *option_reviews_parse(const json_t *question, const json_t *shown, const char *text,
-                             char problem[OPTION_PROBLEM_BYTES])
+json_t *option_reviews_parse(struct answer question, const json_t *shown, const char *text,
+                             const char **problem)
 {
-    ASSERT(question != NULL && text != NULL && problem != NULL);
+    ASSERT(question.json != NULL && text != NULL && problem != NULL);
+    *problem = "";
     struct option_names names = option_names_of(question, ":=,", problem);
     names.shown = option_numbered(question) ? shown : NULL;
     return parse_pairs(&names, NULL, text);
@@ -261,54 +253,42 @@ json_t *option_reviews_parse(const json_t *question, const json_t *shown, const 
 
 /* --- Text --- */
 
-/* Appends to a text that has space for every valid answer, and truncates others. */
-static void append(char text[OPTION_ANSWER_BYTES], const char *separator, const char *word)
+static void add_word(struct builder *text, const char *separator, const char *word)
 {
-    size_t used = strlen(text);
-    snprintf(text + used, OPTION_ANSWER_BYTES - used, "%s%s", used == 0 ? "" : separator, word);
+    builder_add(text, text->size == 0 ? "" : separator);
+    builder_add(text, word);
 }
 
-/* Writes a string or an integer; the cluster's answers have integers as strings. */
-static void append_scalar(char text[OPTION_ANSWER_BYTES], const char *separator,
-                          const json_t *value)
+/* Adds a string or an integer, and "?" for any other value. */
+static void add_scalar(struct builder *text, const char *separator, struct answer value)
 {
-    char number[24];
-    if (json_is_integer(value)) {
-        snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
-    }
-    append(text, separator,
-           json_is_integer(value)  ? number
-           : json_is_string(value) ? json_string_value(value)
-                                   : "?");
+    bool is_scalar = json_is_integer(value.json) || json_is_string(value.json);
+    add_word(text, separator, is_scalar ? answer_format(value, "{}") : "?");
 }
 
-void option_answer_text(const json_t *value, char text[OPTION_ANSWER_BYTES])
+const char *option_answer_text(struct answer value)
 {
-    ASSERT(text != NULL);
-    text[0] = '\0';
-    if (json_is_object(value)) {
+    struct builder text = builder_begin(value.scope);
+    if (json_is_object(value.json)) {
         const char *id;
         json_t *one;
-        json_t *object = (json_t *)(uintptr_t)value; /* json_object_foreach takes no const object */
-        json_object_foreach(object, id, one)
+        json_object_foreach(value.json, id, one)
         {
-            append(text, ",", id);
-            append_scalar(text, ":", one);
+            add_word(&text, ",", id);
+            add_scalar(&text, ":", answer_borrow(value.scope, one));
         }
-    } else if (json_is_array(value)) {
-        for (size_t i = 0; i < json_array_size(value); i++) {
-            const json_t *rank = json_array_get(value, i);
-            for (size_t j = 0; j < json_array_size(rank); j++) {
-                append_scalar(text, j == 0 ? "," : "=", json_array_get(rank, j));
+    } else if (json_is_array(value.json)) {
+        answer_foreach (rank, value, "") {
+            answer_foreach (id, rank, "") {
+                add_scalar(&text, id_index == 0 ? "," : "=", id);
             }
-            if (!json_is_array(rank)) {
-                append_scalar(text, ",", rank);
+            if (!json_is_array(rank.json)) {
+                add_scalar(&text, ",", rank);
             }
         }
-        if (json_array_size(value) == 0) {
-            append(text, "", "none");
-        }
-    } else if (value != NULL && !json_is_null(value)) {
-        append_scalar(text, "", value);
+        builder_add(&text, answer_count(value, "") == 0 ? "none" : "");
+    } else if (value.json != NULL && !json_is_null(value.json)) {
+        add_scalar(&text, "", value);
     }
+    return text.text;
 }

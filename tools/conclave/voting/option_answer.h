@@ -6,44 +6,37 @@
  *   all           abstain            "abstain"
  *
  * An option is named by its id or its title, in any case of ASCII letters. `question` is an item of
- * `questions` in the answer of poll.get, as JSON. The parse functions return a new reference, or
- * NULL with `problem` set: a sentence without the question's id and without a full stop. */
+ * `questions` in the answer of poll.get. The parse functions return JSON that belongs
+ * to the question's scope, or NULL with `problem` set: a sentence without the question's id and
+ * without a full stop. */
 #ifndef VOTING_OPTION_ANSWER_H
 #define VOTING_OPTION_ANSWER_H
 
-#include <conclave/limits.h>
-#include <jansson.h>
-#include <stdbool.h>
-
-#include "common/base/assert.h"
-
-#define OPTION_PROBLEM_BYTES 256u
-/* Enough for any answer: each option and `none` with a separator and ":approve". */
-#define OPTION_ANSWER_BYTES ((LIMIT_OPTIONS + 1u) * (LIMIT_ID_BYTES + 9u) + 1u)
+#include "client/answer/answer.h"
 
 /* Returns whether a question has options, so that its answers have these forms. */
-bool option_question(const json_t *question);
+bool option_question(struct answer question);
 
 /* Returns whether voters can name the options by their numbers on the screen. They cannot if the id
  * or title of an option is itself a number, such as 2027. */
-bool option_numbered(const json_t *question);
+bool option_numbered(struct answer question);
 
 /* Parses an answer. If it is typed at a terminal, `shown` has the options as numbered there
  * (option_order): then "3 1 2" names them by number, and spaces separate options as commas do.
  * Elsewhere `shown` is NULL. */
-json_t *option_answer_parse(const json_t *question, const json_t *shown, const char *text,
-                            char problem[OPTION_PROBLEM_BYTES]) MUST_USE;
+json_t *option_answer_parse(struct answer question, const json_t *shown, const char *text,
+                            const char **problem) MUST_USE;
 
 /* Parses the options to veto, "owl,cat", as an array of ids. */
-json_t *option_vetoes_parse(const json_t *question, const json_t *shown, const char *text,
-                            char problem[OPTION_PROBLEM_BYTES]) MUST_USE;
+json_t *option_vetoes_parse(struct answer question, const json_t *shown, const char *text,
+                            const char **problem) MUST_USE;
 
 /* Parses an expert's reviews, "fox:approve,owl:object", as an object. */
-json_t *option_reviews_parse(const json_t *question, const json_t *shown, const char *text,
-                             char problem[OPTION_PROBLEM_BYTES]) MUST_USE;
+json_t *option_reviews_parse(struct answer question, const json_t *shown, const char *text,
+                             const char **problem) MUST_USE;
 
-/* Writes `a`, `veto` or `review` of an answer as it is typed. Writes answers to questions without
- * options as they are: "yes", "7". A missing value or nil becomes "". */
-void option_answer_text(const json_t *value, char text[OPTION_ANSWER_BYTES]);
+/* Returns `a`, `veto` or `review` of an answer as it is typed. Answers to questions without options
+ * stay as they are: "yes", "7". A missing value or nil becomes "". */
+const char *option_answer_text(struct answer value) MUST_USE;
 
 #endif

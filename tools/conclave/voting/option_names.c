@@ -1,16 +1,14 @@
 /* See option_names.h. */
 #include "voting/option_names.h"
 
-#include <stdint.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "common/base/decimal.h"
 #include "arguments/nearest.h"
-#include "common/json/convert.h"
 
-#define DIGITS "0123456789"
+#define DIGITS       "0123456789"
+#define UNKNOWN_MOST 256u /* bytes of a message that lists the options */
 
 void option_names_add(struct option_names *names, const char *id, const char *title)
 {
@@ -20,14 +18,14 @@ void option_names_add(struct option_names *names, const char *id, const char *ti
     }
 }
 
-struct option_names option_names_of(const json_t *question, const char *separate, char *problem)
+struct option_names option_names_of(struct answer question, const char *separate,
+                                    const char **problem)
 {
-    struct option_names names = {.separate = separate};
-    names.problem = problem;
-    const json_t *options = json_object_get(question, "options");
-    for (size_t i = 0; i < json_array_size(options) && i < LIMIT_OPTIONS; i++) {
-        const json_t *option = json_array_get(options, i);
-        option_names_add(&names, convert_text(option, "id"), convert_text(option, "title"));
+    struct option_names names = {.separate = separate, .scope = question.scope, .problem = problem};
+    answer_foreach (option, question, "options") {
+        if (option_index < LIMIT_OPTIONS) {
+            option_names_add(&names, answer_text(option, "id"), answer_text(option, "title"));
+        }
     }
     return names;
 }
@@ -78,18 +76,17 @@ static const char *find_number(const struct option_names *names, const char *tex
                                size_t *size)
 {
     uint64_t number;
-    char digits[4] = "";
     size_t length = strspn(text, DIGITS);
-    if (names->shown == NULL || length == 0 || length >= sizeof digits ||
-        !ends(names, text + length, spaced)) {
+    if (names->shown == NULL || length == 0 || length > 3 || !ends(names, text + length, spaced)) {
         return NULL;
     }
-    memcpy(digits, text, length);
+    const char *digits = scope_copy(names->scope, slice_of(text, length));
     if (!decimal_parse_u64(digits, &number) || number < 1 ||
         number > json_array_size(names->shown)) {
         return NULL;
     }
-    const char *id = convert_text(json_array_get(names->shown, (size_t)number - 1), "id");
+    const char *id = answer_text(
+        answer_item(answer_borrow(names->scope, names->shown), (size_t)number - 1), "id");
     for (size_t i = 0; i < names->count; i++) { /* vetoes and reviews have no "none" */
         if (strcmp(names->ids[i], id) == 0) {
             *size = length;
@@ -122,12 +119,12 @@ static const char *find(const struct option_names *names, const char *text, bool
     return id;
 }
 
-/* Says that no option has this name, with the most similar one or the first options. */
-static void refuse_unknown(const struct option_names *names, const char *text, size_t size)
+/* Returns the message that no option has this name. It names the most similar option, or the first
+ * ones. */
+static const char *explain_unknown(const struct option_names *names, const char *text, size_t size)
 {
-    char word[LIMIT_TITLE_BYTES + 1];
-    snprintf(word, sizeof word, "%.*s", (int)(size < LIMIT_TITLE_BYTES ? size : LIMIT_TITLE_BYTES),
-             text);
+    const char *word = scope_copy(
+        names->scope, slice_of(text, size < LIMIT_TITLE_BYTES ? size : LIMIT_TITLE_BYTES));
     const char *near = nearest_word(word, names->ids, names->count);
     if (near == NULL) {
         const char *title = nearest_word(word, names->titles, names->count);
@@ -135,31 +132,24 @@ static void refuse_unknown(const struct option_names *names, const char *text, s
             near = names->titles[i] == title ? names->ids[i] : near;
         }
     }
+    struct builder message = builder_begin(names->scope);
+    builder_format(&message, "there is no option \"%.64s\"", word);
     if (near != NULL) {
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "there is no option \"%.64s\": did you mean %s?", word, near);
-        return;
-    }
-    if (names->shown != NULL && strchr(DIGITS, word[0]) != NULL) {
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "there is no option \"%.64s\": type single numbers from 1 to %zu", word,
-                 names->count);
-        return;
-    }
-    int used = snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                        "there is no option \"%.64s\"; the options are ", word);
-    for (size_t i = 0; i < names->count; i++) {
-        size_t left = OPTION_PROBLEM_BYTES - (size_t)used;
-        bool fits = strlen(names->ids[i]) + sizeof ", ..." < left;
-        used += snprintf(names->problem + used, left, "%s%s", i == 0 ? "" : ", ",
-                         fits ? names->ids[i] : "...");
-        if (!fits) {
-            return;
+        builder_format(&message, ": did you mean %s?", near);
+    } else if (names->shown != NULL && strchr(DIGITS, word[0]) != NULL) {
+        builder_format(&message, ": type single numbers from 1 to %zu", names->count);
+    } else {
+        bool fits = true;
+        builder_add(&message, "; the options are ");
+        for (size_t i = 0; fits && i < names->count; i++) {
+            fits = message.size + strlen(names->ids[i]) + sizeof ", ..." < UNKNOWN_MOST;
+            builder_format(&message, "%s%s", i == 0 ? "" : ", ", fits ? names->ids[i] : "...");
         }
     }
+    return message.text;
 }
 
-const char *option_names_take(const struct option_names *names, const char **at)
+const char *option_names_consume(const struct option_names *names, const char **at)
 {
     size_t size;
     size_t count;
@@ -169,9 +159,9 @@ const char *option_names_take(const struct option_names *names, const char **at)
         id = find(names, *at, true, &size, &count);
     }
     if (count > 1) {
-        snprintf(names->problem, OPTION_PROBLEM_BYTES,
-                 "several options are called \"%.*s\": write the id, such as %s",
-                 (int)(size < 64 ? size : 64), *at, id);
+        *names->problem = scope_format(
+            names->scope, "several options are called \"%.*s\": write the id, such as %s",
+            (int)(size < 64 ? size : 64), *at, id);
         return NULL;
     }
     if (id == NULL) {
@@ -180,10 +170,10 @@ const char *option_names_take(const struct option_names *names, const char **at)
             size--;
         }
         if (size == 0) {
-            snprintf(names->problem, OPTION_PROBLEM_BYTES, "an option is missing %s%.40s",
-                     (*at)[0] == '\0' ? "at the end" : "before ", *at);
+            *names->problem = scope_format(names->scope, "an option is missing %s%.40s",
+                                           (*at)[0] == '\0' ? "at the end" : "before ", *at);
         } else {
-            refuse_unknown(names, *at, size);
+            *names->problem = explain_unknown(names, *at, size);
         }
         return NULL;
     }

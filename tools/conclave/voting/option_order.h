@@ -1,22 +1,19 @@
-/* The order in which a voter sees the options of a question. People and models favour what stands
- * first, so the order differs from voter to voter. It depends only on public ids, so that anybody
+/* The order in which a voter sees the options of a question. People and models favour the first
+ * option, so the order differs from voter to voter. It depends only on public ids, so that anybody
  * can work it out afterwards. */
 #ifndef VOTING_OPTION_ORDER_H
 #define VOTING_OPTION_ORDER_H
 
-#include <jansson.h>
-#include <stdint.h>
+#include "client/answer/answer.h"
 
-#include "common/base/assert.h"
-
-/* Returns the options of a question (an item of `questions` in the answer of poll.get, as JSON) as
- * this member sees them: an array of {id, title, ...}, as a new reference. Its last item is `none`,
- * if voters can approve or rank it. Returns NULL if memory runs out.
+/* Returns the options of a question (an item of `questions` in the answer of poll.get) as this
+ * member sees them: an array of {id, title, ...}. Its last item is `none`, if voters can approve or
+ * rank it. The array is missing if memory runs out.
  *
  * The order is the ascending SHA-256 of "conclave order v1\n", the cluster's id (16 bytes), poll,
  * 0, question, 0, member, 0, option, where 0 is a zero byte. Options of a question with the order
  * "fixed" stay as listed. */
-json_t *option_order(const uint8_t cluster_id[16], const char *poll, const json_t *question,
-                     const char *member) MUST_USE;
+struct answer option_order(const uint8_t cluster_id[16], const char *poll, struct answer question,
+                           const char *member) MUST_USE;
 
 #endif

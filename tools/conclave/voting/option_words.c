@@ -1,150 +1,108 @@
 /* See option_words.h. */
 #include "voting/option_words.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "voting/option_answer.h"
 
-/* Enough for the titles of all options. */
-#define WORDS_BYTES ((LIMIT_OPTIONS + 1u) * (LIMIT_TITLE_BYTES + 16u) + 256u)
-
-static void add(struct buffer *text, const char *words)
+/* Returns the title of an option, or its id if the question does not have it. */
+static const char *title_of(struct answer question, const char *id)
 {
-    buffer_append(text, words, strlen(words));
-}
-
-/* Appends the title of an option, or its id if the question does not have it. */
-static void add_title(const json_t *question, const char *id, struct buffer *text)
-{
-    const json_t *options = json_object_get(question, "options");
-    const char *title = strcmp(id, "none") == 0 ? convert_text(question, "none") : "";
-    for (size_t i = 0; i < json_array_size(options); i++) {
-        const json_t *option = json_array_get(options, i);
-        title = strcmp(convert_text(option, "id"), id) == 0 ? convert_text(option, "title") : title;
+    const char *title = strcmp(id, "none") == 0 ? answer_text(question, "none") : "";
+    answer_foreach (option, question, "options") {
+        title = answer_is(option, "id", id) ? answer_text(option, "title") : title;
     }
-    add(text, title[0] == '\0' ? id : title);
+    return title[0] == '\0' ? id : title;
 }
 
-/* Appends the titles as "Fox, Owl and Cat". */
-static void add_titles(const json_t *question, const json_t *ids, struct buffer *text)
+/* Returns the titles as "Fox, Owl and Cat". */
+static const char *titles_of(struct answer question, struct answer ids)
 {
-    size_t count = json_array_size(ids);
-    for (size_t i = 0; i < count; i++) {
-        add(text, i == 0 ? "" : i + 1 == count ? " and " : ", ");
-        add_title(question, convert_item_text(ids, i), text);
+    struct builder text = builder_begin(question.scope);
+    answer_foreach (id, ids, "") {
+        builder_add_item(&text, id_index + 1 == answer_count(ids, "") ? " and " : ", ",
+                         title_of(question, answer_text(id, "")));
     }
+    return text.text;
 }
 
-static bool is_ranked(const json_t *answer, const char *id)
+static bool is_ranked(struct answer ranking, const char *id)
 {
-    for (size_t i = 0; i < json_array_size(answer); i++) {
-        const json_t *rank = json_array_get(answer, i);
-        if (convert_has_text(rank, id) || strcmp(convert_item_text(answer, i), id) == 0) {
+    answer_foreach (rank, ranking, "") {
+        if (answer_contains(rank, "", id) || answer_is(rank, "", id)) {
             return true;
         }
     }
     return false;
 }
 
-/* Returns the ids of the options that the answer does not rank, as a new reference. */
-static json_t *find_unranked(const json_t *question, const json_t *answer)
+/* Returns the ids of the options that the ranking leaves out. */
+static struct answer find_unranked(struct answer question, struct answer ranking)
 {
-    const json_t *options = json_object_get(question, "options");
-    json_t *ids = json_array();
-    for (size_t i = 0; i < json_array_size(options); i++) {
-        const char *id = convert_text(json_array_get(options, i), "id");
-        if (!is_ranked(answer, id)) {
-            (void)json_array_append_new(ids, json_string(id));
+    struct answer ids = answer_own(question.scope, json_array());
+    answer_foreach (option, question, "options") {
+        if (!is_ranked(ranking, answer_text(option, "id"))) {
+            (void)json_array_append(ids.json, answer_at(option, "id").json);
         }
     }
-    if (!convert_is_null(question, "none") && !is_ranked(answer, "none")) {
-        (void)json_array_append_new(ids, json_string("none"));
+    if (answer_has(question, "none") && !is_ranked(ranking, "none")) {
+        (void)json_array_append_new(ids.json, json_string("none"));
     }
     return ids;
 }
 
-void option_words_unranked(const json_t *question, bool single, struct buffer *text)
+const char *option_words_unranked(struct answer question, bool single)
 {
-    ASSERT(question != NULL && text != NULL);
-    const char *unranked = convert_text(json_object_get(question, "rule"), "unranked");
-    if (strcmp(convert_text(question, "method"), "stv") == 0) {
-        add(text, single ? "never gets your vote" : "never get your vote");
-    } else if (strcmp(unranked, "skip") == 0) {
-        add(text, single ? "is not compared with the others" : "are not compared with the others");
-    } else {
-        add(text, single ? "counts as last" : "count as last");
+    if (answer_is(question, "method", "stv")) {
+        return single ? "never gets your vote" : "never get your vote";
     }
+    if (answer_is(question, "rule.unranked", "skip")) {
+        return single ? "is not compared with the others" : "are not compared with the others";
+    }
+    return single ? "counts as last" : "count as last";
 }
 
-static void add_ranking(const json_t *question, const json_t *answer, struct buffer *text)
+static const char *describe_ranking(struct answer question, struct answer ranking)
 {
-    for (size_t i = 0; i < json_array_size(answer); i++) {
-        const json_t *rank = json_array_get(answer, i);
-        char place[32];
-        (void)snprintf(place, sizeof place, "%s%zu. ", i == 0 ? "" : ", ", i + 1);
-        add(text, place);
-        if (json_is_array(rank)) {
-            add_titles(question, rank, text);
-            add(text, json_array_size(rank) > 1 ? " equal" : "");
-        } else {
-            add_title(question, convert_item_text(answer, i), text);
-        }
+    struct builder text = builder_begin(question.scope);
+    answer_foreach (rank, ranking, "") {
+        builder_format(&text, "%s%zu. %s%s", rank_index == 0 ? "" : ", ", rank_index + 1,
+                       json_is_array(rank.json) ? titles_of(question, rank)
+                                                : title_of(question, answer_text(rank, "")),
+                       answer_count(rank, "") > 1 ? " equal" : "");
     }
-    json_t *unranked = find_unranked(question, answer);
-    size_t count = json_array_size(unranked);
+    struct answer unranked = find_unranked(question, ranking);
+    size_t count = answer_count(unranked, "");
     if (count > 0) {
-        add(text, "; not ranked: ");
-        add_titles(question, unranked, text);
-        add(text, ", which ");
-        option_words_unranked(question, count == 1, text);
+        builder_format(&text, "; not ranked: %s, which %s", titles_of(question, unranked),
+                       option_words_unranked(question, count == 1));
     }
-    json_decref(unranked);
+    return text.text;
 }
 
-static void add_scores(const json_t *question, const json_t *answer, struct buffer *text)
+static const char *describe_scores(struct answer question, struct answer scores)
 {
-    const json_t *options = json_object_get(question, "options");
-    for (size_t i = 0; i < json_array_size(options); i++) {
-        const char *id = convert_text(json_array_get(options, i), "id");
-        char score[OPTION_ANSWER_BYTES];
-        option_answer_text(json_object_get(answer, id), score);
-        add(text, i == 0 ? "" : ", ");
-        add_title(question, id, text);
-        add(text, " ");
-        add(text, score);
+    struct builder text = builder_begin(question.scope);
+    answer_foreach (option, question, "options") {
+        const char *id = answer_text(option, "id");
+        builder_format(&text, "%s%s %s", option_index == 0 ? "" : ", ", title_of(question, id),
+                       option_answer_text(answer_field(scores, id)));
     }
+    return text.text;
 }
 
-void option_words(const json_t *question, const json_t *answer, struct buffer *text)
+const char *option_words(struct answer question, const json_t *choice)
 {
-    ASSERT(question != NULL && text != NULL);
-    const char *method = convert_text(question, "method");
-    if (json_is_string(answer)) {
-        add(text, json_string_value(answer));
-    } else if (json_is_object(answer)) {
-        add_scores(question, answer, text);
-    } else if (strcmp(method, "approval") != 0) {
-        add_ranking(question, answer, text);
-    } else if (json_array_size(answer) > 0) {
-        add_titles(question, answer, text);
-    } else {
-        add_title(question, "none", text);
+    ASSERT(question.json != NULL);
+    struct answer given = answer_borrow(question.scope, choice);
+    if (json_is_string(choice)) {
+        return json_string_value(choice);
     }
-}
-
-void option_words_print(const struct output *output, size_t column, const json_t *question,
-                        const json_t *answer)
-{
-    ASSERT(output != NULL);
-    struct buffer text;
-    buffer_init(&text, WORDS_BYTES);
-    option_words(question, answer, &text);
-    buffer_append(&text, "", 1);
-    output_words(output, column,
-                 text.status == CONCLAVE_OK ? (const char *)text.data
-                                            : conclave_code_text(text.status));
-    buffer_close(&text);
+    if (json_is_object(choice)) {
+        return describe_scores(question, given);
+    }
+    if (!answer_is(question, "method", "approval")) {
+        return describe_ranking(question, given);
+    }
+    return answer_count(given, "") > 0 ? titles_of(question, given) : title_of(question, "none");
 }

@@ -4,41 +4,34 @@
 #ifndef CONCLAVE_RATIONALE_H
 #define CONCLAVE_RATIONALE_H
 
-#include <jansson.h>
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "common/base/buffer.h"
+#include "client/answer/answer.h"
 
 struct rationale {
-    bool taken;             /* false: the policy accepts no rationale */
+    bool is_allowed;        /* false: the policy accepts no rationale */
     bool required;          /* false: the rationale may be empty */
     uint64_t min, max;      /* the limits of its size in bytes */
-    const json_t *sections; /* texts that the rationale must contain; points into the question */
+    struct answer sections; /* texts that the rationale must contain; has the scope for all texts */
 };
 
-#define RATIONALE_PROBLEM_BYTES 256u
-
-/* Returns the rules for a question of poll.get in JSON. `voted` means that the ballot answers the
+/* Returns the rules for a question of poll.get. `voted` means that the ballot answers the
  * question, not only reviews it. `vetoed` means an explicit veto, which the rationale must
  * justify. */
-struct rationale rationale_of(const json_t *question, bool voted, bool vetoed);
+struct rationale rationale_of(struct answer question, bool voted, bool vetoed);
 
-/* Appends a description such as `20 to 400 bytes, with the sections "Risk:" and "Cost:"`, or
- * nothing if any text is allowed. The sections are unescaped text from the policy. */
-void rationale_describe(const struct rationale *rationale, struct buffer *text);
+/* Returns a description such as `20 to 400 bytes, with the sections "Risk:" and "Cost:"`, or
+ * "" if any text is allowed. The sections are unescaped text from the policy. */
+const char *rationale_describe(const struct rationale *rationale) MUST_USE;
 
-/* Returns false with `problem` set if the cluster would refuse the rationale. */
-bool rationale_check(const struct rationale *rationale, const char *why,
-                     char problem[RATIONALE_PROBLEM_BYTES]) MUST_USE;
+/* Returns why the cluster would refuse the rationale, or "". */
+const char *rationale_problem(const struct rationale *rationale, const char *why) MUST_USE;
 
-/* Writes the text for the editor: `why`, or the headings of the sections if `why` is empty. The
- * rules follow below a cutting line, which the editor's user leaves in place. `about` describes the
+/* Returns the text for the editor: `why`, or the headings of the sections if `why` is empty. The
+ * rules follow below a scissors line, as in git's commit messages. `about` describes the
  * question and the answer: "a, First?: yes". */
-void rationale_write_template(const struct rationale *rationale, const char *why, const char *about,
-                              struct buffer *text);
+const char *rationale_template(const struct rationale *rationale, const char *why,
+                               const char *about) MUST_USE;
 
-/* Removes the cutting line, everything below it, and white space at the end. Adds a terminating
+/* Removes the scissors line, everything below it, and white space at the end. Adds a terminating
  * zero. A text with only the headings becomes empty. */
 void rationale_read_template(const struct rationale *rationale, struct buffer *text);
 

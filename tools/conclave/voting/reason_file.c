@@ -12,8 +12,6 @@
 #include "terminal/prompt.h"
 #include "frame/session.h"
 
-#define DIRECTORY_BYTES 1024u
-
 /* Returns whether a name looks like a path: one word with a dot or slash inside, such as "why.txt"
  * or "notes/why", but not "bob." or "bob...". */
 static bool is_like_a_path(const char *name)
@@ -33,48 +31,43 @@ static bool is_like_a_path(const char *name)
  * Returns SIZE_MAX if the names are not similar. */
 static size_t distance_to(const char *name, const char *file)
 {
-    char stem[REASON_NEAR_BYTES];
-    const char *const candidates[] = {file, stem};
-    snprintf(stem, sizeof stem, "%.*s", (int)strcspn(file, "."), file);
+    struct scope scope = {0};
+    const char *const candidates[] = {file, scope_copy(&scope, slice_of(file, strcspn(file, ".")))};
     const char *near = nearest_word(name, candidates, 2);
-    return near == NULL ? SIZE_MAX : nearest_distance(name, near);
+    size_t distance = near == NULL ? SIZE_MAX : nearest_distance(name, near);
+    scope_clear(&scope);
+    return distance;
 }
 
-/* Finds the file in the same directory with the most similar name. Leaves `near` unchanged if there
- * is none. */
-static void find_near(const char *path, char near[REASON_NEAR_BYTES])
+/* Returns the most similar name of a file in the same directory, or "". */
+static const char *find_near(struct scope *scope, const char *path)
 {
     const char *slash = strrchr(path, '/');
     const char *name = slash == NULL ? path : slash + 1;
-    char directory[DIRECTORY_BYTES] = ".";
-    if (slash != NULL) {
-        int size = snprintf(directory, sizeof directory, "%.*s", (int)(slash - path + 1), path);
-        if (size < 0 || (size_t)size >= sizeof directory) {
-            return;
-        }
-    }
-    DIR *files = opendir(directory);
+    DIR *files =
+        opendir(slash == NULL ? "." : scope_copy(scope, slice_of(path, (size_t)(name - path))));
     if (files == NULL) {
-        return;
+        return "";
     }
+    const char *near = "";
     size_t best = SIZE_MAX;
     for (const struct dirent *file; (file = readdir(files)) != NULL;) {
         bool usual = file->d_name[0] != '.' && file->d_type != DT_DIR;
         size_t distance = usual ? distance_to(name, file->d_name) : SIZE_MAX;
         if (distance < best) {
             best = distance;
-            snprintf(near, REASON_NEAR_BYTES, "%s",
-                     file->d_name); /* names have 255 bytes at most */
+            near = scope_copy(scope, slice_of_text(file->d_name));
         }
     }
     (void)closedir(files);
+    return near;
 }
 
-enum reason_kind reason_kind_of(const char *text, char near[REASON_NEAR_BYTES])
+enum reason_kind reason_kind_of(struct scope *scope, const char *text, const char **near)
 {
     ASSERT(text != NULL && near != NULL);
     struct stat status;
-    near[0] = '\0';
+    *near = "";
     if (text[0] != '@' || text[1] == '\0') {
         return REASON_TEXT;
     }
@@ -85,8 +78,8 @@ enum reason_kind reason_kind_of(const char *text, char near[REASON_NEAR_BYTES])
     if (stat(path, &status) == 0 && !S_ISDIR(status.st_mode)) {
         return REASON_FILE;
     }
-    find_near(path, near);
-    return near[0] != '\0' || is_like_a_path(path) ? REASON_MISTAKE : REASON_TEXT;
+    *near = find_near(scope, path);
+    return (*near)[0] != '\0' || is_like_a_path(path) ? REASON_MISTAKE : REASON_TEXT;
 }
 
 /* Reads the text with a prompt, because a terminal in canonical mode truncates long lines. Returns

@@ -17,10 +17,8 @@ enum reason_kind {
     REASON_MISTAKE /* probably the name of a file that does not exist */
 };
 
-#define REASON_NEAR_BYTES 256u
-
 /* Returns the kind of a rationale. Sets `near` to the name of a similar file, or to "". */
-enum reason_kind reason_kind_of(const char *text, char near[REASON_NEAR_BYTES]);
+enum reason_kind reason_kind_of(struct scope *scope, const char *text, const char **near);
 
 /* Reads the text of a file, or of standard input if `path` is "-". Removes white space at the end
  * and adds a NUL. Returns 0, or the exit status of an error that it has reported. */

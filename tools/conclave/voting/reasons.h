@@ -15,8 +15,8 @@
 
 struct reasons {
     struct cli *cli;
-    json_t *poll;            /* answer to poll.get; owned */
-    json_t *ballots;         /* answer to ballot.list; owned */
+    struct answer poll;      /* of poll.get; its scope owns all other answers and texts */
+    struct answer ballots;   /* of ballot.list */
     size_t proposals_left;   /* how many proposals may still be read */
     bool is_hint;            /* only hints are needed, so a query may take a second at most */
     bool asked;              /* the poll and the ballots were asked for */
@@ -25,36 +25,34 @@ struct reasons {
 
 struct reason_measures {
     struct quality quality;
-    unsigned percent;                /* 0: no similar reason */
-    char member[LIMIT_ID_BYTES + 1]; /* who has the similar reason */
+    unsigned percent;   /* 0: no similar reason */
+    const char *member; /* who has the similar reason */
 };
 
-/* `poll` is the answer to poll.get, or NULL to ask for it later. At most `proposals` texts of
- * proposals are read. The user's key must be loaded, and cli->client open. */
-void reasons_open(struct reasons *reasons, struct cli *cli, json_t *poll, size_t proposals,
+/* `poll` is the answer to poll.get, which is asked for later if it is missing. At most `proposals`
+ * texts of proposals are read. The user's key must be loaded, and cli->client open. */
+void reasons_open(struct reasons *reasons, struct cli *cli, struct answer poll, size_t proposals,
                   bool is_hint);
-void reasons_close(struct reasons *reasons);
 
-/* Returns a question of the poll (poll.get in JSON), or NULL. */
-const json_t *reasons_question(const json_t *poll, const char *id);
+/* Returns a question of the poll (poll.get), which is missing if the poll has none with this id. */
+struct answer reasons_question(struct answer poll, const char *id);
 
 /* Measures the reason of an answer. Returns false if the poll does not have the question, or cannot
  * be read. */
 bool reasons_measure(struct reasons *reasons, const char *poll, const struct draft_answer *answer,
                      struct reason_measures *measures) MUST_USE;
 
-/* Writes the most important finding as advice to the voter, or "" if there is none. */
-#define REASONS_HINT_BYTES 256u
-void reasons_hint(const struct reason_measures *measures, char text[REASONS_HINT_BYTES]);
+/* Returns the most important finding as advice to the voter, or "" if there is none. */
+const char *reasons_hint(struct scope *scope, const struct reason_measures *measures) MUST_USE;
 
-/* Appends a line with a hint for each reason of the ballot that has a finding. Does nothing with
- * --json or --quiet. `poll` is as for reasons_open. Returns 0, or the exit status if the user's key
- * cannot be used. */
-int reasons_tell(struct cli *cli, const struct draft *draft, json_t *poll, struct buffer *hints)
+/* Sets `hints` to a line for each reason of the ballot that has a finding, escaped for the
+ * terminal. There are none with --json or --quiet. `poll` is as for reasons_open. Returns 0, or the
+ * exit status if the user's key cannot be used. */
+int reasons_tell(struct cli *cli, const struct draft *draft, struct answer poll, const char **hints)
     MUST_USE;
 
-/* vote --check: shows the measures of all reasons, without sending the ballot. Takes the reference
- * to `warnings` (warnings.h). Returns the exit status. */
+/* Runs vote --check, which shows the measures of all reasons without sending the ballot. Takes the
+ * reference to `warnings` (warnings.h). Returns the exit status. */
 int reasons_check(struct cli *cli, const struct draft *draft, json_t *warnings) MUST_USE;
 
 #endif

@@ -1,50 +1,48 @@
 /* Shows the measures of reasons: hints before a ballot is sent, and vote --check. */
-#include <string.h>
 
-#include "common/base/memory.h"
+#include "frame/listing.h"
 #include "frame/session.h"
-#include "terminal/text.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "voting/rationale.h"
 #include "voting/reasons.h"
 
 #define TELL_PROPOSALS 1u /* proposals whose text is read for hints */
 #define TELL_HINTS     3u /* hints for one ballot; more are only counted */
 
-void reasons_hint(const struct reason_measures *measures, char text[REASONS_HINT_BYTES])
+const char *reasons_hint(struct scope *scope, const struct reason_measures *measures)
 {
-    ASSERT(measures != NULL && text != NULL);
+    ASSERT(measures != NULL);
     const struct quality *quality = &measures->quality;
-    text[0] = '\0';
     if (measures->percent == 100) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason is the same as %s's: what decided it for you?",
-                       measures->member);
-    } else if (measures->percent > 0) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason is %u %% the same as %s's: what decided it for you?",
-                       measures->percent, measures->member);
-    } else if (quality->sections_empty > 0) {
-        (void)snprintf(text, REASONS_HINT_BYTES, "%u section%s of your reason %s no text of %s own",
-                       quality->sections_empty, quality->sections_empty == 1 ? "" : "s",
-                       quality->sections_empty == 1 ? "has" : "have",
-                       quality->sections_empty == 1 ? "its" : "their");
-    } else if (quality->words == 0) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason has no words: a sentence helps others to follow you");
-    } else if (quality->is_padded) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason repeats itself: a shorter one says as much");
-    } else if (quality->is_short) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason has only %u word%s: a sentence helps others to follow you",
-                       quality->words, quality->words == 1 ? "" : "s");
-    } else if (quality->is_vague) {
-        (void)snprintf(text, REASONS_HINT_BYTES,
-                       "your reason names nothing from the question or its proposal: what decided "
-                       "your answer?");
+        return scope_format(scope, "your reason is the same as %s's: what decided it for you?",
+                            measures->member);
     }
+    if (measures->percent > 0) {
+        return scope_format(scope,
+                            "your reason is %u %% the same as %s's: what decided it for you?",
+                            measures->percent, measures->member);
+    }
+    if (quality->sections_empty == 1) {
+        return "1 section of your reason has no text of its own";
+    }
+    if (quality->sections_empty > 1) {
+        return scope_format(scope, "%u sections of your reason have no text of their own",
+                            quality->sections_empty);
+    }
+    if (quality->words == 0) {
+        return "your reason has no words: a sentence helps others to follow you";
+    }
+    if (quality->is_padded) {
+        return "your reason repeats itself: a shorter one says as much";
+    }
+    if (quality->is_short) {
+        return scope_format(scope,
+                            "your reason has only %u word%s: a sentence helps others to follow you",
+                            quality->words, quality->words == 1 ? "" : "s");
+    }
+    return quality->is_vague ? "your reason names nothing from the question or its proposal: what "
+                               "decided your answer?"
+                             : "";
 }
 
 static bool has_reasons(const struct draft *draft)
@@ -57,19 +55,10 @@ static bool has_reasons(const struct draft *draft)
     return false;
 }
 
-static void add_hint(struct buffer *hints, const char *question, const char *hint)
-{
-    const char *const parts[] = {"conclave: hint: ", question, ": "};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        buffer_append(hints, parts[i], strlen(parts[i]));
-    }
-    text_safe(hints, slice_of_text(hint), TEXT_ONE_LINE);
-    buffer_append(hints, "\n", 1);
-}
-
-int reasons_tell(struct cli *cli, const struct draft *draft, json_t *poll, struct buffer *hints)
+int reasons_tell(struct cli *cli, const struct draft *draft, struct answer poll, const char **hints)
 {
     ASSERT(cli != NULL && draft != NULL && hints != NULL);
+    *hints = "";
     if (cli->output.json || cli->output.quiet || !has_reasons(draft)) {
         return 0;
     }
@@ -79,53 +68,46 @@ int reasons_tell(struct cli *cli, const struct draft *draft, json_t *poll, struc
         return status;
     }
     struct reasons reasons;
+    struct builder lines = builder_begin(poll.scope);
     size_t count = 0;
     reasons_open(&reasons, cli, poll, TELL_PROPOSALS, true);
     for (size_t i = 0; i < draft->answer_count; i++) {
         const struct draft_answer *answer = &draft->answers[i];
         struct reason_measures measures;
-        char hint[REASONS_HINT_BYTES];
         if (answer->why != NULL && reasons_measure(&reasons, draft->poll, answer, &measures) &&
-            strcmp(convert_text(reasons.poll, "state"), "open") == 0) {
-            reasons_hint(&measures, hint);
+            answer_is(reasons.poll, "state", "open")) {
+            const char *hint = reasons_hint(poll.scope, &measures);
             if (hint[0] != '\0' && count++ < TELL_HINTS) {
-                add_hint(hints, answer->question, hint);
+                builder_format(&lines, "conclave: hint: %s: %s\n", answer->question,
+                               scope_safe(poll.scope, hint));
             }
         }
     }
-    reasons_close(&reasons);
     if (count > TELL_HINTS) {
         size_t more = count - TELL_HINTS;
-        char text[REASONS_HINT_BYTES];
-        (void)snprintf(text, sizeof text,
+        builder_format(&lines,
                        "conclave: hint: %zu more reason%s could say more: --check shows all\n",
                        more, more == 1 ? "" : "s");
-        buffer_append(hints, text, strlen(text));
     }
+    *hints = lines.text;
     return 0;
 }
 
-/* Writes why the cluster would refuse the reason, or "". */
-static void find_problem(const json_t *poll, const struct draft_answer *answer,
-                         char problem[RATIONALE_PROBLEM_BYTES])
+/* Returns why the cluster would refuse the reason, or "". */
+static const char *find_problem(struct answer poll, const struct draft_answer *answer)
 {
-    const json_t *question = reasons_question(poll, answer->question);
-    const char *state = convert_text(poll, "state");
-    problem[0] = '\0';
-    if (strcmp(state, "open") != 0) {
-        (void)snprintf(problem, RATIONALE_PROBLEM_BYTES, "the poll is %.32s", state);
-        return;
+    struct answer question = reasons_question(poll, answer->question);
+    if (!answer_is(poll, "state", "open")) {
+        return answer_format(poll, "the poll is {state}");
     }
-    if (question == NULL) {
-        (void)snprintf(problem, RATIONALE_PROBLEM_BYTES, "the poll does not have this question");
-        return;
+    if (question.json == NULL) {
+        return "the poll does not have this question";
     }
     struct rationale rationale = rationale_of(question, answer->choice[0] != '\0', answer->veto);
-    if (!rationale.taken && answer->why != NULL) {
-        (void)snprintf(problem, RATIONALE_PROBLEM_BYTES, "the policy takes no reasons");
-    } else if (!rationale_check(&rationale, answer->why == NULL ? "" : answer->why, problem)) {
-        ASSERT(problem[0] != '\0');
+    if (!rationale.is_allowed && answer->why != NULL) {
+        return "the policy takes no reasons";
     }
+    return rationale_problem(&rationale, answer->why == NULL ? "" : answer->why);
 }
 
 static json_t *text_or_null(const char *text)
@@ -139,14 +121,13 @@ static json_t *check_answer(struct reasons *reasons, const struct draft *draft,
 {
     struct reason_measures measures = {.percent = 0};
     const struct quality *quality = &measures.quality;
-    char problem[RATIONALE_PROBLEM_BYTES];
-    char hint[REASONS_HINT_BYTES] = "";
-    find_problem(reasons->poll, answer, problem);
+    const char *problem = find_problem(reasons->poll, answer);
+    const char *hint = "";
     if (answer->why == NULL && problem[0] == '\0') {
         return NULL;
     }
     if (answer->why != NULL && reasons_measure(reasons, draft->poll, answer, &measures)) {
-        reasons_hint(&measures, hint);
+        hint = reasons_hint(draft->scope, &measures);
     }
     json_t *similar = measures.percent == 0 ? json_null()
                                             : json_pack("{s:s, s:i}", "member", measures.member,
@@ -160,82 +141,68 @@ static json_t *check_answer(struct reasons *reasons, const struct draft *draft,
                      "hint", text_or_null(hint));
 }
 
-static void print_check(const struct output *output, const json_t *items)
+static const char *advice_of(struct answer item, void *context)
 {
-    struct output_table table;
-    output_table_init(&table);
-    output_table_column(&table, "QUESTION", OUTPUT_LEFT);
-    output_table_column(&table, "WORDS", OUTPUT_RIGHT);
-    output_table_column(&table, "TERMS", OUTPUT_RIGHT);
-    output_table_column(&table, "ADVICE", OUTPUT_WRAP);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        const char *problem = json_string_value(json_object_get(item, "problem"));
-        const char *hint = json_string_value(json_object_get(item, "hint"));
-        output_table_cell(&table, json_string_value(json_object_get(item, "question")));
-        output_table_number(&table, (uint64_t)json_integer_value(json_object_get(item, "words")));
-        output_table_number(&table, (uint64_t)json_integer_value(json_object_get(item, "terms")));
-        output_table_styled(&table, problem != NULL ? OUTPUT_BAD : OUTPUT_PLAIN,
-                            problem != NULL ? problem
-                            : hint != NULL  ? hint
-                                            : "-");
-    }
-    output_table_finish(&table, output, "the ballot has no reasons");
+    (void)context;
+    return answer_format(item, answer_has(item, "problem") ? "{problem}" : "{hint|-}");
 }
 
-/* Measures the reasons of the ballot. Sets `compared` to the number of other ballots. */
-static json_t *check_answers(struct cli *cli, const struct draft *draft, json_t *poll,
-                             size_t *compared, enum conclave_code *code)
+static enum output_style style_of_advice(struct answer item)
 {
-    struct reasons reasons;
+    return answer_has(item, "problem") ? OUTPUT_BAD : OUTPUT_PLAIN;
+}
+
+static const struct listing_column check_columns[] = {
+    {"QUESTION", OUTPUT_LEFT, .template = "{question}"},
+    {"WORDS", OUTPUT_RIGHT, .template = "{words}"},
+    {"TERMS", OUTPUT_RIGHT, .template = "{terms}"},
+    {"ADVICE", OUTPUT_WRAP, .text = advice_of, .style = style_of_advice},
+    {0},
+};
+
+/* Returns the measures of all reasons, and the number of ballots with which they were compared. */
+static struct answer check_answers(struct reasons *reasons, const struct draft *draft)
+{
     json_t *items = json_array();
-    reasons_open(&reasons, cli, poll, LIMIT_QUESTIONS, false);
     for (size_t i = 0; i < draft->answer_count; i++) {
-        json_t *item = check_answer(&reasons, draft, &draft->answers[i]);
+        json_t *item = check_answer(reasons, draft, &draft->answers[i]);
         if (item != NULL) {
             (void)json_array_append_new(items, item);
         }
     }
-    *compared = json_array_size(json_object_get(reasons.ballots, "items"));
-    *code = reasons.code;
-    reasons_close(&reasons);
-    return items;
+    return answer_own(draft->scope,
+                      json_pack("{s:s, s:i, s:o}", "poll", draft->poll, "compared",
+                                (int)answer_count(reasons->ballots, "items"), "items", items));
 }
 
 int reasons_check(struct cli *cli, const struct draft *draft, json_t *warnings)
 {
     ASSERT(cli != NULL && draft != NULL);
-    struct body params;
-    json_t *poll = NULL;
+    struct answer poll = answer_borrow(&cli->scope, NULL);
     int status = session_load_key(cli);
     if (status == 0) {
-        body_init(&params);
-        body_text(&params, "id", draft->poll);
-        poll = session_query(cli, "poll.get", &params, &status);
+        poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", draft->poll)));
     }
-    if (poll == NULL) {
+    if (poll.json == NULL) {
         warnings_give(cli, warnings, NULL);
-        return status;
+        return status == 0 ? cli->status : status;
     }
-    size_t compared;
-    enum conclave_code code;
-    json_t *items = check_answers(cli, draft, poll, &compared, &code);
-    json_decref(poll);
-    json_t *reply = json_pack("{s:s, s:i, s:o}", "poll", draft->poll, "compared", (int)compared,
-                              "items", items);
-    warnings_give(cli, warnings, reply);
-    if (code != CONCLAVE_OK) {
-        json_decref(reply);
-        return cli_error(cli, code, NULL, "the ballots or the proposals cannot be read: %s",
-                         conclave_code_text(code));
+    struct reasons reasons;
+    reasons_open(&reasons, cli, poll, LIMIT_QUESTIONS, false);
+    struct answer checked = check_answers(&reasons, draft);
+    warnings_give(cli, warnings, checked.json);
+    if (reasons.code != CONCLAVE_OK) {
+        return cli_error(cli, reasons.code, NULL, "the ballots or the proposals cannot be read: %s",
+                         conclave_code_text(reasons.code));
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "reasons", reply);
-    } else {
-        print_check(&cli->output, items);
-        json_decref(reply);
+    if (cli_printed(cli, "reasons", checked)) {
+        return cli->status;
     }
+    struct output_table table;
+    listing_table_init(&table, check_columns);
+    answer_foreach (item, checked, "items") {
+        listing_add_row(&table, check_columns, item, NULL);
+    }
+    output_table_finish(&table, &cli->output, "the ballot has no reasons");
     return 0;
 }

@@ -264,7 +264,7 @@ static void add_confirmation(cmark_node *document, const json_t *decision)
 
 /* Returns the first words of an argument in MADR, such as "Good", or NULL if the answer has no
  * reason. An answer about several options is written as it was typed: "fox,owl". */
-static const char *argument_of(const json_t *answer, char text[OPTION_ANSWER_BYTES])
+static const char *argument_of(const json_t *answer, char text[LINE_BYTES])
 {
     const char *choice = convert_text(answer, "a");
     const char *review = convert_text(answer, "review");
@@ -273,7 +273,9 @@ static const char *argument_of(const json_t *answer, char text[OPTION_ANSWER_BYT
         return NULL;
     }
     if (json_is_array(options) || json_is_object(options)) {
-        option_answer_text(options, text);
+        struct scope scope = {0};
+        (void)snprintf(text, LINE_BYTES, "%s", option_answer_text(answer_borrow(&scope, options)));
+        scope_clear(&scope);
         return text[0] == '\0' ? "None of these" : text;
     }
     if (convert_bool(answer, "veto")) {
@@ -289,7 +291,7 @@ static const char *argument_of(const json_t *answer, char text[OPTION_ANSWER_BYT
     if (strcmp(choice, "abstain") == 0 || choice[0] == '\0') {
         return "Neutral";
     }
-    (void)snprintf(text, OPTION_ANSWER_BYTES, "Score %s", choice);
+    (void)snprintf(text, LINE_BYTES, "Score %s", choice);
     return text;
 }
 
@@ -323,7 +325,7 @@ static void add_reasons(cmark_node *document, const struct record *record)
         const json_t *answer;
         json_array_foreach(json_object_get(ballot, "answers"), j, answer)
         {
-            char text[OPTION_ANSWER_BYTES];
+            char text[LINE_BYTES];
             const char *argument = argument_of(answer, text);
             if (argument == NULL || strcmp(convert_text(answer, "q"), question) != 0) {
                 continue;

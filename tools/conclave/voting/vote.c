@@ -1,16 +1,14 @@
 /* conclave vote: casts a ballot. */
-#include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "client/answer/phrase.h"
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "files/map_file.h"
 #include "terminal/prompt.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "proof/receipts.h"
 #include "voting/ballot_draft.h"
 #include "voting/ballot_keep.h"
@@ -21,10 +19,9 @@
 #include "voting/vote_by.h"
 #include "voting/vote_words.h"
 
-#define HINTS_BYTES 4096u /* the hints on the reasons of a ballot */
-
-/* Leaves `file` open, so that a refusal of the cluster gets its line. */
-static int take_file(struct cli *cli, struct map_file *file, struct draft *draft)
+/* Reads the ballot of --file. Leaves `file` open, so that an error from the cluster can name the
+ * line in the file. */
+static int read_file(struct cli *cli, struct map_file *file, struct draft *draft)
 {
     const char *path = args_text(&cli->args, "file");
     if (path == NULL) {
@@ -33,105 +30,71 @@ static int take_file(struct cli *cli, struct map_file *file, struct draft *draft
     /* A ballot is JSON unless its name says YAML, so that a program's mistake is never a vote. */
     static const char *const text_keys[] = {"poll", "q", "a", "why", "review", "by", NULL};
     int status = map_file_open(cli, file, path, tree_is_named_yaml(path) ? text_keys : NULL);
-    if (status == 0 && !draft_take_json(draft, file->value)) {
+    if (status == 0 && !draft_read_json(draft, file->value)) {
         map_file_point(cli, draft->problem_in, draft->problem_key);
         status = cli_usage(cli, "%s", draft->problem);
     }
     return status;
 }
 
-/* Returns the author's entry in a page of the roll as a new reference, or NULL. Sets `after` to the
- * last member of the page if another page follows, else to "". */
-static json_t *find_in_page(const struct cli *cli, const json_t *page,
-                            char after[LIMIT_ID_BYTES + 1])
-{
-    const char *member = "";
-    size_t i;
-    json_t *item;
-    json_array_foreach(json_object_get(page, "items"), i, item)
-    {
-        member = convert_text(item, "member");
-        if (strcmp(member, cli->author) == 0) {
-            return json_incref(item);
-        }
-    }
-    snprintf(after, LIMIT_ID_BYTES + 1, "%s", convert_bool(page, "more") ? member : "");
-    return NULL;
-}
-
-/* Returns the author's entry on the poll's roll as a new reference, or NULL with `status` set. One
- * query is enough, except with nodes that support only state machine version 3. They ignore
+/* Returns the author's entry on the poll's roll, or a missing answer with cli->status set. One
+ * query is enough, except with nodes that support only state machine version 3, which ignore
  * `member`. */
-static json_t *find_voter(struct cli *cli, const char *poll, int *status)
+static struct answer find_voter(struct cli *cli, const char *poll)
 {
-    char after[LIMIT_ID_BYTES + 1] = "";
-    enum conclave_code code;
-    json_t *voter;
-    do {
-        struct body params;
-        body_init(&params);
-        body_text(&params, "id", poll);
-        body_text(&params, "member", cli->author);
-        if (after[0] != '\0') {
-            body_text(&params, "after", after);
+    struct pager roll = pager_open(
+        cli_source(cli), "member", "poll.roll",
+        PARAMS(param_text("id", poll), param_text("member", cli->author)), .is_quiet = true);
+    pager_foreach (voter, &roll) {
+        if (answer_is(voter, "member", cli->author)) {
+            return answer_keep(&cli->scope, voter);
         }
-        json_t *page = session_try_since(cli, "poll.roll", &params, 0, &code);
-        voter = find_in_page(cli, page, after);
-        json_decref(page);
-    } while (voter == NULL && after[0] != '\0');
-    if (code != CONCLAVE_OK && code != CONCLAVE_UNKNOWN_MEMBER) {
-        *status = cli_failure(cli, NULL);
-    } else if (voter == NULL) {
-        *status = cli_error(cli, CONCLAVE_NOT_ON_ROLL, NULL, "%s is not on the roll of the poll %s",
-                            cli->author, poll);
     }
-    return voter;
+    cli->status = roll.code != CONCLAVE_OK && roll.code != CONCLAVE_UNKNOWN_MEMBER
+                      ? cli_failure(cli, NULL)
+                      : cli_error(cli, CONCLAVE_NOT_ON_ROLL, NULL,
+                                  "%s is not on the roll of the poll %s", cli->author, poll);
+    return answer_borrow(&cli->scope, NULL);
 }
 
 /* Checks that the voter may cast another ballot, before asking for answers. The cluster refuses a
  * second ballot if the first one answers a question with final answers. Returns 0, or the exit
  * status. */
-static int check_revote(struct cli *cli, const json_t *poll, const json_t *voter)
+static int check_revote(struct cli *cli, struct answer poll, struct answer voter)
 {
-    int status = 0;
-    if (!convert_bool(voter, "voted") || !vote_ask_has_final(poll, NULL)) {
+    if (!answer_has(voter, "voted") || !vote_ask_has_final(poll, NULL)) {
         return 0;
     }
-    struct body params;
-    body_init(&params);
-    body_text(&params, "poll", convert_text(poll, "id"));
-    body_text(&params, "member", cli->author);
-    json_t *ballot = session_query(cli, "ballot.get", &params, &status);
-    const json_t *answers = json_object_get(ballot, "answers");
-    for (size_t i = 0; status == 0 && i < json_array_size(answers); i++) {
-        const char *question = convert_text(json_array_get(answers, i), "q");
+    struct answer ballot = cli_ask(
+        cli, "ballot.get",
+        PARAMS(param_text("poll", answer_text(poll, "id")), param_text("member", cli->author)));
+    answer_foreach (answer, ballot, "answers") {
+        const char *question = answer_text(answer, "q");
         if (vote_ask_has_final(poll, question)) {
-            status = cli_error(
-                cli, CONCLAVE_BALLOT_FINAL, "`conclave ballot show` shows your ballot",
-                "you have already voted, and question %s accepts only one answer", question);
+            return cli_error(cli, CONCLAVE_BALLOT_FINAL, "`conclave ballot show` shows your ballot",
+                             "you have already voted, and question %s accepts only one answer",
+                             question);
         }
     }
-    json_decref(ballot);
-    return status;
+    return ballot.json == NULL ? cli->status : 0;
 }
 
 /* Adds to each question with options the field `shown`: its options in the voter's order. Returns
  * 0, or the exit status. */
-static int add_shown(struct cli *cli, const json_t *poll)
+static int add_shown(struct cli *cli, struct answer poll)
 {
-    const json_t *questions = json_object_get(poll, "questions");
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
-    for (size_t i = 0; i < json_array_size(questions); i++) {
-        json_t *question = json_array_get(questions, i);
+    answer_foreach (question, poll, "questions") {
         if (!option_question(question)) {
             continue;
         }
         if (conclave_cluster_id(cli->client, cluster_id) != CONCLAVE_OK) {
             return cli_failure(cli, NULL);
         }
-        json_t *shown = option_order(cluster_id, convert_text(poll, "id"), question, cli->author);
-        if (json_object_set_new(question, "shown", shown) != 0) {
-            return cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
+        struct answer shown =
+            option_order(cluster_id, answer_text(poll, "id"), question, cli->author);
+        if (json_object_set(question.json, "shown", shown.json) != 0) {
+            return cli_no_memory(cli);
         }
     }
     return 0;
@@ -150,26 +113,23 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
                          draft->poll);
     }
     int status = session_load_key(cli);
+    status = status == 0 ? vote_words_load_poll(words) : status;
     if (status != 0) {
         return status;
     }
-    const json_t *poll = vote_words_poll(words, &status);
-    if (poll == NULL) {
-        return status;
-    }
-    if (strcmp(convert_text(poll, "state"), "open") != 0) {
+    struct answer poll = words->poll;
+    if (!answer_is(poll, "state", "open")) {
         return cli_error(cli, CONCLAVE_POLL_CLOSED, NULL, "the poll %s is %s", draft->poll,
-                         convert_text(poll, "state"));
+                         answer_text(poll, "state"));
     }
-    json_t *voter = find_voter(cli, draft->poll, &status);
-    if (voter == NULL) {
-        return status;
+    struct answer voter = find_voter(cli, draft->poll);
+    if (voter.json == NULL) {
+        return cli->status;
     }
     status = check_revote(cli, poll, voter);
     status = status == 0 ? vote_by_check(words) : status;
     status = status == 0 ? add_shown(cli, poll) : status;
     if (status != 0) {
-        json_decref(voter);
         return status;
     }
     struct reasons reasons;
@@ -177,8 +137,6 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     reasons_open(&reasons, cli, words->poll, LIMIT_QUESTIONS, true);
     enum vote_ask_result result = vote_ask(&cli->output, stdin, poll, voter, confirmed,
                                            confirmed ? NULL : &reasons, draft, signal_number);
-    reasons_close(&reasons);
-    json_decref(voter);
     if (result == VOTE_ASK_FAILED) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "%s", draft->problem);
     }
@@ -190,7 +148,7 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
 }
 
 /* Describes the draft: "2 questions answered, 1 reviewed". */
-static void count_answers(const struct draft *draft, char text[96])
+static const char *count_answers(const struct draft *draft)
 {
     size_t answered = 0;
     size_t reviewed = 0;
@@ -198,14 +156,12 @@ static void count_answers(const struct draft *draft, char text[96])
         answered += draft->answers[i].choice[0] != '\0';
         reviewed += draft->answers[i].review[0] != '\0';
     }
-    if (reviewed == 0) {
-        snprintf(text, 96, "%zu question%s answered", answered, answered == 1 ? "" : "s");
-    } else if (answered == 0) {
-        snprintf(text, 96, "%zu question%s reviewed", reviewed, reviewed == 1 ? "" : "s");
-    } else {
-        snprintf(text, 96, "%zu question%s answered, %zu reviewed", answered,
-                 answered == 1 ? "" : "s", reviewed);
+    if (answered == 0 && reviewed > 0) {
+        return phrase_count(draft->scope, reviewed, "question reviewed", "questions reviewed");
     }
+    const char *text =
+        phrase_count(draft->scope, answered, "question answered", "questions answered");
+    return reviewed == 0 ? text : scope_format(draft->scope, "%s, %zu reviewed", text, reviewed);
 }
 
 /* Returns whether the outcome of the last command is unknown. */
@@ -245,24 +201,23 @@ static void say_receipt(struct cli *cli, const struct receipts_result *kept)
 }
 
 /* Reports the accepted ballot, and then fetches its receipt, which may take a moment. */
-static int finish(struct cli *cli, json_t *reply, const char *poll, const char *counts)
+static int finish(struct cli *cli, struct answer reply, const struct draft *draft)
 {
     struct receipts_result kept = {.state = RECEIPTS_NONE};
     bool wanted = !args_given(&cli->args, "no-receipt");
-    const json_t *result = json_object_get(reply, "result");
-    uint64_t nth = convert_u64(result, "ballot");
     if (cli->output.json && wanted) {
-        receipts_keep(cli, poll, reply, &kept);
-        add_receipt(reply, &kept);
+        receipts_keep(cli, draft->poll, reply.json, &kept);
+        add_receipt(reply.json, &kept);
     }
-    json_t *again = json_incref(reply);
-    int status = session_done(cli, reply, "ballot in: %s%s", counts,
-                              nth > 1 ? ", which replaces your earlier ballot" : "");
+    int status = cli_done(cli, reply,
+                          scope_format(&cli->scope, "ballot in: %s%s", count_answers(draft),
+                                       answer_u64(reply, "result.ballot") > 1
+                                           ? ", which replaces your earlier ballot"
+                                           : ""));
     if (!cli->output.json && wanted) {
         (void)fflush(cli->output.file);
-        receipts_keep(cli, poll, again, &kept);
+        receipts_keep(cli, draft->poll, reply.json, &kept);
     }
-    json_decref(again);
     say_receipt(cli, &kept);
     todo_tell(cli, true);
     return status;
@@ -277,36 +232,29 @@ static bool is_worth_keeping(const struct cli *cli)
            (file == NULL || strcmp(file, "-") == 0);
 }
 
-static void print_hints(const struct cli *cli, struct buffer *hints)
-{
-    (void)fwrite(hints->data, 1, hints->size, cli->output.error);
-    buffer_clear(hints);
-}
-
 /* Sends the ballot, and prints hints on its reasons, unless the voter has already seen them
  * (`has_hints`). A terminal shows them before the ballot is sent. Programs get them only if it was
  * accepted, because they expect an error on the first line. */
-static int submit(struct cli *cli, const struct vote_words *words, bool has_hints, json_t **reply)
+static int submit(struct cli *cli, const struct vote_words *words, bool has_hints,
+                  struct answer *reply)
 {
-    const struct draft *draft = words->draft;
-    struct buffer hints;
-    buffer_init(&hints, HINTS_BYTES);
-    *reply = NULL;
-    int status = has_hints ? 0 : reasons_tell(cli, draft, words->poll, &hints);
+    const char *hints = "";
+    int status = has_hints ? 0 : reasons_tell(cli, words->draft, words->poll, &hints);
+    if (status != 0) {
+        return status;
+    }
     if (cli->output.error_terminal) {
-        print_hints(cli, &hints);
+        (void)fputs(hints, cli->output.error);
     }
-    if (status == 0) {
-        struct body body;
-        body_init(&body);
-        draft_write(draft, clock_wall_ms(&clock_system), &body);
-        status = session_submit(cli, "ballot.cast", &body, reply);
+    struct body body;
+    body_init(&body);
+    draft_write(words->draft, clock_wall_ms(&clock_system), &body);
+    *reply = cli_submit(cli, "ballot.cast", PARAMS(param_body(&body)));
+    body_close(&body);
+    if (reply->json != NULL && !cli->output.error_terminal) {
+        (void)fputs(hints, cli->output.error);
     }
-    if (status == 0) {
-        print_hints(cli, &hints);
-    }
-    buffer_close(&hints);
-    return status;
+    return reply->json == NULL ? cli->status : 0;
 }
 
 /* Runs vote --check. Takes the reference to `warnings`. */
@@ -325,12 +273,12 @@ static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
 static int prepare(struct cli *cli, struct map_file *file, struct vote_words *words, bool *asked,
                    int *signal_number)
 {
-    int status = take_file(cli, file, words->draft);
+    int status = read_file(cli, file, words->draft);
     if (status == 0) {
-        status = vote_words_take(words);
+        status = vote_words_read(words);
     }
     if (status == 0) {
-        status = vote_by_take(words);
+        status = vote_by_read(words);
     }
     *asked = status == 0 && words->draft->answer_count == 0 && !args_given(&cli->args, "check");
     if (*asked) {
@@ -346,15 +294,13 @@ static int prepare(struct cli *cli, struct map_file *file, struct vote_words *wo
 static int cast(struct cli *cli, struct vote_words *words, bool asked)
 {
     const struct draft *draft = words->draft;
-    char counts[96];
-    count_answers(draft, counts);
-    json_t *reply;
+    struct answer reply = answer_borrow(&cli->scope, NULL);
     bool keep = asked || is_worth_keeping(cli);
     if (keep) {
         ballot_keep_begin(draft);
     }
     int status = submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply);
-    warnings_give(cli, words->warnings, reply);
+    warnings_give(cli, words->warnings, reply.json);
     words->warnings = NULL;
     if (keep) {
         ballot_keep_end(cli, draft, status == 0);
@@ -363,17 +309,17 @@ static int cast(struct cli *cli, struct vote_words *words, bool asked)
         struct receipts_result kept;
         receipts_keep(cli, draft->poll, NULL, &kept);
     }
-    return status != 0 ? status : finish(cli, reply, draft->poll, counts);
+    return status != 0 ? status : finish(cli, reply, draft);
 }
 
 static int run_vote(struct cli *cli)
 {
     struct draft draft;
-    struct vote_words words = {.cli = cli, .draft = &draft};
+    struct vote_words words = {.cli = cli, .draft = &draft, .poll = {.scope = &cli->scope}};
     struct map_file file = {.path = NULL};
     int signal_number = 0;
     bool asked;
-    draft_init(&draft, args_word(&cli->args, 0));
+    draft_init(&draft, &cli->scope, args_word(&cli->args, 0));
     int status = prepare(cli, &file, &words, &asked, &signal_number);
     if (status != 0) {
         warnings_give(cli, words.warnings, NULL);
@@ -386,8 +332,6 @@ static int run_vote(struct cli *cli)
     if (file.path != NULL) {
         map_file_close(cli, &file);
     }
-    draft_close(&draft);
-    json_decref(words.poll);
     if (signal_number != 0) { /* end the program by the caught signal */
         (void)fflush(cli->output.file);
         prompt_raise(signal_number);

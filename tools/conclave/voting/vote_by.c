@@ -24,61 +24,65 @@ static int hash_prompt(struct cli *cli, const char *path, uint8_t prompt[SHA256_
     return status;
 }
 
-/* Returns the voter's own record as a new reference, or NULL with `status` set. */
-static json_t *read_member(struct cli *cli, int *status)
+/* Reads the voter's own record. Returns 0, or the exit status. */
+static int read_member(struct cli *cli, struct answer *member)
 {
-    struct body params;
-    *status = session_load_key(cli);
-    if (*status != 0) {
-        return NULL;
+    int status = session_load_key(cli);
+    if (status != 0) {
+        return status;
     }
-    body_init(&params);
-    body_text(&params, "id", cli->author);
-    return session_query(cli, "member.get", &params, status);
+    *member = cli_ask(cli, "member.get", PARAMS(param_text("id", cli->author)));
+    return member->json == NULL ? cli->status : 0;
 }
 
 /* Sets `model` to the one in the voter's record, because the cluster accepts no other. */
-static int find_model(struct cli *cli, char model[LIMIT_MODEL_BYTES + 1])
+static int find_model(struct cli *cli, const char **model)
 {
-    int status;
-    json_t *member = read_member(cli, &status);
-    if (member != NULL && convert_is_null(member, "model")) {
-        char hint[128 + LIMIT_ID_BYTES];
-        snprintf(hint, sizeof hint, "a chair adds it with `conclave member update %s --model NAME`",
-                 cli->author);
-        status = cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no model",
-                           cli->author);
+    struct answer member;
+    int status = read_member(cli, &member);
+    if (status != 0) {
+        return status;
     }
-    snprintf(model, LIMIT_MODEL_BYTES + 1, "%s", convert_text(member, "model"));
-    json_decref(member);
-    return status;
+    if (!answer_has(member, "model")) {
+        const char *hint = scope_format(
+            &cli->scope, "a chair adds it with `conclave member update %s --model NAME`",
+            cli->author);
+        return cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no model",
+                         cli->author);
+    }
+    *model = answer_text(member, "model");
+    return 0;
+}
+
+/* Returns the id of the first question that requires `by`, or NULL. */
+static const char *find_required(struct answer poll)
+{
+    answer_foreach (question, poll, "questions") {
+        if (answer_is(question, "rule.by", "required")) {
+            return answer_text(question, "question");
+        }
+    }
+    return NULL;
 }
 
 int vote_by_check(const struct vote_words *words)
 {
-    ASSERT(words != NULL && words->poll != NULL);
-    const json_t *questions = json_object_get(words->poll, "questions");
-    const char *required = NULL;
-    for (size_t i = 0; required == NULL && i < json_array_size(questions); i++) {
-        const json_t *question = json_array_get(questions, i);
-        const char *by = convert_text(json_object_get(question, "rule"), "by");
-        required = strcmp(by, "required") == 0 ? convert_text(question, "question") : NULL;
-    }
+    ASSERT(words != NULL && words->poll.json != NULL);
+    const char *required = find_required(words->poll);
     if (required == NULL || words->draft->by.model[0] != '\0') {
         return 0;
     }
-    int status;
-    json_t *member = read_member(words->cli, &status);
-    if (strcmp(convert_text(member, "kind"), "model") == 0) {
-        status = cli_error(words->cli, CONCLAVE_BY_MISSING, NULL,
-                           "question %s: the ballot of a model must say which model cast it",
-                           required);
+    struct answer member;
+    int status = read_member(words->cli, &member);
+    if (status == 0 && answer_is(member, "kind", "model")) {
+        return cli_error(words->cli, CONCLAVE_BY_MISSING, NULL,
+                         "question %s: the ballot of a model must say which model cast it",
+                         required);
     }
-    json_decref(member);
     return status;
 }
 
-int vote_by_take(struct vote_words *words)
+int vote_by_read(struct vote_words *words)
 {
     ASSERT(words != NULL);
     struct cli *cli = words->cli;
@@ -92,18 +96,18 @@ int vote_by_take(struct vote_words *words)
         return cli_usage(cli, "--model-version has 1 to %u bytes", LIMIT_MODEL_BYTES);
     }
     int status = hash_prompt(cli, prompt, by.prompt);
-    const json_t *poll = status == 0 ? vote_words_poll(words, &status) : NULL;
-    if (poll == NULL) {
+    status = status == 0 ? vote_words_load_poll(words) : status;
+    if (status != 0) {
         return status;
     }
-    if (!convert_hex_parse(convert_text(poll, "asked"), by.question, sizeof by.question)) {
+    if (!convert_hex_parse(answer_text(words->poll, "asked"), by.question, sizeof by.question)) {
         return cli_error(cli, CONCLAVE_BAD_REQUEST, "",
                          "--prompt: ballots of the poll %s cannot say which model voted, because "
                          "it was opened before state machine version 4",
                          words->draft->poll);
     }
-    status = find_model(cli, by.model);
-    snprintf(by.version, sizeof by.version, "%s", version == NULL ? "" : version);
+    status = find_model(cli, &by.model);
+    by.version = version == NULL ? "" : version;
     words->draft->by = by;
     return status;
 }

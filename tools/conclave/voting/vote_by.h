@@ -7,7 +7,7 @@
 
 /* Sets `by` of the draft from --prompt and --model-version, the member's record and the poll. Does
  * nothing without these options. Returns 0, or the exit status. */
-int vote_by_take(struct vote_words *words) MUST_USE;
+int vote_by_read(struct vote_words *words) MUST_USE;
 
 /* Returns an exit status after an error message if the voter is a model, the draft does not say
  * which one, and a question requires it. So a model learns of it before it answers. The poll must

@@ -3,24 +3,22 @@
 
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "voting/option_words.h"
 #include "voting/reasons.h"
 
 /* Prints the answer to a question with options in words, and its vetoes and reviews. */
-static void print_options(const struct output *output, const json_t *question,
+static void print_options(const struct output *output, struct answer question,
                           const struct draft_answer *answer)
 {
-    char vetoes[OPTION_ANSWER_BYTES];
     output_print(output, OUTPUT_PLAIN, "  %s  ", answer->question);
     if (answer->options == NULL) {
         output_print(output, OUTPUT_PLAIN, "-\n");
     } else {
-        option_words_print(output, 4 + strlen(answer->question), question, answer->options);
+        output_words(output, 4 + strlen(answer->question), option_words(question, answer->options));
     }
     if (answer->vetoes != NULL) {
-        option_answer_text(answer->vetoes, vetoes);
-        output_print(output, OUTPUT_ACCENT, "      veto  %s\n", vetoes);
+        output_print(output, OUTPUT_ACCENT, "      veto  %s\n",
+                     option_answer_text(answer_borrow(question.scope, answer->vetoes)));
     }
     if (answer->review[0] != '\0') {
         output_print(output, OUTPUT_ACCENT, "      review  %s\n", answer->review);
@@ -46,16 +44,16 @@ static void print_plain(const struct output *output, const struct draft_answer *
     }
 }
 
-void vote_summary(const struct output *output, const struct draft *draft, const json_t *poll)
+void vote_summary(const struct output *output, const struct draft *draft, struct answer poll)
 {
     ASSERT(output != NULL && draft != NULL);
     output_print(output, OUTPUT_BOLD, "\nYour ballot for ");
     output_safe(output, OUTPUT_BOLD, draft->poll);
     output_print(output, OUTPUT_BOLD, " (%zu of %zu questions):\n", draft->answer_count,
-                 json_array_size(json_object_get(poll, "questions")));
+                 answer_count(poll, "questions"));
     for (size_t i = 0; i < draft->answer_count; i++) {
         const struct draft_answer *answer = &draft->answers[i];
-        const json_t *question = reasons_question(poll, answer->question);
+        struct answer question = reasons_question(poll, answer->question);
         if (option_question(question)) {
             print_options(output, question, answer);
         } else {

@@ -4,7 +4,7 @@
 
 #include "voting/ballot_draft.h"
 
-/* Prints all answers of the draft. `poll` is the answer to poll.get, as JSON. */
-void vote_summary(const struct output *output, const struct draft *draft, const json_t *poll);
+/* Prints all answers of the draft. `poll` is the answer to poll.get. */
+void vote_summary(const struct output *output, const struct draft *draft, struct answer poll);
 
 #endif

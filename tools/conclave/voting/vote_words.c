@@ -4,53 +4,42 @@
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/memory.h"
 #include "arguments/nearest.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 #include "voting/only_question.h"
 #include "voting/reason_file.h"
 #include "voting/reasons.h"
 
-#define BRIEF_MS    1000u
-#define NAMES_BYTES 300u
+#define BRIEF_MS 1000u
 
 /* --- The poll --- */
 
-const json_t *vote_words_poll(struct vote_words *words, int *status)
+int vote_words_load_poll(struct vote_words *words)
 {
-    ASSERT(words != NULL && status != NULL);
-    *status = 0;
-    if (words->poll == NULL) {
-        struct body params;
-        body_init(&params);
-        body_text(&params, "id", words->draft->poll);
-        words->poll = session_query(words->cli, "poll.get", &params, status);
+    ASSERT(words != NULL);
+    if (words->poll.json == NULL) {
+        words->poll = cli_ask(words->cli, "poll.get", PARAMS(param_text("id", words->draft->poll)));
     }
-    return words->poll;
+    return words->poll.json == NULL ? words->cli->status : 0;
 }
 
 static enum conclave_code ask_poll(struct vote_words *words, bool stale)
 {
-    enum conclave_code code;
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", words->draft->poll);
-    if (stale) {
-        body_bool(&params, "stale", true);
-    }
-    words->poll = session_try(words->cli, "poll.get", &params, &code);
-    return code;
+    struct source source = *cli_source(words->cli);
+    source.is_stale = stale;
+    words->poll = source_ask(&source, "poll.get", PARAMS(param_text("id", words->draft->poll)),
+                             .is_quiet = true);
+    return source.code;
 }
 
 /* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */
 static int try_poll(struct vote_words *words)
 {
     struct cli *cli = words->cli;
-    int status = words->poll == NULL ? session_load_key(cli) : 0;
+    int status = words->poll.json == NULL ? session_load_key(cli) : 0;
     status = status == 0 ? session_connect(cli) : status;
-    if (words->poll != NULL || status != 0) {
+    if (words->poll.json != NULL || status != 0) {
         return status;
     }
     conclave_set_timeout(cli->client, cli->timeout_ms < BRIEF_MS ? cli->timeout_ms : BRIEF_MS);
@@ -63,17 +52,15 @@ static int try_poll(struct vote_words *words)
 
 /* Returns whether a text such as "lgo=fox" begins with a misspelt id of the question. Returns false
  * if the word before "=" is an option. */
-static bool is_misspelt(const json_t *question, const char *text, size_t size)
+static bool is_misspelt(struct answer question, const char *text, size_t size)
 {
-    const char *id = convert_text(question, "question");
-    char word[LIMIT_ID_BYTES + 1] = "";
-    const json_t *options = json_object_get(question, "options");
-    if (text[size] != '=' || size >= sizeof word) {
+    const char *id = answer_text(question, "question");
+    if (text[size] != '=' || size > LIMIT_ID_BYTES) {
         return false;
     }
-    memcpy(word, text, size);
-    for (size_t i = 0; i < json_array_size(options); i++) {
-        if (strcasecmp(convert_text(json_array_get(options, i), "id"), word) == 0) {
+    const char *word = scope_copy(question.scope, slice_of(text, size));
+    answer_foreach (option, question, "options") {
+        if (strcasecmp(answer_text(option, "id"), word) == 0) {
             return false;
         }
     }
@@ -82,21 +69,51 @@ static bool is_misspelt(const json_t *question, const char *text, size_t size)
 
 /* Finds the question in "QUESTION=VALUE", and sets `value`. If the text does not begin with a
  * question, the whole text is about the only question of the poll, if that has options: "fox=owl".
- * Returns NULL if there is no such question. */
-static const json_t *find_question(const json_t *poll, const char *text, const char **value)
+ * The result is missing if there is no such question. */
+static struct answer find_question(struct answer poll, const char *text, const char **value)
 {
-    const json_t *questions = json_object_get(poll, "questions");
-    const json_t *only = json_array_size(questions) == 1 ? json_array_get(questions, 0) : NULL;
     size_t size = strcspn(text, "=");
-    for (size_t i = 0; text[size] == '=' && i < json_array_size(questions); i++) {
-        const char *id = convert_text(json_array_get(questions, i), "question");
-        if (strlen(id) == size && memcmp(id, text, size) == 0) {
+    answer_foreach (question, poll, "questions") {
+        if (text[size] == '=' &&
+            slice_is_text(slice_of(text, size), answer_text(question, "question"))) {
             *value = text + size + 1;
-            return json_array_get(questions, i);
+            return question;
         }
     }
+    struct answer first = answer_at(poll, "questions.0");
     *value = text;
-    return only != NULL && option_question(only) && !is_misspelt(only, text, size) ? only : NULL;
+    return answer_count(poll, "questions") == 1 && option_question(first) &&
+                   !is_misspelt(first, text, size)
+               ? first
+               : answer_borrow(poll.scope, NULL);
+}
+
+/* --- Changing the draft --- */
+
+/* Calls a function such as draft_add_answer with "QUESTION=VALUE". Returns 0, or the exit status.
+ */
+static int add_plain(struct vote_words *words, bool add(struct draft *, const char *),
+                     const char *text)
+{
+    if (text == NULL) {
+        return words->cli->status; /* only_question_add has reported why */
+    }
+    return add(words->draft, text) ? 0 : cli_usage(words->cli, "%s", words->draft->problem);
+}
+
+/* Sets the answer, vetoes or reviews of a question with options. Returns 0, or the exit status. */
+static int set_options(struct vote_words *words, draft_setter *set, struct answer question,
+                       const char *value)
+{
+    const char *id = answer_text(question, "question");
+    const char *problem;
+    struct draft_answer *answer = draft_answer(words->draft, slice_of_text(id));
+    if (answer == NULL) {
+        return cli_usage(words->cli, "%s", words->draft->problem);
+    }
+    return set(answer, question, NULL, value, &problem)
+               ? 0
+               : cli_usage(words->cli, "%s: %s", id, problem);
 }
 
 /* --- Answers --- */
@@ -108,81 +125,48 @@ static bool is_plain(const char *text)
            strcasecmp(text, "abstain") == 0 || text[strspn(text, "0123456789.")] == '\0';
 }
 
-static int fail_options(struct vote_words *words, const json_t *question, const char *problem)
+static int add_answer(struct vote_words *words, const char *text)
 {
-    return cli_usage(words->cli, "%s: %s", convert_text(question, "question"), problem);
-}
-
-/* Adds an answer about options. */
-static int take_options(struct vote_words *words, const json_t *question, const char *value)
-{
-    struct draft *draft = words->draft;
-    char problem[OPTION_PROBLEM_BYTES];
-    struct draft_answer *answer =
-        draft_answer(draft, slice_of_text(convert_text(question, "question")));
-    if (answer == NULL) {
-        return cli_usage(words->cli, "%s", draft->problem);
-    }
-    if (answer->choice[0] != '\0') {
-        return cli_usage(words->cli, "%s is answered twice", answer->question);
-    }
-    return draft_set_options(answer, question, NULL, value, problem)
-               ? 0
-               : fail_options(words, question, problem);
-}
-
-/* Refuses an answer to a question that the poll does not have. */
-static int refuse_unknown(struct vote_words *words, const char *text)
-{
-    char names[NAMES_BYTES];
-    only_question_names(json_object_get(words->poll, "questions"), names, sizeof names);
-    return cli_usage(words->cli, "the poll %s has no question \"%.*s\": it asks about %s",
-                     words->draft->poll, (int)strcspn(text, "="), text, names);
-}
-
-static int take_answer(struct vote_words *words, const char *text)
-{
-    struct draft *draft = words->draft;
     const char *value = strchr(text, '=');
-    int status = 0;
     if (value != NULL && is_plain(value + 1)) {
-        return draft_take_answer(draft, text) ? 0 : cli_usage(words->cli, "%s", draft->problem);
+        return add_plain(words, draft_add_answer, text);
     }
-    const json_t *poll = vote_words_poll(words, &status);
-    if (poll == NULL) {
+    int status = vote_words_load_poll(words);
+    if (status != 0) {
         return status;
     }
-    const json_t *question = find_question(poll, text, &value);
-    if (question != NULL && option_question(question)) {
-        return take_options(words, question, value);
+    struct answer question = find_question(words->poll, text, &value);
+    if (option_question(question)) {
+        const char *id = answer_text(question, "question");
+        const struct draft_answer *answer = draft_answer(words->draft, slice_of_text(id));
+        return answer != NULL && answer->choice[0] != '\0'
+                   ? cli_usage(words->cli, "%s is answered twice", id)
+                   : set_options(words, draft_set_options, question, value);
     }
-    if (question == NULL && strchr(text, '=') != NULL) {
-        return refuse_unknown(words, text);
+    if (question.json == NULL && strchr(text, '=') != NULL) {
+        return cli_usage(
+            words->cli, "the poll %s has no question \"%.*s\": it asks about %s",
+            words->draft->poll, (int)strcspn(text, "="), text,
+            only_question_names(answer_at(words->poll, "questions"), ONLY_QUESTION_NAMES_MOST));
     }
-    char *answer = only_question_add(words->cli, poll, text, &status);
-    if (answer != NULL && !draft_take_answer(draft, answer)) {
-        status = cli_usage(words->cli, "%s", draft->problem);
-    }
-    memory_free(answer);
-    return status;
+    return add_plain(words, draft_add_answer, only_question_add(words->cli, words->poll, text));
 }
 
 /* --- Reasons --- */
 
 /* Replaces the rationale by the contents of a file if `given` is "QUESTION=@FILE". Returns 0, or
  * the exit status. */
-static int take_why_file(struct vote_words *words, const char *given)
+static int read_why_file(struct vote_words *words, const char *given)
 {
     struct cli *cli = words->cli;
     struct draft *draft = words->draft;
     size_t id_size = strcspn(given, "=");
     const char *text = given + id_size + 1;
-    char near[REASON_NEAR_BYTES];
-    char meant[REASON_NEAR_BYTES + 32] = "";
+    const char *near;
     struct buffer contents;
     int status = 0;
     buffer_init(&contents, LIMIT_FRAME_BYTES + 1);
-    switch (reason_kind_of(text, near)) {
+    switch (reason_kind_of(&cli->scope, text, &near)) {
     case REASON_TEXT:
         if (text[0] == '@' && text[1] != '\0') {
             warnings_add(
@@ -192,19 +176,19 @@ static int take_why_file(struct vote_words *words, const char *given)
         }
         break;
     case REASON_MISTAKE:
-        if (near[0] != '\0') {
-            snprintf(meant, sizeof meant, " (did you mean %s?)", near);
-        }
         return cli_usage(cli,
                          "--why %.*s: there is no file %.500s%s; to use a text that begins with @, "
                          "pass it on standard input: --why %.*s=@-",
-                         (int)id_size, given, text + 1, meant, (int)id_size, given);
+                         (int)id_size, given, text + 1,
+                         near[0] == '\0' ? ""
+                                         : scope_format(&cli->scope, " (did you mean %s?)", near),
+                         (int)id_size, given);
     case REASON_INPUT:
     case REASON_FILE:
         status = reason_read(cli, text + 1, &contents);
-        if (status == 0 && !draft_set_why(draft, draft_answer(draft, slice_of(given, id_size)),
-                                          (const char *)contents.data)) {
-            status = cli_error(cli, CONCLAVE_NO_MEMORY, "", "%s", draft->problem);
+        if (status == 0) {
+            draft_set_why(draft, draft_answer(draft, slice_of(given, id_size)),
+                          (const char *)contents.data);
         }
         break;
     }
@@ -212,126 +196,85 @@ static int take_why_file(struct vote_words *words, const char *given)
     return status;
 }
 
-static int take_why(struct vote_words *words, const char *text)
+static int add_why(struct vote_words *words, const char *text)
 {
-    int status = 0;
-    const json_t *poll = strchr(text, '=') == NULL ? vote_words_poll(words, &status) : NULL;
-    char *why = status == 0 ? only_question_add(words->cli, poll, text, &status) : NULL;
-    if (why != NULL && !draft_take_why(words->draft, why)) {
-        status = cli_usage(words->cli, "%s", words->draft->problem);
-    } else if (why != NULL) {
-        status = take_why_file(words, why);
+    int status = strchr(text, '=') == NULL ? vote_words_load_poll(words) : 0;
+    if (status != 0) {
+        return status;
     }
-    memory_free(why);
-    return status;
+    const char *why = only_question_add(words->cli, words->poll, text);
+    if (why == NULL) {
+        return words->cli->status;
+    }
+    status = add_plain(words, draft_add_why, why);
+    return status == 0 ? read_why_file(words, why) : status;
 }
 
 /* --- Vetoes and reviews --- */
 
 /* Adds "QUESTION", or the options to veto: "QUESTION=OPTION,OPTION". */
-static int take_veto(struct vote_words *words, const char *text)
+static int add_veto(struct vote_words *words, const char *text)
 {
-    const char *value;
-    char problem[OPTION_PROBLEM_BYTES];
-    int status = 0;
-    if (strchr(text, '=') == NULL) {
-        status = try_poll(words);
-    } else if (vote_words_poll(words, &status) == NULL) {
-        return status;
-    }
+    int status = strchr(text, '=') == NULL ? try_poll(words) : vote_words_load_poll(words);
     if (status != 0) {
         return status;
     }
-    const json_t *question = find_question(words->poll, text, &value);
-    bool is_id = question != NULL && strcmp(convert_text(question, "question"), text) == 0;
-    if (question == NULL || is_id || !option_question(question)) {
-        return draft_take_veto(words->draft, text)
-                   ? 0
-                   : cli_usage(words->cli, "%s", words->draft->problem);
-    }
-    struct draft_answer *answer =
-        draft_answer(words->draft, slice_of_text(convert_text(question, "question")));
-    if (answer == NULL) {
-        return cli_usage(words->cli, "%s", words->draft->problem);
-    }
-    return draft_set_vetoes(answer, question, NULL, value, problem)
-               ? 0
-               : fail_options(words, question, problem);
+    const char *value;
+    struct answer question = find_question(words->poll, text, &value);
+    return option_question(question) && !answer_is(question, "question", text)
+               ? set_options(words, draft_set_vetoes, question, value)
+               : add_plain(words, draft_add_veto, text);
 }
 
 /* Adds "QUESTION=approve", or the reviews of options: "QUESTION=OPTION:approve". */
-static int take_review(struct vote_words *words, const char *text)
+static int add_review(struct vote_words *words, const char *text)
 {
-    struct draft *draft = words->draft;
     const char *value = strchr(text, '=');
-    char problem[OPTION_PROBLEM_BYTES];
-    int status = 0;
     if (value != NULL && (strcmp(value, "=approve") == 0 || strcmp(value, "=object") == 0)) {
-        return draft_take_review(draft, text) ? 0 : cli_usage(words->cli, "%s", draft->problem);
+        return add_plain(words, draft_add_review, text);
     }
-    const json_t *poll = vote_words_poll(words, &status);
-    if (poll == NULL) {
+    int status = vote_words_load_poll(words);
+    if (status != 0) {
         return status;
     }
-    const json_t *question = find_question(poll, text, &value);
-    if (question == NULL || !option_question(question)) {
-        char *review = only_question_add(words->cli, poll, text, &status);
-        if (review != NULL && !draft_take_review(draft, review)) {
-            status = cli_usage(words->cli, "%s", draft->problem);
-        }
-        memory_free(review);
-        return status;
-    }
-    struct draft_answer *answer =
-        draft_answer(draft, slice_of_text(convert_text(question, "question")));
-    if (answer == NULL) {
-        return cli_usage(words->cli, "%s", draft->problem);
-    }
-    return draft_set_reviews(answer, question, NULL, value, problem)
-               ? 0
-               : fail_options(words, question, problem);
+    struct answer question = find_question(words->poll, text, &value);
+    return option_question(question) ? set_options(words, draft_set_reviews, question, value)
+                                     : add_plain(words, draft_add_review,
+                                                 only_question_add(words->cli, words->poll, text));
 }
 
 /* --- The whole ballot --- */
 
 /* If the question has options, converts a plain answer such as "3" or "yes" to the option with this
  * name. Returns 0, or the exit status. */
-static int check_options(struct vote_words *words, struct draft_answer *answer)
+static int check_options(struct vote_words *words, const struct draft_answer *answer)
 {
-    const json_t *question = reasons_question(words->poll, answer->question);
-    char problem[OPTION_PROBLEM_BYTES];
-    if (question == NULL || !option_question(question)) {
+    struct answer question = reasons_question(words->poll, answer->question);
+    if (!option_question(question)) {
         return 0;
     }
     if (answer->veto && answer->vetoes == NULL) {
-        return cli_usage(
-            words->cli, "--veto %s: name the options that you veto, as in --veto %s=%s",
-            answer->question, answer->question,
-            convert_text(json_array_get(json_object_get(question, "options"), 0), "id"));
+        return cli_usage(words->cli,
+                         "--veto %s: name the options that you veto, as in --veto %s=%s",
+                         answer->question, answer->question, answer_text(question, "options.0.id"));
     }
     if (answer->review[0] != '\0' && answer->reviews == NULL) {
-        return cli_usage(
-            words->cli, "--review %s: review single options, as in --review %s=%s:%s",
-            answer->question, answer->question,
-            convert_text(json_array_get(json_object_get(question, "options"), 0), "id"),
-            answer->review);
+        return cli_usage(words->cli, "--review %s: review single options, as in --review %s=%s:%s",
+                         answer->question, answer->question, answer_text(question, "options.0.id"),
+                         answer->review);
     }
-    char typed[sizeof answer->choice];
-    memcpy(typed, answer->choice, sizeof typed);
-    return typed[0] == '\0' || answer->options != NULL ||
-                   draft_set_options(answer, question, NULL, typed, problem)
+    return answer->choice[0] == '\0' || answer->options != NULL
                ? 0
-               : fail_options(words, question, problem);
+               : set_options(words, draft_set_options, question, answer->choice);
 }
 
-int vote_words_take(struct vote_words *words)
+int vote_words_read(struct vote_words *words)
 {
     ASSERT(words != NULL && words->cli != NULL && words->draft != NULL);
     static const struct {
         const char *option; /* NULL: the words after the poll */
-        int (*take)(struct vote_words *words, const char *text);
-    } parts[] = {
-        {NULL, take_answer}, {"why", take_why}, {"veto", take_veto}, {"review", take_review}};
+        int (*add)(struct vote_words *words, const char *text);
+    } parts[] = {{NULL, add_answer}, {"why", add_why}, {"veto", add_veto}, {"review", add_review}};
     const struct args *args = &words->cli->args;
     int status = 0;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
@@ -339,7 +282,7 @@ int vote_words_take(struct vote_words *words)
         size_t j = option == NULL ? 1 : 0;
         const char *text = option == NULL ? args_word(args, j) : args_nth(args, option, j);
         while (status == 0 && text != NULL) {
-            status = parts[i].take(words, text);
+            status = parts[i].add(words, text);
             j++;
             text = option == NULL ? args_word(args, j) : args_nth(args, option, j);
         }

@@ -11,15 +11,14 @@
 struct vote_words {
     struct cli *cli;
     struct draft *draft;
-    json_t *poll;     /* answer to poll.get; owned; NULL: not read */
-    json_t *warnings; /* owned (warnings.h) */
+    struct answer poll; /* of poll.get; missing until it is read */
+    json_t *warnings;   /* owned (warnings.h) */
 };
 
 /* Adds the words and options of the command line to the draft. Returns 0, or the exit status. */
-int vote_words_take(struct vote_words *words) MUST_USE;
+int vote_words_read(struct vote_words *words) MUST_USE;
 
-/* Reads the poll unless it is known. Returns it, or NULL with `status` set. It belongs to `words`.
- */
-const json_t *vote_words_poll(struct vote_words *words, int *status) MUST_USE;
+/* Reads words->poll unless it is known. Returns 0, or the exit status. */
+int vote_words_load_poll(struct vote_words *words) MUST_USE;
 
 #endif

@@ -53,12 +53,13 @@ static bool confirm(enum agent_confirm when, const char *capabilities, const cha
     assert_non_null(poll);
     const struct mcp_call call = {.capabilities = can, .inputs = inputs, .state = round->state};
     struct draft draft;
-    draft_init(&draft, "lunch");
-    assert_true(draft_take_answer(&draft, "pizza=yes"));
-    assert_true(draft_set_why(&draft, &draft.answers[0], why));
+    struct scope scope = {0};
+    draft_init(&draft, &scope, "lunch");
+    assert_true(draft_add_answer(&draft, "pizza=yes"));
+    draft_set_why(&draft, &draft.answers[0], why);
     close_result();
     bool is_confirmed = confirm_ballot(&agent, &call, poll, now, &draft, &result);
-    draft_close(&draft);
+    scope_clear(&scope);
     json_decref(inputs);
     json_decref(can);
     json_decref(now);

@@ -15,6 +15,8 @@
 #include "tools/conclave/voting/ballot_draft.h"
 #include "tools/conclave/voting/question.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static void assert_json(json_t *value, const char *expected)
@@ -167,17 +169,17 @@ static void ballots_are_read_from_options(void **state)
 {
     (void)state;
     struct draft draft;
-    draft_init(&draft, "m4");
-    assert_true(draft_take_answer(&draft, "P-1=yes"));
-    assert_true(draft_take_answer(&draft, "q2=7"));
-    assert_true(draft_take_why(&draft, "q2=a = b"));
-    assert_true(draft_take_veto(&draft, "P-1"));
-    assert_true(draft_take_review(&draft, "q3=object"));
+    draft_init(&draft, &scope, "m4");
+    assert_true(draft_add_answer(&draft, "P-1=yes"));
+    assert_true(draft_add_answer(&draft, "q2=7"));
+    assert_true(draft_add_why(&draft, "q2=a = b"));
+    assert_true(draft_add_veto(&draft, "P-1"));
+    assert_true(draft_add_review(&draft, "q3=object"));
     assert_json(
         body_of_draft(&draft),
         "{\"poll\":\"m4\",\"answers\":[{\"q\":\"P-1\",\"a\":\"yes\",\"veto\":true},"
         "{\"q\":\"q2\",\"a\":\"7\",\"why\":\"a = b\"},{\"q\":\"q3\",\"review\":\"object\"}]}");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void wrong_ballots_are_explained(void **state)
@@ -188,25 +190,25 @@ static void wrong_ballots_are_explained(void **state)
         const char *text;
         const char *problem;
     } cases[] = {
-        {draft_take_answer, "P-1", "\"P-1\" is not QUESTION=ANSWER"},
-        {draft_take_answer, "P-1=maybe",
+        {draft_add_answer, "P-1", "\"P-1\" is not QUESTION=ANSWER"},
+        {draft_add_answer, "P-1=maybe",
          "P-1=maybe: an answer is yes, no, abstain or a whole number"},
-        {draft_take_answer, "P-1=-1", "P-1=-1: an answer is yes, no, abstain or a whole number"},
-        {draft_take_answer, "P-1=", "P-1=: an answer is yes, no, abstain or a whole number"},
-        {draft_take_answer, "a b=yes", "\"a b\" is not a valid question id"},
-        {draft_take_answer, "=yes", "\"\" is not a valid question id"},
-        {draft_take_answer, "taken=no", "taken is answered twice"},
-        {draft_take_review, "P-1=ok", "P-1=ok: a review is approve or object"},
-        {draft_take_why, "P-1", "\"P-1\" is not QUESTION=TEXT"},
-        {draft_take_veto, "P 1", "\"P 1\" is not a valid question id"},
+        {draft_add_answer, "P-1=-1", "P-1=-1: an answer is yes, no, abstain or a whole number"},
+        {draft_add_answer, "P-1=", "P-1=: an answer is yes, no, abstain or a whole number"},
+        {draft_add_answer, "a b=yes", "\"a b\" is not a valid question id"},
+        {draft_add_answer, "=yes", "\"\" is not a valid question id"},
+        {draft_add_answer, "taken=no", "taken is answered twice"},
+        {draft_add_review, "P-1=ok", "P-1=ok: a review is approve or object"},
+        {draft_add_why, "P-1", "\"P-1\" is not QUESTION=TEXT"},
+        {draft_add_veto, "P 1", "\"P 1\" is not a valid question id"},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct draft draft;
-        draft_init(&draft, "m4");
-        assert_true(draft_take_answer(&draft, "taken=yes"));
+        draft_init(&draft, &scope, "m4");
+        assert_true(draft_add_answer(&draft, "taken=yes"));
         assert_false(cases[i].take(&draft, cases[i].text));
         assert_string_equal(draft.problem, cases[i].problem);
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 
@@ -240,14 +242,14 @@ static void ballots_are_read_from_files(void **state)
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct draft draft;
         json_t *file = json_loads(cases[i].file, 0, NULL);
-        draft_init(&draft, "m4");
-        assert_int_equal(draft_take_json(&draft, file), cases[i].good);
+        draft_init(&draft, &scope, "m4");
+        assert_int_equal(draft_read_json(&draft, file), cases[i].good);
         if (cases[i].good) {
             assert_json(body_of_draft(&draft), cases[i].result);
         } else {
             assert_string_equal(draft.problem, cases[i].result);
         }
-        draft_close(&draft);
+        scope_clear(&scope);
         json_decref(file);
     }
 }

@@ -20,6 +20,8 @@
 #include "tools/conclave/voting/count.h"
 #include "tools/conclave/voting/vote_ask.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Output that is captured in memory. */
@@ -374,10 +376,11 @@ static enum vote_ask_result ask_voter(const char *voter_text, const char *lines,
     FILE *input = fmemopen((void *)(uintptr_t)lines, strlen(lines), "r");
     assert_true(poll != NULL && voter != NULL && input != NULL);
     capture(&captured, 80);
-    draft_init(draft, "m4");
+    draft_init(draft, &scope, "m4");
     int signal_number;
-    enum vote_ask_result result =
-        vote_ask(&captured.output, input, poll, voter, confirmed, NULL, draft, &signal_number);
+    enum vote_ask_result result = vote_ask(&captured.output, input, answer_borrow(&scope, poll),
+                                           answer_borrow(&scope, voter), confirmed, NULL, draft,
+                                           &signal_number);
     assert_int_equal(signal_number, 0);
     (void)captured_text(&captured);
     release(&captured);
@@ -406,7 +409,7 @@ static void experts_are_asked_for_reviews_only(void **state)
     assert_string_equal(draft.answers[0].question, "b");
     assert_string_equal(draft.answers[0].choice, "");
     assert_string_equal(draft.answers[0].review, "object");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Expects a question about a veto only to members of the veto class, and only if the answer is not
@@ -427,7 +430,7 @@ static void vetoes_are_asked_of_the_class(void **state)
         assert_int_equal(draft.answer_count, 1);
         assert_false(draft.answers[0].veto);
         assert_string_equal(draft.answers[0].why, "why");
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 
@@ -450,7 +453,7 @@ static void ballots_are_asked_for(void **state)
     assert_string_equal(draft.answers[2].choice, "no");
     assert_true(draft.answers[2].veto);
     assert_string_equal(draft.answers[2].why, "breaks");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void ballots_may_leave_questions_out(void **state)
@@ -462,7 +465,7 @@ static void ballots_may_leave_questions_out(void **state)
     assert_string_equal(draft.answers[0].question, "c");
     assert_string_equal(draft.answers[0].choice, "abstain");
     assert_null(draft.answers[0].why);
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void nothing_is_sent_without_a_yes(void **state)
@@ -479,7 +482,7 @@ static void nothing_is_sent_without_a_yes(void **state)
     for (size_t i = 0; i < COUNT(stops); i++) {
         struct draft draft;
         assert_int_equal(ask(stops[i], false, &draft), VOTE_ASK_STOP);
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 

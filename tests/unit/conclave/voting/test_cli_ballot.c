@@ -16,6 +16,8 @@
 #include "tools/conclave/voting/reason_file.h"
 #include "tools/conclave/voting/vote_ask.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Reads one answer from JSON and checks the reported problem; "" expects none. */
@@ -25,8 +27,8 @@ static void take(struct draft *draft, const char *answer, const char *problem)
     snprintf(text, sizeof text, "{\"answers\":[%s]}", answer);
     json_t *ballot = json_loads(text, 0, NULL);
     assert_non_null(ballot);
-    draft_init(draft, "p");
-    assert_int_equal(draft_take_json(draft, ballot), problem[0] == '\0');
+    draft_init(draft, &scope, "p");
+    assert_int_equal(draft_read_json(draft, ballot), problem[0] == '\0');
     assert_non_null(strstr(draft->problem, problem));
     json_decref(ballot);
 }
@@ -66,7 +68,7 @@ static void json_answers_are_read_as_meant(void **state)
         } else {
             assert_string_equal(draft.answers[0].why, cases[i].why);
         }
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 
@@ -97,7 +99,7 @@ static void invalid_ballots_are_refused(void **state)
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct draft draft;
         take(&draft, cases[i].answer, cases[i].problem);
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 
@@ -133,9 +135,10 @@ static void a_missing_file_is_not_taken_for_a_rationale(void **state)
     assert_non_null(file);
     (void)fclose(file);
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char near[REASON_NEAR_BYTES];
-        assert_int_equal(reason_kind_of(cases[i].text, near), cases[i].kind);
+        const char *near;
+        assert_int_equal(reason_kind_of(&scope, cases[i].text, &near), cases[i].kind);
         assert_string_equal(near, cases[i].near);
+        scope_clear(&scope);
     }
     assert_int_equal(unlink("reasons.txt"), 0);
     assert_int_equal(chdir(before), 0);
@@ -149,9 +152,9 @@ static void final_questions_are_known(void **state)
         json_loads("{\"questions\":[{\"question\":\"a\",\"rule\":{\"revote\":\"allowed\"}},"
                    "{\"question\":\"b\",\"rule\":{\"revote\":\"final\"}}]}",
                    0, NULL);
-    assert_true(vote_ask_has_final(poll, NULL));
-    assert_true(vote_ask_has_final(poll, "b"));
-    assert_false(vote_ask_has_final(poll, "a"));
+    assert_true(vote_ask_has_final(answer_borrow(&scope, poll), NULL));
+    assert_true(vote_ask_has_final(answer_borrow(&scope, poll), "b"));
+    assert_false(vote_ask_has_final(answer_borrow(&scope, poll), "a"));
     json_decref(poll);
 }
 
@@ -179,8 +182,9 @@ static void a_low_score_needs_a_justification(void **state)
         const struct output output = {.file = nowhere, .error = nowhere, .width = 80};
         struct draft draft;
         int signal_number;
-        draft_init(&draft, "p");
-        assert_int_equal(vote_ask(&output, input, poll, voter, true, NULL, &draft, &signal_number),
+        draft_init(&draft, &scope, "p");
+        assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, poll),
+                                  answer_borrow(&scope, voter), true, NULL, &draft, &signal_number),
                          VOTE_ASK_SEND);
         assert_int_equal(draft.answer_count, 1);
         if (cases[i].why == NULL) {
@@ -188,7 +192,7 @@ static void a_low_score_needs_a_justification(void **state)
         } else {
             assert_string_equal(draft.answers[0].why, cases[i].why);
         }
-        draft_close(&draft);
+        scope_clear(&scope);
         (void)fclose(input);
         (void)fclose(nowhere);
         json_decref(poll);

@@ -8,18 +8,17 @@
 
 #include "tools/conclave/voting/only_question.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 static void names_that_do_not_fit_are_left_out(void **state)
 {
     (void)state;
-    char text[18];
-    json_t *questions = json_pack("[{s:s}, {s:s}, {s:s}]", "question", "pizza", "question", "pasta",
-                                  "question", "salad");
-    only_question_names(questions, text, sizeof text);
-    assert_string_equal(text, "pizza, pasta, ...");
-    char all[64];
-    only_question_names(questions, all, sizeof all);
-    assert_string_equal(all, "pizza, pasta, salad");
-    json_decref(questions);
+    struct answer questions =
+        answer_own(&scope, json_pack("[{s:s}, {s:s}, {s:s}]", "question", "pizza", "question",
+                                     "pasta", "question", "salad"));
+    assert_string_equal(only_question_names(questions, 17), "pizza, pasta, ...");
+    assert_string_equal(only_question_names(questions, 63), "pizza, pasta, salad");
+    scope_clear(&scope);
 }
 
 int main(void)

@@ -11,6 +11,8 @@
 
 #include "tools/conclave/voting/option_answer.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 #define OPTIONS                                                             \
@@ -52,26 +54,26 @@ struct typed {
 
 static void expect_answer(const struct typed *typed, const char *order, const char *again)
 {
-    char problem[OPTION_PROBLEM_BYTES];
-    char text[OPTION_ANSWER_BYTES];
+    const char *problem;
+    const char *text;
     json_t *question = json_of(typed->question);
     json_t *options = order == NULL ? NULL : json_of(order);
     json_t *expected = json_of(typed->expected);
-    json_t *answer = option_answer_parse(question, options, typed->text, problem);
+    json_t *answer =
+        option_answer_parse(answer_borrow(&scope, question), options, typed->text, &problem);
     if (answer == NULL) {
         fail_msg("%s: %s", typed->text, problem);
     }
     assert_string_equal(problem, "");
     assert_true(json_equal(answer, expected));
-    option_answer_text(answer, text);
+    text = option_answer_text(answer_borrow(&scope, answer));
     if (again != NULL) {
         assert_string_equal(text, again);
     }
-    json_decref(answer);
-    answer = option_answer_parse(question, NULL, text, problem);
+    answer = option_answer_parse(answer_borrow(&scope, question), NULL, text, &problem);
     assert_true(json_equal(answer, expected));
-    json_decref(answer);
     json_decref(question);
+    scope_clear(&scope);
     json_decref(options);
     json_decref(expected);
 }
@@ -122,13 +124,13 @@ static void numbers_name_what_is_shown(void **state)
     json_t *years = json_of("{'method':'stv','none':null,'options':[{'id':'2','title':'a'},"
                             "{'id':'1','title':'b'}]}");
     json_t *order = json_of("[{'id':'2'},{'id':'1'}]");
-    char problem[OPTION_PROBLEM_BYTES];
-    assert_false(option_numbered(years));
-    json_t *answer = option_answer_parse(years, order, "1 2", problem);
+    const char *problem;
+    assert_false(option_numbered(answer_borrow(&scope, years)));
+    json_t *answer = option_answer_parse(answer_borrow(&scope, years), order, "1 2", &problem);
     assert_string_equal(json_string_value(json_array_get(answer, 0)), "1");
-    json_decref(answer);
     json_decref(order);
     json_decref(years);
+    scope_clear(&scope);
 }
 
 /* A title may begin with the number or the id of another option. Then the longest match counts. */
@@ -154,15 +156,16 @@ static void whole_titles_come_before_their_beginnings(void **state)
 /* Expects that the text is refused for a voter who sees numbered options. */
 static void expect_problem(const char *text, bool vetoes, const char *expected)
 {
-    char problem[OPTION_PROBLEM_BYTES];
+    const char *problem;
     json_t *question = json_of(ranked);
     json_t *order = json_of("[{'id':'owl'},{'id':'cat-1'},{'id':'fox'},{'id':'may-3'},"
                             "{'id':'cat-2'},{'id':'none'}]");
-    assert_null(
-        (vetoes ? option_vetoes_parse : option_answer_parse)(question, order, text, problem));
+    assert_null((vetoes ? option_vetoes_parse : option_answer_parse)(
+        answer_borrow(&scope, question), order, text, &problem));
     assert_string_equal(problem, expected);
     json_decref(order);
     json_decref(question);
+    scope_clear(&scope);
 }
 
 static void wrong_numbers_are_explained(void **state)
@@ -207,42 +210,43 @@ static void wrong_answers_are_explained(void **state)
         {score, "fox:1,", "an option is missing at the end"},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char problem[OPTION_PROBLEM_BYTES];
+        const char *problem;
         json_t *question = json_of(cases[i].question);
-        assert_null(option_answer_parse(question, NULL, cases[i].text, problem));
+        assert_null(
+            option_answer_parse(answer_borrow(&scope, question), NULL, cases[i].text, &problem));
         assert_string_equal(problem, cases[i].expected);
         json_decref(question);
+        scope_clear(&scope);
     }
 }
 
 static void vetoes_and_reviews_name_options(void **state)
 {
     (void)state;
-    char problem[OPTION_PROBLEM_BYTES];
-    char text[OPTION_ANSWER_BYTES];
+    const char *problem;
+    const char *text;
     json_t *question = json_of(ranked);
-    json_t *vetoes = option_vetoes_parse(question, NULL, "owl,Red Fox", problem);
-    option_answer_text(vetoes, text);
+    json_t *vetoes =
+        option_vetoes_parse(answer_borrow(&scope, question), NULL, "owl,Red Fox", &problem);
+    text = option_answer_text(answer_borrow(&scope, vetoes));
     assert_string_equal(text, "owl,fox");
-    json_t *reviews = option_reviews_parse(question, NULL, "fox:Approve,owl:object", problem);
-    option_answer_text(reviews, text);
+    json_t *reviews = option_reviews_parse(answer_borrow(&scope, question), NULL,
+                                           "fox:Approve,owl:object", &problem);
+    text = option_answer_text(answer_borrow(&scope, reviews));
     assert_string_equal(text, "fox:approve,owl:object");
-    assert_null(option_vetoes_parse(question, NULL, "none", problem));
-    assert_null(option_reviews_parse(question, NULL, "fox:maybe", problem));
+    assert_null(option_vetoes_parse(answer_borrow(&scope, question), NULL, "none", &problem));
+    assert_null(option_reviews_parse(answer_borrow(&scope, question), NULL, "fox:maybe", &problem));
     assert_string_equal(problem, "the review of fox is approve or object, as in fox:approve");
-    json_decref(vetoes);
-    json_decref(reviews);
     json_t *order = json_of(shown);
-    vetoes = option_vetoes_parse(question, order, "3 1", problem);
-    option_answer_text(vetoes, text);
+    vetoes = option_vetoes_parse(answer_borrow(&scope, question), order, "3 1", &problem);
+    text = option_answer_text(answer_borrow(&scope, vetoes));
     assert_string_equal(text, "fox,owl");
-    reviews = option_reviews_parse(question, order, "2:object", problem);
-    option_answer_text(reviews, text);
+    reviews = option_reviews_parse(answer_borrow(&scope, question), order, "2:object", &problem);
+    text = option_answer_text(answer_borrow(&scope, reviews));
     assert_string_equal(text, "cat-1:object");
-    json_decref(vetoes);
-    json_decref(reviews);
     json_decref(order);
     json_decref(question);
+    scope_clear(&scope);
 }
 
 /* The cluster's answers have integers as strings, and other questions have plain answers. */
@@ -251,12 +255,13 @@ static void answers_of_the_cluster_are_shown(void **state)
     (void)state;
     static const char *const cases[][2] = {
         {"{'fox':'7','owl':'3'}", "fox:7,owl:3"}, {"'yes'", "yes"}, {"'7'", "7"}, {"null", ""}};
-    char text[OPTION_ANSWER_BYTES];
+    const char *text;
     for (size_t i = 0; i < COUNT(cases); i++) {
         json_t *value = json_of(cases[i][0]);
-        option_answer_text(value, text);
+        text = option_answer_text(answer_borrow(&scope, value));
         assert_string_equal(text, cases[i][1]);
         json_decref(value);
+        scope_clear(&scope);
     }
 }
 

@@ -10,6 +10,8 @@
 #include "common/json/convert.h"
 #include "tools/conclave/voting/option_order.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 static json_t *question_of(const json_t *vector)
 {
     json_t *options = json_array();
@@ -50,15 +52,18 @@ static void options_are_in_the_order_of_their_hashes(void **state)
     json_array_foreach(json_object_get(file, "cases"), i, vector)
     {
         json_t *question = question_of(vector);
-        json_t *order = option_order(cluster, convert_text(vector, "poll"), question,
-                                     convert_text(vector, "member"));
+        json_t *order = option_order(cluster, convert_text(vector, "poll"),
+                                     answer_borrow(&scope, question),
+                                     convert_text(vector, "member"))
+                            .json;
         expect_order(order, json_object_get(vector, "order"));
-        json_decref(order);
+        scope_clear(&scope);
         (void)json_object_set_new(question, "order", json_string("fixed"));
-        order = option_order(cluster, convert_text(vector, "poll"), question,
-                             convert_text(vector, "member"));
+        order = option_order(cluster, convert_text(vector, "poll"), answer_borrow(&scope, question),
+                             convert_text(vector, "member"))
+                    .json;
         expect_order(order, json_object_get(vector, "options"));
-        json_decref(order);
+        scope_clear(&scope);
         json_decref(question);
     }
     json_decref(file);

@@ -9,6 +9,8 @@
 
 #include "tools/conclave/voting/reasons.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 static const char poll_text[] =
     "{\"title\":\"Team lunch\",\"questions\":["
     "{\"question\":\"pizza\",\"title\":\"Shall we order pizza for the lunch on Friday?\","
@@ -29,22 +31,20 @@ static void expect_hint(const char *question, const char *why, const char *expec
 {
     struct cli cli = {.author = "bob"};
     struct reasons reasons = {.cli = &cli,
-                              .poll = json_loads(poll_text, 0, NULL),
-                              .ballots = json_loads(ballots_text, 0, NULL),
+                              .poll = answer_own(&scope, json_loads(poll_text, 0, NULL)),
+                              .ballots = answer_own(&scope, json_loads(ballots_text, 0, NULL)),
                               .is_hint = true,
                               .asked = true};
     struct draft draft;
     struct reason_measures measures;
-    char hint[REASONS_HINT_BYTES];
-    assert_true(reasons.poll != NULL && reasons.ballots != NULL);
-    draft_init(&draft, "lunch");
+    assert_true(reasons.poll.json != NULL && reasons.ballots.json != NULL);
+    draft_init(&draft, &scope, "lunch");
     struct draft_answer *answer = draft_answer(&draft, slice_of_text(question));
-    assert_true(answer != NULL && draft_set_why(&draft, answer, why));
+    assert_non_null(answer);
+    draft_set_why(&draft, answer, why);
     assert_true(reasons_measure(&reasons, "lunch", answer, &measures));
-    reasons_hint(&measures, hint);
-    assert_string_equal(hint, expected);
-    draft_close(&draft);
-    reasons_close(&reasons);
+    assert_string_equal(reasons_hint(&scope, &measures), expected);
+    scope_clear(&scope);
 }
 
 static void each_finding_has_a_hint(void **state)
@@ -89,12 +89,13 @@ static void other_questions_are_not_measured(void **state)
 {
     (void)state;
     struct cli cli = {.author = "bob"};
-    struct reasons reasons = {.cli = &cli, .poll = json_loads(poll_text, 0, NULL), .asked = true};
+    struct reasons reasons = {
+        .cli = &cli, .poll = answer_own(&scope, json_loads(poll_text, 0, NULL)), .asked = true};
     char why[] = "Because.";
     const struct draft_answer answer = {.question = "soup", .why = why};
     struct reason_measures measures;
     assert_false(reasons_measure(&reasons, "lunch", &answer, &measures));
-    reasons_close(&reasons);
+    scope_clear(&scope);
 }
 
 int main(void)

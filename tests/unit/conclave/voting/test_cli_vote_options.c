@@ -13,6 +13,8 @@
 #include "tools/conclave/voting/option_words.h"
 #include "tools/conclave/voting/vote_ask.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 /* The voter sees the owl first. The last question has an id that is a number. */
 static const char *const poll_text =
     "{'title':'Design','questions':["
@@ -62,8 +64,9 @@ static void vote(const char *lines, struct draft *draft, char **said)
     assert_true(input != NULL && file != NULL);
     const struct output output = {.file = file, .error = file, .width = 80};
     int signal_number;
-    draft_init(draft, "design");
-    assert_int_equal(vote_ask(&output, input, poll, voter, true, NULL, draft, &signal_number),
+    draft_init(draft, &scope, "design");
+    assert_int_equal(vote_ask(&output, input, answer_borrow(&scope, poll),
+                              answer_borrow(&scope, voter), true, NULL, draft, &signal_number),
                      VOTE_ASK_SEND);
     (void)fclose(input);
     (void)fclose(file);
@@ -80,8 +83,8 @@ static void expect_ballot(const struct draft *draft, const char *expected)
     struct body first;
     struct body second;
     assert_true(json_equal(json_object_get(ballot, "answers"), answers));
-    draft_init(&again, "design");
-    assert_true(draft_take_json(&again, ballot));
+    draft_init(&again, &scope, "design");
+    assert_true(draft_read_json(&again, ballot));
     body_init(&first);
     body_init(&second);
     draft_write(draft, 1, &first);
@@ -90,8 +93,6 @@ static void expect_ballot(const struct draft *draft, const char *expected)
     assert_memory_equal(first.pairs.data, second.pairs.data, first.pairs.size);
     body_close(&first);
     body_close(&second);
-    draft_close(&again);
-    json_decref(ballot);
     json_decref(answers);
 }
 
@@ -124,7 +125,7 @@ static void answers_are_numbers(void **state)
     expect_said(said, "Type the ids, best first: 2027 2028.");
     expect_said(said, "there is no option \"2\"");
     expect_said(said, "  food  Soup 3, Rice 7\n");
-    draft_close(&draft);
+    scope_clear(&scope);
     free(said);
 }
 
@@ -141,7 +142,7 @@ static void questions_and_vetoes_are_optional(void **state)
     expect_ballot(&draft, "[{'q':'logo','a':['cat'],'veto':['fox'],'why':'It is not ours.'},"
                           "{'q':'food','a':'abstain'}]");
     expect_said(said, "      veto  fox\n");
-    draft_close(&draft);
+    scope_clear(&scope);
     free(said);
 }
 
@@ -154,8 +155,8 @@ static void files_have_the_form_of_ballot_cast(void **state)
         "{'q':'day','a':[],'veto':['mon'],'why':'w','review':null}],'by':{'model':'m','version':"
         "null,'prompt':'00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff',"
         "'question':'ff112233445566778899aabbccddeeff00112233445566778899aabbccddeeff'}}");
-    draft_init(&draft, "design");
-    assert_true(draft_take_json(&draft, ballot));
+    draft_init(&draft, &scope, "design");
+    assert_true(draft_read_json(&draft, ballot));
     assert_string_equal(draft.answers[0].choice, "rice:7,soup:3");
     assert_string_equal(draft.answers[0].review, "rice:object");
     assert_false(draft.answers[0].veto);
@@ -164,7 +165,7 @@ static void files_have_the_form_of_ballot_cast(void **state)
     assert_int_equal(draft.by.question[0], 0xff);
     expect_ballot(&draft, "[{'q':'food','a':{'rice':7,'soup':3},'review':{'rice':'object'}},"
                           "{'q':'day','a':[],'veto':['mon'],'why':'w'}]");
-    draft_close(&draft);
+    scope_clear(&scope);
     json_decref(ballot);
 
     static const char *const wrong[] = {
@@ -173,10 +174,10 @@ static void files_have_the_form_of_ballot_cast(void **state)
         "{'answers':[],'by':{'model':'m'}}"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         ballot = json_of(wrong[i]);
-        draft_init(&draft, "design");
-        assert_false(draft_take_json(&draft, ballot));
+        draft_init(&draft, &scope, "design");
+        assert_false(draft_read_json(&draft, ballot));
         assert_string_not_equal(draft.problem, "");
-        draft_close(&draft);
+        scope_clear(&scope);
         json_decref(ballot);
     }
 }
@@ -204,18 +205,14 @@ static void words_say_what_is_left_out(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[512];
-        struct buffer words;
         (void)snprintf(text, sizeof text,
                        "{%s,'options':[{'id':'a','title':'A'},{'id':'b','title':'B'},"
                        "{'id':'c','title':'C'}]}",
                        cases[i].question);
         json_t *question = json_of(text);
         json_t *answer = json_of(cases[i].answer);
-        buffer_init(&words, sizeof text);
-        option_words(question, answer, &words);
-        buffer_append(&words, "", 1);
-        assert_string_equal((const char *)words.data, cases[i].words);
-        buffer_close(&words);
+        assert_string_equal(option_words(answer_borrow(&scope, question), answer), cases[i].words);
+        scope_clear(&scope);
         json_decref(question);
         json_decref(answer);
     }

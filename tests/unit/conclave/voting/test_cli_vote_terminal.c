@@ -26,6 +26,8 @@
 #include "tools/conclave/voting/rationale.h"
 #include "tools/conclave/voting/vote_ask.h"
 
+static struct scope scope; /* owns the drafts and texts of a test */
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static const char *const poll_text =
@@ -112,9 +114,10 @@ static enum vote_ask_result vote_with_hints(const struct step *steps, size_t cou
     json_t *poll = json_loads(poll_text, 0, NULL);
     json_t *voter = json_loads("{\"elector\":true,\"classes\":[],\"domains\":[]}", 0, NULL);
     int signal_number;
-    draft_init(draft, "p");
-    enum vote_ask_result result =
-        vote_ask(&output, input, poll, voter, false, reasons, draft, &signal_number);
+    draft_init(draft, &scope, "p");
+    enum vote_ask_result result = vote_ask(&output, input, answer_borrow(&scope, poll),
+                                           answer_borrow(&scope, voter), false, reasons, draft,
+                                           &signal_number);
     assert_int_equal(signal_number, 0);
     (void)fclose(input);
     (void)fclose(file);
@@ -149,7 +152,7 @@ static void a_pasted_text_is_one_text(void **state)
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
     assert_int_equal(draft.answer_count, 1);
     assert_string_equal(draft.answers[0].why, "It is fast.\n\nyes\ny\nIs it safe? It is.");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void pending_input_answers_nothing(void **state)
@@ -169,7 +172,7 @@ static void pending_input_answers_nothing(void **state)
     assert_int_equal(draft.answer_count, 1);
     assert_string_equal(draft.answers[0].question, "b");
     assert_string_equal(draft.answers[0].choice, "no");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Enters a line above 4,095 bytes, the limit of a terminal in canonical mode (termios(3)). */
@@ -186,7 +189,7 @@ static void a_long_line_is_whole(void **state)
     struct draft draft;
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
     assert_int_equal(strlen(draft.answers[0].why), 8000);
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Edits a line with Ctrl-U, Backspace (after a character of two bytes), Ctrl-W and the arrow
@@ -202,7 +205,7 @@ static void a_line_can_be_edited(void **state)
     struct draft draft;
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is fast too.");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void a_question_is_shown_again(void **state)
@@ -220,7 +223,7 @@ static void a_question_is_shown_again(void **state)
     struct draft draft;
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is fast.");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Expects Ctrl-D at the prompt to end the questions, and a refused rationale to be saved anyway. */
@@ -237,7 +240,7 @@ static void a_refused_text_is_saved(void **state)
     struct draft draft;
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_STOP);
     assert_string_equal(draft.answers[0].why, "Half an hour of work.");
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 /* Answers question b with this editor, and expects it to leave this rationale. */
@@ -255,7 +258,7 @@ static void edit_rationale(const char *editor, const char *expected)
     assert_int_equal(setenv("EDITOR", editor, 1), 0);
     assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, expected);
-    draft_close(&draft);
+    scope_clear(&scope);
 }
 
 static void long_texts_are_written_in_the_editor(void **state)
@@ -303,7 +306,7 @@ static void an_editor_that_saves_nothing_answers_nothing(void **state)
         assert_int_equal(setenv("EDITOR", cases[i].editor, 1), 0);
         assert_int_equal(vote_at_terminal(steps, COUNT(steps), &draft), VOTE_ASK_SEND);
         assert_string_equal(draft.answers[0].why, "Risk: none that we know of");
-        draft_close(&draft);
+        scope_clear(&scope);
     }
 }
 
@@ -320,16 +323,17 @@ static void a_hint_leads_back_to_the_text(void **state)
         {"Send this ballot? [y/N]: ", "y\n"},
     };
     struct cli cli = {.author = "bob"};
-    struct reasons reasons = {
-        .cli = &cli, .poll = json_loads(poll_text, 0, NULL), .asked = true, .code = CONCLAVE_OK};
+    struct reasons reasons = {.cli = &cli,
+                              .poll = answer_own(&scope, json_loads(poll_text, 0, NULL)),
+                              .asked = true,
+                              .code = CONCLAVE_OK};
     struct draft draft;
     assert_int_equal(unsetenv("VISUAL"), 0);
     assert_int_equal(setenv("EDITOR", "sed -i 's/^Fast/It is as fast as light/'", 1), 0);
     assert_int_equal(vote_with_hints(steps, COUNT(steps), &reasons, &draft), VOTE_ASK_SEND);
     assert_string_equal(draft.answers[0].why, "It is as fast as light.");
     assert_string_equal(draft.answers[1].why, "Risk: nobody needs it.");
-    draft_close(&draft);
-    reasons_close(&reasons);
+    scope_clear(&scope);
 }
 
 static void the_policy_is_checked_first(void **state)
@@ -349,23 +353,16 @@ static void the_policy_is_checked_first(void **state)
     };
     json_t *poll = json_loads(poll_text, 0, NULL);
     const json_t *question = json_array_get(json_object_get(poll, "questions"), 1);
-    const struct rationale rationale = rationale_of(question, true, false);
+    const struct rationale rationale = rationale_of(answer_borrow(&scope, question), true, false);
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char problem[RATIONALE_PROBLEM_BYTES];
-        assert_int_equal(rationale_check(&rationale, cases[i].why, problem),
-                         cases[i].problem[0] == '\0');
-        assert_string_equal(problem, cases[i].problem);
+        assert_string_equal(rationale_problem(&rationale, cases[i].why), cases[i].problem);
     }
-    struct buffer text;
-    buffer_init(&text, 1000);
-    rationale_describe(&rationale, &text);
-    assert_true(slice_is_text(buffer_slice(&text), "20 to 60 bytes, with the section \"Risk:\""));
-    buffer_clear(&text);
+    assert_string_equal(rationale_describe(&rationale),
+                        "20 to 60 bytes, with the section \"Risk:\"");
     const struct rationale unbounded = {.max = LIMIT_RATIONALE_BYTES,
                                         .sections = rationale.sections};
-    rationale_describe(&unbounded, &text);
-    assert_true(slice_is_text(buffer_slice(&text), "the section \"Risk:\""));
-    buffer_close(&text);
+    assert_string_equal(rationale_describe(&unbounded), "the section \"Risk:\"");
+    scope_clear(&scope);
     json_decref(poll);
 }
 
@@ -382,14 +379,14 @@ static void a_ballot_that_is_not_cast_is_kept(void **state)
     struct draft again;
     assert_non_null(mkdtemp(home));
     assert_int_equal(setenv("XDG_DATA_HOME", home, 1), 0);
-    draft_init(&draft, "p");
-    draft_init(&again, "p");
-    assert_true(draft_take_answer(&draft, "a=7") && draft_take_answer(&draft, "b=no"));
+    draft_init(&draft, &scope, "p");
+    draft_init(&again, &scope, "p");
+    assert_true(draft_add_answer(&draft, "a=7") && draft_add_answer(&draft, "b=no"));
     ballot_keep(&cli, &draft);
     assert_int_equal(fflush(cli.output.error), 0);
     assert_int_equal(said_size, 0); /* without a rationale, no file is written */
-    assert_true(draft_take_why(&draft, "b=One.\n\n\"Two\", caf\xc3\xa9.") &&
-                draft_take_veto(&draft, "b"));
+    assert_true(draft_add_why(&draft, "b=One.\n\n\"Two\", caf\xc3\xa9.") &&
+                draft_add_veto(&draft, "b"));
     ballot_keep(&cli, &draft);
     assert_int_equal(fflush(cli.output.error), 0);
 
@@ -399,15 +396,14 @@ static void a_ballot_that_is_not_cast_is_kept(void **state)
     assert_int_equal(stat(path, &file), 0);
     assert_int_equal(file.st_mode & 0777, 0600);
     json_t *ballot = json_load_file(path, 0, NULL);
-    assert_true(draft_take_json(&again, ballot));
+    assert_true(draft_read_json(&again, ballot));
     assert_int_equal(again.answer_count, 2);
     assert_string_equal(again.answers[0].choice, "7");
     assert_string_equal(again.answers[1].choice, "no");
     assert_string_equal(again.answers[1].why, "One.\n\n\"Two\", caf\xc3\xa9.");
     assert_true(again.answers[1].veto);
     json_decref(ballot);
-    draft_close(&draft);
-    draft_close(&again);
+    scope_clear(&scope);
     (void)fclose(cli.output.error);
     free(said);
     assert_int_equal(unlink(path), 0);
@@ -432,8 +428,8 @@ static void a_kept_ballot_replaces_no_other(void **state)
     struct draft draft;
     scratch_make(home);
     assert_int_equal(setenv("XDG_DATA_HOME", home, 1), 0);
-    draft_init(&draft, "p");
-    assert_true(draft_take_answer(&draft, "b=no") && draft_take_why(&draft, "b=One."));
+    draft_init(&draft, &scope, "p");
+    assert_true(draft_add_answer(&draft, "b=no") && draft_add_why(&draft, "b=One."));
     ballot_keep(&cli, &draft); /* creates the directory */
     uint64_t now_ms = clock_wall_ms(&clock_system) + 1;
     for (unsigned i = 0; i < TAKEN; i++) {
@@ -443,7 +439,7 @@ static void a_kept_ballot_replaces_no_other(void **state)
         (void)close(file);
     }
     ballot_keep(&cli, &draft);
-    draft_close(&draft);
+    scope_clear(&scope);
     for (unsigned i = 0; i < TAKEN; i++) {
         struct stat file;
         snprintf(path, sizeof path, "%s/conclave/ballots/p.%" PRIu64 ".json", home, now_ms + i);
@@ -497,8 +493,8 @@ static void a_ballot_that_is_being_sent_is_kept(void **state)
     struct draft draft;
     assert_non_null(mkdtemp(home));
     assert_int_equal(setenv("XDG_DATA_HOME", home, 1), 0);
-    draft_init(&draft, "p");
-    assert_true(draft_take_answer(&draft, "b=no") && draft_take_why(&draft, "b=One."));
+    draft_init(&draft, &scope, "p");
+    assert_true(draft_add_answer(&draft, "b=no") && draft_add_why(&draft, "b=One."));
     ballot_keep_begin(&draft);
     ballot_keep_end(&cli, &draft, true);
     snprintf(path, sizeof path, "%s/conclave/ballots", home);
@@ -527,7 +523,7 @@ static void a_ballot_that_is_being_sent_is_kept(void **state)
     const json_t *answer = json_array_get(json_object_get(ballot, "answers"), 0);
     assert_string_equal(json_string_value(json_object_get(answer, "why")), "One.");
     json_decref(ballot);
-    draft_close(&draft);
+    scope_clear(&scope);
     (void)close(ends[0]);
     (void)close(ends[1]);
     assert_int_equal(unlink(path), 0);
