@@ -1,82 +1,83 @@
 /* conclave delegate: lets another member's ballot count for the user, and shows delegations. */
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "common/base/clock.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "arguments/until.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 
-#define SCOPE_BYTES (LIMIT_ID_BYTES + sizeof "the category ")
-#define UNTIL_BYTES (UNTIL_BOTH_BYTES + sizeof " until ")
-
-/* Writes the scope that --poll and --category name. */
-static void write_scope(const char *poll, const char *category, char text[SCOPE_BYTES])
+/* Describes the polls in which a delegation holds. NULL and "" mean that it names none. */
+static const char *describe_polls(struct scope *scope, const char *poll, const char *category)
 {
     if (poll != NULL && poll[0] != '\0') {
-        (void)snprintf(text, SCOPE_BYTES, "the poll %s", poll);
-    } else if (category != NULL && category[0] != '\0') {
-        (void)snprintf(text, SCOPE_BYTES, "the category %s", category);
-    } else {
-        (void)snprintf(text, SCOPE_BYTES, "all polls");
+        return scope_format(scope, "the poll %s", poll);
     }
+    if (category != NULL && category[0] != '\0') {
+        return scope_format(scope, "the category %s", category);
+    }
+    return "all polls";
 }
 
 /* --- Showing --- */
 
-static const struct listing_column columns[] = {
-    {"WHO", OUTPUT_LEFT},
-    {"DELEGATE", OUTPUT_LEFT},
-    {"IN", OUTPUT_LEFT},
-    {"UNTIL", OUTPUT_LEFT},
-    {NULL, 0},
-};
-
-/* `yours` is true for the user's own delegations. */
-static void add_row(struct output_table *table, const json_t *item, bool yours)
+static const char *polls_of(struct answer delegation, void *context)
 {
-    char scope[SCOPE_BYTES];
-    char until[FORMAT_TIME_BYTES] = "";
-    const char *to = convert_text(item, "to");
-    write_scope(convert_text(item, "poll"), convert_text(item, "category"), scope);
-    if (convert_u64(item, "until") > 0) {
-        format_time(convert_u64(item, "until"), until);
-    }
-    output_table_cell(table, yours ? "you" : convert_text(item, "member"));
-    output_table_cell(table, !yours ? "you" : to[0] == '\0' ? "nobody" : to);
-    output_table_cell(table, scope);
-    output_table_cell(table, until);
+    (void)context;
+    return describe_polls(delegation.scope, answer_text(delegation, "poll"),
+                          answer_text(delegation, "category"));
 }
 
-/* Lists the user's own delegations, or those to the user. Returns 0 or the exit status. */
-static int list(struct cli *cli, bool yours, struct json_stream *stream, struct output_table *table)
+static const char *end_of(struct answer delegation, void *context)
 {
-    struct pages pages;
-    pages_open(&pages, cli, "delegation.list", "place", NULL);
-    body_text(&pages.params, yours ? "member" : "to", cli->author);
-    while (pages_next(&pages)) {
+    (void)context;
+    return answer_u64(delegation, "until") > 0 ? answer_format(delegation, "{until:time}") : "";
+}
+
+/* One table has the rows of both lists. */
+static const struct listing_column own_columns[] = {
+    {"WHO", OUTPUT_LEFT, .template = "you"},
+    {"DELEGATE", OUTPUT_LEFT, .template = "{to|nobody}"},
+    {"IN", OUTPUT_LEFT, .text = polls_of},
+    {"UNTIL", OUTPUT_LEFT, .text = end_of},
+    {0},
+};
+
+static const struct listing_column received_columns[] = {
+    {"WHO", OUTPUT_LEFT, .template = "{member}"},
+    {"DELEGATE", OUTPUT_LEFT, .template = "you"},
+    {"IN", OUTPUT_LEFT, .text = polls_of},
+    {"UNTIL", OUTPUT_LEFT, .text = end_of},
+    {0},
+};
+
+/* Lists the user's own delegations, or those to the user. Returns 0 or the exit status. */
+static int list(struct cli *cli, bool is_own, struct json_stream *stream,
+                struct output_table *table)
+{
+    struct pager pager = pager_open(cli_source(cli), "place", "delegation.list",
+                                    PARAMS(param_text(is_own ? "member" : "to", cli->author)));
+    while (pager_next(&pager)) {
         if (cli->output.json) {
-            json_t *member = stream->begun ? NULL : json_string(cli->author);
-            json_stream_field(stream, "member", member);
-            json_decref(member);
-            json_stream_items(stream, yours ? "delegations" : "to_you", pages.items);
+            json_stream_field(stream, "member",
+                              stream->begun ? NULL
+                                            : scope_json(&cli->scope, json_string(cli->author)));
+            json_stream_items(stream, is_own ? "delegations" : "to_you",
+                              answer_at(pager.page, "items").json);
             continue;
         }
-        for (size_t i = 0; i < json_array_size(pages.items); i++) {
-            add_row(table, json_array_get(pages.items, i), yours);
+        answer_foreach (delegation, pager.page, "items") {
+            listing_add_row(table, is_own ? own_columns : received_columns, delegation, NULL);
         }
-        if (!pages.is_last) {
+        if (!pager.is_last) {
             output_table_flush(table, &cli->output);
         }
     }
-    return pages_close(&pages);
+    return pager.code == CONCLAVE_OK ? 0 : cli->status;
 }
 
 static int show(struct cli *cli)
@@ -84,7 +85,7 @@ static int show(struct cli *cli)
     struct json_stream stream;
     struct output_table table;
     json_stream_open(&stream, &cli->output, "delegations");
-    listing_table_init(&table, columns);
+    listing_table_init(&table, own_columns);
     int status = session_load_key(cli);
     status = status == 0 ? list(cli, true, &stream, &table) : status;
     status = status == 0 ? list(cli, false, &stream, &table) : status;
@@ -98,16 +99,10 @@ static int show(struct cli *cli)
 
 /* --- Changing --- */
 
-/* Writes the last moment in force, if --until was given, and sets `end` to " until TIME" or "".
- * Returns 0 or the exit status. */
-static int write_until(struct cli *cli, struct body *body, char end[UNTIL_BYTES])
+/* Parses --until, the last moment at which the delegation holds. Returns 0 or the exit status. */
+static int parse_until(struct cli *cli, const char *text, uint64_t *until_ms)
 {
-    const char *text = args_text(&cli->args, "until");
     struct until until;
-    end[0] = '\0';
-    if (text == NULL) {
-        return 0;
-    }
     if (!until_parse(text, clock_wall_ms(&clock_system), &until)) {
         return cli_usage(
             cli,
@@ -120,39 +115,29 @@ static int write_until(struct cli *cli, struct body *body, char end[UNTIL_BYTES]
         status = session_connect(cli);
         until.ms += status == 0 ? own_clock_cluster_ms(cli) : 0;
     }
-    char time[UNTIL_BOTH_BYTES];
-    until_both_text(until.ms, time);
-    (void)snprintf(end, UNTIL_BYTES, " until %s", time);
-    body_u64(body, "until", until.ms);
+    *until_ms = until.ms;
     return status;
 }
 
-/* Warns if the delegate's vote cannot count for the user in this poll, and returns whether it can.
- */
+/* Returns whether the delegate's vote can count for the user in this poll, and warns if not. */
 static bool check_poll(struct cli *cli, const char *id, const char *to, json_t **warnings)
 {
-    struct body params;
-    enum conclave_code code;
-    body_init(&params);
-    body_text(&params, "id", id);
-    json_t *poll = session_try(cli, "poll.get", &params, &code);
-    body_init(&params);
-    body_text(&params, "id", id);
-    body_text(&params, "member", to);
-    json_t *roll = session_try(cli, "poll.roll", &params, &code);
-    bool counts = poll == NULL || !convert_is_null(poll, "delegation");
-    bool votes = roll == NULL ||
-                 convert_bool(json_array_get(json_object_get(roll, "items"), 0), "elector");
-    if (!counts) {
+    struct answer poll =
+        cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_quiet = true, .is_fresh = true);
+    struct answer roll = cli_ask(cli, "poll.roll",
+                                 PARAMS(param_text("id", id), param_text("member", to)),
+                                 .is_quiet = true, .is_fresh = true);
+    if (poll.json != NULL && !answer_has(poll, "delegation")) {
         warnings_add(warnings, "the poll %s does not count delegated votes, so vote yourself", id);
-    } else if (!votes) {
+        return false;
+    }
+    if (roll.json != NULL && !answer_has(roll, "items.0.elector")) {
         warnings_add(warnings,
                      "%s has no vote in the poll %s: choose another delegate, or vote yourself", to,
                      id);
+        return false;
     }
-    json_decref(poll);
-    json_decref(roll);
-    return counts && votes;
+    return true;
 }
 
 /* Returns false if two delegations name different polls (or categories), because they never apply
@@ -163,69 +148,58 @@ static bool overlaps(const char *id, const char *other, int compare(const char *
 }
 
 /* Warns if the delegate delegates to the user in the same polls. */
-static void check_circle(struct cli *cli, const char *to, json_t **warnings)
+static void check_cycle(struct cli *cli, const char *to, json_t **warnings)
 {
-    struct body params;
-    enum conclave_code code;
-    body_init(&params);
-    body_text(&params, "member", to);
-    json_t *theirs = session_try(cli, "delegation.list", &params, &code);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(json_object_get(theirs, "items"), i, item)
-    {
-        const char *poll = convert_text(item, "poll");
-        const char *category = convert_text(item, "category");
-        if (strcmp(convert_text(item, "to"), cli->author) == 0 &&
-            overlaps(args_text(&cli->args, "poll"), poll, strcmp) &&
-            overlaps(args_text(&cli->args, "category"), category, strcasecmp)) {
-            char scope[SCOPE_BYTES];
-            write_scope(poll, category, scope);
+    struct answer theirs = cli_ask(cli, "delegation.list", PARAMS(param_text("member", to)),
+                                   .is_quiet = true, .is_fresh = true);
+    answer_foreach (delegation, theirs, "items") {
+        if (answer_is(delegation, "to", cli->author) &&
+            overlaps(args_text(&cli->args, "poll"), answer_text(delegation, "poll"), strcmp) &&
+            overlaps(args_text(&cli->args, "category"), answer_text(delegation, "category"),
+                     strcasecmp)) {
             warnings_add(warnings,
                          "you are also the delegate of %s in %s: if neither of you votes, nobody "
                          "votes for you",
-                         to, scope);
-            break;
+                         to, polls_of(delegation, NULL));
+            return;
         }
     }
-    json_decref(theirs);
 }
 
-static int set(struct cli *cli, struct body *body, const char *to, const char *scope)
+/* Sets the delegate `to`, or nobody if it is NULL. */
+static int set(struct cli *cli, const char *to, const char *poll, const char *category)
 {
-    const char *poll = args_text(&cli->args, "poll");
-    char end[UNTIL_BYTES];
-    bool counts = true;
-    json_t *warnings = NULL;
-    json_t *reply;
-    int status = write_until(cli, body, end);
-    if (status == 0) {
-        status = member_id_resolve_to_sign(cli, &to);
-    }
-    if (status != 0) {
-        body_close(body);
-        return status;
-    }
-    if (to != NULL) {
-        body_text(body, "to", to);
-    } else {
-        body_json(body, "to", json_null());
-    }
-    status = session_submit(cli, "delegation.set", body, &reply);
+    struct scope *scope = &cli->scope;
+    const char *until = args_text(&cli->args, "until");
+    uint64_t until_ms = 0;
+    int status = until == NULL ? 0 : parse_until(cli, until, &until_ms);
+    status = status == 0 ? member_id_resolve_to_sign(cli, &to) : status;
     if (status != 0) {
         return status;
     }
-    if (to != NULL) {
-        check_circle(cli, to, &warnings);
-        counts = poll == NULL || check_poll(cli, poll, to, &warnings);
+    struct answer reply =
+        cli_submit(cli, "delegation.set",
+                   PARAMS(param_text("poll", poll), param_text("category", category),
+                          param_if(until != NULL, param_number("until", until_ms)),
+                          to == NULL ? param_json("to", json_null()) : param_text("to", to)));
+    if (reply.json == NULL) {
+        return cli->status;
     }
-    warnings_give(cli, warnings, reply);
+    const char *extent = describe_polls(scope, poll, category);
+    if (until != NULL) {
+        extent = scope_format(scope, "%s until %s", extent, until_both_time(scope, until_ms));
+    }
     if (to == NULL) {
-        return session_done(cli, reply, "nobody votes for you in %s%s", scope, end);
+        return cli_done(cli, reply, scope_format(scope, "nobody votes for you in %s", extent));
     }
-    return counts ? session_done(cli, reply, "%s votes for you in %s%s, unless you vote yourself",
-                                 to, scope, end)
-                  : session_done(cli, reply, "%s is now your delegate in %s%s", to, scope, end);
+    json_t *warnings = NULL;
+    check_cycle(cli, to, &warnings);
+    bool counts = poll == NULL || check_poll(cli, poll, to, &warnings);
+    warnings_give(cli, warnings, reply.json);
+    return cli_done(
+        cli, reply,
+        counts ? scope_format(scope, "%s votes for you in %s, unless you vote yourself", to, extent)
+               : scope_format(scope, "%s is now your delegate in %s", to, extent));
 }
 
 static int run(struct cli *cli)
@@ -235,8 +209,6 @@ static int run(struct cli *cli)
     const char *category = args_text(&cli->args, "category");
     bool nobody = args_given(&cli->args, "nobody");
     bool ends = args_given(&cli->args, "end");
-    char scope[SCOPE_BYTES];
-    struct body body;
     if ((to != NULL) + nobody + ends > 1) {
         return cli_usage(cli, "name a delegate, or use --nobody or --end, but only one of these");
     }
@@ -252,16 +224,14 @@ static int run(struct cli *cli)
     if (ends && args_given(&cli->args, "until")) {
         return cli_usage(cli, "--end ends the delegation now, so it takes no --until");
     }
-    write_scope(poll, category, scope);
-    body_init(&body);
-    body_text(&body, "poll", poll);
-    body_text(&body, "category", category);
     if (!ends) {
-        return set(cli, &body, to, scope);
+        return set(cli, to, poll, category);
     }
-    json_t *reply;
-    int status = session_submit(cli, "delegation.end", &body, &reply);
-    return status != 0 ? status : session_done(cli, reply, "ended your delegation in %s", scope);
+    struct answer reply = cli_submit(
+        cli, "delegation.end", PARAMS(param_text("poll", poll), param_text("category", category)));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "ended your delegation in %s",
+                                 describe_polls(&cli->scope, poll, category)));
 }
 
 static const struct args_option options[] = {
