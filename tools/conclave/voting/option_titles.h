@@ -2,10 +2,10 @@
 #ifndef CONCLAVE_OPTION_TITLES_H
 #define CONCLAVE_OPTION_TITLES_H
 
-#include <jansson.h>
+#include "client/answer/answer.h"
 
 /* Adds a warning for each option whose title an earlier option of its question has too. Letter
- * case and spaces do not count. `questions` are those of poll.get. */
-void option_titles_check(const json_t *questions, json_t **warnings);
+ * case and spaces do not count. `poll` is the answer of poll.get. */
+void option_titles_check(struct answer poll, json_t **warnings);
 
 #endif

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
@@ -14,9 +13,7 @@
 #include "voting/option_titles.h"
 #include "voting/poll_questions.h"
 
-#define ROLL_PAGE_ITEMS 1000u
-
-static json_t *take_classes(struct cli *cli)
+static json_t *read_classes(struct cli *cli)
 {
     size_t count = args_count(&cli->args, "class");
     json_t *classes = count == 0 ? NULL : json_array();
@@ -50,7 +47,7 @@ static int check_duration(struct cli *cli, const char *option, const char *text,
 
 /* Sets the poll's deadline from --for or --until. With --until, also sets `end`. Returns 0, or the
  * exit status. */
-static int take_closing(struct cli *cli, json_t *poll, struct until *end)
+static int read_closing(struct cli *cli, json_t *poll, struct until *end)
 {
     const char *open_for = args_text(&cli->args, "for");
     const char *until = args_text(&cli->args, "until");
@@ -94,78 +91,43 @@ static const char *const text_keys[] = {"id",       "title", "policy",     "prop
                                         "none",     "order", "supersedes", "classes",  "imported",
                                         "category", "for",   "until",      NULL};
 
-/* Returns one page of the poll's roll, or NULL. A failure is not reported, because the poll is open
- * already. */
-static json_t *query_roll(struct cli *cli, const char *id, const char *after)
+/* Removes the voter's classes from `classes`. */
+static void remove_classes(json_t *classes, struct answer voter)
 {
-    struct body params;
-    struct buffer packed;
-    struct conclave_bytes answer;
-    json_t *page = NULL;
-    body_init(&params);
-    body_text(&params, "id", id);
-    body_text(&params, "after", after[0] == '\0' ? NULL : after);
-    body_u64(&params, "limit", ROLL_PAGE_ITEMS);
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    if (body_finish(&params, &packed) == CONCLAVE_OK &&
-        conclave_query(cli->client, "poll.roll", packed.data, packed.size, &answer) ==
-            CONCLAVE_OK) {
-        page = convert_packed_to_json(slice_of(answer.data, answer.size));
-    }
-    buffer_close(&packed);
-    body_close(&params);
-    return page;
-}
-
-/* Removes the classes of the members on this page from `classes`. */
-static void drop_found(json_t *classes, const json_t *items)
-{
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        const json_t *had = json_object_get(item, "classes");
-        for (size_t j = 0; j < json_array_size(had); j++) {
-            for (size_t k = json_array_size(classes); k > 0; k--) {
-                if (json_equal(json_array_get(classes, k - 1), json_array_get(had, j))) {
-                    (void)json_array_remove(classes, k - 1);
-                }
-            }
+    for (size_t i = json_array_size(classes); i > 0; i--) {
+        if (answer_contains(voter, "classes", convert_item_text(classes, i - 1))) {
+            (void)json_array_remove(classes, i - 1);
         }
     }
 }
 
 /* Warns of each class of the electorate without a member on the roll, because its name is probably
- * misspelt. */
-static void check_classes(struct cli *cli, const char *id, const json_t *named, json_t **warnings)
+ * misspelt. A failed query is not reported, because the poll is open already. */
+static void check_classes(struct cli *cli, struct answer poll, json_t **warnings)
 {
-    json_t *classes = json_copy((json_t *)(uintptr_t)named); /* json_copy does not change `named` */
-    char after[LIMIT_ID_BYTES + 1] = "";
-    bool more = json_array_size(classes) > 1; /* the cluster checks a single class itself */
-    while (more && json_array_size(classes) > 0) {
-        json_t *page = query_roll(cli, id, after);
-        const json_t *items = json_object_get(page, "items");
-        size_t count = json_array_size(items);
-        if (count == 0) {
-            json_decref(page);
-            json_decref(classes);
+    if (answer_count(poll, "classes") < 2) {
+        return; /* the cluster checks a single class itself */
+    }
+    struct answer missing = answer_own(poll.scope, json_copy(answer_at(poll, "classes").json));
+    struct pager roll = pager_open(cli_source(cli), "member", "poll.roll",
+                                   PARAMS(param_text("id", answer_text(poll, "id"))),
+                                   .is_quiet = true, .is_fresh = true);
+    pager_foreach (voter, &roll) {
+        remove_classes(missing.json, voter);
+        if (answer_count(missing, "") == 0) {
             return;
         }
-        drop_found(classes, items);
-        snprintf(after, sizeof after, "%s",
-                 convert_text(json_array_get(items, count - 1), "member"));
-        more = convert_bool(page, "more");
-        json_decref(page);
     }
-    for (size_t i = 0; json_array_size(named) > 1 && i < json_array_size(classes); i++) {
-        warnings_add(warnings, "no active member has the class \"%s\"",
-                     convert_item_text(classes, i));
+    if (roll.code != CONCLAVE_OK || answer_count(roll.page, "items") == 0) {
+        return;
     }
-    json_decref(classes);
+    answer_foreach (class, missing, "") {
+        warnings_add(warnings, "no active member has the class \"%s\"", answer_text(class, ""));
+    }
 }
 
 /* Sets the poll's category, and whether delegations count in it. Returns 0 or the exit status. */
-static int take_delegation(struct cli *cli, json_t *poll)
+static int read_delegation(struct cli *cli, json_t *poll)
 {
     const char *category = args_text(&cli->args, "category");
     uint64_t steps;
@@ -182,25 +144,16 @@ static int take_delegation(struct cli *cli, json_t *poll)
     return status;
 }
 
-/* Takes the poll from the open file, or makes an empty one. Returns a new reference, or NULL with
- * `status` set. */
-static json_t *take_file(struct cli *cli, int *status)
+/* Converts the short forms and the numbers in the poll of a file. Returns 0 or the exit status. */
+static int expand_file(struct cli *cli, json_t *poll)
 {
-    json_t *poll = cli->source == NULL ? json_object() : json_incref(cli->source->value);
-    if (poll != NULL) {
-        convert_restore_integers(poll, text_keys);
-        map_file_flag(json_object_get(poll, "delegation"), "quorum");
-        *status = poll_questions_expand(cli, json_object_get(poll, "questions"));
-    }
-    if (*status != 0) {
-        json_decref(poll);
-        return NULL;
-    }
-    return poll;
+    convert_restore_integers(poll, text_keys);
+    map_file_flag(json_object_get(poll, "delegation"), "quorum");
+    return poll_questions_expand(cli, json_object_get(poll, "questions"));
 }
 
 /* Sets the fields that the command line gives. Returns 0 or the exit status. */
-static int take_options(struct cli *cli, json_t *poll, struct until *end)
+static int read_options(struct cli *cli, json_t *poll, struct until *end)
 {
     const char *id = args_word(&cli->args, 0);
     const char *title = args_text(&cli->args, "title");
@@ -211,19 +164,20 @@ static int take_options(struct cli *cli, json_t *poll, struct until *end)
     }
     if (!args_given(&cli->args, "file") || poll_questions_given(&cli->args)) {
         title = json_string_value(json_object_get(poll, "title"));
-        json_t *questions = poll_questions_take(cli, id, title, &status);
-        if (questions == NULL) {
+        json_t *questions = scope_json(&cli->scope, json_array());
+        status = poll_questions_read(cli, id, title, questions);
+        if (status != 0) {
             return status;
         }
-        (void)json_object_set_new(poll, "questions", questions);
+        (void)json_object_set(poll, "questions", questions);
     }
-    json_t *classes = take_classes(cli);
+    json_t *classes = read_classes(cli);
     if (classes != NULL) {
         (void)json_object_set_new(poll, "classes", classes);
     }
-    status = take_delegation(cli, poll);
+    status = read_delegation(cli, poll);
     if (status == 0) {
-        status = take_closing(cli, poll, end);
+        status = read_closing(cli, poll, end);
     }
     map_file_point(cli, NULL, NULL);
     (void)json_object_del(poll, "for");
@@ -235,85 +189,60 @@ static int take_options(struct cli *cli, json_t *poll, struct until *end)
                : status;
 }
 
-/* Builds the poll in the format of poll.open. Returns a new reference, or NULL with `status`
- * set. */
-static json_t *take_poll(struct cli *cli, struct until *end, int *status)
+static bool has_options(struct answer poll)
 {
-    *status = 0;
-    json_t *poll = take_file(cli, status);
-    if (poll != NULL) {
-        *status = take_options(cli, poll, end);
+    answer_foreach (question, poll, "questions") {
+        if (answer_has(question, "options")) {
+            return true;
+        }
     }
-    if (*status != 0) {
-        json_decref(poll);
-        return NULL;
-    }
-    return poll;
+    return false;
 }
 
-/* Checks the titles that the cluster has, because options for proposals get the titles of these. */
-static void check_titles(struct cli *cli, const json_t *questions, json_t **warnings)
+/* Checks the titles of the opened poll, because the cluster gives an option for a proposal the
+ * title of this proposal. */
+static void check_titles(struct cli *cli, const char *id, json_t **warnings)
 {
-    struct body params;
-    enum conclave_code code;
-    bool has_options = false;
-    for (size_t i = 0; i < json_array_size(questions); i++) {
-        has_options |= json_object_get(json_array_get(questions, i), "options") != NULL;
-    }
-    if (!has_options) {
-        return;
-    }
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    json_t *poll = session_try(cli, "poll.get", &params, &code);
-    if (poll == NULL) {
+    struct answer poll =
+        cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_quiet = true, .is_fresh = true);
+    if (poll.json == NULL) {
         warnings_add(warnings, "cannot compare the titles of the options: %s",
-                     conclave_code_text(code));
+                     conclave_code_text(cli_source(cli)->code));
     }
-    option_titles_check(json_object_get(poll, "questions"), warnings);
-    json_decref(poll);
+    option_titles_check(poll, warnings);
 }
 
+/* Opens the poll of the open file, if there is one, and of the command line. */
 static int open_poll(struct cli *cli)
 {
-    int status = 0;
+    const char *id = args_word(&cli->args, 0);
     struct until end = {.kind = UNTIL_DURATION};
-    json_t *poll = take_poll(cli, &end, &status);
-    if (poll == NULL) {
-        return status;
-    }
-    struct body body;
-    body_init(&body);
-    const char *key;
-    json_t *value;
-    json_object_foreach(poll, key, value)
-    {
-        body_json(&body, key, value);
-    }
-    json_t *reply;
-    status = session_submit(cli, "poll.open", &body, &reply);
-    if (status == 0) {
-        json_t *warnings = NULL;
-        check_classes(cli, args_word(&cli->args, 0), json_object_get(poll, "classes"), &warnings);
-        check_titles(cli, json_object_get(poll, "questions"), &warnings);
-        warnings_give(cli, warnings, reply);
-    }
-    json_decref(poll);
+    struct answer poll = answer_own(
+        &cli->scope, cli->source == NULL ? json_object() : json_incref(cli->source->value));
+    int status = poll.json == NULL ? cli_no_memory(cli) : expand_file(cli, poll.json);
+    status = status == 0 ? read_options(cli, poll.json, &end) : status;
     if (status != 0) {
         return status;
     }
-    const json_t *result = json_object_get(reply, "result");
-    char closes[UNTIL_BOTH_BYTES];
-    if (end.kind == UNTIL_DURATION) {
-        format_time(convert_u64(result, "closes_at"), closes);
-    } else {
-        until_both_text(convert_u64(result, "closes_at"), closes);
+    struct answer reply = cli_submit(cli, "poll.open", PARAMS(param_fields(poll.json)));
+    if (reply.json == NULL) {
+        return cli->status;
     }
-    (void)session_done(cli, reply, "opened %s: %s on the roll (weight %s), closes %s",
-                       args_word(&cli->args, 0), convert_text(result, "roll"),
-                       convert_text(result, "weight"), closes);
-    poll_questions_explain(cli, args_word(&cli->args, 0));
-    return 0;
+    json_t *warnings = NULL;
+    check_classes(cli, poll, &warnings);
+    if (has_options(poll)) {
+        check_titles(cli, id, &warnings);
+    }
+    warnings_give(cli, warnings, reply.json);
+    uint64_t closes_ms = answer_u64(reply, "result.closes_at");
+    status = cli_done(
+        cli, reply,
+        scope_format(&cli->scope, "opened %s: %s, closes %s", id,
+                     answer_format(reply, "{result.roll} on the roll (weight {result.weight})"),
+                     end.kind == UNTIL_DURATION ? scope_time(&cli->scope, closes_ms)
+                                                : until_both_time(&cli->scope, closes_ms)));
+    poll_questions_explain(cli, id);
+    return status;
 }
 
 int poll_open_run(struct cli *cli)

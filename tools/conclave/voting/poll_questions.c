@@ -1,7 +1,6 @@
 /* See poll_questions.h. */
 #include "voting/poll_questions.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/decimal.h"
@@ -29,26 +28,22 @@ bool poll_questions_given(const struct args *args)
 
 /* --- Options --- */
 
-/* Parses "ID" or "ID=TITLE". Returns NULL after an error message. */
-static json_t *parse_option(struct cli *cli, const char *text, int *status)
+/* Parses "ID" or "ID=TITLE" into an empty object. Returns 0 or the exit status. */
+static int parse_option(struct cli *cli, const char *text, json_t *option)
 {
     size_t size = strcspn(text, "=");
     if (!envelope_id_valid(slice_of(text, size))) {
-        *status = cli_usage(cli,
-                            "--option %s: it must begin with an id (letters, digits and . _ - : +),"
-                            " such as fox='A red fox'",
-                            text);
-        return NULL;
+        return cli_usage(cli,
+                         "--option %s: it must begin with an id (letters, digits and . _ - : +),"
+                         " such as fox='A red fox'",
+                         text);
     }
-    json_t *option = json_object();
     (void)json_object_set_new(option, "id", json_stringn(text, size));
     if (text[size] == '=' && text[size + 1] != '\0' &&
         json_object_set_new(option, "title", json_string(text + size + 1)) != 0) {
-        *status = cli_usage(cli, "--option %s: it is not valid UTF-8", text);
-        json_decref(option);
-        return NULL;
+        return cli_usage(cli, "--option %s: it is not valid UTF-8", text);
     }
-    return option;
+    return 0;
 }
 
 /* Makes an option without a title stand for the proposal with its id. If there is none, the id
@@ -56,8 +51,6 @@ static json_t *parse_option(struct cli *cli, const char *text, int *status)
 static int complete_option(struct cli *cli, json_t *option)
 {
     const char *id = convert_text(option, "id");
-    struct body params;
-    enum conclave_code code;
     if (json_object_get(option, "title") != NULL || json_object_get(option, "proposal") != NULL) {
         return 0;
     }
@@ -65,14 +58,15 @@ static int complete_option(struct cli *cli, json_t *option)
     if (status != 0) {
         return status;
     }
-    body_init(&params);
-    body_text(&params, "id", id);
-    json_t *proposal = session_try(cli, "proposal.get", &params, &code);
-    if (proposal == NULL && code != CONCLAVE_UNKNOWN_PROPOSAL) {
+    struct scope scope = {.parent = &cli->scope}; /* a proposal can be large */
+    bool exists = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)), .scope = &scope,
+                          .is_quiet = true, .is_fresh = true)
+                      .json != NULL;
+    scope_clear(&scope);
+    if (!exists && cli_source(cli)->code != CONCLAVE_UNKNOWN_PROPOSAL) {
         return cli_failure(cli, NULL);
     }
-    (void)json_object_set_new(option, proposal == NULL ? "title" : "proposal", json_string(id));
-    json_decref(proposal);
+    (void)json_object_set_new(option, exists ? "proposal" : "title", json_string(id));
     return 0;
 }
 
@@ -99,63 +93,51 @@ static int set_once(struct cli *cli, json_t *question, const struct args_value *
     return 0;
 }
 
-/* Adds an option, or a field about the options, to a question. Returns 0 or the exit status. */
-static int add_to_question(struct cli *cli, json_t *question, const struct args_value *given)
+/* Adds one --option to a question. Returns 0 or the exit status. */
+static int add_option(struct cli *cli, json_t *question, const char *text)
 {
-    int status = 0;
-    if (strcmp(given->option->name, "option") != 0) {
-        return set_once(cli, question, given);
-    }
-    json_t *option = parse_option(cli, given->value, &status);
-    if (status == 0) {
-        status = complete_option(cli, option);
-    }
-    if (status != 0) {
-        json_decref(option);
-        return status;
-    }
+    json_t *option = scope_json(&cli->scope, json_object());
+    int status = parse_option(cli, text, option);
     if (json_object_get(question, "options") == NULL) {
         (void)json_object_set_new(question, "options", json_array());
     }
-    (void)json_array_append_new(json_object_get(question, "options"), option);
-    return 0;
+    (void)json_array_append(json_object_get(question, "options"), option);
+    return status == 0 ? complete_option(cli, option) : status;
 }
 
-/* Parses one --question or --proposal. Returns NULL with `status` set if it is invalid. */
-static json_t *take_question(struct cli *cli, const struct args_value *given, int *status)
+/* Adds one --question or --proposal. Returns 0 or the exit status. */
+static int add_question(struct cli *cli, json_t *questions, const struct args_value *given)
 {
     const char *problem = "it is not valid UTF-8";
     json_t *question = strcmp(given->option->name, "question") == 0
                            ? question_parse(given->value, NULL, &problem)
                            : question_of_proposal(given->value, NULL);
     if (question == NULL) {
-        *status = cli_usage(cli, "--%s %s: %s", given->option->name, given->value, problem);
+        return cli_usage(cli, "--%s %s: %s", given->option->name, given->value, problem);
     }
-    return question;
+    return json_array_append_new(questions, question) == 0 ? 0 : cli_no_memory(cli);
 }
 
-/* Returns the question to which the next option of the command line belongs. Adds the poll's own
- * question if there is none. Returns NULL with `status` set after a question about a proposal. */
-static json_t *current_question(struct cli *cli, json_t *questions, const char *poll,
-                                const char *title, const struct args_value *given, int *status)
+/* Adds an option, or a field about the options, to the last question. If there is none, first adds
+ * a question with the poll's id and title. Returns 0 or the exit status. */
+static int add_to_question(struct cli *cli, json_t *questions, const char *poll, const char *title,
+                           const struct args_value *given)
 {
-    size_t count = json_array_size(questions);
-    json_t *question = json_array_get(questions, count == 0 ? 0 : count - 1);
-    if (question == NULL) {
-        question = json_pack("{s:s}", "id", poll);
-        if (title != NULL) {
-            (void)json_object_set_new(question, "title", json_string(title));
-        }
-        (void)json_array_append_new(questions, question);
-    } else if (json_object_get(question, "proposal") != NULL) {
-        *status = cli_usage(cli,
-                            "--%s %s: the question before it is only about proposal %s: write "
-                            "--option %s to choose among several proposals",
-                            given->option->name, given->value, convert_text(question, "proposal"),
-                            convert_text(question, "proposal"));
-        return NULL;
+    if (json_array_size(questions) == 0 &&
+        json_array_append_new(questions, json_pack("{s:s, s:s*}", "id", poll, "title", title)) !=
+            0) {
+        return 0; /* the id is not UTF-8, so the caller reports that there is no question */
     }
-    return question;
+    json_t *question = json_array_get(questions, json_array_size(questions) - 1);
+    const char *proposal = json_string_value(json_object_get(question, "proposal"));
+    if (proposal != NULL) {
+        return cli_usage(cli,
+                         "--%s %s: the question before it is only about proposal %s: write "
+                         "--option %s to choose among several proposals",
+                         given->option->name, given->value, proposal, proposal);
+    }
+    return strcmp(given->option->name, "option") == 0 ? add_option(cli, question, given->value)
+                                                      : set_once(cli, question, given);
 }
 
 /* Returns whether the options are dates or amounts, which have a natural order. */
@@ -197,84 +179,72 @@ static int complete_question(struct cli *cli, json_t *question)
     return 0;
 }
 
-json_t *poll_questions_take(struct cli *cli, const char *poll, const char *title, int *status)
+int poll_questions_read(struct cli *cli, const char *poll, const char *title, json_t *questions)
 {
-    json_t *questions = json_array();
-    *status = 0;
-    for (size_t i = 0; *status == 0 && i < cli->args.value_count; i++) {
+    int status = 0;
+    for (size_t i = 0; status == 0 && i < cli->args.value_count; i++) {
         const struct args_value *given = &cli->args.values[i];
         const char *name = given->option->name;
         if (strcmp(name, "question") == 0 || strcmp(name, "proposal") == 0) {
-            json_t *question = take_question(cli, given, status);
-            if (question != NULL) {
-                (void)json_array_append_new(questions, question);
-            }
+            status = add_question(cli, questions, given);
         } else if (strcmp(name, "option") == 0 || strcmp(name, "winners") == 0 ||
                    strcmp(name, "none") == 0 || strcmp(name, "order") == 0) {
-            json_t *question = current_question(cli, questions, poll, title, given, status);
-            *status = question == NULL ? *status : add_to_question(cli, question, given);
+            status = add_to_question(cli, questions, poll, title, given);
         }
     }
-    for (size_t i = 0; *status == 0 && i < json_array_size(questions); i++) {
-        *status = complete_question(cli, json_array_get(questions, i));
+    for (size_t i = 0; status == 0 && i < json_array_size(questions); i++) {
+        status = complete_question(cli, json_array_get(questions, i));
     }
-    if (*status == 0 && json_array_size(questions) == 0) {
-        *status = cli_usage(cli, "the poll has no questions: use --question, --option, --proposal "
-                                 "or --file");
+    if (status == 0 && json_array_size(questions) == 0) {
+        return cli_usage(cli, "the poll has no questions: use --question, --option, --proposal "
+                              "or --file");
     }
-    if (*status != 0) {
-        json_decref(questions);
-        return NULL;
-    }
-    return questions;
+    return status;
 }
 
 /* --- Files --- */
 
-/* Returns the options of a list, or of a map from ids to titles, in their long form. Returns NULL
- * after an error message. */
-static json_t *expand_options(struct cli *cli, const json_t *options, int *status)
+/* Appends the options of a list, or of a map from ids to titles, to `full` in their long form.
+ * Returns 0 or the exit status. */
+static int expand_options(struct cli *cli, json_t *options, json_t *full)
 {
-    json_t *full = json_array();
+    int status = 0;
     size_t i;
     const char *id;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)options, id, value)
+    json_object_foreach(options, id, value)
     {
         (void)json_array_append_new(full, json_pack("{s:s, s:O}", "id", id, "title", value));
     }
     json_array_foreach(options, i, value)
     {
-        const char *text = json_string_value(value);
-        map_file_point(cli, value, NULL);
-        json_t *option = text == NULL ? json_incref(value) : parse_option(cli, text, status);
-        map_file_point(cli, NULL, NULL);
-        if (*status == 0 && json_is_object(option)) {
-            *status = complete_option(cli, option);
+        json_t *option = value;
+        if (json_is_string(value)) {
+            option = scope_json(&cli->scope, json_object());
+            map_file_point(cli, value, NULL);
+            int parsed = parse_option(cli, json_string_value(value), option);
+            status = parsed == 0 ? status : parsed; /* every invalid option is reported */
+            map_file_point(cli, NULL, NULL);
         }
-        (void)json_array_append_new(full, option);
+        if (status == 0 && json_is_object(option)) {
+            status = complete_option(cli, option);
+        }
+        (void)json_array_append(full, option);
     }
-    if (*status != 0) {
-        json_decref(full);
-        return NULL;
-    }
-    return full;
+    return status;
 }
 
 int poll_questions_expand(struct cli *cli, json_t *questions)
 {
-    size_t i;
-    json_t *question;
-    int status = 0;
-    json_array_foreach(questions, i, question)
-    {
-        const json_t *options = json_object_get(question, "options");
-        json_t *full = options == NULL ? NULL : expand_options(cli, options, &status);
-        if (status != 0) {
-            return status;
-        }
-        if (full != NULL) {
-            (void)json_object_set_new(question, "options", full);
+    answer_foreach (question, answer_borrow(&cli->scope, questions), "") {
+        json_t *options = answer_at(question, "options").json;
+        if (options != NULL) {
+            json_t *full = scope_json(&cli->scope, json_array());
+            int status = expand_options(cli, options, full);
+            if (status != 0) {
+                return status;
+            }
+            (void)json_object_set(question.json, "options", full);
         }
     }
     return 0;
@@ -282,48 +252,36 @@ int poll_questions_expand(struct cli *cli, json_t *questions)
 
 /* --- Afterwards --- */
 
-/* Writes an example of an answer to a question, as people type it. Returns its meaning. */
-static const char *write_example(const json_t *question, char *text, size_t size)
+/* Returns an example of an answer to a question, as people type it, and sets its meaning. */
+static const char *example_of(struct answer question, const char **meaning)
 {
-    const json_t *options = json_object_get(question, "options");
-    const json_t *rule = json_object_get(question, "rule");
-    const char *method = convert_text(rule, "method");
-    const char *first = convert_text(json_array_get(options, 0), "id");
-    const char *second = convert_text(json_array_get(options, 1), "id");
-    const char *max = convert_text(rule, "max");
-    bool is_score = strcmp(method, "score") == 0;
-    if (json_array_size(options) == 0) {
-        (void)snprintf(text, size, "%s", is_score ? max : "yes");
-        return is_score ? "the highest score" : "yes, no or abstain";
+    bool is_score = answer_is(question, "rule.method", "score");
+    if (answer_count(question, "options") == 0) {
+        *meaning = is_score ? "the highest score" : "yes, no or abstain";
+        return is_score ? answer_text(question, "rule.max") : "yes";
     }
     if (is_score) {
-        (void)snprintf(text, size, "%s:%s,...", first, max);
-        return "a score for each option";
+        *meaning = "a score for each option";
+        return answer_format(question, "{options.0.id}:{rule.max},...");
     }
-    (void)snprintf(text, size, "%s%s%s", first, second[0] == '\0' ? "" : ",", second);
-    return strcmp(method, "approval") == 0 ? "all that you approve, or none" : "the best first";
+    *meaning = answer_is(question, "rule.method", "approval") ? "all that you approve, or none"
+                                                              : "the best first";
+    return answer_format(question, "{options.0.id}[,{options.1.id}]");
 }
 
-void poll_questions_explain(struct cli *cli, const char *poll)
+void poll_questions_explain(struct cli *cli, const char *id)
 {
     const struct output *output = &cli->output;
-    struct body params;
-    enum conclave_code code;
-    char example[2 * LIMIT_ID_BYTES + 64];
     if (output->json || output->quiet) {
         return;
     }
-    body_init(&params);
-    body_text(&params, "id", poll);
-    json_t *answer = session_try(cli, "poll.get", &params, &code);
-    const json_t *questions = json_object_get(answer, "questions");
-    if (json_array_size(questions) == 1) {
-        const char *meaning = write_example(json_array_get(questions, 0), example, sizeof example);
-        output_print(output, OUTPUT_PLAIN, "vote with: conclave vote %s %s", poll, example);
-        output_print(output, OUTPUT_DIM, "  (%s)\n", meaning);
-    } else {
-        output_print(output, OUTPUT_PLAIN, "vote with: conclave vote %s", poll);
-        output_print(output, OUTPUT_DIM, "  (asks for each answer)\n");
-    }
-    json_decref(answer);
+    struct answer poll =
+        cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_quiet = true, .is_fresh = true);
+    const char *meaning = "asks for each answer";
+    const char *example = answer_count(poll, "questions") == 1
+                              ? example_of(answer_at(poll, "questions.0"), &meaning)
+                              : "";
+    output_print(output, OUTPUT_PLAIN, "vote with: conclave vote %s",
+                 scope_join(&cli->scope, " ", id, example));
+    output_print(output, OUTPUT_DIM, "  (%s)\n", meaning);
 }

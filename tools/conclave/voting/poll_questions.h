@@ -12,16 +12,17 @@
 /* Returns whether the command line has questions. */
 bool poll_questions_given(const struct args *args);
 
-/* Returns the questions in the format of poll.open, as a new reference, or NULL with `status` set.
- * An option without a title stands for the proposal with this id, if there is one, so this may
- * query the cluster. */
-json_t *poll_questions_take(struct cli *cli, const char *poll, const char *title, int *status);
+/* Appends the questions to an empty array, in the format of poll.open. An option without a title
+ * stands for the proposal with this id, if there is one, so this may query the cluster. Returns 0
+ * or the exit status. */
+int poll_questions_read(struct cli *cli, const char *poll, const char *title, json_t *questions)
+    MUST_USE;
 
 /* Replaces the short forms of options in a file: `options: [ada, ben]` and `options: {fox: A fox}`.
  * Returns 0 or the exit status. */
 int poll_questions_expand(struct cli *cli, json_t *questions);
 
 /* Prints how members vote in the poll, with an example for its question. */
-void poll_questions_explain(struct cli *cli, const char *poll);
+void poll_questions_explain(struct cli *cli, const char *id);
 
 #endif

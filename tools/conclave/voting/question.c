@@ -46,7 +46,7 @@ static bool has_part(const char *title)
 }
 
 /* Parses one part NAME=VALUE. Returns its length, or 0 with `problem` set if it is invalid. */
-static size_t take_part(json_t *question, const char *text, const char **problem)
+static size_t parse_part(json_t *question, const char *text, const char **problem)
 {
     size_t name_size;
     const char *name = find_part(text, &name_size);
@@ -90,7 +90,7 @@ json_t *question_parse(const char *text, const char *policy, const char **proble
     text += id_size;
     while (question != NULL && *text == ',') {
         text++;
-        size_t size = take_part(question, text, problem);
+        size_t size = parse_part(question, text, problem);
         if (size == 0) {
             json_decref(question);
             return NULL;

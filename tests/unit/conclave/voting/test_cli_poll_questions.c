@@ -52,13 +52,13 @@ static void options_become_questions(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct cli cli = {.output = {.file = stdout, .error = stderr}};
         char text[400];
-        int status = -1;
         snprintf(text, sizeof text, "%s", cases[i].words);
         parse(&cli, text);
-        json_t *questions = poll_questions_take(&cli, "logo", "Which?", &status);
-        assert_int_equal(status, 0);
+        json_t *questions = json_array();
+        assert_int_equal(poll_questions_read(&cli, "logo", "Which?", questions), 0);
         model_expect(questions, "%s", cases[i].questions);
         json_decref(questions);
+        cli_release(&cli);
         args_close(&cli.args);
     }
 }
@@ -78,11 +78,12 @@ static void faults_are_usage_errors(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct cli cli = {.output = {.file = stdout, .error = stderr}};
         char text[400];
-        int status = 0;
         snprintf(text, sizeof text, "%s", cases[i]);
         parse(&cli, text);
-        assert_null(poll_questions_take(&cli, "logo", "Which?", &status));
+        int status =
+            poll_questions_read(&cli, "logo", "Which?", scope_json(&cli.scope, json_array()));
         assert_int_equal(status, 2); /* docs/man/conclave.1, "EXIT STATUS": wrong usage */
+        cli_release(&cli);
         args_close(&cli.args);
     }
 }
@@ -110,6 +111,7 @@ static void untitled_options_can_be_proposals(void **state)
                  "'fox', 'title': 'A fox'}]}, {'id': 's'}]");
     assert_int_equal(fake_node_request_count(node), 2);
     json_decref(questions);
+    cli_release(&cli);
     conclave_close(cli.client);
     fake_node_stop(node);
 }
