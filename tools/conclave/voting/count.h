@@ -4,21 +4,20 @@
 #ifndef CONCLAVE_COUNT_H
 #define CONCLAVE_COUNT_H
 
-#include <jansson.h>
-
+#include "client/answer/answer.h"
 #include "terminal/output.h"
 
 /* Prints the tally of a question (docs/reference/PROTOCOL.md, "tally"). `final` means that the poll
  * is closed. */
-void count_print(const struct output *output, const json_t *tally, bool final);
+void count_print(const struct output *output, struct answer tally, bool final);
 
 /* Prints the titles of a question's options, which count_print may cut, and the headings that a
  * reason must have. */
-void count_wording(const struct output *output, const json_t *tally);
+void count_wording(const struct output *output, struct answer tally);
 
 /* Prints how many votes delegates carried in a poll or for a decision (docs/reference/PROTOCOL.md,
  * "delegation"). Prints nothing if delegations do not count in the poll. */
-void count_delegation(const struct output *output, const json_t *object, bool final);
+void count_delegation(const struct output *output, struct answer object, bool final);
 
 /* Returns the output style for an outcome. */
 enum output_style count_outcome_style(const char *outcome);

@@ -7,8 +7,7 @@
 #include <string.h>
 
 #include "terminal/text.h"
-#include "common/json/convert.h"
-#include "client/report/phrase.h"
+#include "client/answer/phrase.h"
 #include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
@@ -18,27 +17,24 @@
 #define TITLE_LEAST 8u
 #define GAP         2u
 
-#define NUMBER_BYTES (2 * PHRASE_BYTES + 32)
-
 struct bars {
     const struct output *output;
-    const json_t *tally;
+    struct answer tally;
     bool final;
     struct result_ids ids;
     uint64_t of, needed; /* `needed` 0: there is no line to reach */
     size_t title, title_width, bar, bar_width, number, mark; /* columns, from the left */
 };
 
-/* Writes the votes of an option: "5", or "5 (2 by delegates)". */
-static void number_of(const struct bars *bars, const char *id, char text[NUMBER_BYTES])
+/* Returns the votes of an option: "5", or "5 (2 by delegates)". */
+static const char *number_of(const struct bars *bars, const char *id)
 {
-    char votes[PHRASE_BYTES];
-    char carried[PHRASE_BYTES];
-    phrase_number(result_votes(bars->tally, id), votes);
-    phrase_number(result_carried(bars->tally, id), carried);
-    bool has_carried = result_carried(bars->tally, id) > 0;
-    snprintf(text, NUMBER_BYTES, "%s%s%s%s", votes, has_carried ? " (" : "",
-             has_carried ? carried : "", has_carried ? " by delegates)" : "");
+    struct scope *scope = bars->tally.scope;
+    const char *votes = phrase_number(scope, result_votes(bars->tally.json, id));
+    uint64_t carried = result_carried(bars->tally.json, id);
+    return carried == 0
+               ? votes
+               : scope_format(scope, "%s (%s by delegates)", votes, phrase_number(scope, carried));
 }
 
 static size_t greater(size_t a, size_t b)
@@ -49,18 +45,16 @@ static size_t greater(size_t a, size_t b)
 /* Divides the line between titles and bars. */
 static void measure(struct bars *bars)
 {
-    char text[NUMBER_BYTES];
     size_t id = 0;
     size_t title = 0;
     size_t number = 0;
     size_t mark = 0;
     for (size_t i = 0; i < bars->ids.count; i++) {
         const char *option = bars->ids.ids[i];
-        number_of(bars, option, text);
         id = greater(id, strlen(option));
         title = greater(title, text_width(count_title(bars->tally, option)));
-        number = greater(number, strlen(text));
-        mark = greater(mark, strlen(result_mark(bars->tally, option, bars->final)));
+        number = greater(number, strlen(number_of(bars, option)));
+        mark = greater(mark, strlen(result_mark(bars->tally.json, option, bars->final)));
     }
     size_t used = COUNT_INDENT + id + GAP + 1 + GAP + number + GAP + mark;
     size_t width = count_width(bars->output);
@@ -117,16 +111,14 @@ static void put_bar(const struct bars *bars, struct count_line *line, uint64_t v
 static void print_option(const struct bars *bars, const char *id)
 {
     struct count_line line = {.output = bars->output};
-    const char *mark = result_mark(bars->tally, id, bars->final);
+    const char *mark = result_mark(bars->tally.json, id, bars->final);
     enum output_style style = mark[0] == '\0' ? OUTPUT_PLAIN : count_mark_style(mark);
-    char number[NUMBER_BYTES];
-    number_of(bars, id, number);
     count_put(&line, COUNT_INDENT, mark[0] == '\0' ? OUTPUT_PLAIN : OUTPUT_BOLD, id);
     count_put_cut(&line, bars->title, bars->title_width, count_title(bars->tally, id));
     output_print(bars->output, OUTPUT_PLAIN, "%*s", (int)(bars->bar - line.column), "");
     line.column = bars->bar;
-    put_bar(bars, &line, result_votes(bars->tally, id), style);
-    count_put(&line, bars->number, OUTPUT_PLAIN, number);
+    put_bar(bars, &line, result_votes(bars->tally.json, id), style);
+    count_put(&line, bars->number, OUTPUT_PLAIN, number_of(bars, id));
     count_put(&line, bars->mark, style, mark);
     count_end(&line);
 }
@@ -135,13 +127,10 @@ static void print_option(const struct bars *bars, const char *id)
 static void print_line(const struct bars *bars)
 {
     struct count_line line = {.output = bars->output};
-    char needed[PHRASE_BYTES];
-    char of[PHRASE_BYTES];
-    char text[NUMBER_BYTES];
-    phrase_number(bars->needed, needed);
-    phrase_number(bars->of, of);
-    snprintf(text, sizeof text, "%s of %s%s needed", needed, of,
-             result_is(bars->tally, "score") ? " points" : "");
+    struct scope *scope = bars->tally.scope;
+    const char *text = scope_format(scope, "%s of %s%s needed", phrase_number(scope, bars->needed),
+                                    phrase_number(scope, bars->of),
+                                    result_is(bars->tally.json, "score") ? " points" : "");
     size_t column = bars->bar + columns_of(bars, bars->needed);
     bool fits = column + 2 + strlen(text) <= count_width(bars->output);
     if (!fits) {
@@ -154,14 +143,14 @@ static void print_line(const struct bars *bars)
     count_end(&line);
 }
 
-void count_bars(const struct output *output, const json_t *tally, bool final)
+void count_bars(const struct output *output, struct answer tally, bool final)
 {
-    bool has_line = !result_is(tally, "stv"); /* an open stv count has only first preferences */
+    bool has_line =
+        !result_is(tally.json, "stv"); /* an open stv count has only first preferences */
     struct bars bars = {.output = output, .tally = tally, .final = final};
-    bars.of = has_line ? convert_u64(json_object_get(tally, "result"), "of")
-                       : convert_item_u64(json_object_get(tally, "scored"), 1);
-    bars.needed = has_line && bars.of > 0 ? result_needed(tally) : 0;
-    result_order(tally, &bars.ids);
+    bars.of = has_line ? answer_u64(tally, "result.of") : answer_u64(tally, "scored.1");
+    bars.needed = has_line && bars.of > 0 ? result_needed(tally.json) : 0;
+    result_order(tally.json, &bars.ids);
     measure(&bars);
     for (size_t i = 0; i < bars.ids.count; i++) {
         print_option(&bars, bars.ids.ids[i]);

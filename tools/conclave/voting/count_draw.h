@@ -17,15 +17,14 @@ size_t count_width(const struct output *output);
 /* Prints the name of a row. */
 void count_name(const struct output *output, const char *name);
 
-/* Prints the texts of an array, one below the other, with the name before the first one. Takes the
- * reference to `texts`, which may be NULL if memory ran out. */
-void count_texts(const struct output *output, const char *name, json_t *texts);
+/* Prints the texts of an array, one below the other, with the name before the first one. */
+void count_texts(const struct output *output, const char *name, struct answer texts);
 
 /* Returns the output style for what an option has achieved (result_mark). */
 enum output_style count_mark_style(const char *mark);
 
 /* Returns the title of an option, or "" if it only repeats the id. */
-const char *count_title(const json_t *tally, const char *id);
+const char *count_title(struct answer tally, const char *id);
 
 /* A line that is printed in columns. Spaces are printed only before a text, so that no line ends
  * with them. */
@@ -47,15 +46,15 @@ void count_end(struct count_line *line);
 
 /* Prints a question with several options: the options by their result, the figures of the method,
  * and who won and why. */
-void count_options(const struct output *output, const json_t *tally, bool final);
+void count_options(const struct output *output, struct answer tally, bool final);
 
 /* Approval and score: a bar for each option, and the line that an option must reach. */
-void count_bars(const struct output *output, const json_t *tally, bool final);
+void count_bars(const struct output *output, struct answer tally, bool final);
 
 /* Ranked: the options in their order, and a table of how many voters prefer which option. */
-void count_pairs(const struct output *output, const json_t *tally, bool final);
+void count_pairs(const struct output *output, struct answer tally, bool final);
 
 /* Stv, after the poll has closed: the votes of each option after each stage. */
-void count_stages(const struct output *output, const json_t *tally);
+void count_stages(const struct output *output, struct answer tally);
 
 #endif

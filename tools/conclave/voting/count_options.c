@@ -2,11 +2,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/answer/phrase.h"
 #include "common/base/memory.h"
 #include "terminal/text.h"
-#include "common/json/convert.h"
 #include "client/report/result/result.h"
-#include "client/report/sentence.h"
 #include "voting/count_draw.h"
 
 #define WIDTH       80u
@@ -22,20 +21,12 @@ void count_name(const struct output *output, const char *name)
     output_print(output, OUTPUT_DIM, "%*s%-*s", COUNT_INDENT, "", COUNT_NAME, name);
 }
 
-void count_texts(const struct output *output, const char *name, json_t *texts)
+void count_texts(const struct output *output, const char *name, struct answer texts)
 {
-    size_t i;
-    const json_t *text;
-    if (texts == NULL) {
-        count_name(output, name);
-        output_words(output, COUNT_TEXT, "(out of memory)");
+    answer_foreach (text, texts, "") {
+        count_name(output, text_index == 0 ? name : "");
+        output_words(output, COUNT_TEXT, answer_text(text, ""));
     }
-    json_array_foreach(texts, i, text)
-    {
-        count_name(output, i == 0 ? name : "");
-        output_words(output, COUNT_TEXT, json_string_value(text));
-    }
-    json_decref(texts);
 }
 
 enum output_style count_mark_style(const char *mark)
@@ -46,9 +37,9 @@ enum output_style count_mark_style(const char *mark)
                                         : OUTPUT_BAD;
 }
 
-const char *count_title(const json_t *tally, const char *id)
+const char *count_title(struct answer tally, const char *id)
 {
-    const char *title = result_title(tally, id);
+    const char *title = result_title(tally.json, id);
     return strcmp(title, id) == 0 ? "" : title;
 }
 
@@ -97,68 +88,60 @@ void count_end(struct count_line *line)
 }
 
 /* Prints how many members voted, and how. */
-static void print_turnout(const struct output *output, const json_t *tally)
+static void print_turnout(const struct output *output, struct answer tally)
 {
-    const json_t *roll = json_object_get(tally, "roll");
-    const json_t *carried = json_object_get(tally, "carried");
-    uint64_t by_delegates = convert_item_u64(json_object_get(carried, "scored"), 0) +
-                            convert_item_u64(json_object_get(carried, "abstain"), 0);
-    bool is_recount = convert_text(tally, "policy")[0] == '\0'; /* its heads are equal ballots */
-    uint64_t abstained = convert_item_u64(json_object_get(tally, "abstain"), is_recount ? 1 : 0);
-    uint64_t left_out = convert_u64(tally, "left_out");
-    uint64_t heads = convert_u64(roll, "heads");
-    uint64_t weight = convert_u64(roll, "weight");
-    struct sentence text = {""};
-    if (is_recount) {
-        sentence_add_count(&text, weight, "ballot", "ballots");
-    } else {
-        sentence_add(&text, "%" PRIu64 " of %" PRIu64 " members", convert_u64(tally, "ballots"),
-                     heads);
-    }
-    if (weight != heads && !is_recount) {
-        sentence_add(&text, " (weight %" PRIu64 " in all)", weight);
+    uint64_t by_delegates = answer_u64(tally, "carried.scored.0") +
+                            answer_u64(tally, "carried.abstain.0");
+    /* A recount has no policy. It has one voter for all equal ballots, so weights count ballots. */
+    bool is_recount = answer_is(tally, "policy", "");
+    uint64_t abstained = answer_u64(tally, is_recount ? "abstain.1" : "abstain.0");
+    uint64_t left_out = answer_u64(tally, "left_out");
+    uint64_t weight = answer_u64(tally, "roll.weight");
+    struct builder text = builder_begin(tally.scope);
+    builder_add(&text, is_recount ? phrase_count(tally.scope, weight, "ballot", "ballots")
+                                  : answer_format(tally, "{ballots|0} of {roll.heads|0} members"));
+    if (weight != answer_u64(tally, "roll.heads") && !is_recount) {
+        builder_format(&text, " (weight %" PRIu64 " in all)", weight);
     }
     if (by_delegates > 0) {
-        sentence_add(&text, ", and %" PRIu64 " by delegates", by_delegates);
+        builder_format(&text, ", and %" PRIu64 " by delegates", by_delegates);
     }
     if (abstained > 0) {
-        sentence_add(&text, "; %" PRIu64 " abstained", abstained);
+        builder_format(&text, "; %" PRIu64 " abstained", abstained);
     }
     if (left_out > 0) {
-        sentence_add(&text, "; %" PRIu64 " left this question out", left_out);
+        builder_format(&text, "; %" PRIu64 " left this question out", left_out);
     }
     count_name(output, "voted");
     output_words(output, COUNT_TEXT, text.text);
 }
 
-void count_wording(const struct output *output, const json_t *tally)
+static void add_title(struct answer titles, struct answer tally, const char *id)
 {
-    const json_t *options = json_object_get(tally, "options");
-    json_t *titles = json_array();
-    for (size_t i = 0; i <= json_array_size(options); i++) {
-        const char *id = i < json_array_size(options)
-                             ? convert_text(json_array_get(options, i), "id")
-                             : RESULT_NONE;
-        const char *title = count_title(tally, id);
-        if (title[0] != '\0') {
-            (void)json_array_append_new(titles, json_sprintf("%s: %s", id, title));
-        }
-    }
-    count_texts(output, "options", titles);
-    const json_t *rationale = json_object_get(json_object_get(tally, "rule"), "rationale");
-    json_t *sections = json_object_get(rationale, "sections");
-    if (sections != NULL) {
-        count_texts(output, "headings", json_incref(sections));
+    const char *title = count_title(tally, id);
+    if (title[0] != '\0') {
+        (void)json_array_append_new(titles.json, json_sprintf("%s: %s", id, title));
     }
 }
 
-void count_options(const struct output *output, const json_t *tally, bool final)
+void count_wording(const struct output *output, struct answer tally)
 {
-    ASSERT(output != NULL && result_has_options(tally));
+    struct answer titles = answer_own(tally.scope, json_array());
+    answer_foreach (option, tally, "options") {
+        add_title(titles, tally, answer_text(option, "id"));
+    }
+    add_title(titles, tally, RESULT_NONE);
+    count_texts(output, "options", titles);
+    count_texts(output, "headings", answer_at(tally, "rule.rationale.sections"));
+}
+
+void count_options(const struct output *output, struct answer tally, bool final)
+{
+    ASSERT(output != NULL && result_has_options(tally.json));
     print_turnout(output, tally);
-    if (result_is(tally, "ranked")) {
+    if (result_is(tally.json, "ranked")) {
         count_pairs(output, tally, final);
-    } else if (result_is(tally, "stv") && final) {
+    } else if (result_is(tally.json, "stv") && final) {
         count_stages(output, tally);
     } else {
         count_bars(output, tally, final);

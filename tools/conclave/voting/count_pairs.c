@@ -9,10 +9,8 @@
  *
  * A table that is too wide for the terminal shows only who wins each pair. */
 #include <conclave/limits.h>
-#include <inttypes.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
@@ -26,7 +24,7 @@
 
 struct pairs {
     const struct output *output;
-    const json_t *tally;
+    struct answer tally;
     bool final;
     struct result_ids ids; /* in the order of the rows, `none` last */
     size_t row_width;      /* of the number and the id of a row */
@@ -47,16 +45,14 @@ static size_t widest_id(const struct result_ids *ids)
 
 /* Returns the place of an option in the order, from 1. After two options that share the first
  * place, the next one has the third. Returns 0 if the option cannot win. */
-static size_t place_of(const json_t *tally, const char *id)
+static size_t place_of(struct answer tally, const char *id)
 {
-    const json_t *order = json_object_get(json_object_get(tally, "result"), "order");
     size_t place = 1;
-    for (size_t i = 0; i < json_array_size(order); i++) {
-        const json_t *equal = json_array_get(order, i);
-        if (convert_has_text(equal, id)) {
+    answer_foreach (equal, tally, "result.order") {
+        if (answer_contains(equal, "", id)) {
             return place;
         }
-        place += json_array_size(equal);
+        place += answer_count(equal, "");
     }
     return 0;
 }
@@ -67,24 +63,22 @@ static void print_order(const struct pairs *pairs)
     size_t id_width = widest_id(&pairs->ids);
     size_t mark_width = 0;
     for (size_t i = 0; i < pairs->ids.count; i++) {
-        size_t size = strlen(result_mark(pairs->tally, pairs->ids.ids[i], pairs->final));
+        size_t size = strlen(result_mark(pairs->tally.json, pairs->ids.ids[i], pairs->final));
         mark_width = size > mark_width ? size : mark_width;
     }
     for (size_t i = 0; i < pairs->ids.count; i++) {
         const char *id = pairs->ids.ids[i];
-        const char *mark = result_mark(pairs->tally, id, pairs->final);
+        const char *mark = result_mark(pairs->tally.json, id, pairs->final);
         size_t place = place_of(pairs->tally, id);
         size_t column = COUNT_INDENT + PLACE_WIDTH + (pairs->ids.count >= 100 ? 1 : 0);
         struct count_line line = {.output = pairs->output};
-        char text[32];
         if (strcmp(id, RESULT_NONE) == 0) {
             continue;
         }
-        if (place > 0) {
-            snprintf(text, sizeof text, "%zu.", place);
-        } else { /* before the first vote, no option is out */
-            snprintf(text, sizeof text, convert_u64(pairs->tally, "answers") == 0 ? "-" : "out");
-        }
+        /* Before the first vote, no option is out. */
+        const char *text = place > 0 ? scope_format(pairs->tally.scope, "%zu.", place)
+                           : answer_u64(pairs->tally, "answers") == 0 ? "-"
+                                                                      : "out";
         count_put(&line, COUNT_INDENT, OUTPUT_PLAIN, text);
         count_put(&line, column, mark[0] == '\0' ? OUTPUT_PLAIN : OUTPUT_BOLD, id);
         column += id_width + GAP;
@@ -101,20 +95,20 @@ static void print_order(const struct pairs *pairs)
 /* Finds the widest cells that fit: numbers, or else only marks. */
 static void measure(struct pairs *pairs)
 {
-    int digits = 1;
+    uint64_t most = 0;
     size_t id_width = widest_id(&pairs->ids);
     for (size_t i = 0; i < pairs->ids.count; i++) {
         for (size_t j = 0; j < pairs->ids.count; j++) {
-            int used = snprintf(NULL, 0, "%" PRIu64,
-                                result_pair(pairs->tally, pairs->ids.ids[i], pairs->ids.ids[j]));
-            digits = used > digits ? used : digits;
+            uint64_t votes = result_pair(pairs->tally.json, pairs->ids.ids[i], pairs->ids.ids[j]);
+            most = votes > most ? votes : most;
         }
     }
     size_t width = count_width(pairs->output);
     pairs->row_width = ROW_WIDTH + (id_width > ID_MOST ? ID_MOST : id_width);
     size_t used = COUNT_INDENT + pairs->row_width;
     size_t room = width > used ? (width - used) / pairs->ids.count : 0;
-    size_t needed = (size_t)digits + 2; /* with a space, and the mark of the winner */
+    /* A cell also has a space, and the mark of the winner. */
+    size_t needed = strlen(scope_number(pairs->tally.scope, most)) + 2;
     pairs->has_numbers = room >= needed;
     pairs->cell_width = pairs->has_numbers ? (needed < 4 ? 4 : needed) : room >= 2 ? 2 : 1;
     pairs->cell_width = pairs->cell_width > room && room > 0 ? room : pairs->cell_width;
@@ -129,11 +123,10 @@ static size_t end_of(const struct pairs *pairs, size_t i)
 
 static void put_cell(const struct pairs *pairs, struct count_line *line, size_t row, size_t column)
 {
-    uint64_t votes = result_pair(pairs->tally, pairs->ids.ids[row], pairs->ids.ids[column]);
-    uint64_t against = result_pair(pairs->tally, pairs->ids.ids[column], pairs->ids.ids[row]);
+    uint64_t votes = result_pair(pairs->tally.json, pairs->ids.ids[row], pairs->ids.ids[column]);
+    uint64_t against = result_pair(pairs->tally.json, pairs->ids.ids[column], pairs->ids.ids[row]);
     enum output_style style = votes > against ? OUTPUT_GOOD : OUTPUT_PLAIN;
-    char number[32];
-    snprintf(number, sizeof number, "%" PRIu64, votes);
+    const char *number = scope_number(pairs->tally.scope, votes);
     if (row == column) {
         return;
     }
@@ -154,8 +147,7 @@ static void print_heads(const struct pairs *pairs)
     struct count_line line = {.output = pairs->output};
     size_t step = pairs->cell_width >= 3 ? 1 : pairs->cell_width == 2 ? 2 : 5;
     for (size_t i = 0; i < pairs->ids.count; i++) {
-        char number[32];
-        snprintf(number, sizeof number, "%zu", i + 1);
+        const char *number = scope_number(pairs->tally.scope, i + 1);
         if ((i + 1) % step == 0) {
             count_put_right(&line, end_of(pairs, i), OUTPUT_DIM, number);
         }
@@ -173,8 +165,7 @@ static void print_table(const struct pairs *pairs)
     print_heads(pairs);
     for (size_t i = 0; i < pairs->ids.count; i++) {
         struct count_line line = {.output = pairs->output};
-        char number[32];
-        snprintf(number, sizeof number, "%zu", i + 1);
+        const char *number = scope_number(pairs->tally.scope, i + 1);
         count_put_right(&line, COUNT_INDENT + ROW_WIDTH - 1, OUTPUT_DIM, number);
         count_put_cut(&line, COUNT_INDENT + ROW_WIDTH, ID_MOST, pairs->ids.ids[i]);
         for (size_t j = 0; j < pairs->ids.count; j++) {
@@ -185,12 +176,11 @@ static void print_table(const struct pairs *pairs)
     output_print(pairs->output, OUTPUT_PLAIN, "\n");
 }
 
-void count_pairs(const struct output *output, const json_t *tally, bool final)
+void count_pairs(const struct output *output, struct answer tally, bool final)
 {
-    const json_t *all = json_object_get(json_object_get(tally, "result"), "pairs");
     struct pairs pairs = {.output = output, .tally = tally, .final = final};
-    result_order(tally, &pairs.ids);
-    if (json_object_get(all, RESULT_NONE) != NULL && pairs.ids.count < RESULT_IDS_MAX) {
+    result_order(tally.json, &pairs.ids);
+    if (answer_has(tally, "result.pairs.none") && pairs.ids.count < RESULT_IDS_MAX) {
         pairs.ids.ids[pairs.ids.count++] = RESULT_NONE;
     }
     if (pairs.ids.count == 0) {

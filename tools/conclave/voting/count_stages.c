@@ -10,8 +10,7 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "common/json/convert.h"
-#include "client/report/phrase.h"
+#include "client/answer/phrase.h"
 #include "client/report/result/result.h"
 #include "client/report/result/words.h"
 #include "voting/count_draw.h"
@@ -21,7 +20,7 @@
 
 struct stages {
     const struct output *output;
-    const json_t *tally, *stages;
+    struct answer tally, stages;
     struct result_ids ids;
     size_t name_width;
     size_t skipped; /* number of stages after the first that the table leaves out */
@@ -29,23 +28,22 @@ struct stages {
 
 /* A column of the table. Numbers are aligned at the decimal point. */
 struct column {
-    const json_t *stage;
+    struct answer stage;
     size_t number; /* from 1 */
     size_t point;  /* where the digits before the decimal point end */
     size_t end;    /* where the column ends, after the mark of the elected */
 };
 
-static const char *head_of(const json_t *stage)
+static const char *head_of(struct answer stage)
 {
-    const char *what = convert_text(stage, "what");
+    const char *what = answer_text(stage, "what");
     return what[0] == 'f' ? "first" : what[0] == 's' ? "surplus" : "out";
 }
 
 /* Widens a column for a number. `part` is the size of its decimals with the point. */
-static void measure_number(uint64_t units, size_t *whole, size_t *part)
+static void measure_number(struct answer units, size_t *whole, size_t *part)
 {
-    char number[PHRASE_BYTES];
-    phrase_units(units, number);
+    const char *number = phrase_units(units.scope, answer_u64(units, ""));
     size_t size = strcspn(number, ".");
     *whole = size > *whole ? size : *whole;
     size = strlen(number) - size;
@@ -53,46 +51,42 @@ static void measure_number(uint64_t units, size_t *whole, size_t *part)
 }
 
 /* Returns the column of a stage that begins at `start`. */
-static struct column measure_column(const json_t *stage, size_t start)
+static struct column measure_column(struct answer stage, size_t start)
 {
     size_t whole = strlen(head_of(stage));
     size_t part = 0;
     const char *id;
     json_t *votes;
-    json_object_foreach(json_object_get(stage, "votes"), id, votes)
+    json_object_foreach(answer_at(stage, "votes").json, id, votes)
     {
-        measure_number(convert_u64(json_object_get(stage, "votes"), id), &whole, &part);
+        measure_number(answer_borrow(stage.scope, votes), &whole, &part);
     }
-    measure_number(convert_u64(stage, "spent"), &whole, &part);
-    measure_number(convert_u64(stage, "lost"), &whole, &part);
+    measure_number(answer_at(stage, "spent"), &whole, &part);
+    measure_number(answer_at(stage, "lost"), &whole, &part);
     return (struct column){
         .stage = stage, .point = start + GAP + whole, .end = start + GAP + whole + part + 1};
 }
 
-static void put_votes(struct count_line *line, const struct column *column, uint64_t units,
+static void put_votes(struct count_line *line, const struct column *column, struct answer units,
                       bool elected)
 {
     enum output_style style = elected ? OUTPUT_GOOD : OUTPUT_PLAIN;
-    char number[PHRASE_BYTES];
-    phrase_units(units, number);
+    const char *number = phrase_units(units.scope, answer_u64(units, ""));
     count_put(line, column->point - strcspn(number, "."), style, number);
     count_put(line, line->column, style, elected ? "*" : "");
 }
 
 /* Returns whether an option was excluded at this stage or an earlier one. */
-static bool is_out(const struct stages *stages, const char *id, const json_t *last)
+static bool is_out(const struct stages *stages, const char *id, struct answer last)
 {
     static const char exclusion[] = "exclusion of ";
-    size_t i;
-    const json_t *stage;
-    json_array_foreach(stages->stages, i, stage)
-    {
-        const char *what = convert_text(stage, "what");
+    answer_foreach (stage, stages->stages, "") {
+        const char *what = answer_text(stage, "what");
         if (strncmp(what, exclusion, sizeof exclusion - 1) == 0 &&
             strcmp(what + sizeof exclusion - 1, id) == 0) {
             return true;
         }
-        if (stage == last) {
+        if (stage.json == last.json) {
             return false;
         }
     }
@@ -104,8 +98,7 @@ static void print_heads(const struct stages *stages, const struct column *column
     struct count_line line = {.output = stages->output};
     count_put(&line, COUNT_INDENT, OUTPUT_DIM, "stage");
     for (size_t i = 0; i < count; i++) {
-        char number[32];
-        snprintf(number, sizeof number, "%zu", columns[i].number);
+        const char *number = scope_number(stages->tally.scope, columns[i].number);
         count_put_right(&line, columns[i].point, OUTPUT_DIM, number);
     }
     count_end(&line);
@@ -119,14 +112,14 @@ static void print_heads(const struct stages *stages, const struct column *column
 static void print_rest(const struct stages *stages, const struct column *columns, size_t count,
                        const char *name, const char *key)
 {
-    const json_t *last = json_array_get(stages->stages, json_array_size(stages->stages) - 1);
+    struct answer last = answer_item(stages->stages, answer_count(stages->stages, "") - 1);
     struct count_line line = {.output = stages->output};
-    if (convert_u64(last, key) == 0) {
+    if (answer_u64(last, key) == 0) {
         return;
     }
     count_put(&line, COUNT_INDENT, OUTPUT_DIM, name);
     for (size_t i = 0; i < count; i++) {
-        put_votes(&line, &columns[i], convert_u64(columns[i].stage, key), false);
+        put_votes(&line, &columns[i], answer_at(columns[i].stage, key), false);
     }
     count_end(&line);
 }
@@ -140,13 +133,13 @@ static void print_block(const struct stages *stages, const struct column *column
         if (stages->skipped > 0 && is_out(stages, id, columns[0].stage)) {
             continue;
         }
-        bool won = result_mark(stages->tally, id, true)[0] != '\0';
+        bool won = result_mark(stages->tally.json, id, true)[0] != '\0';
         struct count_line line = {.output = stages->output};
         count_put(&line, COUNT_INDENT, won ? OUTPUT_BOLD : OUTPUT_PLAIN, id);
         for (size_t j = 0; j < count && !is_out(stages, id, columns[j].stage); j++) {
-            const json_t *stage = columns[j].stage;
-            put_votes(&line, &columns[j], convert_u64(json_object_get(stage, "votes"), id),
-                      convert_has_text(json_object_get(stage, "elected"), id));
+            struct answer stage = columns[j].stage;
+            put_votes(&line, &columns[j], answer_field(answer_at(stage, "votes"), id),
+                      answer_contains(stage, "elected", id));
         }
         count_end(&line);
     }
@@ -160,11 +153,8 @@ static void print_table(const struct stages *stages)
     struct column columns[LIMIT_OPTIONS + 1];
     size_t width = count_width(stages->output);
     size_t count = 0;
-    size_t i;
-    const json_t *stage;
-    json_array_foreach(stages->stages, i, stage)
-    {
-        if (i > 0 && i <= stages->skipped) {
+    answer_foreach (stage, stages->stages, "") {
+        if (stage_index > 0 && stage_index <= stages->skipped) {
             continue;
         }
         size_t start = COUNT_INDENT + stages->name_width;
@@ -174,7 +164,7 @@ static void print_table(const struct stages *stages)
             column = measure_column(stage, start);
             count = 0;
         }
-        column.number = i + 1;
+        column.number = stage_index + 1;
         columns[count++] = column;
     }
     if (count > 0) {
@@ -183,20 +173,19 @@ static void print_table(const struct stages *stages)
     }
 }
 
-void count_stages(const struct output *output, const json_t *tally)
+void count_stages(const struct output *output, struct answer tally)
 {
-    const json_t *result = json_object_get(tally, "result");
     struct stages stages = {.output = output,
                             .tally = tally,
-                            .stages = json_object_get(result, "stages"),
+                            .stages = answer_at(tally, "result.stages"),
                             .name_width = strlen("rounded off")};
-    result_order(tally, &stages.ids);
+    result_order(tally.json, &stages.ids);
     for (size_t i = 0; i < stages.ids.count; i++) {
         size_t size = strlen(stages.ids.ids[i]);
         stages.name_width = size > stages.name_width ? size : stages.name_width;
     }
-    count_texts(output, "quota", words_figures(tally));
-    size_t count = json_array_size(stages.stages);
+    count_texts(output, "quota", answer_own(tally.scope, words_figures(tally.json)));
+    size_t count = answer_count(stages.stages, "");
     if (stages.ids.count > LIMIT_OPTIONS && count > LAST_STAGES + 2) {
         stages.skipped = count - 1 - LAST_STAGES;
         count_name(output, "table");
@@ -204,5 +193,5 @@ void count_stages(const struct output *output, const json_t *tally)
                      stages.skipped + 1);
     }
     print_table(&stages);
-    count_texts(output, "stages", words_stages(tally));
+    count_texts(output, "stages", answer_own(tally.scope, words_stages(tally.json)));
 }

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
@@ -14,26 +13,20 @@
 #include "voting/count.h"
 #include "voting/record.h"
 
-static const struct listing_column columns[] = {
-    {"DECISION", OUTPUT_LEFT}, {"OUTCOME", OUTPUT_WRAP}, {"ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE},
-    {"TITLE", OUTPUT_SHRINK},  {"TIME", OUTPUT_LEFT},    {NULL, 0},
-};
-
-static void add_row(struct output_table *table, const json_t *item, void *context)
+static const char *outcome_of(struct answer decision, void *context)
 {
     (void)context;
-    char time[FORMAT_TIME_BYTES];
-    struct scope scope = {0};
-    const char *outcome = standing_of_decision(answer_borrow(&scope, item));
-    enum output_style style = standing_decision_style(answer_borrow(&scope, item));
-    format_time(convert_u64(item, "time"), time);
-    output_table_cell(table, convert_text(item, "id"));
-    output_table_styled(table, style, outcome);
-    output_table_cell(table, convert_text(item, "text"));
-    output_table_cell(table, convert_text(json_object_get(item, "tally"), "title"));
-    output_table_cell(table, time);
-    scope_clear(&scope);
+    return standing_of_decision(decision);
 }
+
+static const struct listing_column columns[] = {
+    {"DECISION", OUTPUT_LEFT, .template = "{id}"},
+    {"OUTCOME", OUTPUT_WRAP, .text = outcome_of, .style = standing_decision_style},
+    {"ARITHMETIC", OUTPUT_WRAP | OUTPUT_SPARE, .template = "{text}"},
+    {"TITLE", OUTPUT_SHRINK, .template = "{tally.title}"},
+    {"TIME", OUTPUT_LEFT, .template = "{time:time}"},
+    {0},
+};
 
 static struct recent_rank rank_of(const json_t *decision)
 {
@@ -43,7 +36,6 @@ static struct recent_rank rank_of(const json_t *decision)
 
 static int run_list(struct cli *cli)
 {
-    struct body params;
     bool in_force = args_given(&cli->args, "in-force");
     const char *poll = args_text(&cli->args, "poll");
     if (args_given(&cli->args, "overdue")) {
@@ -52,129 +44,91 @@ static int run_list(struct cli *cli)
     if (in_force && poll != NULL) {
         return cli_usage(cli, "--in-force lists decisions of all polls: leave out --poll");
     }
-    body_init(&params);
-    body_text(&params, "poll", poll);
-    if (in_force) {
-        body_bool(&params, "in_force", true);
-    }
     /* A poll has few decisions, so all are shown. Those in force are always the newest first. */
     const struct listing listing = {.method = "decision.list",
                                     .cursor = "id",
                                     .schema = "decisions",
                                     .nothing = "no decisions",
                                     .columns = columns,
-                                    .add_row = add_row,
                                     .is_short = poll == NULL || args_given(&cli->args, "since"),
                                     .is_recent = !in_force,
                                     .rank = rank_of};
-    return listing_run(cli, &listing, &params);
+    return listing_show(
+        cli, &listing,
+        PARAMS(param_text("poll", poll), param_if(in_force, param_flag("in_force", true))));
 }
 
-static void print_roll_changes(const struct output *output, const json_t *changes)
+static void print_roll_changes(const struct output *output, struct answer decision)
 {
-    size_t i;
-    const json_t *change;
-    if (json_array_size(changes) == 0) {
-        return;
-    }
-    output_print(output, OUTPUT_PLAIN,
-                 "\n"
-                 "Members that changed while the poll was open (the roll stayed the same):\n");
-    json_array_foreach(changes, i, change)
-    {
-        output_print(output, OUTPUT_PLAIN, "    ");
-        output_safe(output, OUTPUT_PLAIN, convert_text(change, "member"));
-        output_print(output, OUTPUT_PLAIN, ": ");
-        output_safe(output, OUTPUT_PLAIN, convert_text(change, "what"));
-        output_print(output, OUTPUT_DIM, " (log %" PRIu64 ")\n", convert_u64(change, "index"));
+    answer_foreach (change, decision, "roll_changes") {
+        if (change_index == 0) {
+            output_print(
+                output, OUTPUT_PLAIN,
+                "\n"
+                "Members that changed while the poll was open (the roll stayed the same):\n");
+        }
+        output_safe(output, OUTPUT_PLAIN, answer_format(change, "    {member}: {what}"));
+        output_print(output, OUTPUT_DIM, " (log %" PRIu64 ")\n", answer_u64(change, "index"));
     }
 }
 
-/* Prints "P-014 (repeal/P-014)", or only the decision if it is about the same matter. */
-static void print_superseded(const struct output *output, const json_t *decision)
+static void print_decision(struct cli *cli, struct answer decision)
 {
-    char text[5u * LIMIT_ID_BYTES + 128u];
-    const char *by = convert_text(decision, "superseded_by");
-    const char *proposal = convert_text(decision, "replaced_by");
-    (void)snprintf(text, sizeof text, proposal[0] == '\0' ? "%s%s" : "%s (%s)", proposal, by);
-    output_field(output, "superseded by", text);
-}
-
-/* Prints the votes that failed to supersede the decision, one per line. */
-static void print_upheld_by(const struct output *output, const json_t *votes)
-{
-    for (size_t i = 0; i < json_array_size(votes); i++) {
-        output_field(output, i == 0 ? "upheld by" : "", convert_item_text(votes, i));
+    const struct output *output = &cli->output;
+    const char *outcome = answer_text(decision, "outcome");
+    char early[CLOSING_TEXT_BYTES];
+    closing_early_text(decision.json, early);
+    output_field(output, "decision", answer_text(decision, "id"));
+    output_print(output, OUTPUT_DIM, "%-14s", "outcome");
+    output_safe(output, count_outcome_style(outcome), outcome);
+    output_print(output, OUTPUT_PLAIN, "\n");
+    output_field(output, "arithmetic", answer_text(decision, "text"));
+    output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));
+    output_field(output, "poll", early);
+    output_field(output, "reason", answer_text(decision, "reason"));
+    /* `replaced_by` is set only if the later decision is about another proposal. */
+    output_field(output, "superseded by",
+                 answer_format(decision, answer_is(decision, "replaced_by", "")
+                                             ? "{superseded_by}"
+                                             : "{replaced_by} ({superseded_by})"));
+    answer_foreach (vote, decision, "upheld_by") {
+        output_field(output, vote_index == 0 ? "upheld by" : "", answer_text(vote, ""));
     }
-}
-
-/* Reads the decision's name, "POLL/QUESTION" or two words. */
-static int take_id(struct cli *cli, struct body *params)
-{
-    const char *first = args_word(&cli->args, 0);
-    const char *second = args_word(&cli->args, 1);
-    char poll[LIMIT_ID_BYTES + 1];
-    size_t size = strcspn(first, "/");
-    if (size > LIMIT_ID_BYTES || (first[size] == '/') == (second != NULL)) {
-        return cli_usage(
-            cli, "name the decision as POLL/QUESTION: `conclave decision list` shows the names");
-    }
-    snprintf(poll, sizeof poll, "%.*s", (int)size, first);
-    body_text(params, "poll", poll);
-    body_text(params, "question", second == NULL ? first + size + 1 : second);
-    return 0;
+    discussion_print(cli, "decision", answer_text(decision, "id"));
+    output_print(output, OUTPUT_PLAIN, "\n");
+    count_print(output, answer_at(decision, "tally"), true);
+    count_delegation(output, decision, true);
+    print_roll_changes(output, decision);
+    task_print_of(output, decision);
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
     const char *format = args_text(&cli->args, "format");
+    const char *first = args_word(&cli->args, 0); /* "POLL/QUESTION", or only the poll */
+    const char *second = args_word(&cli->args, 1);
+    size_t size = strcspn(first, "/");
     if (format != NULL && (strcmp(format, "madr") != 0 || cli->output.json)) {
         return cli_usage(cli, "--format %s: the only format is madr, without --json", format);
     }
-    body_init(&params);
-    int status = take_id(cli, &params);
-    if (status != 0) {
-        body_close(&params);
-        return status;
+    if (size > LIMIT_ID_BYTES || (first[size] == '/') == (second != NULL)) {
+        return cli_usage(
+            cli, "name the decision as POLL/QUESTION: `conclave decision list` shows the names");
     }
-    json_t *answer = session_query(cli, "decision.get", &params, &status);
-    if (answer == NULL) {
-        return status;
+    struct answer decision =
+        cli_ask(cli, "decision.get",
+                PARAMS(param_text("poll", scope_copy(&cli->scope, slice_of(first, size))),
+                       param_text("question", second == NULL ? first + size + 1 : second)));
+    if (decision.json == NULL) {
+        return cli->status;
     }
     if (format != NULL) {
-        return record_show(cli, answer);
+        return record_show(cli, decision);
     }
-    (void)task_add_to_decision(cli, answer_borrow(&cli->scope, answer));
-    if (cli->output.json) {
-        output_json(&cli->output, "decision", answer);
-        return 0;
+    (void)task_add_to_decision(cli, decision);
+    if (!cli_printed(cli, "decision", decision)) {
+        print_decision(cli, decision);
     }
-    const struct output *output = &cli->output;
-    const char *outcome = convert_text(answer, "outcome");
-    char time[FORMAT_TIME_BYTES];
-    char decided[96];
-    char early[CLOSING_TEXT_BYTES];
-    format_time(convert_u64(answer, "time"), time);
-    snprintf(decided, sizeof decided, "%s (log %" PRIu64 ")", time, convert_u64(answer, "index"));
-    output_field(output, "decision", convert_text(answer, "id"));
-    output_print(output, OUTPUT_DIM, "%-14s", "outcome");
-    output_safe(output, count_outcome_style(outcome), outcome);
-    output_print(output, OUTPUT_PLAIN, "\n");
-    output_field(output, "arithmetic", convert_text(answer, "text"));
-    output_field(output, "decided", decided);
-    closing_early_text(answer, early);
-    output_field(output, "poll", early);
-    output_field(output, "reason", convert_text(answer, "reason"));
-    print_superseded(output, answer);
-    print_upheld_by(output, json_object_get(answer, "upheld_by"));
-    discussion_print(cli, "decision", convert_text(answer, "id"));
-    output_print(output, OUTPUT_PLAIN, "\n");
-    count_print(output, json_object_get(answer, "tally"), true);
-    count_delegation(output, answer, true);
-    print_roll_changes(output, json_object_get(answer, "roll_changes"));
-    task_print_of(output, answer_borrow(&cli->scope, answer));
-    json_decref(answer);
     return 0;
 }
 

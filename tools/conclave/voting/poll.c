@@ -1,8 +1,6 @@
 /* conclave poll: opens, closes, cancels and shows polls. */
-#include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
@@ -14,91 +12,68 @@
 #include "voting/count.h"
 #include "voting/poll_open.h"
 
-static enum output_style style_of_state(const char *state)
+static enum output_style style_of_state(struct answer poll)
 {
-    return strcmp(state, "open") == 0        ? OUTPUT_ACCENT
-           : strcmp(state, "cancelled") == 0 ? OUTPUT_DIM
-                                             : OUTPUT_PLAIN;
+    return answer_is(poll, "state", "open")        ? OUTPUT_ACCENT
+           : answer_is(poll, "state", "cancelled") ? OUTPUT_DIM
+                                                   : OUTPUT_PLAIN;
 }
 
-/* Prints the outcome of each question, and which options won. `closed` are pairs of a question and
+/* Prints the outcome of each question, and which options won. The reply has pairs of a question and
  * its outcome. */
-static void print_closed(struct cli *cli, const char *poll, const json_t *closed)
+static void print_closed(struct cli *cli, const char *poll, struct answer reply)
 {
     const struct output *output = &cli->output;
-    enum conclave_code code;
-    struct body params;
-    body_init(&params);
-    body_text(&params, "poll", poll);
-    body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
-    json_t *answer = session_try(cli, "decision.list", &params, &code);
-    const json_t *decisions = json_object_get(answer, "items");
-    for (size_t i = 0; i < json_array_size(closed); i++) {
-        const char *question = convert_item_text(json_array_get(closed, i), 0);
-        const char *outcome = convert_item_text(json_array_get(closed, i), 1);
-        struct scope scope = {0};
+    struct answer decisions =
+        cli_ask(cli, "decision.list",
+                PARAMS(param_text("poll", poll), param_number("limit", LIMIT_PAGE_ITEMS)),
+                .is_quiet = true, .is_fresh = true);
+    answer_foreach (closed, reply, "result.decisions") {
+        const char *question = answer_text(closed, "0");
+        const char *outcome = answer_text(closed, "1");
         const char *text = outcome;
-        for (size_t j = 0; j < json_array_size(decisions); j++) {
-            const json_t *decision = json_array_get(decisions, j);
-            if (strcmp(convert_text(decision, "question"), question) == 0) {
-                text = standing_of_decision(answer_borrow(&scope, decision));
-            }
+        answer_foreach (decision, decisions, "items") {
+            text = answer_is(decision, "question", question) ? standing_of_decision(decision)
+                                                             : text;
         }
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, OUTPUT_BOLD, question);
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, count_outcome_style(outcome), text);
-        scope_clear(&scope);
         output_print(output, OUTPUT_PLAIN, "\n");
     }
-    json_decref(answer);
 }
 
 static int run_close(struct cli *cli)
 {
-    int status = closing_confirm(cli, args_word(&cli->args, 0));
+    const char *id = args_word(&cli->args, 0);
+    int status = closing_confirm(cli, id);
     if (status != 0) {
         return status;
     }
-    struct body body;
-    body_init(&body);
-    body_text(&body, "id", args_word(&cli->args, 0));
-    json_t *reply;
-    status = session_submit(cli, "poll.close", &body, &reply);
-    if (status != 0) {
-        return status;
+    struct answer reply = cli_submit(cli, "poll.close", PARAMS(param_text("id", id)));
+    if (reply.json != NULL && !cli->output.json && !cli->output.quiet) {
+        print_closed(cli, id, reply);
     }
-    if (!cli->output.json && !cli->output.quiet) {
-        print_closed(cli, args_word(&cli->args, 0),
-                     json_object_get(json_object_get(reply, "result"), "decisions"));
-    }
-    return session_done(cli, reply, "closed %s", args_word(&cli->args, 0));
+    return cli_done(cli, reply, scope_format(&cli->scope, "closed %s", id));
+}
+
+static const char *end_of(struct answer poll, void *context)
+{
+    (void)context;
+    return answer_format(poll,
+                         answer_has(poll, "closed_at") ? "{closed_at:time}" : "{closes_at:time|-}");
 }
 
 static const struct listing_column list_columns[] = {
-    {"ID", OUTPUT_LEFT},
-    {"TITLE", OUTPUT_SHRINK},
-    {"STATE", OUTPUT_LEFT},
-    {"BALLOTS", OUTPUT_RIGHT},
-    {"ROLL", OUTPUT_RIGHT},
-    {"CLOSES", OUTPUT_LEFT},
-    {NULL, 0},
+    {"ID", OUTPUT_LEFT, .template = "{id}"},
+    {"TITLE", OUTPUT_SHRINK, .template = "{title}"},
+    {"STATE", OUTPUT_LEFT, .template = "{state}", .style = style_of_state},
+    {"BALLOTS", OUTPUT_RIGHT, .template = "{ballots}"},
+    {"ROLL", OUTPUT_RIGHT, .template = "{roll.heads}"},
+    {"CLOSES", OUTPUT_LEFT, .text = end_of},
+    {0},
 };
-
-static void add_poll(struct output_table *table, const json_t *item, void *context)
-{
-    (void)context;
-    char closes[FORMAT_TIME_BYTES];
-    const char *state = convert_text(item, "state");
-    bool closed = !convert_is_null(item, "closed_at");
-    format_time(convert_u64(item, closed ? "closed_at" : "closes_at"), closes);
-    output_table_cell(table, convert_text(item, "id"));
-    output_table_cell(table, convert_text(item, "title"));
-    output_table_styled(table, style_of_state(state), state);
-    output_table_cell(table, convert_text(item, "ballots"));
-    output_table_cell(table, convert_text(json_object_get(item, "roll"), "heads"));
-    output_table_cell(table, closes);
-}
 
 /* An open poll matches every --since. */
 static struct recent_rank rank_of(const json_t *poll)
@@ -115,124 +90,89 @@ static int run_list(struct cli *cli)
                                            .schema = "polls",
                                            .nothing = "no polls",
                                            .columns = list_columns,
-                                           .add_row = add_poll,
                                            .is_short = true,
                                            .is_recent = true,
                                            .rank = rank_of};
-    struct body params;
-    body_init(&params);
-    body_text(&params, "state", args_text(&cli->args, "state"));
-    return listing_run(cli, &listing, &params);
+    return listing_show(cli, &listing, PARAMS(param_text("state", args_text(&cli->args, "state"))));
 }
 
-static void print_poll(struct cli *cli, const json_t *poll)
+static void print_poll(struct cli *cli, struct answer poll)
 {
     const struct output *output = &cli->output;
-    char time[FORMAT_TIME_BYTES];
-    char text[FORMAT_TIME_BYTES + CLOSING_TEXT_BYTES + 8];
-    char early[CLOSING_TEXT_BYTES];
-    const json_t *roll = json_object_get(poll, "roll");
-    const char *state = convert_text(poll, "state");
-    output_field(output, "poll", convert_text(poll, "id"));
-    output_field(output, "title", convert_text(poll, "title"));
+    output_field(output, "poll", answer_text(poll, "id"));
+    output_field(output, "title", answer_text(poll, "title"));
     output_print(output, OUTPUT_DIM, "%-14s", "state");
-    output_safe(output, style_of_state(state), state);
+    output_safe(output, style_of_state(poll), answer_text(poll, "state"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    format_time(convert_u64(poll, "opened_at"), time);
-    const char *author = convert_text(poll, "author"); /* empty if the cluster opened the poll */
-    snprintf(text, sizeof text, "%s by %s (log %s)", time, author[0] == '\0' ? "the track" : author,
-             convert_text(poll, "index"));
-    output_field(output, "opened", text);
-    if (convert_is_null(poll, "closed_at")) {
-        uint64_t closes_ms = convert_u64(poll, "closes_at");
-        uint64_t now_ms = own_clock_cluster_ms(cli);
-        char left[FORMAT_DURATION_BYTES];
-        format_time(closes_ms, time);
-        format_duration(closes_ms > now_ms ? closes_ms - now_ms : 0, left);
-        snprintf(text, sizeof text, "%s (%s left)", time, left);
-        output_field(output, "closes", text);
+    output_field(output, "opened",
+                 answer_format(poll, "{opened_at:time} by {author|the track} (log {index})"));
+    if (answer_has(poll, "closed_at")) {
+        char early[CLOSING_TEXT_BYTES];
+        closing_early_text(poll.json, early);
+        output_field(output, "closed",
+                     scope_format(poll.scope, "%s (%s)", end_of(poll, NULL),
+                                  early[0] == '\0' ? answer_text(poll, "closed_by") : early));
     } else {
-        format_time(convert_u64(poll, "closed_at"), time);
-        closing_early_text(poll, early);
-        snprintf(text, sizeof text, "%s (%.*s)", time, (int)CLOSING_TEXT_BYTES,
-                 early[0] == '\0' ? convert_text(poll, "closed_by") : early);
-        output_field(output, "closed", text);
+        uint64_t closes_ms = answer_u64(poll, "closes_at");
+        uint64_t now_ms = own_clock_cluster_ms(cli);
+        const char *left = scope_duration(poll.scope, closes_ms > now_ms ? closes_ms - now_ms : 0);
+        output_field(output, "closes",
+                     scope_format(poll.scope, "%s (%s left)", end_of(poll, NULL), left));
     }
-    snprintf(text, sizeof text, "%s of %s on the roll (weight %s)", convert_text(poll, "ballots"),
-             convert_text(roll, "heads"), convert_text(roll, "weight"));
-    output_field(output, "ballots", text);
-    const json_t *imported = json_object_get(poll, "imported");
-    output_field(output, "imported", convert_text(imported, "source"));
-    output_field(output, "  sha256", convert_text(imported, "sha256"));
+    output_field(
+        output, "ballots",
+        answer_format(poll, "{ballots} of {roll.heads} on the roll (weight {roll.weight})"));
+    output_field(output, "imported", answer_text(poll, "imported.source"));
+    output_field(output, "  sha256", answer_text(poll, "imported.sha256"));
 }
 
 static int run_show(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    int status;
-    json_t *poll = session_query(cli, "poll.get", &params, &status);
-    if (poll == NULL) {
-        return status;
+    struct answer poll =
+        cli_ask(cli, "poll.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
+    if (cli_printed(cli, "poll", poll)) {
+        return cli->status;
     }
-    if (cli->output.json) {
-        output_json(&cli->output, "poll", poll);
-        return 0;
-    }
+    bool final = !answer_is(poll, "state", "open");
     print_poll(cli, poll);
-    discussion_print_poll(cli, answer_borrow(&cli->scope, poll));
-    bool final = strcmp(convert_text(poll, "state"), "open") != 0;
-    size_t i;
-    const json_t *question;
-    json_array_foreach(json_object_get(poll, "questions"), i, question)
-    {
+    discussion_print_poll(cli, poll);
+    answer_foreach (question, poll, "questions") {
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
         count_print(&cli->output, question, final);
         count_wording(&cli->output, question);
     }
     count_delegation(&cli->output, poll, final);
-    json_decref(poll);
     return 0;
 }
 
-static const struct listing_column roll_columns[] = {
-    {"MEMBER", OUTPUT_LEFT},
-    {"WEIGHT", OUTPUT_RIGHT},
-    {"VOTES", OUTPUT_LEFT},
-    {"HAS VOTED", OUTPUT_LEFT},
-    {"CLASSES", OUTPUT_WRAP},
-    {"EXPERT IN", OUTPUT_WRAP},
-    {NULL, 0},
-};
-
-static void add_voter(struct output_table *table, const json_t *item, void *context)
+static const char *right_of(struct answer voter, void *context)
 {
     (void)context;
-    bool voted = convert_bool(item, "voted");
-    const char *carried_by = convert_text(item, "carried_by");
-    char delegate[sizeof "by " + LIMIT_ID_BYTES];
-    char lists[2][LIMIT_CLASSES * (LIMIT_LABEL_BYTES + 2) + 1] = {"", ""};
-    const char *const keys[2] = {"classes", "domains"};
-    for (int which = 0; which < 2; which++) {
-        const json_t *list = json_object_get(item, keys[which]);
-        for (size_t j = 0; j < json_array_size(list) && j < LIMIT_CLASSES; j++) {
-            size_t used = strlen(lists[which]);
-            snprintf(lists[which] + used, sizeof lists[which] - used, "%s%s", j == 0 ? "" : ", ",
-                     convert_item_text(list, j));
-        }
-    }
-    output_table_cell(table, convert_text(item, "member"));
-    output_table_cell(table, convert_text(item, "weight"));
-    output_table_cell(table, convert_bool(item, "elector") ? "yes" : "reviews only");
-    (void)snprintf(delegate, sizeof delegate, "by %s", carried_by);
-    output_table_styled(table, voted ? OUTPUT_GOOD : OUTPUT_DIM,
-                        voted                   ? "yes"
-                        : carried_by[0] != '\0' ? delegate
-                                                : "no");
-    output_table_cell(table, lists[0]);
-    output_table_cell(table, lists[1]);
+    return answer_has(voter, "elector") ? "yes" : "reviews only";
 }
+
+static const char *has_voted(struct answer voter, void *context)
+{
+    (void)context;
+    return answer_has(voter, "voted")           ? "yes"
+           : answer_is(voter, "carried_by", "") ? "no"
+                                                : answer_format(voter, "by {carried_by}");
+}
+
+static enum output_style style_of_voter(struct answer voter)
+{
+    return answer_has(voter, "voted") ? OUTPUT_GOOD : OUTPUT_DIM;
+}
+
+static const struct listing_column roll_columns[] = {
+    {"MEMBER", OUTPUT_LEFT, .template = "{member}"},
+    {"WEIGHT", OUTPUT_RIGHT, .template = "{weight}"},
+    {"VOTES", OUTPUT_LEFT, .text = right_of},
+    {"HAS VOTED", OUTPUT_LEFT, .text = has_voted, .style = style_of_voter},
+    {"CLASSES", OUTPUT_WRAP, .template = "{classes:list}"},
+    {"EXPERT IN", OUTPUT_WRAP, .template = "{domains:list}"},
+    {0},
+};
 
 static bool is_missing(const json_t *voter)
 {
@@ -248,12 +188,8 @@ static int run_roll(struct cli *cli)
                                     .nothing = missing ? "everybody has voted"
                                                        : "nobody is on the roll",
                                     .columns = roll_columns,
-                                    .add_row = add_voter,
                                     .is_shown = missing ? is_missing : NULL};
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", args_word(&cli->args, 0));
-    return listing_run(cli, &listing, &params);
+    return listing_show(cli, &listing, PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
 static const struct args_option roll_options[] = {

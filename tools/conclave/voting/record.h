@@ -16,11 +16,11 @@
 
 #include "frame/session.h"
 
-/* What a record is made of: the cluster's answers in JSON. */
+/* The answers that a record is made of. */
 struct record {
-    const json_t *decision; /* with its tasks (proposals/task_print.h) */
-    const json_t *proposal; /* NULL: the question is about none */
-    const json_t *ballots;  /* the first page of the poll's ballots */
+    struct answer decision; /* with its tasks (proposals/task_print.h) */
+    struct answer proposal; /* missing if the question is about none */
+    struct answer ballots;  /* the first page of the poll's ballots */
 };
 
 #define RECORD_BYTES (4u * LIMIT_FRAME_BYTES)
@@ -29,10 +29,9 @@ struct record {
  * buffer. */
 enum conclave_code record_write(const struct record *record, struct buffer *markdown) MUST_USE;
 
-/* Writes the name of the record's file: "lunch~pizza.md" for lunch/pizza. Every decision has its
+/* Returns the name of the record's file: "lunch~pizza.md" for lunch/pizza. Every decision has its
  * own name, which needs no escaping in links, and is valid on all systems. */
-#define RECORD_NAME_BYTES (2u * LIMIT_ID_BYTES + sizeof "~.md")
-void record_name(const char *decision, char name[RECORD_NAME_BYTES]);
+const char *record_name(struct scope *scope, const char *decision) MUST_USE;
 
 /* Appends the blocks of the proposal's text that describe its context to `parent`. These are the
  * sections with names such as "Abstract" and "Motivation", or the first section. HTML becomes
@@ -40,16 +39,16 @@ void record_name(const char *decision, char name[RECORD_NAME_BYTES]);
 void record_add_context(cmark_node *parent, const char *body);
 
 /* Adds the section "Considered Options" of a question. */
-void record_add_options(cmark_node *document, const json_t *tally);
+void record_add_options(cmark_node *document, struct answer tally);
 
 /* Adds the winners of a question with several options: "Chosen option: "fox", because ". */
-void record_add_winners(cmark_node *line, const json_t *tally);
+void record_add_winners(cmark_node *line, struct answer tally);
 
 /* Adds who won and why, for a question with several options. */
-void record_add_count(cmark_node *document, const json_t *tally);
+void record_add_count(cmark_node *document, struct answer tally);
 
-/* Runs `decision show --format madr`. Takes the reference to `decision`. */
-int record_show(struct cli *cli, json_t *decision) MUST_USE;
+/* Runs `decision show --format madr`. */
+int record_show(struct cli *cli, struct answer decision) MUST_USE;
 
 /* Runs `decision export DIR`. */
 int record_run_export(struct cli *cli) MUST_USE;

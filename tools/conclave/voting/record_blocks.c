@@ -2,12 +2,10 @@
 #include "voting/record_blocks.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
+#include "client/answer/scope.h"
 #include "common/base/memory.h"
 #include "terminal/text.h"
-
-#define LINE_BYTES 2048u
 
 cmark_node *block_add(cmark_node *parent, cmark_node_type type)
 {
@@ -30,12 +28,12 @@ void block_text(cmark_node *parent, const char *text)
 
 void block_line(cmark_node *parent, const char *format, ...)
 {
-    char text[LINE_BYTES];
+    struct scope scope = {0};
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    block_text(parent, scope_vformat(&scope, format, arguments));
     va_end(arguments);
-    block_text(parent, text);
+    scope_clear(&scope);
 }
 
 void block_code(cmark_node *parent, const char *text)

@@ -1,5 +1,4 @@
 /* Finds the context of a decision in the text of its proposal. See record.h. */
-#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -9,22 +8,22 @@
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 
-#define HEADING_BYTES 128u
+#define HEADING_MOST 127u /* bytes of a heading that are searched */
 
-/* Writes the text of a heading without markup, truncated. */
-static void heading_text(cmark_node *heading, char text[HEADING_BYTES])
+/* Returns the text of a heading without markup, truncated. */
+static const char *heading_text(struct scope *scope, cmark_node *heading)
 {
     cmark_iter *iter = cmark_iter_new(heading);
-    size_t used = 0;
-    text[0] = '\0';
+    struct builder text = builder_begin(scope);
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
         cmark_node *node = cmark_iter_get_node(iter);
         if (event == CMARK_EVENT_ENTER && cmark_node_get_type(node) == CMARK_NODE_TEXT) {
-            (void)snprintf(text + used, HEADING_BYTES - used, "%s", cmark_node_get_literal(node));
-            used = strlen(text);
+            builder_format(&text, "%.*s", (int)(HEADING_MOST - text.size),
+                           cmark_node_get_literal(node));
         }
     }
     cmark_iter_free(iter);
+    return text.text;
 }
 
 /* Returns whether the section below a heading describes the context. The title of the text does not
@@ -33,18 +32,18 @@ static bool names_context(cmark_node *heading)
 {
     static const char *const words[] = {"abstract", "background", "context", "motivation",
                                         "problem",  "summary",    "why"};
-    char text[HEADING_BYTES];
     if (cmark_node_get_type(heading) != CMARK_NODE_HEADING ||
         (cmark_node_previous(heading) == NULL && cmark_node_get_heading_level(heading) == 1)) {
         return false;
     }
-    heading_text(heading, text);
+    struct scope scope = {0};
+    const char *text = heading_text(&scope, heading);
+    bool is_found = false;
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        if (strcasestr(text, words[i]) != NULL) {
-            return true;
-        }
+        is_found = is_found || strcasestr(text, words[i]) != NULL;
     }
-    return false;
+    scope_clear(&scope);
+    return is_found;
 }
 
 /* Puts a new node with `text` before `node`. Escapes the invisible characters of the text. */
@@ -96,7 +95,7 @@ static bool precedes_row(cmark_node *node)
 
 /* Replaces the nodes that a viewer of Markdown would hide or obey by visible text: HTML, links,
  * images, the words after a code fence, and invisible characters. */
-static void defuse(cmark_node *block)
+static void make_visible(cmark_node *block)
 {
     cmark_iter *iter = cmark_iter_new(block);
     for (cmark_event_type event; (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE;) {
@@ -121,9 +120,9 @@ static void defuse(cmark_node *block)
     cmark_iter_free(iter);
 }
 
-/* Moves the blocks below `heading` up to the next heading to `parent`. Returns the block after
+/* Moves the blocks from `block` up to the next heading to `parent`. Returns the block after
  * them. */
-static cmark_node *take_section(cmark_node *parent, cmark_node *block)
+static cmark_node *move_section(cmark_node *parent, cmark_node *block)
 {
     while (block != NULL && cmark_node_get_type(block) != CMARK_NODE_HEADING) {
         cmark_node *next = cmark_node_next(block);
@@ -144,15 +143,15 @@ void record_add_context(cmark_node *parent, const char *body)
     cmark_node *block = cmark_node_first_child(document);
     while (block != NULL) {
         cmark_node *next = cmark_node_next(block);
-        block = names_context(block) ? take_section(context, next) : next;
+        block = names_context(block) ? move_section(context, next) : next;
     }
     block = cmark_node_first_child(document);
     while (cmark_node_first_child(context) == NULL && block != NULL) {
         block = cmark_node_get_type(block) == CMARK_NODE_HEADING ? cmark_node_next(block)
-                                                                 : take_section(context, block);
+                                                                 : move_section(context, block);
     }
-    defuse(context);
-    (void)take_section(parent, cmark_node_first_child(context));
+    make_visible(context);
+    (void)move_section(parent, cmark_node_first_child(context));
     cmark_node_free(context);
     cmark_node_free(document);
 }

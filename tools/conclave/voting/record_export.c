@@ -8,7 +8,6 @@
 
 #include "common/base/whole_file.h"
 #include "files/kept_file.h"
-#include "common/json/convert.h"
 #include "proposals/task_print.h"
 #include "voting/record.h"
 
@@ -19,22 +18,25 @@ struct records {
     const char *directory;
     uint64_t index;      /* log index of the first answer of an export */
     struct answer tasks; /* of all decisions, for an export (task_list_all) */
-    json_t *ballots;     /* of `poll`, because the questions of a poll follow each other */
-    char poll[LIMIT_ID_BYTES + 1];
+    /* The questions of a poll follow each other, so its ballots are kept until the next poll. */
+    struct scope poll_scope;
+    const char *poll; /* NULL: none yet */
+    struct answer ballots;
     struct buffer markdown, existing;
     uint64_t written, unchanged;
 };
 
 static void records_open(struct records *records, struct cli *cli)
 {
-    *records = (struct records){.cli = cli, .directory = args_word(&cli->args, 0)};
+    *records = (struct records){
+        .cli = cli, .directory = args_word(&cli->args, 0), .poll_scope = {.parent = &cli->scope}};
     buffer_init(&records->markdown, RECORD_BYTES);
     buffer_init(&records->existing, RECORD_BYTES);
 }
 
 static void records_close(struct records *records)
 {
-    json_decref(records->ballots);
+    scope_clear(&records->poll_scope);
     buffer_close(&records->markdown);
     buffer_close(&records->existing);
 }
@@ -44,72 +46,52 @@ static void records_close(struct records *records)
 /* Loads the first ballots of the poll. Returns 0 or the exit status. */
 static int load_ballots(struct records *records, const char *poll)
 {
-    struct body params;
-    int status = 0;
-    if (records->ballots != NULL && strcmp(records->poll, poll) == 0) {
-        return 0;
+    struct scope *scope = &records->poll_scope;
+    if (records->poll == NULL || strcmp(records->poll, poll) != 0) {
+        scope_clear(scope);
+        records->poll = scope_copy(scope, slice_of_text(poll));
+        records->ballots =
+            cli_ask(records->cli, "ballot.list",
+                    PARAMS(param_text("poll", poll), param_number("limit", BALLOTS_SHOWN)),
+                    .scope = scope, .since_index = records->index);
     }
-    json_decref(records->ballots);
-    (void)snprintf(records->poll, sizeof records->poll, "%s", poll);
-    body_init(&params);
-    body_text(&params, "poll", poll);
-    body_u64(&params, "limit", BALLOTS_SHOWN);
-    records->ballots =
-        session_query_since(records->cli, "ballot.list", &params, records->index, &status);
-    return status;
-}
-
-/* Loads the revision of the proposal that was voted on. Sets `proposal` to NULL if there is none.
- * Returns 0 or the exit status. */
-static int load_proposal(struct records *records, const json_t *tally, json_t **proposal)
-{
-    struct body params;
-    int status = 0;
-    *proposal = NULL;
-    if (convert_text(tally, "proposal")[0] == '\0') {
-        return 0;
-    }
-    body_init(&params);
-    body_text(&params, "id", convert_text(tally, "proposal"));
-    body_u64(&params, "revision", convert_u64(tally, "proposal_revision"));
-    *proposal = session_query_since(records->cli, "proposal.get", &params, records->index, &status);
-    return status;
+    return records->ballots.json == NULL ? records->cli->status : 0;
 }
 
 /* Writes the record of a decision to records->markdown. Returns 0 or the exit status. */
-static int make_record(struct records *records, json_t *decision)
+static int make_record(struct records *records, struct answer decision)
 {
-    json_t *proposal;
-    int status = load_ballots(records, convert_text(decision, "poll"));
-    if (status == 0) {
-        status = load_proposal(records, json_object_get(decision, "tally"), &proposal);
-    }
+    struct cli *cli = records->cli;
+    const char *proposal = answer_text(decision, "tally.proposal");
+    int status = load_ballots(records, answer_text(decision, "poll"));
     if (status != 0) {
         return status;
     }
-    struct scope scope = {.parent = &records->cli->scope};
-    bool has_tasks = records->tasks.json != NULL;
-    if (has_tasks) {
-        task_add_listed(records->tasks, answer_borrow(&scope, decision));
-    } else {
-        has_tasks = task_add_to_decision(records->cli, answer_borrow(&scope, decision));
+    struct record record = {.decision = decision,
+                            .ballots = answer_borrow(decision.scope, records->ballots.json)};
+    if (proposal[0] != '\0') {
+        record.proposal = cli_ask(
+            cli, "proposal.get",
+            PARAMS(param_text("id", proposal),
+                   param_number("revision", answer_u64(decision, "tally.proposal_revision"))),
+            .scope = decision.scope, .since_index = records->index);
+        if (record.proposal.json == NULL) {
+            return cli->status;
+        }
     }
-    scope_clear(&scope);
-    if (!has_tasks) {
-        json_decref(proposal);
-        return cli_failure(records->cli, NULL);
+    if (records->tasks.json != NULL) {
+        task_add_listed(records->tasks, decision);
+    } else if (!task_add_to_decision(cli, decision)) {
+        return cli_failure(cli, NULL);
     }
-    const struct record record = {
-        .decision = decision, .proposal = proposal, .ballots = records->ballots};
     buffer_clear(&records->markdown);
     enum conclave_code code = record_write(&record, &records->markdown);
-    json_decref(proposal);
     return code == CONCLAVE_OK ? 0
-                               : cli_error(records->cli, code, "", "cannot write the record of %s",
-                                           convert_text(decision, "id"));
+                               : cli_error(cli, code, "", "cannot write the record of %s",
+                                           answer_text(decision, "id"));
 }
 
-int record_show(struct cli *cli, json_t *decision)
+int record_show(struct cli *cli, struct answer decision)
 {
     struct records records;
     records_open(&records, cli);
@@ -118,7 +100,6 @@ int record_show(struct cli *cli, json_t *decision)
         (void)fwrite(records.markdown.data, 1, records.markdown.size, cli->output.file);
     }
     records_close(&records);
-    json_decref(decision);
     return status;
 }
 
@@ -151,14 +132,15 @@ static bool is_own_file(const struct records *records)
 }
 
 /* Writes records->markdown to the record's file, unless the file already has this content. */
-static int keep_record(struct records *records, const char *decision)
+static int keep_record(struct records *records, struct scope *scope, const char *decision)
 {
-    char path[CLI_PATH_BYTES];
-    char name[RECORD_NAME_BYTES];
     struct buffer *existing = &records->existing;
-    record_name(decision, name);
-    int size = snprintf(path, sizeof path, "%s/%s", records->directory, name);
-    if (size < 0 || size >= (int)sizeof path) {
+    const char *name = record_name(scope, decision);
+    const char *path = scope_format(scope, "%s/%s", records->directory, name);
+    if (scope->failed) {
+        return cli_no_memory(records->cli);
+    }
+    if (strlen(path) >= CLI_PATH_BYTES) {
         return cli_error(records->cli, CONCLAVE_TOO_LARGE, "", "the path of %s is too long", name);
     }
     buffer_clear(existing);
@@ -199,40 +181,22 @@ static bool make_directory(const char *path)
 /* Exports all decisions, a page at a time. */
 static int export_all(struct records *records)
 {
-    char after[2 * LIMIT_ID_BYTES + 2] = "";
-    bool more = true;
-    while (more) {
-        struct body params;
-        int status;
-        body_init(&params);
-        body_text(&params, "after", after[0] == '\0' ? NULL : after);
-        json_t *page =
-            session_query_since(records->cli, "decision.list", &params, records->index, &status);
-        if (page == NULL) {
+    struct cli *cli = records->cli;
+    struct pager decisions = pager_open(cli_source(cli), "id", "decision.list", NULL);
+    pager_foreach (decision, &decisions) {
+        if (records->index == 0) {
+            records->index = decisions.query.since_index = answer_u64(decisions.page, "index");
+            records->tasks = task_list_all(cli);
+        }
+        struct scope scope = {.parent = decision.scope}; /* a proposal can be large */
+        int status = make_record(records, answer_borrow(&scope, decision.json));
+        status = status == 0 ? keep_record(records, &scope, answer_text(decision, "id")) : status;
+        scope_clear(&scope);
+        if (status != 0) {
             return status;
         }
-        if (records->index == 0) {
-            records->index = convert_u64(page, "index");
-            records->tasks = task_list_all(records->cli);
-        }
-        size_t i;
-        json_t *decision;
-        json_array_foreach(json_object_get(page, "items"), i, decision)
-        {
-            (void)snprintf(after, sizeof after, "%s", convert_text(decision, "id"));
-            status = make_record(records, decision);
-            if (status == 0) {
-                status = keep_record(records, after);
-            }
-            if (status != 0) {
-                json_decref(page);
-                return status;
-            }
-        }
-        more = convert_bool(page, "more");
-        json_decref(page);
     }
-    return 0;
+    return decisions.code == CONCLAVE_OK ? 0 : cli->status;
 }
 
 int record_run_export(struct cli *cli)

@@ -1,18 +1,16 @@
 /* Writes the options of a decision record, and which of them was chosen. See record.h. */
 #include <inttypes.h>
-#include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/result/result.h"
 #include "client/report/result/words.h"
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 
 /* Adds an option with its votes: "Yes: 3 votes, weight 5". */
-static void add_option(cmark_node *list, const char *name, const json_t *votes)
+static void add_option(cmark_node *list, const char *name, struct answer votes)
 {
-    uint64_t heads = convert_item_u64(votes, 0);
-    uint64_t weight = convert_item_u64(votes, 1);
+    uint64_t heads = answer_u64(votes, "0");
+    uint64_t weight = answer_u64(votes, "1");
     cmark_node *item = block_item(list);
     block_line(item, "%s: %" PRIu64 " %s", name, heads, heads == 1 ? "vote" : "votes");
     if (weight != heads) {
@@ -21,52 +19,50 @@ static void add_option(cmark_node *list, const char *name, const json_t *votes)
 }
 
 /* Adds the options of a question that has several, by their result. */
-static void add_results(cmark_node *list, const json_t *tally)
+static void add_results(cmark_node *list, struct answer tally)
 {
     struct result_ids ids;
-    result_order(tally, &ids);
+    result_order(tally.json, &ids);
     for (size_t i = 0; i < ids.count; i++) {
-        const char *mark = result_mark(tally, ids.ids[i], true);
-        block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i], result_title(tally, ids.ids[i]),
-                   mark[0] == '\0' ? "" : " (", mark, mark[0] == '\0' ? "" : ")");
+        const char *mark = result_mark(tally.json, ids.ids[i], true);
+        block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i],
+                   result_title(tally.json, ids.ids[i]), mark[0] == '\0' ? "" : " (", mark,
+                   mark[0] == '\0' ? "" : ")");
     }
 }
 
-void record_add_options(cmark_node *document, const json_t *tally)
+void record_add_options(cmark_node *document, struct answer tally)
 {
     block_heading(document, 2, "Considered Options");
     cmark_node *list = block_list(document);
-    if (result_has_options(tally)) {
+    if (result_has_options(tally.json)) {
         add_results(list, tally);
-    } else if (strcmp(convert_text(tally, "method"), "score") == 0) {
-        add_option(list, "Scored", json_object_get(tally, "scored"));
+    } else if (answer_is(tally, "method", "score")) {
+        add_option(list, "Scored", answer_at(tally, "scored"));
     } else {
-        add_option(list, "Yes", json_object_get(tally, "yes"));
-        add_option(list, "No", json_object_get(tally, "no"));
+        add_option(list, "Yes", answer_at(tally, "yes"));
+        add_option(list, "No", answer_at(tally, "no"));
     }
 }
 
-void record_add_winners(cmark_node *line, const json_t *tally)
+void record_add_winners(cmark_node *line, struct answer tally)
 {
-    const json_t *winners = json_object_get(json_object_get(tally, "result"), "winners");
-    size_t count = json_array_size(winners);
+    size_t count = answer_count(tally, "result.winners");
     block_text(line, count == 0   ? "No option was chosen"
                      : count == 1 ? "Chosen option: "
                                   : "Chosen options: ");
-    for (size_t i = 0; i < count; i++) {
-        block_line(line, "%s\"%s\"", i == 0 ? "" : ", ", convert_item_text(winners, i));
-    }
+    block_text(line, answer_format(tally, "{result.winners:quoted}"));
     block_text(line, ", because ");
 }
 
-void record_add_count(cmark_node *document, const json_t *tally)
+void record_add_count(cmark_node *document, struct answer tally)
 {
-    json_t *parts[] = {words_result(tally, true), words_figures(tally), words_stages(tally)};
+    json_t *parts[] = {words_result(tally.json, true), words_figures(tally.json),
+                       words_stages(tally.json)};
     cmark_node *list = block_list(document);
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        for (size_t j = 0; j < json_array_size(parts[i]); j++) {
-            block_text(block_item(list), convert_item_text(parts[i], j));
+        answer_foreach (text, answer_own(tally.scope, parts[i]), "") {
+            block_text(block_item(list), answer_text(text, ""));
         }
-        json_decref(parts[i]);
     }
 }

@@ -304,7 +304,8 @@ static void counts_show_their_arithmetic(void **state)
     struct captured captured;
     json_t *tally = json_loads(tally_031, 0, NULL);
     capture(&captured, 100);
-    count_print(&captured.output, tally, true);
+    count_print(&captured.output, answer_borrow(&scope, tally), true);
+    scope_clear(&scope);
     const char *text = captured_text(&captured);
     assert_non_null(strstr(text, "031  Title\n"));
     assert_non_null(strstr(text, "57 of 100\n"));

@@ -98,8 +98,10 @@ static void expect(const struct election *election, size_t width, const char *ex
     json_t *poll = hold(election);
     output.file = open_memstream(&text, &size);
     assert_non_null(output.file);
-    count_print(&output, json_array_get(json_object_get(poll, "questions"), 0), !election->is_open);
-    count_delegation(&output, poll, !election->is_open);
+    struct scope scope = {0};
+    count_print(&output, answer_at(answer_borrow(&scope, poll), "questions.0"), !election->is_open);
+    count_delegation(&output, answer_borrow(&scope, poll), !election->is_open);
+    scope_clear(&scope);
     assert_int_equal(fclose(output.file), 0);
     assert_string_equal(text, expected);
     free(text);

@@ -37,10 +37,13 @@ static json_t *decision_with(const char *title, const char *more)
 static const char *write_record(struct buffer *markdown, json_t *decision, json_t *proposal,
                                 json_t *ballots)
 {
-    const struct record record = {decision, proposal, ballots};
+    struct scope scope = {0};
+    const struct record record = {answer_borrow(&scope, decision), answer_borrow(&scope, proposal),
+                                  answer_borrow(&scope, ballots)};
     buffer_init(markdown, RECORD_BYTES);
     assert_int_equal(record_write(&record, markdown), CONCLAVE_OK);
     buffer_append(markdown, "", 1);
+    scope_clear(&scope);
     json_decref(decision);
     json_decref(proposal);
     json_decref(ballots);

@@ -197,7 +197,7 @@ static int print_check(struct election_import *import, const struct election *el
                               import->understood, "questions", import->question));
         return 0;
     }
-    count_print(output, import->question, true);
+    count_print(output, answer_borrow(&import->cli->scope, import->question), true);
     return 0;
 }
 

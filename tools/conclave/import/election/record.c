@@ -300,7 +300,7 @@ static int show(struct recording *recording, bool recorded)
     output_print(&cli->output, OUTPUT_PLAIN, "%s %s, with %" PRIu64 " ballots of %zu members\n\n",
                  recorded ? "imported as poll" : "nothing to do: this is already poll",
                  recording->id, recording->recount->weight, bag_count(&recording->recount->papers));
-    count_print(&cli->output, question, true);
+    count_print(&cli->output, answer_borrow(&cli->scope, question), true);
     json_decref(answer);
     return 0;
 }
