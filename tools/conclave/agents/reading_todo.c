@@ -150,8 +150,10 @@ static const struct todo_way *find_visible_way(const struct agent *agent, const 
     const struct todo_way *way = find_way(item);
     char poll[sizeof "poll/" + LIMIT_ID_BYTES];
     (void)snprintf(poll, sizeof poll, "poll/%s", convert_text(item, "id"));
-    return reading_sees_subject(agent, todo_is_vote(item) ? poll : convert_text(item, "on")) ? way
-                                                                                             : NULL;
+    return reading_sees_subject(
+               agent, todo_is_vote(answer_borrow(NULL, item)) ? poll : convert_text(item, "on"))
+               ? way
+               : NULL;
 }
 
 static json_t *show_item(struct agent *agent, const struct todo_way *way, const json_t *item,
@@ -205,12 +207,15 @@ static json_int_t show_items(struct agent *agent, const json_t *todo, const json
     json_int_t left_out = 0;
     for (size_t i = 0; i < json_array_size(preferred); i++) {
         const json_t *item = json_array_get(preferred, i);
-        room -= !todo_is_vote(item) && find_visible_way(agent, item) != NULL ? 1 : 0;
+        room -= !todo_is_vote(answer_borrow(NULL, item)) && find_visible_way(agent, item) != NULL
+                    ? 1
+                    : 0;
     }
     for (size_t i = 0; i < json_array_size(items); i++) {
         const json_t *item = json_array_get(items, i);
         const struct todo_way *way = find_visible_way(agent, item);
-        if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
+        if (way != NULL &&
+            (todo_is_vote(answer_borrow(NULL, item)) || has_item(preferred, item) || room-- > 0)) {
             (void)json_array_append_new(list,
                                         show_item(agent, way, item, convert_u64(todo, "index")));
         } else if (way != NULL) {
@@ -232,7 +237,7 @@ void reading_todo(struct agent *agent, const struct agent_tool *tool, const stru
     }
     /* Only the node knows who caused each item. So it chooses a fair part of a long list. */
     const json_t *items = json_object_get(todo, "items");
-    size_t limit = todo_count_votes(items) + TODO_ITEMS_MAX;
+    size_t limit = todo_count_votes(answer_borrow(NULL, items)) + TODO_ITEMS_MAX;
     bool is_long = json_array_size(items) > limit && limit < LIMIT_PAGE_ITEMS;
     json_t *fair = is_long ? ask(agent, member, limit, result) : NULL;
     if (is_long && fair == NULL) {

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/words/time.h"
 #include "common/codec/utf8.h"
 #include "discussion/meeting_agenda.h"
 #include "discussion/meeting_clock.h"
@@ -15,7 +16,6 @@
 #include "frame/session.h"
 #include "arguments/until.h"
 #include "frame/warnings.h"
-#include "proposals/track_text.h"
 
 /* --- Calling and changing --- */
 
@@ -283,7 +283,7 @@ static const char *begins_cell(struct answer meeting, void *cli)
 static const char *lasts_cell(struct answer meeting, void *cli)
 {
     (void)cli;
-    return track_duration_text(meeting.scope, answer_u64(meeting, "for_ms"));
+    return words_length_short(meeting.scope, answer_u64(meeting, "for_ms"));
 }
 
 static const struct listing_column columns[] = {

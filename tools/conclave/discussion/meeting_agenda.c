@@ -7,14 +7,14 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "client/words/step.h"
+#include "client/words/time.h"
 #include "discussion/discussion.h"
 #include "discussion/meeting_topics.h"
 #include "terminal/json_stream.h"
 #include "frame/own_clock.h"
 #include "arguments/past.h"
 #include "frame/session.h"
-#include "proposals/track_text.h"
-#include "voting/todo_item.h"
 
 #define WEEK_MS (7u * 24u * 3600u * UINT64_C(1000))
 
@@ -159,12 +159,9 @@ static uint64_t finish_topics(struct agenda *agenda)
 
 /* --- Text --- */
 
-/* Writes what to say about an item after its title. */
 static const char *due_text(const struct agenda *agenda, struct answer item, const char *path)
 {
-    char due[TODO_DUE_BYTES];
-    todo_due_text(answer_u64(item, path), agenda->now_ms, due);
-    return scope_copy(item.scope, slice_of_text(due));
+    return words_deadline(item.scope, answer_u64(item, path), agenda->now_ms);
 }
 
 /* Returns the text that follows the title of an item. */
@@ -179,7 +176,7 @@ static const char *remark(const struct agenda *agenda, enum section_number secti
     case DISCUSSIONS:
         return discussion_counts_text(item);
     case STEPS:
-        return track_step_sentence(answer_at(item, "step"), agenda->now_ms);
+        return words_step(answer_at(item, "step"), agenda->now_ms);
     case TASKS:
         return scope_format(item.scope, "%s, %s%s", answer_text(item, "owner"),
                             answer_u64(item, "due") < agenda->now_ms ? "" : "due ",

@@ -3,40 +3,16 @@
 
 #include <string.h>
 
-#include "common/base/duration.h"
+#include "client/words/time.h"
 #include "frame/own_clock.h"
 
-#define INDENT       4u
-#define DEPTH_MOST   5u /* deeper replies are not indented further */
-#define SECOND_MS    UINT64_C(1000)
-#define MINUTE_MS    (60 * SECOND_MS)
-#define HOUR_MS      (60 * MINUTE_MS)
-#define DAY_MS       (24 * HOUR_MS)
-#define JUST_NOW_MS  (5 * SECOND_MS)
-#define DATE_FROM_MS (30 * DAY_MS)
-#define NONE         SIZE_MAX
-
-const char *thread_ago(struct scope *scope, uint64_t time_ms, uint64_t now_ms)
-{
-    uint64_t past_ms = now_ms > time_ms ? now_ms - time_ms : 0;
-    if (past_ms < JUST_NOW_MS) {
-        return "just now";
-    }
-    if (past_ms >= DATE_FROM_MS) {
-        return scope_format(scope, "on %.10s", scope_time(scope, time_ms));
-    }
-    uint64_t unit_ms = past_ms < MINUTE_MS ? SECOND_MS
-                       : past_ms < HOUR_MS ? MINUTE_MS
-                       : past_ms < DAY_MS  ? HOUR_MS
-                                           : DAY_MS;
-    char words[DURATION_BYTES];
-    duration_words(past_ms / unit_ms * unit_ms, words);
-    return scope_format(scope, "%s ago", words);
-}
+#define INDENT     4u
+#define DEPTH_MOST 5u /* deeper replies are not indented further */
+#define NONE       SIZE_MAX
 
 static const char *ago(struct answer answer, const char *path, uint64_t now_ms)
 {
-    return thread_ago(answer.scope, answer_u64(answer, path), now_ms);
+    return words_ago(answer.scope, answer_u64(answer, path), now_ms);
 }
 
 void thread_print_text(const struct output *output, size_t column, struct answer answer,

@@ -21,8 +21,4 @@ void thread_print_comment(const struct output *output, struct answer comment, si
 void thread_print_text(const struct output *output, size_t column, struct answer answer,
                        const char *path);
 
-/* Returns how long ago a time was: "just now", "5 min ago", "3 d ago", or the date after 30 days.
- */
-const char *thread_ago(struct scope *scope, uint64_t time_ms, uint64_t now_ms);
-
 #endif

@@ -570,7 +570,8 @@ int cli_main(int argc, char **argv)
     for (int i = 1; i < argc; i++) {
         cli.output.json = cli.output.json || strcmp(argv[i], "--json") == 0;
     }
-    const char *problem = catalogue_load(&cli.scope, getenv(CATALOGUE_VARIABLE));
+    struct scope translation = {0};
+    const char *problem = catalogue_load(&translation, getenv(CATALOGUE_VARIABLE));
     int status;
     if (argc < 1 || auth_init() != CONCLAVE_OK) {
         status = cli_error(&cli, CONCLAVE_INTERNAL, "", "libsodium does not start");
@@ -583,6 +584,7 @@ int cli_main(int argc, char **argv)
     conclave_close(cli.client);
     (void)sodium_munlock(&cli.key, sizeof cli.key); /* wipes the key */
     cli_release(&cli);
+    scope_clear(&translation);
     json_decref(cli.output.warnings);
     args_close(&cli.args);
     (void)fflush(cli.output.error);

@@ -181,7 +181,7 @@ static bool renew_message(struct delivery *delivery, struct served *member, stru
     json_t *message =
         !join_stored(member, answer, items)
             ? NULL
-            : message_make(delivery->cluster, member->recipient->member, items.json, now_ms);
+            : message_make(delivery->cluster, member->recipient->member, items, now_ms);
     if (message == NULL) {
         return false;
     }

@@ -2,49 +2,36 @@
 #include "notify/message.h"
 
 #include <sodium.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
-#include "common/base/memory.h"
-#include "common/codec/text.h"
-#include "client/answer/format.h"
+#include "client/words/time.h"
+#include "client/words/todo.h"
 #include "common/json/convert.h"
 #include "voting/todo_item.h"
 
-#define MAIL_LINE_BYTES 57u /* 76 characters of base64, the limit of a line (RFC 2045) */
+#define MAIL_LINE_BYTES    57u /* 76 characters of base64, the limit of a line (RFC 2045) */
+#define ENCODED_WORD_BYTES 39u /* keeps a header's line below 76 characters (RFC 2047) */
 
-static void append(struct buffer *buffer, const char *text)
+json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms)
 {
-    buffer_append(buffer, text, strlen(text));
-}
-
-json_t *message_make(const char *cluster, const char *member, const json_t *items, uint64_t now_ms)
-{
-    ASSERT(cluster != NULL && member != NULL && items != NULL);
+    ASSERT(cluster != NULL && member != NULL && items.json != NULL);
+    struct scope *scope = items.scope;
+    struct answer complete = answer_own(scope, json_deep_copy(items.json));
     uint8_t random[16];
-    char id[MESSAGE_ID_BYTES] = "msg_";
-    char time[FORMAT_TIME_BYTES];
     randombytes_buf(random, sizeof random);
-    (void)sodium_bin2hex(id + 4, sizeof id - 4, random, sizeof random);
-    format_time_exact(now_ms, time);
-    json_t *complete = json_array();
-    size_t i;
-    json_t *item;
-    json_array_foreach((json_t *)(uintptr_t)items, i, item)
-    {
-        json_t *copy = json_copy(item);
-        (void)json_object_set_new(copy, "what", json_string(todo_what(item)));
-        todo_set_command(NULL, copy);
-        if (json_array_append_new(complete, copy) != 0) {
-            json_decref(complete);
-            return NULL;
-        }
+    answer_foreach (item, complete, "") {
+        (void)json_object_set_new(item.json, "what", json_string(words_todo_short(item)));
+        todo_set_command(NULL, item);
     }
-    return json_pack("{s:s, s:s, s:s+, s:s, s:s, s:s, s:s, s:{s:s, s:o}}", "specversion", "1.0",
-                     "id", id, "source", "/conclave/", cluster, "type", "conclave.todo", "subject",
-                     member, "time", time, "datacontenttype", "application/json", "data", "member",
-                     member, "items", complete);
+    const char *id = scope_hex(scope, slice_of(random, sizeof random));
+    const char *time = scope_time_exact(scope, now_ms);
+    return scope->failed
+               ? NULL
+               : json_pack("{s:s, s:s+, s:s+, s:s, s:s, s:s, s:s, s:{s:s, s:O}}", "specversion",
+                           "1.0", "id", "msg_", id, "source", "/conclave/", cluster, "type",
+                           "conclave.todo", "subject", member, "time", time, "datacontenttype",
+                           "application/json", "data", "member", member, "items", complete.json);
 }
 
 const char *message_id(const json_t *message)
@@ -64,139 +51,129 @@ const json_t *message_items(const json_t *message)
 
 /* --- Text --- */
 
-/* Appends a text of a member on one line, without characters that control a terminal. */
-static void append_line(struct buffer *buffer, const char *text)
+/* Returns a field on one line, without characters that control a terminal. */
+static const char *safe_text(struct answer item, const char *path)
 {
-    text_safe(buffer, slice_of_text(text), TEXT_ONE_LINE);
+    return scope_safe(item.scope, answer_text(item, path));
 }
 
-/* Appends a deadline as people read it on any day: "until Monday, 21 December 2026, 15:00 CET". */
-static void append_due(struct buffer *text, const char *before, uint64_t due_ms)
+static void add_item(struct builder *text, struct answer item)
 {
-    time_t seconds = (time_t)(due_ms / 1000u);
-    struct tm local;
-    char due[96];
-    if (due_ms != 0 && localtime_r(&seconds, &local) != NULL &&
-        strftime(due, sizeof due, " %A, %-d %B %Y, %H:%M %Z", &local) > 0) {
-        append(text, before);
-        append(text, due);
+    struct scope *scope = item.scope;
+    uint64_t due_ms = answer_u64(item, "due");
+    const char *line =
+        words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)), "title",
+                  words_note(scope, safe_text(item, "title"), safe_text(item, "detail")));
+    if (answer_is(item, "change", "reminder")) {
+        line = words_say(scope, "todo.reminder", "text", line);
     }
+    const char *due = due_ms == 0 ? ""
+                                  : words_say(scope, "todo.deadline", "due", words_todo_due(item),
+                                              "time", words_date(scope, due_ms));
+    builder_format(text, "%s\n", scope_join(scope, "\n  ", line, due, safe_text(item, "command")));
 }
 
-static void append_item(const json_t *item, struct buffer *text)
+const char *message_text(struct answer message, size_t items_max)
 {
-    const char *detail = convert_text(item, "detail");
-    const char *command = convert_text(item, "command");
-    if (strcmp(convert_text(item, "change"), "reminder") == 0) {
-        append(text, "Reminder: ");
-    }
-    append_line(text, convert_text(item, "what"));
-    append(text, ": ");
-    append_line(text, convert_text(item, "title"));
-    if (detail[0] != '\0') {
-        append(text, " (");
-        append_line(text, detail);
-        append(text, ")");
-    }
-    bool is_meeting = strcmp(convert_text(item, "kind"), "meeting") == 0;
-    append_due(text, is_meeting ? "\n  begins" : "\n  until", convert_u64(item, "due"));
-    if (command[0] != '\0') {
-        append(text, "\n  ");
-        append_line(text, command);
-    }
-    append(text, "\n");
-}
-
-/* Appends a line with the polls of the votes after the first `shown` ones. */
-static void append_other_votes(const json_t *items, size_t shown, struct buffer *text)
-{
-    size_t votes = 0;
-    append(text, "more votes:");
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i);
-        if (todo_is_vote(item) && votes++ >= shown) {
-            append(text, " ");
-            append_line(text, convert_text(item, "id"));
-        }
-    }
-    append(text, "\n");
-}
-
-void message_text(const json_t *message, size_t items_max, struct buffer *text)
-{
-    ASSERT(message != NULL && text != NULL);
-    const json_t *items = message_items(message);
-    size_t count = json_array_size(items);
+    struct scope *scope = message.scope;
+    struct answer items = answer_at(message, "data.items");
+    struct builder text = builder_begin(scope);
+    struct builder other_polls = builder_begin(scope);
+    size_t count = answer_count(items, "");
     size_t votes = todo_count_votes(items);
     size_t votes_left = items_max;
     size_t others_left = items_max > votes ? items_max - votes : 0;
-    for (size_t i = 0; i < count; i++) {
-        const json_t *item = json_array_get(items, i);
+    answer_foreach (item, items, "") {
         size_t *left = todo_is_vote(item) ? &votes_left : &others_left;
         if (*left > 0) {
             (*left)--;
-            append_item(item, text);
+            add_item(&text, item);
+        } else if (todo_is_vote(item)) {
+            builder_add_item(&other_polls, " ", safe_text(item, "id"));
         }
     }
     if (count > items_max) {
-        char more[64];
-        (void)snprintf(more, sizeof more, "and %zu more: conclave todo\n", count - items_max);
-        append(text, more);
+        builder_format(&text, "%s\n", words_count(scope, "todo.more_items", count - items_max));
     }
     if (votes > items_max) {
-        append_other_votes(items, items_max, text);
+        builder_format(&text, "%s\n",
+                       words_say(scope, "todo.more_votes", "polls", other_polls.text));
     }
+    return text.text;
 }
 
 /* --- Mail --- */
 
-/* Writes the time of a mail, such as "Mon, 21 Dec 2026 14:00:00 +0000". */
-static void append_date(struct buffer *mail, uint64_t now_ms)
+static void add_base64(struct builder *mail, const char *bytes, size_t size)
+{
+    char encoded[MAIL_LINE_BYTES / 3 * 4 + 1];
+    ASSERT(size <= MAIL_LINE_BYTES);
+    builder_add(mail, sodium_bin2base64(encoded, sizeof encoded, (const uint8_t *)bytes, size,
+                                        sodium_base64_VARIANT_ORIGINAL));
+}
+
+/* Adds the subject. If a translation is not ASCII, adds it as encoded words (RFC 2047), each with
+ * whole characters. */
+static void add_subject(struct builder *mail, const char *subject)
+{
+    size_t left = strlen(subject);
+    bool is_ascii = true;
+    for (size_t i = 0; i < left; i++) {
+        is_ascii = is_ascii && (unsigned char)subject[i] < 0x80;
+    }
+    if (is_ascii) {
+        builder_format(mail, "Subject: %s\n", subject);
+        return;
+    }
+    builder_add(mail, "Subject:");
+    while (left > 0) {
+        size_t size = left < ENCODED_WORD_BYTES ? left : ENCODED_WORD_BYTES;
+        while (((unsigned char)subject[size] & 0xc0u) == 0x80u) {
+            size--;
+        }
+        builder_add(mail, " =?UTF-8?B?");
+        add_base64(mail, subject, size);
+        builder_add(mail, "?=\n");
+        subject += size;
+        left -= size;
+    }
+}
+
+/* Adds the time of a mail, such as "Mon, 21 Dec 2026 14:00:00 +0000". */
+static void add_date(struct builder *mail, uint64_t now_ms)
 {
     static const char *const days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
     static const char *const months[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                          "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
     time_t seconds = (time_t)(now_ms / 1000u);
     struct tm utc;
-    char date[96];
     if (gmtime_r(&seconds, &utc) != NULL) {
-        (void)snprintf(date, sizeof date, "Date: %s, %d %s %d %02d:%02d:%02d +0000\n",
-                       days[utc.tm_wday], utc.tm_mday, months[utc.tm_mon], utc.tm_year + 1900,
-                       utc.tm_hour, utc.tm_min, utc.tm_sec);
-        append(mail, date);
+        builder_format(mail, "Date: %s, %d %s %d %02d:%02d:%02d +0000\n", days[utc.tm_wday],
+                       utc.tm_mday, months[utc.tm_mon], utc.tm_year + 1900, utc.tm_hour, utc.tm_min,
+                       utc.tm_sec);
     }
 }
 
-void message_mail(const json_t *message, const char *address, uint64_t now_ms, struct buffer *mail)
+const char *message_mail(struct answer message, const char *address, uint64_t now_ms)
 {
-    ASSERT(message != NULL && address != NULL && mail != NULL);
-    size_t count = json_array_size(message_items(message));
-    char line[96];
-    struct buffer text;
-    buffer_init(&text, mail->limit);
-    append(&text, "For ");
-    append(&text, message_member(message));
-    append(&text, ":\n\n");
-    message_text(message, SIZE_MAX, &text);
-    append(mail, "To: ");
-    append(mail, address);
-    (void)snprintf(line, sizeof line, "\nSubject: Conclave: %zu thing%s for you\n", count,
-                   count == 1 ? " waits" : "s wait");
-    append(mail, line);
-    append_date(mail, now_ms);
-    (void)snprintf(line, sizeof line, "Message-ID: <%s@conclave.invalid>\n", message_id(message));
-    append(mail, line);
-    append(mail, "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
-                 "Content-Type: text/plain; charset=UTF-8\nContent-Transfer-Encoding: base64\n\n");
-    for (size_t at = 0; at < text.size; at += MAIL_LINE_BYTES) {
-        size_t size = text.size - at < MAIL_LINE_BYTES ? text.size - at : MAIL_LINE_BYTES;
-        char encoded[MAIL_LINE_BYTES / 3 * 4 + 1];
-        append(mail, sodium_bin2base64(encoded, sizeof encoded, text.data + at, size,
-                                       sodium_base64_VARIANT_ORIGINAL));
-        append(mail, "\n");
+    ASSERT(address != NULL);
+    struct scope *scope = message.scope;
+    struct builder mail = builder_begin(scope);
+    const char *waiting = words_count(scope, "todo.waiting", answer_count(message, "data.items"));
+    const char *body = scope_format(
+        scope, "%s\n\n%s",
+        words_say(scope, "todo.mail_greeting", "member", answer_text(message, "subject")),
+        message_text(message, SIZE_MAX));
+    builder_format(&mail, "To: %s\n", address);
+    add_subject(&mail, words_say(scope, "todo.mail_subject", "text", waiting));
+    add_date(&mail, now_ms);
+    builder_add(&mail, answer_format(message, "Message-ID: <{id}@conclave.invalid>\n"));
+    builder_add(&mail,
+                "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
+                "Content-Type: text/plain; charset=UTF-8\nContent-Transfer-Encoding: base64\n\n");
+    for (size_t at = 0, size = strlen(body); at < size; at += MAIL_LINE_BYTES) {
+        add_base64(&mail, body + at, size - at < MAIL_LINE_BYTES ? size - at : MAIL_LINE_BYTES);
+        builder_add(&mail, "\n");
     }
-    if (text.status != CONCLAVE_OK && mail->status == CONCLAVE_OK) {
-        mail->status = text.status;
-    }
-    buffer_close(&text);
+    return mail.text;
 }

@@ -2,9 +2,7 @@
 #ifndef NOTIFY_MESSAGE_H
 #define NOTIFY_MESSAGE_H
 
-#include <jansson.h>
-
-#include "common/base/buffer.h"
+#include "client/answer/answer.h"
 
 #define MESSAGE_ID_BYTES 40u /* "msg_", 32 hexadecimal digits, and a NUL */
 
@@ -14,21 +12,21 @@
  *      datacontenttype, data: {member, items: [item of the query `todo`, with `change`, `what` and
  *      `command`]}}
  *
- * Returns NULL if there is no memory. */
-json_t *message_make(const char *cluster, const char *member, const json_t *items, uint64_t now_ms);
+ * Returns a new reference, or NULL if there is no memory. */
+json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms);
 
 const char *message_id(const json_t *message);
 const char *message_member(const json_t *message);
 const json_t *message_items(const json_t *message);
 
-/* Appends at most `items_max` items as text for people, with up to three lines for each. Votes get
+/* Returns at most `items_max` items as text for people, with up to three lines for each. Votes get
  * these places first, and a last line names the polls of those that got none. Deadlines
  * are in the time zone of hours_use_zone. text_safe (common/codec/text.h) removes what could
  * control a terminal, and line breaks in titles become spaces. */
-void message_text(const json_t *message, size_t items_max, struct buffer *text);
+const char *message_text(struct answer message, size_t items_max);
 
-/* Appends a mail (RFC 5322) with the text in base64. The headers are ASCII and contain no text of
+/* Returns a mail (RFC 5322) with the text in base64. The headers are ASCII and contain no text of
  * members. `address` must be valid in a header. */
-void message_mail(const json_t *message, const char *address, uint64_t now_ms, struct buffer *mail);
+const char *message_mail(struct answer message, const char *address, uint64_t now_ms);
 
 #endif

@@ -34,21 +34,18 @@ static const char *dump(struct answer value)
 static const char *run_command(const char *command, struct answer message)
 {
     struct scope *scope = message.scope;
-    struct buffer *text = scope_buffer(scope, VARIABLE_BYTES);
+    const char *text = message_text(message, TEXT_ITEMS);
     const char *input = dump(answer_at(message, "data"));
-    if (text == NULL || input == NULL) {
+    if (input == NULL) {
         return NO_MEMORY;
     }
-    message_text(message.json, TEXT_ITEMS, text);
-    buffer_append(text, "", 1);
     struct answer first = answer_at(message, "data.items.0");
     const char *const words[] = {"/bin/sh", "-c", command, NULL};
     const char *const variables[] = {
         answer_format(message, "CONCLAVE_MESSAGE={id}"),
         answer_format(message, "CONCLAVE_MEMBER={subject}"),
         answer_format(message, "CONCLAVE_COUNT={data.items:count|0}"),
-        scope_format(scope, "CONCLAVE_TEXT=%s",
-                     text->status == CONCLAVE_OK ? (const char *)text->data : ""),
+        scope_format(scope, "CONCLAVE_TEXT=%s", strlen(text) < VARIABLE_BYTES ? text : ""),
         answer_format(first, "CONCLAVE_ITEM_KIND={kind}"),
         answer_format(first, "CONCLAVE_ITEM_ID={id}"),
         answer_format(first, "CONCLAVE_ITEM_TITLE={title}"),
@@ -70,14 +67,10 @@ static const char *send_mail(const char *address, struct answer message, uint64_
         "exit 127; }; exec sendmail -i -- \"$1\"";
     const char *const words[] = {"/bin/sh", "-c", run, "sh", address, NULL};
     const char *const variables[] = {NULL};
-    struct buffer *mail = scope_buffer(message.scope, LIMIT_FETCH_BYTES);
-    if (mail == NULL) {
-        return NO_MEMORY;
-    }
-    message_mail(message.json, address, now_ms, mail);
-    return mail->status != CONCLAVE_OK ? NO_MEMORY
-                                       : program_run(message.scope, words, variables,
-                                                     buffer_slice(mail), PROGRAM_TIMEOUT_MS);
+    const char *mail = message_mail(message, address, now_ms);
+    return message.scope->failed ? NO_MEMORY
+                                 : program_run(message.scope, words, variables, slice_of_text(mail),
+                                               PROGRAM_TIMEOUT_MS);
 }
 
 /* --- Webhooks --- */

@@ -2,6 +2,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/step.h"
 #include "common/codec/utf8.h"
 #include "frame/commands.h"
 #include "terminal/editor.h"
@@ -14,7 +15,6 @@
 #include "proposals/replaces.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
-#include "proposals/track_text.h"
 #include "frame/own_clock.h"
 
 /* Returns whether a file needs no conversion to be the proposal's body. The proposal then has the
@@ -165,9 +165,7 @@ static const char *stage_cell(struct answer proposal, void *cli)
 
 static const char *step_cell(struct answer proposal, void *cli)
 {
-    return answer_has(proposal, "step")
-               ? track_step_sentence(answer_at(proposal, "step"), own_clock_cluster_ms(cli))
-               : "";
+    return words_step(answer_at(proposal, "step"), own_clock_cluster_ms(cli));
 }
 
 static const struct listing_column columns[] = {

@@ -1,13 +1,14 @@
 /* conclave track: creates and shows tracks. */
 #include <stdio.h>
 
+#include "client/words/step.h"
+#include "client/words/time.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
 #include "frame/session.h"
 #include "arguments/until.h"
 #include "common/json/convert.h"
-#include "proposals/track_text.h"
 #include "proposals/version_list.h"
 
 /* Fields of a track that stay text, even if the value looks like a number. */
@@ -72,13 +73,23 @@ static int run_put(struct cli *cli)
     return status;
 }
 
+/* Returns the names of all steps in a row: "check > vote > work". */
+static const char *step_names(struct answer track)
+{
+    struct builder names = builder_begin(track.scope);
+    answer_foreach (step, track, "steps") {
+        builder_add_item(&names, " > ", answer_text(step, "name"));
+    }
+    return names.text;
+}
+
 static int run_list(struct cli *cli)
 {
     static const struct version_list list = {.method = "track.list",
                                              .items = "tracks",
                                              .item = "track",
                                              .column = "STEPS",
-                                             .describe = track_steps_text};
+                                             .describe = step_names};
     return version_list_run(cli, &list);
 }
 
@@ -91,13 +102,13 @@ static const char *time_cell(struct answer step, void *context)
     for (size_t i = 0; i < sizeof names / sizeof names[0] && time_ms == 0; i++) {
         time_ms = answer_u64(step, names[i]);
     }
-    return track_duration_text(step.scope, time_ms);
+    return words_length_short(step.scope, time_ms);
 }
 
 static const char *condition_cell(struct answer step, void *context)
 {
     (void)context;
-    return track_step_condition(step);
+    return words_track_step_short(step);
 }
 
 static void print_steps(const struct output *output, struct answer track)

@@ -1,18 +1,18 @@
 /* conclave todo: shows what waits for a member. */
 #include "voting/todo.h"
 
-#include <inttypes.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "client/words/time.h"
+#include "client/words/todo.h"
 #include "frame/commands.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "terminal/text.h"
 #include "arguments/until.h"
-#include "common/json/convert.h"
 #include "notify/delegate.h"
 #include "voting/todo_item.h"
 
@@ -40,75 +40,65 @@ int todo_own_id(struct cli *cli, char id[LIMIT_ID_BYTES + 1])
     return status;
 }
 
-json_t *todo_ask(struct cli *cli, const char *member, enum conclave_code *code)
+struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
+                       enum conclave_code *code)
 {
     ASSERT(cli != NULL && cli->client != NULL && member != NULL && code != NULL);
-    struct body params;
-    body_init(&params);
-    body_text(&params, "member", member);
-    body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
-    if (cli->stale) {
-        body_bool(&params, "stale", true);
-    }
-    json_t *answer = session_try(cli, "todo", &params, code);
-    if (answer != NULL && !json_is_array(json_object_get(answer, "items"))) {
-        json_decref(answer);
-        answer = NULL;
+    struct source *source = cli_source(cli);
+    struct answer answer =
+        source_ask(source, "todo",
+                   PARAMS(param_text("member", member), param_number("limit", LIMIT_PAGE_ITEMS)),
+                   .scope = scope, .is_quiet = true);
+    *code = source->code;
+    if (answer.json != NULL && !json_is_array(answer_at(answer, "items").json)) {
+        answer.json = NULL;
         *code = CONCLAVE_INTERNAL;
     }
     return answer;
 }
 
-/* Prints the columns' names. The first has the time zone of the deadlines. */
-static void print_header(const struct output *output, uint64_t now_ms, size_t due_width,
-                         size_t what_width, bool own)
+/* Returns the abbreviation of the user's time zone. */
+static const char *zone_name(uint64_t now_ms)
 {
     time_t seconds = (time_t)(now_ms / 1000u);
     struct tm now;
-    char zone[32] = "";
-    if (localtime_r(&seconds, &now) != NULL && strftime(zone, sizeof zone, "%Z", &now) == 0) {
-        zone[0] = '\0';
+    if (until_unknown_zone() != NULL) {
+        return "UTC"; /* the C library uses UTC under the name of the unknown zone */
     }
-    if (until_unknown_zone() != NULL) { /* the C library then uses UTC under the wrong name */
-        (void)snprintf(zone, sizeof zone, "UTC");
-    }
-    int size = (int)strlen(zone) + (int)strlen("UNTIL ()");
-    output_print(output, OUTPUT_BOLD, "UNTIL (%s)%*s%-*s  %s", zone,
-                 2 + ((int)due_width > size ? (int)due_width - size : 0), "", (int)what_width,
-                 "WHAT", own ? "TITLE AND COMMAND" : "TITLE");
-    output_print(output, OUTPUT_PLAIN, "\n");
+    return localtime_r(&seconds, &now) == NULL || now.tm_zone == NULL ? "" : now.tm_zone;
 }
 
-void todo_print_list(const struct cli *cli, const char *member, const json_t *answer, bool own,
+static size_t widest(size_t width, const char *text)
+{
+    return text_width(text) > width ? text_width(text) : width;
+}
+
+void todo_print_list(const struct cli *cli, const char *member, struct answer answer, bool own,
                      uint64_t now_ms)
 {
     const struct output *output = &cli->output;
-    const json_t *items = json_object_get(answer, "items");
+    struct scope *scope = answer.scope;
     size_t due_width = strlen("UNTIL (CEST)");
     size_t what_width = strlen("WHAT");
-    size_t i;
-    const json_t *item;
-    if (json_array_size(items) == 0) {
-        output_print(output, OUTPUT_PLAIN, "nothing waits for ");
-        output_safe(output, OUTPUT_PLAIN, own ? "you" : member);
+    if (answer_count(answer, "items") == 0) {
+        output_safe(output, OUTPUT_PLAIN,
+                    words_say(scope, own ? "todo.nothing" : "todo.nothing_for", "member", member));
         output_print(output, OUTPUT_PLAIN, "\n");
         return;
     }
-    json_array_foreach(items, i, item)
-    {
-        char due[TODO_DUE_BYTES];
-        todo_due_text(convert_u64(item, "due"), now_ms, due);
-        size_t width = text_width(todo_what(item));
-        due_width = strlen(due) > due_width ? strlen(due) : due_width;
-        what_width = width > what_width ? width : what_width;
+    answer_foreach (item, answer, "items") {
+        due_width = widest(due_width, words_deadline(scope, answer_u64(item, "due"), now_ms));
+        what_width = widest(what_width, words_todo_short(item));
     }
-    print_header(output, now_ms, due_width, what_width, own);
-    json_array_foreach(items, i, item)
-    {
+    output_print(output, OUTPUT_BOLD, "%-*s  %-*s  %s", (int)due_width,
+                 scope_format(scope, "UNTIL (%s)", zone_name(now_ms)), (int)what_width, "WHAT",
+                 own ? "TITLE AND COMMAND" : "TITLE");
+    output_print(output, OUTPUT_PLAIN, "\n");
+    answer_foreach (item, answer, "items") {
         todo_print(cli, item, own, now_ms, 0, due_width, what_width);
     }
-    if (convert_bool(answer, "more")) {
-        output_print(output, OUTPUT_NOTICE, "(there is more, but every vote is shown)\n");
+    if (answer_has(answer, "more")) {
+        output_print(output, OUTPUT_NOTICE, "%s\n", words_say(scope, "todo.more"));
     }
 }
 
@@ -139,56 +129,43 @@ static int run_todo(struct cli *cli)
     }
     bool own = member == NULL || (find_own(cli, own_id, &prompts) && strcmp(member, own_id) == 0);
     member = member == NULL ? own_id : member;
-    json_t *answer = todo_ask(cli, member, &code);
-    if (answer == NULL) {
+    struct answer answer = todo_ask(cli, &cli->scope, member, &code);
+    if (answer.json == NULL) {
         return code == conclave_last_failure(cli->client)->code
                    ? cli_failure(cli, NULL)
                    : cli_error(cli, code, "", "the node's answer to todo is not valid");
     }
     if (own) {
-        delegate_add(cli, own_id, answer_at(answer_borrow(&cli->scope, answer), "items"));
+        delegate_add(cli, own_id, answer_at(answer, "items"));
     }
-    if (cli->output.json) {
-        size_t i;
-        json_t *item;
-        json_array_foreach(json_object_get(answer, "items"), i, item)
-        {
-            todo_set_command(cli, item);
-        }
-        (void)json_object_set_new(answer, "member", json_string(member));
-        output_json(&cli->output, "todo", answer);
+    if (!cli->output.json) {
+        todo_print_list(cli, member, answer, own, own_clock_cluster_ms(cli));
         return 0;
     }
-    todo_print_list(cli, member, answer, own, own_clock_cluster_ms(cli));
-    json_decref(answer);
+    answer_foreach (item, answer, "items") {
+        todo_set_command(cli, item);
+    }
+    (void)json_object_set_new(answer.json, "member", json_string(member));
+    output_json(&cli->output, "todo", json_incref(answer.json));
     return 0;
 }
 
-/* Prints "2 things wait for you, the first until Friday 17:00: conclave todo". */
-static void print_summary(struct cli *cli, const json_t *answer)
+/* Prints "2 things wait for you, the first due Friday 17:00: conclave todo". */
+static void print_summary(struct cli *cli, struct answer answer)
 {
     const struct output *output = &cli->output;
-    const json_t *items = json_object_get(answer, "items");
-    size_t count = json_array_size(items);
-    uint64_t due_ms = convert_u64(json_array_get(items, 0), "due");
-    char due[TODO_DUE_BYTES];
-    struct buffer command;
-    buffer_init(&command, LIMIT_FRAME_BYTES);
-    buffer_append(&command, "conclave todo", strlen("conclave todo"));
-    todo_add_options(cli, &command);
-    buffer_append(&command, "", 1);
-    todo_due_text(due_ms, own_clock_cluster_ms(cli), due);
-    output_print(output, OUTPUT_NOTICE, "%zu%s thing%s for you", count,
-                 convert_bool(answer, "more") ? " and more" : "", count == 1 ? " waits" : "s wait");
-    output_print(output, OUTPUT_PLAIN, "%s%s: ",
-                 due_ms == 0  ? ""
-                 : count == 1 ? ", due "
-                              : ", the first due ",
-                 due_ms == 0 ? "" : due);
-    output_safe(output, OUTPUT_ACCENT,
-                command.status == CONCLAVE_OK ? (const char *)command.data : "conclave todo");
+    struct scope *scope = answer.scope;
+    size_t count = answer_count(answer, "items");
+    uint64_t due_ms = answer_u64(answer, "items.0.due");
+    const char *id = answer_has(answer, "more") ? "todo.waiting_more" : "todo.waiting";
+    output_print(output, OUTPUT_NOTICE, "%s", words_count(scope, id, count));
+    output_print(output, OUTPUT_PLAIN, "%s%s: ", due_ms == 0 ? "" : words_comma(),
+                 due_ms == 0
+                     ? ""
+                     : words_count(scope, "todo.first_due", count, "time",
+                                   words_deadline(scope, due_ms, own_clock_cluster_ms(cli))));
+    output_safe(output, OUTPUT_ACCENT, todo_with_options(cli, scope, "conclave todo"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    buffer_close(&command);
 }
 
 void todo_tell(struct cli *cli, bool says_nothing)
@@ -202,13 +179,12 @@ void todo_tell(struct cli *cli, bool says_nothing)
         return;
     }
     conclave_set_timeout(cli->client, TELL_MS);
-    json_t *answer = todo_ask(cli, member, &code);
-    if (json_array_size(json_object_get(answer, "items")) > 0) {
+    struct answer answer = todo_ask(cli, &cli->scope, member, &code);
+    if (answer_count(answer, "items") > 0) {
         print_summary(cli, answer);
-    } else if (answer != NULL && says_nothing) {
-        output_print(output, OUTPUT_DIM, "nothing else waits for you\n");
+    } else if (answer.json != NULL && says_nothing) {
+        output_print(output, OUTPUT_DIM, "%s\n", words_say(answer.scope, "todo.nothing_else"));
     }
-    json_decref(answer);
     conclave_set_timeout(cli->client, cli->timeout_ms);
 }
 

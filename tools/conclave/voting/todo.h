@@ -7,13 +7,14 @@
 /* Finds the member whose key is used, without a passphrase. Returns 0 or the exit status. */
 int todo_own_id(struct cli *cli, char id[LIMIT_ID_BYTES + 1]) MUST_USE;
 
-/* Asks for the list of a member, without printing anything. Returns the answer as a new reference,
- * or NULL with the client's code in `code`. cli->client must be open. */
-json_t *todo_ask(struct cli *cli, const char *member, enum conclave_code *code) MUST_USE;
+/* Asks for the list of a member, without printing anything. cli->client must be open. If the query
+ * fails, the answer is missing and `code` has the reason. */
+struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
+                       enum conclave_code *code) MUST_USE;
 
 /* Prints the list, or that nothing waits. `own` is true for the list of the member whose key is
  * used. */
-void todo_print_list(const struct cli *cli, const char *member, const json_t *answer, bool own,
+void todo_print_list(const struct cli *cli, const char *member, struct answer answer, bool own,
                      uint64_t now_ms);
 
 /* Tells the user in one line at the end of another command what waits for them. Does so only on a

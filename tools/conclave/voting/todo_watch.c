@@ -11,12 +11,12 @@
 #include <inttypes.h>
 #include <poll.h>
 #include <string.h>
-#include <time.h>
 
+#include "client/words/time.h"
+#include "client/words/todo.h"
 #include "common/base/clock.h"
 #include "frame/own_clock.h"
 #include "frame/session.h"
-#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "voting/todo.h"
 #include "voting/todo_item.h"
@@ -25,7 +25,6 @@
 #define REMIND_GAP_MS 1000u  /* between two looks for reminders */
 #define READ_MOST_MS  60000u /* after this time it is read without an event */
 #define RETRY_MS      500u
-#define KEY_BYTES     512u
 
 #define CHANGE_COLUMN 17u /* after "17:00  reminder  " */
 
@@ -37,7 +36,10 @@ struct following {
     uint64_t reminded_ms; /* monotonic time of the last look for reminders */
     bool dirty;           /* an event can have changed the list */
     bool lost;            /* no node answers, and the user was told */
-    json_t *items;        /* by key; each has `left`, the time left when it was last shown */
+    /* The items by their keys. Each has `left`, the time that was left when it was last shown. */
+    json_t *items;
+    struct scope list;  /* owns `items` */
+    struct scope round; /* owns the answers and texts of one round of the loop */
 };
 
 static uint64_t clock_ms(void)
@@ -53,53 +55,48 @@ static bool is_over(const struct cli *cli, const struct following *following)
 
 /* --- The list --- */
 
-/* Writes the key by which an item is found again in the next answer. */
-static void write_key(const char *kind, const char *on, const char *id, char key[KEY_BYTES])
+/* Returns the items of an answer in the same order, by the keys with which the next answer finds
+ * them again. */
+static struct answer by_key(struct answer answer)
 {
-    (void)snprintf(key, KEY_BYTES, "%s %s %s", kind, on, id);
-}
-
-/* Returns the items of an answer by their keys, in the same order, as a new reference. */
-static json_t *by_key(const json_t *answer)
-{
-    json_t *items = json_object();
-    size_t i;
-    json_t *item;
-    json_array_foreach(json_object_get(answer, "items"), i, item)
-    {
-        char key[KEY_BYTES];
-        write_key(convert_text(item, "kind"), convert_text(item, "on"), convert_text(item, "id"),
-                  key);
-        (void)json_object_set(items, key, item);
+    struct answer items = answer_own(answer.scope, json_object());
+    answer_foreach (item, answer, "items") {
+        (void)json_object_set(items.json, answer_format(item, "{kind} {on} {id}"), item.json);
     }
     return items;
 }
 
-static uint64_t time_left(const json_t *item, uint64_t now_ms)
+static void keep_items(struct following *following, struct answer items)
 {
-    uint64_t due_ms = convert_u64(item, "due");
+    scope_clear(&following->list);
+    following->items = answer_keep(&following->list, items).json;
+}
+
+static uint64_t time_left(struct answer item, uint64_t now_ms)
+{
+    uint64_t due_ms = answer_u64(item, "due");
     return due_ms == 0 ? UINT64_MAX : due_ms > now_ms ? due_ms - now_ms : 0;
 }
 
 /* Remembers how much time was left when the item was last shown. */
-static void set_shown(json_t *item, uint64_t left_ms)
+static void set_shown(struct answer item, uint64_t left_ms)
 {
-    (void)json_object_set_new(item, "left", json_sprintf("%" PRIu64, left_ms));
+    (void)json_object_set_new(item.json, "left", json_sprintf("%" PRIu64, left_ms));
 }
 
 /* --- Output --- */
 
-static void print_json(const struct cli *cli, const char *change, json_t *item)
+static void print_json(const struct cli *cli, const char *change, struct answer item)
 {
-    json_t *object = json_copy(item);
+    json_t *object = json_copy(item.json);
     (void)json_object_del(object, "left");
     (void)json_object_set_new(object, "change", json_string(change));
-    todo_set_command(cli, object);
+    todo_set_command(cli, answer_borrow(item.scope, object));
     output_json_line(&cli->output, "todo.change", object);
 }
 
 static void print_change(struct cli *cli, struct following *following, const char *change,
-                         json_t *item)
+                         struct answer item)
 {
     const struct output *output = &cli->output;
     uint64_t now_ms = own_clock_cluster_ms(cli);
@@ -111,18 +108,12 @@ static void print_change(struct cli *cli, struct following *following, const cha
         print_json(cli, change, item);
         return;
     }
-    char time[16] = "";
-    time_t seconds = (time_t)(now_ms / 1000u);
-    struct tm now;
-    if (localtime_r(&seconds, &now) != NULL) {
-        (void)!strftime(time, sizeof time, "%H:%M", &now);
-    }
-    output_print(output, OUTPUT_DIM, "%s  ", time);
+    output_print(output, OUTPUT_DIM, "%s  ", words_clock(item.scope, now_ms));
     if (strcmp(change, "settled") == 0 || strcmp(change, "over") == 0) {
         output_print(output, change[0] == 's' ? OUTPUT_GOOD : OUTPUT_DIM, "%-9s ", change);
-        output_safe(output, OUTPUT_PLAIN, todo_what(item));
+        output_safe(output, OUTPUT_PLAIN, words_todo_short(item));
         output_print(output, OUTPUT_PLAIN, "  ");
-        output_safe(output, OUTPUT_PLAIN, convert_text(item, "title"));
+        output_safe(output, OUTPUT_PLAIN, answer_text(item, "title"));
         output_print(output, OUTPUT_PLAIN, "\n");
     } else {
         output_print(output, OUTPUT_NOTICE, "%-9s ", change);
@@ -136,56 +127,56 @@ static void remind(struct cli *cli, struct following *following)
 {
     uint64_t now_ms = own_clock_cluster_ms(cli);
     const char *key;
-    json_t *item;
+    json_t *json;
     if (clock_ms() - following->reminded_ms < REMIND_GAP_MS) {
         return;
     }
     following->reminded_ms = clock_ms();
-    json_object_foreach(following->items, key, item)
+    json_object_foreach(following->items, key, json)
     {
+        struct answer item = answer_borrow(&following->round, json);
         uint64_t left_ms = time_left(item, now_ms);
-        if (todo_is_near(left_ms, convert_u64(item, "left"))) {
+        if (todo_is_near(left_ms, answer_u64(item, "left"))) {
             print_change(cli, following, "reminder", item);
             set_shown(item, left_ms);
         }
     }
 }
 
-/* Prints how the list differs from the former one, and replaces that. Takes the reference. */
-static void take_items(struct cli *cli, struct following *following, json_t *items)
+/* Prints how the list differs from the former one, and replaces the former one. */
+static void print_differences(struct cli *cli, struct following *following, struct answer items)
 {
     uint64_t now_ms = own_clock_cluster_ms(cli);
+    struct answer formers = answer_borrow(items.scope, following->items);
     const char *key;
-    json_t *item;
-    json_object_foreach(following->items, key, item)
+    json_t *json;
+    json_object_foreach(formers.json, key, json)
     {
-        if (json_object_get(items, key) == NULL) {
+        struct answer item = answer_borrow(items.scope, json);
+        if (answer_field(items, key).json == NULL) {
             print_change(cli, following, time_left(item, now_ms) > 0 ? "settled" : "over", item);
         }
     }
-    json_object_foreach(items, key, item)
+    json_object_foreach(items.json, key, json)
     {
-        const json_t *former = json_object_get(following->items, key);
-        bool is_known = former != NULL && convert_u64(former, "due") == convert_u64(item, "due");
-        set_shown(item, is_known ? convert_u64(former, "left") : time_left(item, now_ms));
-        if (former == NULL) {
+        struct answer item = answer_borrow(items.scope, json);
+        struct answer former = answer_field(formers, key);
+        bool is_known = former.json != NULL && answer_u64(former, "due") == answer_u64(item, "due");
+        set_shown(item, is_known ? answer_u64(former, "left") : time_left(item, now_ms));
+        if (former.json == NULL) {
             print_change(cli, following, "new", item);
         }
     }
-    json_decref(following->items);
-    following->items = items;
+    keep_items(following, items);
 }
 
 /* Prints the whole list at the start. */
-static void take_first(struct cli *cli, struct following *following, const json_t *answer)
+static void print_first(struct cli *cli, struct following *following, struct answer answer)
 {
     const struct output *output = &cli->output;
     uint64_t now_ms = own_clock_cluster_ms(cli);
-    const char *key;
-    json_t *item;
-    following->items = by_key(answer);
-    json_object_foreach(following->items, key, item)
-    {
+    keep_items(following, by_key(answer));
+    answer_foreach (item, answer, "items") {
         set_shown(item, time_left(item, now_ms));
         if (output->json) {
             print_json(cli, "waits", item);
@@ -204,23 +195,20 @@ static void take_first(struct cli *cli, struct following *following, const json_
 
 /* Returns whether an event can have changed the list. Other people's ballots change only that of a
  * chair, who sees missing quorums. */
-static bool can_change(const struct following *following, const json_t *event)
+static bool can_change(const struct following *following, struct answer event)
 {
     static const char *const others[] = {"archive.", "cluster.", "leader.", "node.",
                                          "policy.",  "seat.",    "time."};
-    const char *type = convert_text(event, "type");
+    const char *type = answer_text(event, "type");
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         if (strncmp(type, others[i], strlen(others[i])) == 0) {
             return false;
         }
     }
-    if (strcmp(type, "ballot.in") != 0 ||
-        strcmp(convert_text(event, "member"), following->member) == 0) {
+    if (strcmp(type, "ballot.in") != 0 || answer_is(event, "member", following->member)) {
         return true;
     }
-    char key[KEY_BYTES];
-    write_key("quorum", "", convert_text(event, "poll"), key);
-    return json_object_get(following->items, key) != NULL;
+    return json_object_get(following->items, answer_format(event, "quorum  {poll}")) != NULL;
 }
 
 /* Returns whether it is worth asking again after this failure: no node answered, or not in time. */
@@ -247,22 +235,21 @@ static int read_list(struct cli *cli, struct following *following, bool connect)
                                                    : following->until_ms;
     for (;;) {
         uint64_t index;
-        json_t *answer = NULL;
+        struct answer answer = {0};
         enum conclave_code code = connect ? conclave_watch(cli->client, &index) : CONCLAVE_OK;
         if (code == CONCLAVE_OK) {
             connect = false;
-            answer = todo_ask(cli, following->member, &code);
+            answer = todo_ask(cli, &following->round, following->member, &code);
         }
-        if (answer != NULL) {
+        if (answer.json != NULL) {
             following->read_ms = clock_ms();
             following->dirty = false;
             following->lost = false;
             if (following->items == NULL) {
-                take_first(cli, following, answer);
+                print_first(cli, following, answer);
             } else {
-                take_items(cli, following, by_key(answer));
+                print_differences(cli, following, by_key(answer));
             }
-            json_decref(answer);
             return 0;
         }
         if (!may_pass(code) || clock_ms() >= give_up_ms) {
@@ -285,16 +272,19 @@ static bool wait_for_event(struct cli *cli, struct following *following)
     enum conclave_code code =
         conclave_next_event(cli->client, wait_ms < most_ms ? wait_ms : most_ms, &packed);
     if (code == CONCLAVE_OK) {
-        json_t *event = convert_packed_to_json(slice_of(packed.data, packed.size));
+        struct answer event = answer_own(
+            &following->round, convert_packed_to_json(slice_of(packed.data, packed.size)));
         following->dirty = following->dirty || can_change(following, event);
-        json_decref(event);
     }
     return code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME;
 }
 
 int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
 {
-    struct following following = {.changes_left = changes_left, .until_ms = until_ms};
+    struct following following = {.changes_left = changes_left,
+                                  .until_ms = until_ms,
+                                  .list.parent = &cli->scope,
+                                  .round.parent = &cli->scope};
     if (args_given(&cli->args, "poll")) {
         return cli_usage(cli, "--mine shows what waits for you in all polls: leave out --poll");
     }
@@ -309,6 +299,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
         status = read_list(cli, &following, true);
     }
     while (status == 0 && !is_over(cli, &following)) {
+        scope_clear(&following.round);
         bool connected = wait_for_event(cli, &following);
         uint64_t age_ms = clock_ms() - following.read_ms;
         if (!connected) {
@@ -321,6 +312,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
             remind(cli, &following);
         }
     }
-    json_decref(following.items);
+    scope_clear(&following.round);
+    scope_clear(&following.list);
     return status;
 }

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "client/words/time.h"
 #include "tools/conclave/discussion/thread.h"
 #include "unit/support/model_json.h"
 
@@ -112,10 +113,10 @@ static void times_are_words(void **state)
     };
     struct scope scope = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        assert_string_equal(thread_ago(&scope, 1790000000000, 1790000000000 + cases[i].past_ms),
+        assert_string_equal(words_ago(&scope, 1790000000000, 1790000000000 + cases[i].past_ms),
                             cases[i].text);
     }
-    assert_string_equal(thread_ago(&scope, 5, 4), "just now"); /* log time was set back */
+    assert_string_equal(words_ago(&scope, 5, 4), "just now"); /* log time was set back */
     scope_clear(&scope);
 }
 

@@ -19,6 +19,15 @@
 
 #define MONDAY_MS UINT64_C(1797861600000) /* 21 December 2026, 14:00 UTC, 15:00 in Berlin */
 
+static struct scope texts;
+
+static int clear_texts(void **state)
+{
+    (void)state;
+    scope_clear(&texts);
+    return 0;
+}
+
 static void webhooks_are_signed_by_the_standard(void **state)
 {
     (void)state;
@@ -52,7 +61,7 @@ static json_t *make(void)
                               "lunch", "on", "", "title", "Käse\nBcc: eve@example.org\n", "detail",
                               "", "since", "1797861600000", "due", "1797865200000", "change",
                               "new");
-    json_t *message = message_make("00ff", "ada", items, MONDAY_MS);
+    json_t *message = message_make("00ff", "ada", answer_borrow(&texts, items), MONDAY_MS);
     assert_non_null(message);
     json_decref(items);
     return message;
@@ -80,12 +89,7 @@ static void a_message_is_a_cloud_event(void **state)
 
 static void expect_text(const json_t *message, size_t items_max, const char *expected)
 {
-    struct buffer text;
-    buffer_init(&text, 4096);
-    message_text(message, items_max, &text);
-    buffer_append(&text, "", 1);
-    assert_string_equal((const char *)text.data, expected);
-    buffer_close(&text);
+    assert_string_equal(message_text(answer_borrow(&texts, message), items_max), expected);
 }
 
 static void a_short_text_names_every_vote(void **state)
@@ -94,12 +98,14 @@ static void a_short_text_names_every_vote(void **state)
     json_t *items = json_pack("[{s:s, s:s, s:s}, {s:s, s:s, s:s}, {s:s, s:s, s:s}]", "kind", "task",
                               "id", "1", "title", "Cups", "kind", "vote", "id", "tea", "title",
                               "Tea", "kind", "vote", "id", "budget", "title", "Budget");
-    json_t *message = message_make("00ff", "ada", items, MONDAY_MS);
+    json_t *message = message_make("00ff", "ada", answer_borrow(&texts, items), MONDAY_MS);
     expect_text(message, 2,
-                "vote: Tea\n  conclave vote tea\nvote: Budget\n  conclave vote budget\n"
+                "Your vote is missing: Tea\n  conclave vote tea\nYour vote is missing: Budget\n  "
+                "conclave vote budget\n"
                 "and 1 more: conclave todo\n");
     expect_text(message, 1,
-                "vote: Tea\n  conclave vote tea\nand 2 more: conclave todo\nmore votes: budget\n");
+                "Your vote is missing: Tea\n  conclave vote tea\nand 2 more: conclave todo\nmore "
+                "votes: budget\n");
     json_decref(message);
     json_decref(items);
 }
@@ -108,15 +114,11 @@ static void titles_stay_on_their_line(void **state)
 {
     (void)state;
     json_t *message = make();
-    struct buffer text;
-    buffer_init(&text, 4096);
     assert_true(hours_use_zone("Europe/Berlin"));
-    message_text(message, 20, &text);
-    buffer_append(&text, "", 1);
-    assert_string_equal((const char *)text.data, "vote: Käse Bcc: eve@example.org \n"
-                                                 "  until Monday, 21 December 2026, 16:00 CET\n"
-                                                 "  conclave vote lunch\n");
-    buffer_close(&text);
+    expect_text(message, 20,
+                "Your vote is missing: Käse Bcc: eve@example.org \n"
+                "  closes Monday, 21 December 2026, 16:00 CET\n"
+                "  conclave vote lunch\n");
     json_decref(message);
 }
 
@@ -127,14 +129,10 @@ static void titles_cannot_control_a_terminal(void **state)
     json_t *items = json_pack("[{s:s, s:s, s:s}]", "kind", "vote", "id", "lunch", "title",
                               "a\xc2\x9b"
                               "31mb\u202ec\033d");
-    json_t *message = message_make("00ff", "ada", items, MONDAY_MS);
-    struct buffer text;
-    buffer_init(&text, 4096);
-    message_text(message, 20, &text);
-    buffer_append(&text, "", 1);
-    assert_string_equal((const char *)text.data, "vote: a\\u009b31mb\\u202ec\\x1bd\n"
-                                                 "  conclave vote lunch\n");
-    buffer_close(&text);
+    json_t *message = message_make("00ff", "ada", answer_borrow(&texts, items), MONDAY_MS);
+    expect_text(message, 20,
+                "Your vote is missing: a\\u009b31mb\\u202ec\\x1bd\n"
+                "  conclave vote lunch\n");
     json_decref(message);
     json_decref(items);
 }
@@ -143,14 +141,10 @@ static void a_mail_has_our_headers_only(void **state)
 {
     (void)state;
     json_t *message = make();
-    struct buffer mail;
     char expected[1024];
     uint8_t body[1024];
     size_t size;
-    buffer_init(&mail, 65536);
-    message_mail(message, "ada@example.org", MONDAY_MS, &mail);
-    buffer_append(&mail, "", 1);
-    assert_int_equal(mail.status, CONCLAVE_OK);
+    const char *mail = message_mail(answer_borrow(&texts, message), "ada@example.org", MONDAY_MS);
     (void)snprintf(expected, sizeof expected,
                    "To: ada@example.org\n"
                    "Subject: Conclave: 1 thing waits for you\n"
@@ -161,14 +155,14 @@ static void a_mail_has_our_headers_only(void **state)
                    "Content-Type: text/plain; charset=UTF-8\n"
                    "Content-Transfer-Encoding: base64\n\n",
                    message_id(message));
-    assert_memory_equal(mail.data, expected, strlen(expected));
-    const char *encoded = (const char *)mail.data + strlen(expected);
+    assert_memory_equal(mail, expected, strlen(expected));
+    const char *encoded = mail + strlen(expected);
     assert_int_equal(strcspn(encoded, "\n"), 76);
     assert_int_equal(sodium_base642bin(body, sizeof body, encoded, strlen(encoded), "\n", &size,
                                        NULL, sodium_base64_VARIANT_ORIGINAL),
                      0);
-    assert_memory_equal(body, "For ada:\n\nvote: Käse Bcc:", strlen("For ada:\n\nvote: Käse Bcc:"));
-    buffer_close(&mail);
+    assert_memory_equal(body, "For ada:\n\nYour vote is missing: Käse Bcc:",
+                        strlen("For ada:\n\nYour vote is missing: Käse Bcc:"));
     json_decref(message);
 }
 
@@ -239,5 +233,5 @@ int main(void)
         cmocka_unit_test(retries_become_rarer_and_end),
         cmocka_unit_test(programs_get_input_and_variables),
     };
-    return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
+    return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, clear_texts);
 }

@@ -30,9 +30,10 @@ static void messages_of_all_members_are_found(void **state)
     assert_int_equal(state_open(&cli, &files), 0);
     for (size_t i = 0; i < 2; i++) {
         json_t *items = json_array();
-        struct state_member member = {.told = {.items = json_object()},
-                                      .message = message_make("00ff", members[i], items, NOW_MS),
-                                      .retry_ms = NOW_MS + i};
+        struct state_member member = {
+            .told = {.items = json_object()},
+            .message = message_make("00ff", members[i], answer_borrow(&cli.scope, items), NOW_MS),
+            .retry_ms = NOW_MS + i};
         assert_int_equal(state_write_member(&cli, &files, members[i], &member), 0);
         assert_int_equal(
             state_keep_undelivered(&cli, &files, member.message, "refused", NOW_MS + i), 0);

@@ -11,6 +11,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/words/time.h"
+#include "client/words/todo.h"
 #include "common/schema/schema.h"
 #include "tools/conclave/voting/todo.h"
 #include "tools/conclave/voting/todo_item.h"
@@ -18,6 +20,15 @@
 #define NOW_MS  UINT64_C(1797861600000) /* Monday, 21 December 2026, 14:00 UTC, 15:00 in Berlin */
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)
+
+static struct scope scope;
+
+static int clear_scope(void **state)
+{
+    (void)state;
+    scope_clear(&scope);
+    return 0;
+}
 
 static void deadlines_are_in_words(void **state)
 {
@@ -43,9 +54,7 @@ static void deadlines_are_in_words(void **state)
         {NOW_MS - 3 * DAY_MS, "3 d late (18 December 15:00)", OUTPUT_BAD},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[TODO_DUE_BYTES];
-        todo_due_text(cases[i].due_ms, NOW_MS, text);
-        assert_string_equal(text, cases[i].text);
+        assert_string_equal(words_deadline(&scope, cases[i].due_ms, NOW_MS), cases[i].text);
         assert_int_equal(todo_due_style(cases[i].due_ms, NOW_MS), cases[i].style);
     }
 }
@@ -72,11 +81,12 @@ static void reminders_come_once(void **state)
     }
 }
 
-static json_t *item_of(const char *kind, const char *id, const char *on, const char *detail,
-                       const char *due)
+static struct answer item_of(const char *kind, const char *id, const char *on, const char *detail,
+                             const char *due)
 {
-    return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "kind", kind, "id", id, "on", on, "title",
-                     "A \033 title", "detail", detail, "due", due);
+    return answer_own(&scope,
+                      json_pack("{s:s, s:s, s:s, s:s, s:s, s:s}", "kind", kind, "id", id, "on", on,
+                                "title", "A \033 title", "detail", detail, "due", due));
 }
 
 static void commands_can_be_copied(void **state)
@@ -98,19 +108,11 @@ static void commands_can_be_copied(void **state)
     struct cli given = {0};
     assert_true(args_parse(&given.args, words, 6, tables, 1));
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        json_t *item = item_of(cases[i].kind, cases[i].id, cases[i].on, "", "0");
-        char expected[256];
-        struct buffer command;
-        buffer_init(&command, 1000);
-        todo_command(&plain, item, &command);
-        assert_string_equal((const char *)command.data, cases[i].command);
-        buffer_clear(&command);
-        todo_command(&given, item, &command);
-        snprintf(expected, sizeof expected, "%s%s", cases[i].command,
-                 cases[i].command[0] == '\0' ? "" : options);
-        assert_string_equal((const char *)command.data, expected);
-        buffer_close(&command);
-        json_decref(item);
+        struct answer item = item_of(cases[i].kind, cases[i].id, cases[i].on, "", "0");
+        assert_string_equal(todo_command(&plain, item), cases[i].command);
+        assert_string_equal(
+            todo_command(&given, item),
+            scope_join(&scope, "", cases[i].command, cases[i].command[0] == '\0' ? "" : options));
     }
     args_close(&given.args);
 }
@@ -120,12 +122,11 @@ static void commands_can_be_copied(void **state)
 static void a_second_application_needs_another_id(void **state)
 {
     (void)state;
-    json_t *item = item_of("apply", "bob", "", "bob was rejected", "0");
+    struct answer item = item_of("apply", "bob", "", "bob was rejected", "0");
     todo_set_command(NULL, item);
-    assert_string_equal(json_string_value(json_object_get(item, "command")),
+    assert_string_equal(answer_text(item, "command"),
                         "conclave proposal submit NEW-ID --track membership --title Application "
                         "--file application.md");
-    json_decref(item);
 }
 
 /* Expects a command "conclave GROUP [VERB] WORDS --OPTION..." to exist with its options. */
@@ -151,7 +152,8 @@ static void expect_command(char *command)
     }
 }
 
-/* Each word of `kind` in common/schema/todo.h needs a row in the table of todo_item.c. */
+/* Each word of `kind` in common/schema/todo.h needs a row in the table of todo_item.c, and its
+ * messages. */
 static void every_kind_has_a_command(void **state)
 {
     (void)state;
@@ -167,17 +169,15 @@ static void every_kind_has_a_command(void **state)
         if (strcmp(kind, "or") == 0) {
             continue;
         }
-        json_t *item = item_of(kind, "id", "poll/lunch", "", "0");
-        struct buffer command;
-        buffer_init(&command, 1000);
-        todo_command(&cli, item, &command);
-        assert_int_equal(command.status, CONCLAVE_OK);
-        if (command.size == 1) {
+        struct answer item = item_of(kind, "id", "poll/lunch", "", "0");
+        char command[256];
+        if (snprintf(command, sizeof command, "%s", todo_command(&cli, item)) == 0) {
             fail_msg("todo_item.c has no row for %s", kind);
         }
-        expect_command((char *)command.data);
-        buffer_close(&command);
-        json_decref(item);
+        expect_command(command);
+        assert_non_null(words_id(&scope, "todo.short.", kind));
+        assert_non_null(words_id(&scope, "todo.text.", kind));
+        assert_non_null(words_id(&scope, "todo.action.", kind));
         count++;
     }
     assert_true(count >= 2);
@@ -189,7 +189,7 @@ static void expect_list(const json_t *answer, bool own, const char *expected)
     size_t size = 0;
     struct cli cli = {.output = {.file = open_memstream(&text, &size)}};
     assert_non_null(cli.output.file);
-    todo_print_list(&cli, "bob", answer, own, NOW_MS);
+    todo_print_list(&cli, "bob", answer_borrow(&scope, answer), own, NOW_MS);
     assert_int_equal(fclose(cli.output.file), 0);
     assert_string_equal(text, expected);
     free(text);
@@ -202,9 +202,9 @@ static void lists_have_columns(void **state)
     expect_list(answer, true, "nothing waits for you\n");
     expect_list(answer, false, "nothing waits for bob\n");
     json_t *items = json_object_get(answer, "items");
-    (void)json_array_append_new(
-        items, item_of("quorum", "lunch", "", "2 answers are missing", "1797865200000"));
-    (void)json_array_append_new(items, item_of("later", "x", "", "", "0"));
+    (void)json_array_append(
+        items, item_of("quorum", "lunch", "", "2 answers are missing", "1797865200000").json);
+    (void)json_array_append(items, item_of("later", "x", "", "", "0").json);
     expect_list(answer, true,
                 "UNTIL (CET)     WHAT            TITLE AND COMMAND\n"
                 "in 1 h (16:00)  quorum at risk  A \\x1b title (2 answers are missing)\n"
@@ -231,5 +231,5 @@ int main(void)
     };
     (void)setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
     tzset();
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, NULL, clear_scope);
 }

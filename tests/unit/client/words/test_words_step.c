@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "tools/conclave/proposals/track_text.h"
+#include "client/words/step.h"
 #include "unit/support/model_json.h"
 
 /* Thursday 2026-12-17T15:00:00Z, from `date -d @1797519600` */
@@ -24,7 +24,7 @@ __attribute__((format(printf, 2, 3))) static void expect(const char *sentence, c
     va_start(arguments, format);
     json_t *step = model_json_of(format, arguments);
     va_end(arguments);
-    assert_string_equal(track_step_sentence(answer_own(&scope, step), NOW_MS), sentence);
+    assert_string_equal(words_step(answer_own(&scope, step), NOW_MS), sentence);
     scope_clear(&scope);
 }
 
@@ -60,7 +60,7 @@ static void expect_condition(const char *condition, const char *step)
 {
     struct scope scope = {0};
     json_t *map = model_json("%s", step);
-    assert_string_equal(track_step_condition(answer_own(&scope, map)), condition);
+    assert_string_equal(words_track_step_short(answer_own(&scope, map)), condition);
     scope_clear(&scope);
 }
 
