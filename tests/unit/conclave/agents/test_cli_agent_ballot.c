@@ -25,18 +25,18 @@ static const char poll_text[] =
  * items of the argument. */
 static void expect(const char *answers, const char *expected)
 {
+    struct scope scope = {0};
     struct draft draft;
     json_t *poll = model_json("%s", poll_text);
     json_t *given = model_json("[%s]", answers);
-    draft_init(&draft, "pets");
+    draft_init(&draft, &scope, "pets");
     if (ballot_arguments_take(&draft, poll, given)) {
         json_t *ballot = draft_json(&draft);
         model_expect_at(ballot, "answers", "[%s]", expected);
-        json_decref(ballot);
     } else {
         assert_string_equal(draft.problem, expected);
     }
-    draft_close(&draft);
+    scope_clear(&scope);
     json_decref(given);
     json_decref(poll);
 }
