@@ -1,12 +1,10 @@
 /* See alerts.h. */
 #include "client/report/alerts.h"
 
-#include <string.h>
-
-#include "common/json/convert.h"
-#include "client/report/order.h"
-#include "client/report/sentence.h"
 #include "client/report/step_text.h"
+#include "client/answer/phrase.h"
+#include "client/report/compose.h"
+#include "client/report/label.h"
 
 /* A poll without a quorum is critical if it closes within this time. */
 #define CRITICAL_MS UINT64_C(86400000)
@@ -19,158 +17,138 @@
 #define TURNOUT_SHARE    2u
 #define TURNOUT_SHARE_OF 3u
 
-enum level {
-    CRITICAL,
-    WARNING,
-    LEVELS
-};
-
 struct alerts {
-    json_t *lists[LEVELS];
-    bool no_memory;
+    const struct facts *facts;
+    struct scope *scope;
+    const char *zone;
+    struct answer critical;
+    struct answer warnings;
 };
 
-static void add(struct alerts *alerts, enum level level, const struct sentence *sentence,
-                uint64_t time_ms)
+static void add(const struct alerts *alerts, bool is_critical, uint64_t time_ms, const char *text)
 {
-    static const char *const names[LEVELS] = {"critical", "warning"};
-    json_t *alert = json_pack("{s:s, s:s, s:I}", "level", names[level], "text", sentence->text,
-                              "time", (json_int_t)time_ms);
-    alerts->no_memory |= json_array_append_new(alerts->lists[level], alert) != 0;
+    compose_add(is_critical ? alerts->critical : alerts->warnings,
+                PARAMS(param_text("level", is_critical ? "critical" : "warning"),
+                       param_text("text", text), param_number("time", time_ms)));
 }
 
 /* Adds an alert such as "12 more open polls have no quorum yet." if `count` is above EACH_MAX. */
-static void add_rest(struct alerts *alerts, size_t count, const char *one, const char *many,
-                     uint64_t time_ms)
+static void add_rest(const struct alerts *alerts, size_t count, const char *one, const char *many)
 {
-    struct sentence sentence = {""};
     if (count > EACH_MAX) {
-        sentence_add_count(&sentence, count - EACH_MAX, one, many);
-        add(alerts, WARNING, &sentence, time_ms);
+        add(alerts, false, alerts->facts->now_ms,
+            phrase_count(alerts->scope, count - EACH_MAX, one, many));
     }
 }
 
-bool alerts_misses_quorum(const struct facts *facts, const json_t *poll)
+static const char *title_of(struct answer item)
 {
-    uint64_t opened_ms = convert_u64(poll, "opened_at");
-    uint64_t closes_ms = convert_u64(poll, "closes_at");
-    return convert_u64(poll, "quorum_missing") > 0 && facts->now_ms <= closes_ms &&
+    return phrase_title(item.scope, answer_text(item, "title"));
+}
+
+bool alerts_misses_quorum(const struct facts *facts, struct answer poll)
+{
+    uint64_t opened_ms = answer_u64(poll, "opened_at");
+    uint64_t closes_ms = answer_u64(poll, "closes_at");
+    return answer_u64(poll, "quorum_missing") > 0 && facts->now_ms <= closes_ms &&
            facts->now_ms >= closes_ms - (closes_ms - opened_ms) / 4;
 }
 
-static void add_polls(struct alerts *alerts, const struct facts *facts, const json_t *polls)
+static void add_polls(const struct alerts *alerts, struct answer report)
 {
+    const struct facts *facts = alerts->facts;
     size_t count = 0;
-    for (size_t i = 0; i < json_array_size(polls); i++) {
-        const json_t *item = json_array_get(polls, i);
-        const json_t *poll = facts_poll(facts, convert_text(item, "id"));
-        uint64_t closes_ms = convert_u64(item, "closes");
-        if (!alerts_misses_quorum(facts, poll) || count++ >= EACH_MAX) {
-            continue;
+    answer_foreach (item, report, "open.polls") {
+        uint64_t closes_ms = answer_u64(item, "closes");
+        if (alerts_misses_quorum(facts, facts_poll(facts, answer_text(item, "id"))) &&
+            count++ < EACH_MAX) {
+            add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS, closes_ms,
+                scope_format(alerts->scope, "The poll %s has no quorum yet and closes on %s.",
+                             title_of(item),
+                             label_long_time(alerts->scope, alerts->zone, closes_ms)));
         }
-        struct sentence sentence = {""};
-        sentence_add(&sentence, "The poll ");
-        sentence_add_title(&sentence, convert_text(item, "title"));
-        sentence_add(&sentence, " has no quorum yet and closes on ");
-        sentence_add_time(&sentence, facts->period->zone, closes_ms);
-        sentence_add(&sentence, ".");
-        add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS ? CRITICAL : WARNING, &sentence,
-            closes_ms);
     }
     add_rest(alerts, count, "more open poll has no quorum yet.",
-             "more open polls have no quorum yet.", facts->now_ms);
+             "more open polls have no quorum yet.");
 }
 
-/* Adds alerts for the proposals that wait for a chair if `stuck` is true, else for those that are
- * late. */
-static void add_proposals(struct alerts *alerts, const struct facts *facts, const json_t *proposals,
-                          bool stuck)
+/* Adds an alert for a proposal that is late or waits for a chair. */
+static void add_proposal(const struct alerts *alerts, struct answer item)
 {
-    size_t count = 0;
-    for (size_t i = 0; i < json_array_size(proposals); i++) {
-        const json_t *item = json_array_get(proposals, i);
-        bool is_stuck = convert_bool(item, "stuck");
-        if ((stuck ? !is_stuck : is_stuck || !convert_bool(item, "late")) || count++ >= EACH_MAX) {
-            continue;
-        }
-        struct sentence sentence = {""};
-        const json_t *proposal = facts_proposal(facts, convert_text(item, "id"));
-        const json_t *step = json_object_get(proposal, "step");
-        uint64_t due_ms = convert_u64(item, "due");
-        bool is_late = !stuck || strcmp(convert_text(step, "stuck"), "late") == 0;
-        sentence_add(&sentence, "The proposal ");
-        sentence_add_title(&sentence, convert_text(item, "title"));
-        if (is_late) {
-            sentence_add(&sentence, " has been late since ");
-            sentence_add_day(&sentence, facts->period->zone, due_ms);
-            sentence_add(&sentence, stuck ? ", and waits for a chair." : ".");
-        } else {
-            sentence_add(&sentence, " waits for a chair: %s.",
-                         step_stuck_text(convert_text(step, "stuck")));
-        }
-        add(alerts, stuck ? CRITICAL : WARNING, &sentence,
-            is_late ? due_ms : convert_u64(item, "since"));
+    struct answer proposal = facts_proposal(alerts->facts, answer_text(item, "id"));
+    bool is_stuck = answer_has(item, "stuck");
+    uint64_t due_ms = answer_u64(item, "due");
+    if (!is_stuck || answer_is(proposal, "step.stuck", "late")) {
+        add(alerts, is_stuck, due_ms,
+            scope_format(alerts->scope, "The proposal %s has been late since %s%s.", title_of(item),
+                         label_long_day(alerts->scope, alerts->zone, due_ms),
+                         is_stuck ? ", and waits for a chair" : ""));
+    } else {
+        add(alerts, true, answer_u64(item, "since"),
+            scope_format(alerts->scope, "The proposal %s waits for a chair: %s.", title_of(item),
+                         step_stuck_text(answer_text(proposal, "step.stuck"))));
     }
-    add_rest(alerts, count, stuck ? "more proposal waits for a chair." : "more proposal is late.",
-             stuck ? "more proposals wait for a chair." : "more proposals are late.",
-             facts->now_ms);
+}
+
+static void add_proposals(const struct alerts *alerts, struct answer report)
+{
+    size_t stuck = 0;
+    size_t late = 0;
+    answer_foreach (item, report, "open.proposals") {
+        if (answer_has(item, "stuck") ? stuck++ < EACH_MAX
+                                      : answer_has(item, "late") && late++ < EACH_MAX) {
+            add_proposal(alerts, item);
+        }
+    }
+    add_rest(alerts, stuck, "more proposal waits for a chair.", "more proposals wait for a chair.");
+    add_rest(alerts, late, "more proposal is late.", "more proposals are late.");
 }
 
 /* Adds one alert for all overdue tasks. */
-static void add_tasks(struct alerts *alerts, const struct facts *facts, const json_t *tasks)
+static void add_tasks(const struct alerts *alerts, struct answer report)
 {
-    const json_t *oldest = json_array_get(json_object_get(tasks, "items"), 0);
-    uint64_t count = convert_u64(tasks, "overdue");
-    struct sentence sentence = {""};
-    if (count == 0) {
-        return;
+    struct answer oldest = answer_at(report, "tasks.items.0");
+    uint64_t count = answer_u64(report, "tasks.overdue");
+    uint64_t due_ms = answer_u64(oldest, "due");
+    if (count > 0) {
+        add(alerts, false, due_ms,
+            scope_format(alerts->scope, "%s %s by %s, due on %s.",
+                         phrase_count(alerts->scope, count,
+                                      "task is overdue:", "tasks are overdue, the oldest of them"),
+                         title_of(oldest), answer_text(oldest, "owner"),
+                         label_long_day(alerts->scope, alerts->zone, due_ms)));
     }
-    sentence_add_count(&sentence, count,
-                       "task is overdue: ", "tasks are overdue, the oldest of them ");
-    sentence_add_title(&sentence, convert_text(oldest, "title"));
-    sentence_add(&sentence, " by %s, due on ", convert_text(oldest, "owner"));
-    sentence_add_day(&sentence, facts->period->zone, convert_u64(oldest, "due"));
-    sentence_add(&sentence, ".");
-    add(alerts, WARNING, &sentence, convert_u64(oldest, "due"));
 }
 
-static void add_turnout(struct alerts *alerts, const struct facts *facts)
+static void add_turnout(const struct alerts *alerts)
 {
+    const struct facts *facts = alerts->facts;
     const struct counts *now = &facts->periods[PERIOD_NOW];
     const struct counts *before = &facts->periods[PERIOD_BEFORE];
-    if (now->of == 0 || before->of == 0 ||
+    if (now->of == 0 || before->of == 0 || before->voted == 0 ||
         (unsigned __int128)now->voted * before->of * TURNOUT_SHARE_OF >
             (unsigned __int128)before->voted * now->of * TURNOUT_SHARE) {
         return;
     }
-    struct sentence sentence = {""};
-    if (before->voted > 0) {
-        sentence_add(&sentence, "Turnout fell from %" PRIu64 " %% to %" PRIu64 " %%.",
-                     100 * before->voted / before->of, 100 * now->voted / now->of);
-        add(alerts, WARNING, &sentence,
-            now->until_ms < facts->now_ms ? now->until_ms : facts->now_ms);
-    }
+    add(alerts, false, now->until_ms < facts->now_ms ? now->until_ms : facts->now_ms,
+        scope_format(alerts->scope, "Turnout fell from %s to %s.",
+                     phrase_share(alerts->scope, before->voted, before->of),
+                     phrase_share(alerts->scope, now->voted, now->of)));
 }
 
-json_t *alerts_make(const struct facts *facts, const json_t *report)
+struct answer alerts_make(const struct facts *facts, struct answer report)
 {
-    struct alerts alerts = {.lists = {json_array(), json_array()}};
-    const json_t *open = json_object_get(report, "open");
-    bool good = alerts.lists[CRITICAL] != NULL && alerts.lists[WARNING] != NULL;
-    if (good) {
-        add_polls(&alerts, facts, json_object_get(open, "polls"));
-        add_proposals(&alerts, facts, json_object_get(open, "proposals"), true);
-        add_proposals(&alerts, facts, json_object_get(open, "proposals"), false);
-        add_tasks(&alerts, facts, json_object_get(report, "tasks"));
-        add_turnout(&alerts, facts);
-    }
-    good = good && !alerts.no_memory && order_in_place(&alerts.lists[CRITICAL], "time", "text") &&
-           order_in_place(&alerts.lists[WARNING], "time", "text") &&
-           json_array_extend(alerts.lists[CRITICAL], alerts.lists[WARNING]) == 0;
-    json_decref(alerts.lists[WARNING]);
-    if (!good) {
-        json_decref(alerts.lists[CRITICAL]);
-        return NULL;
-    }
-    return alerts.lists[CRITICAL];
+    const struct alerts alerts = {.facts = facts,
+                                  .scope = facts->scope,
+                                  .zone = facts->period->zone,
+                                  .critical = compose_array(facts->scope),
+                                  .warnings = compose_array(facts->scope)};
+    add_polls(&alerts, report);
+    add_proposals(&alerts, report);
+    add_tasks(&alerts, report);
+    add_turnout(&alerts);
+    compose_sort(alerts.critical, "time", "text");
+    compose_sort(alerts.warnings, "time", "text");
+    compose_extend(alerts.critical, alerts.warnings);
+    return alerts.critical;
 }

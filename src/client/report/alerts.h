@@ -4,12 +4,11 @@
 
 #include "client/report/facts.h"
 
-/* Returns the alerts, the critical ones first, or NULL if memory runs out. `report` must already
- * have its lists. */
-json_t *alerts_make(const struct facts *facts, const json_t *report) MUST_USE;
+/* Returns the alerts, the critical ones first. `report` must already have its lists. */
+struct answer alerts_make(const struct facts *facts, struct answer report) MUST_USE;
 
 /* Returns whether an open poll may miss its quorum: it is in the last quarter of its time, and a
  * question has no quorum yet. `poll` is an item of poll.list. */
-bool alerts_misses_quorum(const struct facts *facts, const json_t *poll);
+bool alerts_misses_quorum(const struct facts *facts, struct answer poll);
 
 #endif

@@ -1,34 +1,29 @@
 /* See ballots.h. Only the ballots of one poll are in memory at a time. */
 #include "client/report/ballots.h"
 
-#include <string.h>
-
 #include "common/json/convert.h"
 #include "client/report/insight/period_votes.h"
-#include "client/report/order.h"
 #include "client/report/poll_ballots.h"
 #include "client/report/rationales.h"
-#include "client/report/source.h"
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
 
 /* Returns the polls that closed in the period, oldest first, without imported and cancelled ones.
- * Returns NULL if memory runs out. */
-static json_t *closed_polls(const struct facts *facts, const struct counts *counts)
+ */
+static struct answer closed_polls(const struct facts *facts, const struct counts *counts)
 {
-    json_t *polls = json_array();
+    struct answer polls = compose_array(facts->scope);
     const char *id;
-    json_t *poll;
-    bool good = polls != NULL;
-    json_object_foreach(facts->polls, id, poll)
+    json_t *json;
+    json_object_foreach(facts->polls.json, id, json)
     {
-        if (strcmp(convert_text(poll, "state"), "closed") == 0 && counts_has_end_of(counts, poll) &&
+        struct answer poll = answer_borrow(facts->scope, json);
+        if (answer_is(poll, "state", "closed") && counts_has_end_of(counts, poll) &&
             !facts_is_imported(poll)) {
-            good = good && json_array_append(polls, poll) == 0;
+            compose_add_value(polls, poll);
         }
     }
-    if (!good || !order_in_place(&polls, "closed_at", "id")) {
-        json_decref(polls);
-        return NULL;
-    }
+    compose_sort(polls, "closed_at", "id");
     return polls;
 }
 
@@ -57,14 +52,24 @@ static void count_ballots(struct counts *counts, const json_t *ballots)
     }
 }
 
-static bool take_voted(void *context, json_t *voter)
+static struct pager open_roll(const struct facts *facts, struct scope *scope, struct answer poll)
 {
-    struct counts *counts = context;
-    if (convert_bool(voter, "voted")) {
-        people_get(&counts->people, convert_text(voter, "member"))->ballots++;
-        counts->archived++;
+    return pager_open(facts->source, "member", "poll.roll",
+                      PARAMS(param_text("id", answer_text(poll, "id"))), .scope = scope);
+}
+
+/* Counts the voters of a poll by its roll, because its ballots are archived. */
+static bool count_archived(const struct facts *facts, struct counts *counts, struct scope *scope,
+                           struct answer poll)
+{
+    struct pager roll = open_roll(facts, scope, poll);
+    pager_foreach (voter, &roll) {
+        if (answer_has(voter, "voted")) {
+            people_get(&counts->people, answer_text(voter, "member"))->ballots++;
+            counts->archived++;
+        }
     }
-    return true;
+    return roll.code == CONCLAVE_OK;
 }
 
 /* The measures of a period that need the contents of its ballots. */
@@ -73,117 +78,101 @@ struct measured {
     struct period_votes votes;
 };
 
-/* Reads and counts the ballots of one poll. If the node cannot read them because they were
- * archived, counts the voters by the roll. Adds the ballots to `measured`, unless it is NULL. */
-static bool read_poll(struct facts *facts, struct counts *counts, const json_t *poll,
+/* Reads and counts the ballots of one poll. Adds them to `measured`, unless it is NULL. */
+static bool read_poll(const struct facts *facts, struct counts *counts, struct answer poll,
                       struct measured *measured)
 {
-    json_t *ballots = convert_u64(poll, "ballots") == 0
-                          ? json_array()
-                          : poll_ballots_read(facts->source, convert_text(poll, "id"));
-    bool good = ballots != NULL;
-    if (!good && source_is_archived(facts->source)) {
-        return source_list(facts->source, "poll.roll",
-                           json_pack("{s:s}", "id", convert_text(poll, "id")), "member", take_voted,
-                           counts) &&
-               !counts_failed(counts);
+    struct scope round = {.parent = facts->scope};
+    const char *id = answer_text(poll, "id");
+    struct answer ballots = answer_u64(poll, "ballots") == 0
+                                ? compose_array(&round)
+                                : poll_ballots_read(facts->source, &round, id);
+    bool good = ballots.json != NULL;
+    count_ballots(counts, ballots.json);
+    if (good && measured != NULL) {
+        struct answer decisions = answer_field(facts->decided, id);
+        good = rationales_add(&measured->rationales, facts->source, decisions, ballots);
+        period_votes_add(&measured->votes, id, decisions, ballots.json);
+    } else if (!good && facts->source->code == CONCLAVE_ARCHIVED) {
+        good = count_archived(facts, counts, &round, poll);
     }
-    if (good) {
-        count_ballots(counts, ballots);
-        const json_t *decisions = json_object_get(facts->decided, convert_text(poll, "id"));
-        good = measured == NULL || (rationales_add(&measured->rationales, facts, poll, ballots) &&
-                                    period_votes_add(&measured->votes, poll, decisions, ballots));
-    }
-    json_decref(ballots);
-    return good && !counts_failed(counts);
-}
-
-bool ballots_count(struct facts *facts, struct counts *counts)
-{
-    json_t *polls = closed_polls(facts, counts);
-    bool good = polls != NULL;
-    for (size_t i = 0; good && i < json_array_size(polls); i++) {
-        good = read_poll(facts, counts, json_array_get(polls, i), NULL);
-    }
-    json_decref(polls);
+    scope_clear(&round);
     return good;
 }
 
-/* --- Rolls --- */
-
-/* A roll, and the number of polls that use it. */
-struct shared_roll {
-    struct people *people;
-    uint32_t polls;
-};
-
-static bool take_voter(void *context, json_t *voter)
+static bool read_polls(const struct facts *facts, struct counts *counts, struct answer polls,
+                       struct measured *measured)
 {
-    const struct shared_roll *roll = context;
-    struct person *person = people_find(roll->people, convert_text(voter, "member"));
-    if (person != NULL) {
-        person->of += roll->polls;
+    answer_foreach (poll, polls, "") {
+        if (!read_poll(facts, counts, poll, measured)) {
+            return false;
+        }
     }
     return true;
 }
 
+bool ballots_count(struct facts *facts, struct counts *counts)
+{
+    return read_polls(facts, counts, closed_polls(facts, counts), NULL);
+}
+
+/* --- Rolls --- */
+
 /* Returns a key for the roll of a poll. It is the number of the roll, so polls with the same roll
  * have the same key. Nodes of earlier releases do not report this number. Then the key is the id of
  * the poll. */
-static const char *roll_of(const json_t *poll, char text[24])
+static const char *roll_key(struct answer poll)
 {
-    uint64_t number = convert_u64(poll, "roll_number");
-    (void)snprintf(text, 24, "%llu", (unsigned long long)number);
-    return number == 0 ? convert_text(poll, "id") : text;
+    return answer_text(poll, answer_u64(poll, "roll_number") == 0 ? "id" : "roll_number");
+}
+
+/* Counts `polls` more polls for each person on the roll of a poll. */
+static bool count_roll(const struct facts *facts, struct people *people, struct answer poll,
+                       uint32_t polls)
+{
+    struct scope pages = {.parent = facts->scope};
+    struct pager roll = open_roll(facts, &pages, poll);
+    pager_foreach (voter, &roll) {
+        struct person *person = people_find(people, answer_text(voter, "member"));
+        if (person != NULL) {
+            person->of += polls;
+        }
+    }
+    scope_clear(&pages);
+    return roll.code == CONCLAVE_OK;
 }
 
 /* Counts for how many polls each person was on the roll. A roll that several polls use is read only
  * once. */
-static bool read_rolls(struct facts *facts, struct counts *counts, const json_t *polls)
+static bool read_rolls(const struct facts *facts, struct people *people, struct answer polls)
 {
-    json_t *rolls = json_object();
-    bool good = rolls != NULL;
-    char text[24];
-    for (size_t i = 0; good && i < json_array_size(polls); i++) {
-        const char *number = roll_of(json_array_get(polls, i), text);
-        json_int_t count = json_integer_value(json_object_get(rolls, number));
-        good = json_object_set_new(rolls, number, json_integer(count + 1)) == 0;
+    struct answer uses = compose_object(facts->scope, NULL); /* key of a roll -> polls to count */
+    answer_foreach (poll, polls, "") {
+        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
+        compose_set(uses, PARAMS(param_number(roll_key(poll), count + 1)));
     }
-    for (size_t i = 0; good && i < json_array_size(polls); i++) {
-        const json_t *poll = json_array_get(polls, i);
-        const char *number = roll_of(poll, text);
-        struct shared_roll roll = {
-            .people = &counts->people,
-            .polls = (uint32_t)json_integer_value(json_object_get(rolls, number))};
-        if (roll.polls > 0) {
-            good = source_list(facts->source, "poll.roll",
-                               json_pack("{s:s}", "id", convert_text(poll, "id")), "member",
-                               take_voter, &roll) &&
-                   json_object_set_new(rolls, number, json_integer(0)) == 0;
+    answer_foreach (poll, polls, "") {
+        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
+        if (count > 0 && !count_roll(facts, people, poll, (uint32_t)count)) {
+            return false;
         }
+        compose_set(uses, PARAMS(param_number(roll_key(poll), 0)));
     }
-    json_decref(rolls);
-    return good;
+    return true;
 }
 
-json_t *ballots_measure(struct facts *facts, struct counts *counts, json_t **insight)
+bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *rationales,
+                     struct answer *insight)
 {
-    ASSERT(insight != NULL);
-    struct measured measured = {.rationales = {.copies = NULL}};
-    json_t *polls = closed_polls(facts, counts);
-    json_t *rationales = NULL;
-    bool good = rationales_open(&measured.rationales) && polls != NULL &&
-                period_votes_open(&measured.votes, polls);
-    for (size_t i = 0; good && i < json_array_size(polls); i++) {
-        good = read_poll(facts, counts, json_array_get(polls, i), &measured);
+    struct answer polls = closed_polls(facts, counts);
+    struct measured measured = {.rationales = {.copies = compose_array(facts->scope)}};
+    period_votes_open(&measured.votes, polls);
+    bool good = read_polls(facts, counts, polls, &measured) &&
+                read_rolls(facts, &counts->people, polls);
+    if (good) {
+        *insight = period_votes_write(&measured.votes, counts->since_ms);
+        *rationales = rationales_write(&measured.rationales, counts);
     }
-    good = good && read_rolls(facts, counts, polls);
-    *insight = good ? period_votes_write(&measured.votes, counts->since_ms) : NULL;
-    if (*insight != NULL) {
-        rationales = rationales_write(&measured.rationales, counts);
-    }
-    json_decref(polls);
-    rationales_close(&measured.rationales);
     period_votes_close(&measured.votes);
-    return rationales;
+    return good;
 }

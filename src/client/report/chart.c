@@ -1,12 +1,11 @@
 /* Draws the charts of a report as SVG. Coordinates are CSS pixels of a chart 360 wide, so that its
  * text stays readable on a phone. See html.h. */
 #include <inttypes.h>
-#include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/escape.h"
 #include "client/report/html.h"
-#include "client/report/phrase.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
 
 #define WIDTH 360u
 
@@ -63,17 +62,14 @@ void chart_outcomes(struct layout *layout)
     uint64_t counts[COUNT(outcomes)] = {0};
     uint64_t most = 0;
     unsigned rows = 0;
-    struct layout_line text = {.text = ""};
-    size_t i;
-    const json_t *decision;
-    json_array_foreach(json_object_get(layout->report, "decided"), i, decision)
-    {
-        if (convert_bool(decision, "imported")) { /* not decided in this period */
+    struct builder text = builder_begin(layout->scope);
+    answer_foreach (decision, layout->report, "decided") {
+        if (answer_has(decision, "imported")) { /* not decided in this period */
             continue;
         }
         for (size_t j = 0; j < COUNT(outcomes); j++) {
-            counts[j] += strcmp(convert_text(decision, "outcome"), outcomes[j]) == 0;
-            rows += counts[j] == 1 && strcmp(convert_text(decision, "outcome"), outcomes[j]) == 0;
+            counts[j] += answer_is(decision, "outcome", outcomes[j]);
+            rows += counts[j] == 1 && answer_is(decision, "outcome", outcomes[j]);
             most = counts[j] > most ? counts[j] : most;
         }
     }
@@ -83,20 +79,20 @@ void chart_outcomes(struct layout *layout)
     begin(layout, "outcomes", "Decisions by outcome", rows * OUTCOME_ROW);
     for (size_t j = 0; j < COUNT(outcomes); j++) {
         if (counts[j] > 0) {
-            layout_line_add(&text, "%s: %" PRIu64, phrase_state(outcomes[j]), counts[j]);
+            builder_format(&text, "%s%s: %" PRIu64, text.size == 0 ? "" : ", ",
+                           label_state(outcomes[j]), counts[j]);
         }
     }
     layout_format(layout, "<desc id=\"outcomes-text\">%s</desc>\n", text.text);
     unsigned y = 0;
     for (size_t j = 0; j < COUNT(outcomes); j++) {
-        char number[PHRASE_BYTES];
         if (counts[j] > 0) {
             uint64_t width = scale(counts[j], most, OUTCOME_BAR);
-            phrase_number(counts[j], number);
-            put_text(layout, 0, y + 20, "", phrase_state(outcomes[j]));
+            put_text(layout, 0, y + 20, "", label_state(outcomes[j]));
             put_bar(layout, OUTCOME_LABEL, y + 6, width, OUTCOME_ROW - 12,
                     j == 0 ? "now" : "hollow");
-            put_text(layout, OUTCOME_LABEL + (unsigned)width + 8, y + 20, "strong", number);
+            put_text(layout, OUTCOME_LABEL + (unsigned)width + 8, y + 20, "strong",
+                     phrase_number(layout->scope, counts[j]));
             y += OUTCOME_ROW;
         }
     }
@@ -123,46 +119,40 @@ static void put_level(struct layout *layout, uint64_t percent, const char *class
                   PLOT_LEFT, WIDTH, share_y(percent), share_y(percent), class);
 }
 
-/* Returns the field `key` of the measure `turnout`, or NULL if it is not a number. */
-static const json_t *turnout_of(const struct layout *layout, const char *key)
+/* Returns the measure `turnout`, or a missing answer. */
+static struct answer find_turnout(const struct layout *layout)
 {
-    size_t i;
-    const json_t *measure;
-    json_array_foreach(json_object_get(layout->report, "measures"), i, measure)
-    {
-        const json_t *value = json_object_get(measure, key);
-        if (strcmp(convert_text(measure, "name"), "turnout") == 0 && json_is_integer(value)) {
-            return value;
+    answer_foreach (measure, layout->report, "measures") {
+        if (answer_is(measure, "name", "turnout")) {
+            return measure;
         }
     }
-    return NULL;
+    return answer_borrow(layout->scope, NULL);
 }
 
 static void put_dates(struct layout *layout, unsigned left, unsigned y)
 {
-    const json_t *period = json_object_get(layout->report, "period");
-    uint64_t until_ms = convert_u64(period, "until");
-    char day[PHRASE_BYTES];
-    phrase_day(layout->zone, convert_u64(period, "since"), day);
-    put_text(layout, left, y, "dim", day);
-    phrase_day(layout->zone, until_ms == 0 ? 0 : until_ms - 1, day);
-    put_text(layout, WIDTH, y, "dim end", day);
+    struct answer period = answer_at(layout->report, "period");
+    uint64_t until_ms = answer_u64(period, "until");
+    put_text(layout, left, y, "dim", layout_day(layout, period, "since"));
+    put_text(layout, WIDTH, y, "dim end",
+             label_day(layout->scope, layout->zone, until_ms == 0 ? 0 : until_ms - 1));
 }
 
 /* Draws a dot for a decision that passed, and a ring for any other. The ring is larger, so that
  * both are visible at the same place. */
-static void put_decision(struct layout *layout, const json_t *decision, unsigned radius)
+static void put_decision(struct layout *layout, struct answer decision, unsigned radius)
 {
-    bool passed = strcmp(convert_text(decision, "outcome"), "passed") == 0;
-    const json_t *period = json_object_get(layout->report, "period");
-    uint64_t since_ms = convert_u64(period, "since");
-    uint64_t length_ms = convert_u64(period, "until") - since_ms;
-    uint64_t closed_ms = convert_u64(decision, "closed");
-    uint64_t of = convert_u64(decision, "of");
+    bool passed = answer_is(decision, "outcome", "passed");
+    struct answer period = answer_at(layout->report, "period");
+    uint64_t since_ms = answer_u64(period, "since");
+    uint64_t length_ms = answer_u64(period, "until") - since_ms;
+    uint64_t closed_ms = answer_u64(decision, "closed");
+    uint64_t of = answer_u64(decision, "of");
     uint64_t after_ms = closed_ms > since_ms ? closed_ms - since_ms : 0;
     uint64_t x = PLOT_LEFT + 4 +
                  scale(after_ms < length_ms ? after_ms : length_ms, length_ms, PLOT_WIDTH);
-    uint64_t percent = of == 0 ? 0 : convert_u64(decision, "voted") * 100u / of;
+    uint64_t percent = of == 0 ? 0 : answer_u64(decision, "voted") * 100u / of;
     layout_format(layout, "<circle cx=\"%" PRIu64 "\" cy=\"%u\" r=\"%u\" class=\"%s\"/>\n", x,
                   share_y(percent > 100 ? 100 : percent), passed ? radius : radius + 1,
                   passed ? "now" : "hollow");
@@ -170,51 +160,40 @@ static void put_decision(struct layout *layout, const json_t *decision, unsigned
 
 void chart_turnout(struct layout *layout)
 {
-    const json_t *decided = json_object_get(layout->report, "decided");
-    const json_t *now = turnout_of(layout, "now");
-    const json_t *before = turnout_of(layout, "before");
-    size_t i;
+    struct answer decided = answer_at(layout->report, "decided");
+    struct answer turnout = find_turnout(layout);
     size_t count = 0;
-    const json_t *decision;
-    json_array_foreach(decided, i, decision)
-    {
-        count += !convert_bool(decision, "imported");
+    answer_foreach (decision, decided, "") {
+        count += !answer_has(decision, "imported");
     }
     if (count == 0) {
         return;
     }
     begin(layout, "turnout", "Turnout of each decision", PLOT_TOP + PLOT_HEIGHT + 24);
-    layout_put(layout, "<desc id=\"turnout-text\">");
-    if (now != NULL) {
-        layout_format(layout, "Average: %" JSON_INTEGER_FORMAT " %%. ", json_integer_value(now));
-    }
-    if (before != NULL) {
-        layout_format(layout, "In the period before: %" JSON_INTEGER_FORMAT " %%.",
-                      json_integer_value(before));
-    }
-    layout_put(layout, "</desc>\n");
+    layout_format(
+        layout, "<desc id=\"turnout-text\">%s</desc>\n",
+        answer_format(turnout, "[Average: {now} %. ][In the period before: {before} %.]"));
     for (unsigned percent = 0; percent <= 100; percent += 50) {
-        char label[PHRASE_BYTES];
-        phrase_share(percent, 100, label);
         put_level(layout, percent, "grid");
-        put_text(layout, PLOT_LEFT - 6, share_y(percent) + 4, "dim end", label);
+        put_text(layout, PLOT_LEFT - 6, share_y(percent) + 4, "dim end",
+                 phrase_share(layout->scope, percent, 100));
     }
-    json_array_foreach(decided, i, decision)
-    {
-        if (!convert_bool(decision, "imported")) {
+    answer_foreach (decision, decided, "") {
+        if (!answer_has(decision, "imported")) {
             put_decision(layout, decision, count > DOTS_LARGE ? 2 : 4);
         }
     }
-    if (before != NULL) {
-        put_level(layout, (uint64_t)json_integer_value(before), "level-before");
+    if (answer_has(turnout, "before")) {
+        put_level(layout, answer_u64(turnout, "before"), "level-before");
     }
-    if (now != NULL) {
-        put_level(layout, (uint64_t)json_integer_value(now), "level-now");
+    if (answer_has(turnout, "now")) {
+        put_level(layout, answer_u64(turnout, "now"), "level-now");
     }
     put_dates(layout, PLOT_LEFT, PLOT_TOP + PLOT_HEIGHT + 20);
     layout_put(layout, "</svg>\n<p class=\"note\">Dot: passed. Ring: not passed. Line: average");
-    layout_put(layout, before == NULL ? ".</p>\n</figure>\n"
-                                      : "; dashed: in the period before.</p>\n</figure>\n");
+    layout_put(layout, !answer_has(turnout, "before")
+                           ? ".</p>\n</figure>\n"
+                           : "; dashed: in the period before.</p>\n</figure>\n");
 }
 
 /* --- Activity over the period --- */
@@ -225,27 +204,21 @@ void chart_turnout(struct layout *layout)
 /* Draws the bars of one kind of activity, on a scale of its own. */
 static void put_strip(struct layout *layout, const char *key, const char *name, unsigned y)
 {
-    const json_t *activity = json_object_get(layout->report, "activity");
-    size_t parts = json_array_size(activity);
+    struct answer activity = answer_at(layout->report, "activity");
+    size_t parts = answer_count(activity, "");
     uint64_t most = 0;
     uint64_t total = 0;
-    char number[PHRASE_BYTES];
-    size_t i;
-    const json_t *part;
-    json_array_foreach(activity, i, part)
-    {
-        uint64_t count = convert_u64(part, key);
+    answer_foreach (part, activity, "") {
+        uint64_t count = answer_u64(part, key);
         most = count > most ? count : most;
         total += count;
     }
-    phrase_number(total, number);
     put_text(layout, 0, y + 10, "", name);
-    put_text(layout, WIDTH, y + 10, "strong end", number);
-    json_array_foreach(activity, i, part)
-    {
-        uint64_t height = scale(convert_u64(part, key), most, STRIP_HEIGHT);
-        uint64_t left = i * WIDTH / parts;
-        uint64_t right = (i + 1) * WIDTH / parts;
+    put_text(layout, WIDTH, y + 10, "strong end", phrase_number(layout->scope, total));
+    answer_foreach (part, activity, "") {
+        uint64_t height = scale(answer_u64(part, key), most, STRIP_HEIGHT);
+        uint64_t left = part_index * WIDTH / parts;
+        uint64_t right = (part_index + 1) * WIDTH / parts;
         put_bar(layout, left, y + 15 + STRIP_HEIGHT - height,
                 right - left > 3 ? right - left - 2 : 1, height, "now");
     }
@@ -259,14 +232,11 @@ void chart_activity(struct layout *layout)
                                            {"comments", "Comments"},
                                            {"proposals", "New proposals"},
                                            {"decisions", "Decisions"}};
-    const json_t *activity = json_object_get(layout->report, "activity");
+    struct answer activity = answer_at(layout->report, "activity");
     uint64_t total = 0;
-    size_t i;
-    const json_t *part;
-    json_array_foreach(activity, i, part)
-    {
+    answer_foreach (part, activity, "") {
         for (size_t j = 0; j < COUNT(kinds); j++) {
-            total += convert_u64(part, kinds[j][0]);
+            total += answer_u64(part, kinds[j][0]);
         }
     }
     if (total == 0) {
@@ -284,19 +254,15 @@ void chart_activity(struct layout *layout)
 
 /* --- Measures --- */
 
-void chart_measure(struct layout *layout, const json_t *measure)
+void chart_measure(struct layout *layout, struct answer measure)
 {
-    const json_t *now = json_object_get(measure, "now");
-    const json_t *before = json_object_get(measure, "before");
-    if (!json_is_integer(now) || !json_is_integer(before)) {
+    if (!answer_has(measure, "now") || !answer_has(measure, "before")) {
         return;
     }
-    uint64_t values[] = {convert_u64(measure, "now"), convert_u64(measure, "before")};
+    uint64_t values[] = {answer_u64(measure, "now"), answer_u64(measure, "before")};
     uint64_t most = values[0] > values[1] ? values[0] : values[1];
-    char text[PHRASE_BYTES];
-    phrase_measure(before, convert_text(measure, "unit"), text);
     layout_put(layout, "<svg viewBox=\"0 0 160 14\" role=\"img\"><title>Before: ");
-    escape_html(layout->out, text);
+    escape_html(layout->out, label_measure(measure, "before"));
     layout_put(layout, "</title>\n");
     put_bar(layout, 0, 0, scale(values[0], most, 160), 6, "now");
     put_bar(layout, 0, 8, scale(values[1], most, 160), 6, "before");

@@ -1,9 +1,9 @@
 /* Counts what happened in one period. See facts.h. */
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/facts.h"
 #include "client/report/timezone.h"
+#include "client/report/compose.h"
 
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)
@@ -50,27 +50,28 @@ static void divide_by_days(struct counts *counts, const char *zone)
     }
 }
 
-bool counts_open(struct counts *counts, const char *zone, uint64_t since_ms, uint64_t until_ms)
+void counts_open(struct counts *counts, struct scope *scope, const char *zone, uint64_t since_ms,
+                 uint64_t until_ms)
 {
     ASSERT(since_ms <= until_ms);
     *counts = (struct counts){.since_ms = since_ms,
                               .until_ms = until_ms,
-                              .open_ballots = json_object(),
-                              .finished = json_object()};
+                              .open_ballots = compose_object(scope, NULL),
+                              .finished = compose_object(scope, NULL)};
     if (zone != NULL && until_ms - since_ms > PARTS_MAX * HOUR_MS) {
         divide_by_days(counts, zone);
     } else {
         divide_equally(counts);
     }
     buffer_init(&counts->durations, SIZE_MAX);
-    return people_open(&counts->people) && counts->open_ballots != NULL && counts->finished != NULL;
+    if (!people_open(&counts->people)) {
+        scope_fail(scope);
+    }
 }
 
 void counts_close(struct counts *counts)
 {
     people_close(&counts->people);
-    json_decref(counts->open_ballots);
-    json_decref(counts->finished);
     buffer_close(&counts->durations);
 }
 
@@ -97,89 +98,57 @@ static struct counts_part *part_at(struct counts *counts, uint64_t time_ms)
 
 /* --- Events --- */
 
-static bool add_ballot(struct counts *counts, const struct facts *facts, const json_t *event)
+static void add_ballot(struct counts *counts, const struct facts *facts, struct answer event)
 {
-    char key[2 * LIMIT_ID_BYTES + 2];
-    const char *id = convert_text(event, "poll");
-    const char *member = convert_text(event, "member");
-    const json_t *poll = facts_poll(facts, id);
-    if (poll == NULL || facts_is_imported(poll)) {
-        return true;
+    struct answer poll = facts_poll(facts, answer_text(event, "poll"));
+    if (poll.json == NULL || facts_is_imported(poll)) {
+        return;
     }
-    struct person *person = people_get(&counts->people, member);
-    if (convert_u64(event, "ballot") == 1) {
-        part_at(counts, convert_u64(event, "time"))->ballots++;
+    struct person *person = people_get(&counts->people, answer_text(event, "member"));
+    if (answer_u64(event, "ballot") == 1) {
+        part_at(counts, answer_u64(event, "time"))->ballots++;
     }
-    if (counts_has_end_of(counts, poll)) {
-        return true; /* ballots.c counts this ballot */
+    if (!counts_has_end_of(counts, poll)) { /* otherwise ballots.c counts this ballot */
+        const char *key = answer_format(event, "{poll}/{member}");
+        person->open += answer_field(counts->open_ballots, key).json == NULL;
+        compose_set(counts->open_ballots, PARAMS(param_flag(key, true)));
     }
-    (void)snprintf(key, sizeof key, "%s/%s", id, member);
-    person->open += json_object_get(counts->open_ballots, key) == NULL;
-    return json_object_set_new(counts->open_ballots, key, json_true()) == 0;
-}
-
-static bool add_comment(struct counts *counts, const struct facts *facts, const json_t *event)
-{
-    (void)facts;
-    counts->comments++;
-    part_at(counts, convert_u64(event, "time"))->comments++;
-    people_get(&counts->people, convert_text(event, "author"))->comments++;
-    return true;
-}
-
-static bool add_review(struct counts *counts, const struct facts *facts, const json_t *event)
-{
-    (void)facts;
-    people_get(&counts->people, convert_text(event, "member"))->reviews++;
-    return true;
-}
-
-static bool add_task(struct counts *counts, const struct facts *facts, const json_t *event)
-{
-    (void)facts;
-    (void)event;
-    counts->tasks_added++;
-    return true;
 }
 
 /* Adds the task to the finished ones, or removes it if it was opened again. So after the last event
  * only tasks remain that were done at the end of the period. */
-static bool change_task(struct counts *counts, const struct facts *facts, const json_t *event)
+static void change_task(const struct counts *counts, struct answer event)
 {
-    (void)facts;
-    char number[24];
-    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)convert_u64(event, "task"));
-    if (strcmp(convert_text(event, "status"), "done") == 0) {
-        return json_object_set(counts->finished, number, json_object_get(event, "owner")) == 0;
+    const char *number = answer_format(event, "{task}");
+    if (answer_is(event, "status", "done")) {
+        compose_set(counts->finished, PARAMS(compose_text_at(number, event, "owner")));
+    } else {
+        (void)json_object_del(counts->finished.json, number); /* it may not have been finished */
     }
-    (void)json_object_del(counts->finished, number); /* fails if the task was not finished */
-    return true;
 }
 
-bool counts_add_event(struct counts *counts, const struct facts *facts, const json_t *event)
+void counts_add_event(struct counts *counts, const struct facts *facts, struct answer event)
 {
-    static const struct {
-        const char *type;
-        bool (*add)(struct counts *, const struct facts *, const json_t *);
-    } types[] = {{"ballot.in", add_ballot},
-                 {"comment.added", add_comment},
-                 {"proposal.reviewed", add_review},
-                 {"task.added", add_task},
-                 {"task.changed", change_task}};
-    const char *type = convert_text(event, "type");
-    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
-        if (strcmp(type, types[i].type) == 0) {
-            return types[i].add(counts, facts, event);
-        }
+    if (answer_is(event, "type", "ballot.in")) {
+        add_ballot(counts, facts, event);
+    } else if (answer_is(event, "type", "comment.added")) {
+        counts->comments++;
+        part_at(counts, answer_u64(event, "time"))->comments++;
+        people_get(&counts->people, answer_text(event, "author"))->comments++;
+    } else if (answer_is(event, "type", "proposal.reviewed")) {
+        people_get(&counts->people, answer_text(event, "member"))->reviews++;
+    } else if (answer_is(event, "type", "task.added")) {
+        counts->tasks_added++;
+    } else if (answer_is(event, "type", "task.changed")) {
+        change_task(counts, event);
     }
-    return true;
 }
 
 void counts_add_tasks(struct counts *counts)
 {
     const char *task;
     json_t *owner;
-    json_object_foreach(counts->finished, task, owner)
+    json_object_foreach(counts->finished.json, task, owner)
     {
         people_get(&counts->people, json_string_value(owner))->tasks++;
     }
@@ -188,50 +157,50 @@ void counts_add_tasks(struct counts *counts)
 /* --- Decisions, proposals and polls --- */
 
 /* Adds the time from submission to the first decision on a proposal. */
-static void add_duration(struct counts *counts, const struct facts *facts, const json_t *decision)
+static void add_duration(struct counts *counts, const struct facts *facts, struct answer decision)
 {
-    const json_t *tally = json_object_get(decision, "tally");
-    const json_t *proposal = facts_proposal(facts, convert_text(tally, "proposal"));
-    uint64_t submitted_ms = convert_u64(proposal, "time");
-    uint64_t decided_ms = convert_u64(decision, "time");
-    if (proposal != NULL && convert_is_null(tally, "supersedes") && submitted_ms <= decided_ms) {
+    struct answer tally = answer_at(decision, "tally");
+    struct answer proposal = facts_proposal(facts, answer_text(tally, "proposal"));
+    uint64_t submitted_ms = answer_u64(proposal, "time");
+    uint64_t decided_ms = answer_u64(decision, "time");
+    if (proposal.json != NULL && !answer_has(tally, "supersedes") && submitted_ms <= decided_ms) {
         uint64_t duration_ms = decided_ms - submitted_ms;
         buffer_append(&counts->durations, &duration_ms, sizeof duration_ms);
     }
 }
 
-void counts_add_decision(struct counts *counts, const struct facts *facts, const json_t *decision)
+void counts_add_decision(struct counts *counts, const struct facts *facts, struct answer decision)
 {
-    const char *outcome = convert_text(decision, "outcome");
+    const char *outcome = answer_text(decision, "outcome");
     if (strcmp(outcome, "cancelled") == 0) {
         return;
     }
-    if (facts_is_imported(facts_poll(facts, convert_text(decision, "poll")))) {
+    if (facts_is_imported(facts_poll(facts, answer_text(decision, "poll")))) {
         counts->imported++;
         return;
     }
     counts->decisions++;
     counts->passed += strcmp(outcome, "passed") == 0;
-    part_at(counts, convert_u64(decision, "time"))->decisions++;
+    part_at(counts, answer_u64(decision, "time"))->decisions++;
     add_duration(counts, facts, decision);
 }
 
-void counts_add_proposal(struct counts *counts, const struct facts *facts, const json_t *proposal)
+void counts_add_proposal(struct counts *counts, const struct facts *facts, struct answer proposal)
 {
-    if (facts_is_imported(facts_poll(facts, convert_text(proposal, "poll")))) {
+    if (facts_is_imported(facts_poll(facts, answer_text(proposal, "poll")))) {
         return;
     }
     counts->proposals++;
-    part_at(counts, convert_u64(proposal, "time"))->proposals++;
-    people_get(&counts->people, convert_text(proposal, "author"))->proposals++;
+    part_at(counts, answer_u64(proposal, "time"))->proposals++;
+    people_get(&counts->people, answer_text(proposal, "author"))->proposals++;
 }
 
-void counts_add_poll(struct counts *counts, const json_t *poll)
+void counts_add_poll(struct counts *counts, struct answer poll)
 {
-    if (strcmp(convert_text(poll, "state"), "cancelled") == 0) {
+    if (answer_is(poll, "state", "cancelled")) {
         counts->cancelled++;
     } else if (!facts_is_imported(poll)) {
-        counts->voted += convert_u64(poll, "voted");
-        counts->of += convert_u64(json_object_get(poll, "roll"), "heads");
+        counts->voted += answer_u64(poll, "voted");
+        counts->of += answer_u64(poll, "roll.heads");
     }
 }

@@ -1,120 +1,120 @@
 /* See facts.h. */
 #include "client/report/facts.h"
 
-#include <string.h>
-
+#include "client/report/compose.h"
+#include "client/report/events.h"
 #include "common/base/state_version.h"
-#include "common/json/convert.h"
-#include "client/report/order.h"
-#include "client/report/source.h"
 
-const json_t *facts_poll(const struct facts *facts, const char *id)
+struct answer facts_poll(const struct facts *facts, const char *id)
 {
-    return json_object_get(facts->polls, id);
+    return answer_field(facts->polls, id);
 }
 
-const json_t *facts_proposal(const struct facts *facts, const char *id)
+struct answer facts_proposal(const struct facts *facts, const char *id)
 {
-    return json_object_get(facts->proposals, id);
+    return answer_field(facts->proposals, id);
 }
 
-bool facts_is_imported(const json_t *poll)
+bool facts_is_imported(struct answer poll)
 {
-    return !convert_is_null(poll, "imported");
+    return answer_has(poll, "imported");
 }
 
-bool counts_has_end_of(const struct counts *counts, const json_t *poll)
+bool counts_has_end_of(const struct counts *counts, struct answer poll)
 {
-    return strcmp(convert_text(poll, "state"), "open") != 0 &&
-           counts_has(counts, convert_u64(poll, "closed_at"));
+    return !answer_is(poll, "state", "open") && counts_has(counts, answer_u64(poll, "closed_at"));
 }
 
 static bool load_cluster(struct facts *facts)
 {
-    facts->cluster = facts->source->ask(facts->source->context, "cluster.get", NULL);
-    facts->index = convert_u64(facts->cluster, "index");
-    facts->now_ms = convert_u64(facts->cluster, "time");
-    facts->has_version_4 = convert_u64(facts->cluster, "rules") >= STATE_VERSION_4;
-    uint64_t created_ms = convert_u64(facts->cluster, "created");
+    facts->cluster = source_ask(facts->source, "cluster.get", .scope = facts->scope);
+    facts->index = answer_u64(facts->cluster, "index");
+    facts->now_ms = answer_u64(facts->cluster, "time");
+    facts->has_version_4 = answer_u64(facts->cluster, "rules") >= STATE_VERSION_4;
+    uint64_t created_ms = answer_u64(facts->cluster, "created");
     for (size_t i = 0; i < PERIODS; i++) {
         struct counts *counts = &facts->periods[i];
         counts->exists = counts->until_ms > created_ms && counts->since_ms <= facts->now_ms;
     }
-    return facts->cluster != NULL;
+    return facts->cluster.json != NULL;
 }
 
-/* Groups the decisions by poll. */
-static bool group_decisions(struct facts *facts)
+/* Adds all items of a list to an array, or by their ids to an object. */
+static bool load_list(const struct facts *facts, struct answer into, const char *cursor,
+                      const char *method, const struct param *params)
 {
-    size_t i;
-    json_t *decision;
-    json_array_foreach(facts->decisions, i, decision)
-    {
-        const char *poll = convert_text(decision, "poll");
-        json_t *group = json_object_get(facts->decided, poll);
-        if (group == NULL) {
-            group = json_array();
-            if (json_object_set_new(facts->decided, poll, group) != 0) {
-                return false;
-            }
+    struct pager items = pager_open(facts->source, cursor, method, params, .scope = facts->scope);
+    pager_foreach (item, &items) {
+        if (json_is_array(into.json)) {
+            compose_add_value(into, item);
+        } else {
+            compose_set(into, PARAMS(compose_value(answer_text(item, "id"), item)));
         }
-        if (json_array_append(group, decision) != 0) {
-            return false;
+    }
+    return items.code == CONCLAVE_OK;
+}
+
+/* Loads the items of the two periods, and for poll.list also the open polls. With `recent`, the
+ * node finds these items by an index. Without the index, it ignores `recent`. */
+static bool load_recent(const struct facts *facts, struct answer into, const char *method)
+{
+    return load_list(facts, into, "id", method,
+                     PARAMS(param_number("since", facts->periods[PERIOD_BEFORE].since_ms),
+                            param_number("until", facts->period->until_ms),
+                            param_flag("recent", true)));
+}
+
+/* Loads the decisions, and groups them by poll. */
+static bool load_decisions(const struct facts *facts)
+{
+    if (!load_recent(facts, facts->decisions, "decision.list")) {
+        return false;
+    }
+    compose_sort(facts->decisions, "time", "id");
+    answer_foreach (decision, facts->decisions, "") {
+        const char *poll = answer_text(decision, "poll");
+        if (answer_field(facts->decided, poll).json == NULL) {
+            compose_set(facts->decided, PARAMS(compose_value(poll, compose_array(facts->scope))));
         }
+        compose_add_value(answer_field(facts->decided, poll), decision);
     }
     return true;
 }
 
-/* Returns the params for a list of all that happened in the two periods, and of the open polls.
- * With `recent`, the node finds these items by an index. Without the index, it ignores `recent`. */
-static json_t *recent_params(const struct facts *facts)
-{
-    return json_pack("{s:I, s:I, s:b}", "since", (json_int_t)facts->periods[PERIOD_BEFORE].since_ms,
-                     "until", (json_int_t)facts->period->until_ms, "recent", 1);
-}
-
 bool facts_load_proposal(const struct facts *facts, const char *id)
 {
-    if (id[0] == '\0' || facts_proposal(facts, id) != NULL) {
+    if (id[0] == '\0' || facts_proposal(facts, id).json != NULL) {
         return true;
     }
-    json_t *proposal = facts->source->ask(facts->source->context, "proposal.get",
-                                          json_pack("{s:s, s:b}", "id", id, "brief", 1));
-    return proposal != NULL && json_object_set_new(facts->proposals, id, proposal) == 0;
+    struct answer proposal = source_ask(facts->source, "proposal.get",
+                                        PARAMS(param_text("id", id), param_flag("brief", true)),
+                                        .scope = facts->scope);
+    compose_set(facts->proposals, PARAMS(param_json(id, proposal.json)));
+    return proposal.json != NULL;
 }
 
 /* Loads the proposals that were submitted in the two periods, those that are underway, and those
  * that were decided in the periods. Call this after the decisions are loaded. */
-static bool load_proposals(struct facts *facts)
+static bool load_proposals(const struct facts *facts)
 {
-    const struct report_source *source = facts->source;
-    if (!facts->has_version_4) { /* its nodes may know no filters */
-        return source_list(source, "proposal.list", json_object(), "id", source_add_by_id,
-                           facts->proposals);
+    if (!facts->has_version_4) { /* nodes of such a cluster may not know the filters */
+        return load_list(facts, facts->proposals, "id", "proposal.list", NULL);
     }
-    bool good = source_list(source, "proposal.list", recent_params(facts), "id", source_add_by_id,
-                            facts->proposals) &&
-                source_list(source, "proposal.list", json_pack("{s:b}", "underway", 1), "id",
-                            source_add_by_id, facts->proposals);
-    for (size_t i = 0; good && i < json_array_size(facts->decisions); i++) {
-        const json_t *tally = json_object_get(json_array_get(facts->decisions, i), "tally");
-        good = facts_load_proposal(facts, convert_text(tally, "proposal"));
+    bool good = load_recent(facts, facts->proposals, "proposal.list") &&
+                load_list(facts, facts->proposals, "id", "proposal.list",
+                          PARAMS(param_flag("underway", true)));
+    answer_foreach (decision, facts->decisions, "") {
+        good = good && facts_load_proposal(facts, answer_text(decision, "tally.proposal"));
     }
     return good;
 }
 
-static bool load_lists(struct facts *facts)
+static bool load_lists(const struct facts *facts)
 {
-    const struct report_source *source = facts->source;
-    return source_list(source, "poll.list", recent_params(facts), "id", source_add_by_id,
-                       facts->polls) &&
-           source_list(source, "decision.list", recent_params(facts), "id", source_append,
-                       facts->decisions) &&
-           order_in_place(&facts->decisions, "time", "id") && group_decisions(facts) &&
+    return load_recent(facts, facts->polls, "poll.list") && load_decisions(facts) &&
            load_proposals(facts) &&
-           (!facts->has_version_4 ||
-            source_list(source, "task.list", json_pack("{s:b}", "unfinished", 1), "place",
-                        source_append, facts->tasks));
+           (!facts->has_version_4 || load_list(facts, facts->tasks, "place", "task.list",
+                                               PARAMS(param_flag("unfinished", true))));
 }
 
 /* --- Counts --- */
@@ -130,129 +130,132 @@ static struct counts *counts_at(struct facts *facts, uint64_t time_ms)
     return NULL;
 }
 
-/* Adds a poll that ended after the period to `polls`. Does nothing if the poll is there already, or
- * `id` is empty. */
-static bool load_poll(struct facts *facts, const char *id)
+/* Adds the poll of an event or a proposal to `polls`, if it is missing there because it ended after
+ * the period. */
+static bool load_poll_of(const struct facts *facts, struct answer item)
 {
-    if (id[0] == '\0' || facts_poll(facts, id) != NULL) {
+    const char *id = answer_text(item, "poll");
+    if (id[0] == '\0' || facts_poll(facts, id).json != NULL) {
         return true;
     }
-    json_t *poll =
-        facts->source->ask(facts->source->context, "poll.get", json_pack("{s:s}", "id", id));
-    bool ended_before = strcmp(convert_text(poll, "state"), "open") !=
-                            0 && /* log time was set back */
-                        convert_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
-    bool good = poll != NULL && (ended_before || json_object_set(facts->polls, id, poll) == 0);
-    json_decref(poll);
-    return good;
+    struct answer poll =
+        source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = item.scope);
+    /* This is possible only if the log time was set back. */
+    bool ended_before = !answer_is(poll, "state", "open") &&
+                        answer_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
+    compose_set(facts->polls, PARAMS(param_if(!ended_before, param_json(id, poll.json))));
+    return poll.json != NULL;
 }
 
 /* Loads the polls about the proposals of both periods, because imported ones are not counted. */
 static bool load_polls_of_proposals(struct facts *facts)
 {
     const char *id;
-    json_t *proposal;
-    json_object_foreach(facts->proposals, id, proposal)
+    json_t *json;
+    json_object_foreach(facts->proposals.json, id, json)
     {
-        if (counts_at(facts, convert_u64(proposal, "time")) != NULL &&
-            !load_poll(facts, convert_text(proposal, "poll"))) {
+        struct answer proposal = answer_borrow(facts->scope, json);
+        if (counts_at(facts, answer_u64(proposal, "time")) != NULL &&
+            !load_poll_of(facts, proposal)) {
             return false;
         }
     }
     return true;
 }
 
-static bool take_event(void *context, json_t *event)
+static bool count_event(struct facts *facts, struct answer event)
 {
-    struct facts *facts = context;
-    struct counts *counts = counts_at(facts, convert_u64(event, "time"));
-    if (counts == NULL || convert_u64(event, "index") > facts->index) {
+    struct counts *counts = counts_at(facts, answer_u64(event, "time"));
+    if (counts == NULL || answer_u64(event, "index") > facts->index) {
         return true;
     }
-    bool is_ballot = strcmp(convert_text(event, "type"), "ballot.in") == 0;
-    return (!is_ballot || load_poll(facts, convert_text(event, "poll"))) &&
-           counts_add_event(counts, facts, event);
+    if (answer_is(event, "type", "ballot.in") && !load_poll_of(facts, event)) {
+        return false;
+    }
+    counts_add_event(counts, facts, event);
+    return true;
 }
 
 static bool count_events(struct facts *facts)
 {
-    uint64_t stored_ms = UINT64_MAX;
-    if (facts->has_version_4 &&
-        !source_events(facts->source, facts->periods[PERIOD_BEFORE].since_ms,
-                       facts->period->until_ms, &stored_ms, take_event, facts)) {
-        return false;
+    struct scope pages = {.parent = facts->scope};
+    struct events events = events_open(
+        facts->source, &pages, facts->periods[PERIOD_BEFORE].since_ms, facts->period->until_ms);
+    uint64_t stored_ms = UINT64_MAX; /* the log time since which events are stored */
+    bool good = true;
+    while (good && facts->has_version_4 && events_next(&events)) {
+        stored_ms = answer_u64(events.pager.page, "stored_since");
+        answer_foreach (event, events.pager.page, "items") {
+            good = good && count_event(facts, event);
+        }
     }
+    scope_clear(&pages);
     for (size_t i = 0; i < PERIODS; i++) {
         counts_add_tasks(&facts->periods[i]);
         facts->periods[i].has_all_events = facts->periods[i].since_ms >= stored_ms;
     }
-    return true;
+    return good && events.pager.code == CONCLAVE_OK;
 }
 
 static void count_objects(struct facts *facts)
 {
     const char *id;
-    json_t *object;
-    size_t i;
-    struct counts *counts;
-    json_object_foreach(facts->polls, id, object)
+    json_t *json;
+    json_object_foreach(facts->polls.json, id, json)
     {
-        counts = counts_at(facts, convert_u64(object, "closed_at"));
-        if (counts != NULL && counts_has_end_of(counts, object)) {
-            counts_add_poll(counts, object);
+        struct answer poll = answer_borrow(facts->scope, json);
+        struct counts *counts = counts_at(facts, answer_u64(poll, "closed_at"));
+        if (counts != NULL && counts_has_end_of(counts, poll)) {
+            counts_add_poll(counts, poll);
         }
     }
-    json_object_foreach(facts->proposals, id, object)
+    json_object_foreach(facts->proposals.json, id, json)
     {
-        counts = counts_at(facts, convert_u64(object, "time"));
+        struct answer proposal = answer_borrow(facts->scope, json);
+        struct counts *counts = counts_at(facts, answer_u64(proposal, "time"));
         if (counts != NULL) {
-            counts_add_proposal(counts, facts, object);
+            counts_add_proposal(counts, facts, proposal);
         }
     }
-    json_array_foreach(facts->decisions, i, object)
-    {
-        counts = counts_at(facts, convert_u64(object, "time"));
+    answer_foreach (decision, facts->decisions, "") {
+        struct counts *counts = counts_at(facts, answer_u64(decision, "time"));
         if (counts != NULL) {
-            counts_add_decision(counts, facts, object);
+            counts_add_decision(counts, facts, decision);
         }
     }
 }
 
-bool facts_open(struct facts *facts, const struct report_source *source,
+bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                 const struct report_period *period)
 {
     ASSERT(period->since_ms < period->until_ms);
     uint64_t length_ms = period->until_ms - period->since_ms;
     uint64_t before_ms = length_ms < period->since_ms ? period->since_ms - length_ms : 0;
     *facts = (struct facts){.source = source,
+                            .scope = scope,
                             .period = period,
-                            .decisions = json_array(),
-                            .decided = json_object(),
-                            .polls = json_object(),
-                            .proposals = json_object(),
-                            .tasks = json_array()};
-    bool good =
-        counts_open(&facts->periods[PERIOD_NOW], period->zone, period->since_ms, period->until_ms);
-    good = counts_open(&facts->periods[PERIOD_BEFORE], NULL, before_ms, period->since_ms) && good;
-    good = good && facts->decisions != NULL && facts->decided != NULL && facts->polls != NULL &&
-           facts->proposals != NULL && facts->tasks != NULL && load_cluster(facts) &&
-           load_lists(facts) && load_polls_of_proposals(facts) && count_events(facts);
-    if (good) {
-        count_objects(facts);
+                            .decisions = compose_array(scope),
+                            .decided = compose_object(scope, NULL),
+                            .polls = compose_object(scope, NULL),
+                            .proposals = compose_object(scope, NULL),
+                            .tasks = compose_array(scope)};
+    counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
+                period->until_ms);
+    counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);
+    if (!load_cluster(facts) || !load_lists(facts) || !load_polls_of_proposals(facts) ||
+        !count_events(facts)) {
+        return false;
     }
-    return good && !counts_failed(&facts->periods[PERIOD_NOW]) &&
-           !counts_failed(&facts->periods[PERIOD_BEFORE]);
+    count_objects(facts);
+    return true;
 }
 
 void facts_close(struct facts *facts)
 {
     for (size_t i = 0; i < PERIODS; i++) {
+        if (counts_failed(&facts->periods[i])) {
+            scope_fail(facts->scope);
+        }
         counts_close(&facts->periods[i]);
     }
-    json_decref(facts->cluster);
-    json_decref(facts->decisions);
-    json_decref(facts->decided);
-    json_decref(facts->polls);
-    json_decref(facts->proposals);
-    json_decref(facts->tasks);
 }

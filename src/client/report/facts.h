@@ -5,7 +5,6 @@
 
 #include <conclave/limits.h>
 
-#include "common/base/buffer.h"
 #include "client/report/people.h"
 #include "client/report/report.h"
 
@@ -18,8 +17,8 @@ struct counts {
     bool exists;         /* the cluster existed in the period */
     bool has_all_events; /* false: some events of the period were not stored */
     struct people people;
-    json_t *open_ballots; /* keys "POLL/MEMBER" of ballots in polls still open at the end */
-    json_t *finished;     /* finished tasks: number -> owner */
+    struct answer open_ballots; /* keys "POLL/MEMBER" of ballots in polls still open at the end */
+    struct answer finished;     /* finished tasks: number -> owner */
     uint64_t decisions;
     uint64_t passed;
     uint64_t imported;  /* decisions from imported minutes */
@@ -50,54 +49,54 @@ enum {
 };
 
 struct facts {
-    const struct report_source *source;
+    struct source *source;
+    struct scope *scope; /* owns the facts */
     const struct report_period *period;
-    json_t *cluster; /* the answer to cluster.get */
-    uint64_t index;  /* log index of the last entry */
-    uint64_t now_ms; /* log time of the last entry */
+    struct answer cluster; /* the answer to cluster.get */
+    uint64_t index;        /* log index of the last entry */
+    uint64_t now_ms;       /* log time of the last entry */
     bool has_version_4;
-    json_t *decisions; /* at least those of the two periods, oldest first */
-    json_t *decided;   /* id of a poll -> its decisions */
-    json_t *polls;     /* id -> poll; open, or with ballots, proposals or an end in the periods */
-    json_t *proposals; /* id -> proposal; underway, or submitted or decided in the periods */
-    json_t *tasks;     /* unfinished tasks, by deadline */
+    struct answer decisions; /* at least those of the two periods, oldest first */
+    struct answer decided;   /* id of a poll -> its decisions */
+    struct answer polls; /* id -> poll; open, or with ballots, proposals or an end in the periods */
+    struct answer proposals; /* id -> proposal; underway, or submitted or decided in the periods */
+    struct answer tasks;     /* unfinished tasks, by deadline */
     struct counts periods[PERIODS];
 };
 
-/* Reads all data except ballots. Returns false after an error, or if memory runs out. The caller
- * must call facts_close in any case. */
-bool facts_open(struct facts *facts, const struct report_source *source,
+/* Reads all data except ballots. Returns false if a query failed. The caller must call facts_close
+ * in any case. */
+bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                 const struct report_period *period) MUST_USE;
 void facts_close(struct facts *facts);
 
-/* Return a poll or a proposal, or NULL. */
-const json_t *facts_poll(const struct facts *facts, const char *id);
-const json_t *facts_proposal(const struct facts *facts, const char *id);
+/* Return a poll or a proposal, which may be missing. */
+struct answer facts_poll(const struct facts *facts, const char *id);
+struct answer facts_proposal(const struct facts *facts, const char *id);
 
 /* Adds an earlier proposal to `proposals`, unless it is there already or `id` is empty. Returns
- * false after an error. */
+ * false if the query failed. */
 bool facts_load_proposal(const struct facts *facts, const char *id) MUST_USE;
 
 /* Returns whether the poll holds imported minutes. */
-bool facts_is_imported(const json_t *poll);
+bool facts_is_imported(struct answer poll);
 
 /* Returns whether the poll ended in this period. */
-bool counts_has_end_of(const struct counts *counts, const json_t *poll);
+bool counts_has_end_of(const struct counts *counts, struct answer poll);
 
 /* --- counts.c --- */
 
-bool counts_open(struct counts *counts, const char *zone, uint64_t since_ms, uint64_t until_ms)
-    MUST_USE;
+void counts_open(struct counts *counts, struct scope *scope, const char *zone, uint64_t since_ms,
+                 uint64_t until_ms);
 void counts_close(struct counts *counts);
 bool counts_has(const struct counts *counts, uint64_t time_ms);
 
 /* Count an event, a decision, a new proposal, or the end of a poll. Its time must be in the
  * period. */
-bool counts_add_event(struct counts *counts, const struct facts *facts, const json_t *event)
-    MUST_USE;
-void counts_add_decision(struct counts *counts, const struct facts *facts, const json_t *decision);
-void counts_add_proposal(struct counts *counts, const struct facts *facts, const json_t *proposal);
-void counts_add_poll(struct counts *counts, const json_t *poll);
+void counts_add_event(struct counts *counts, const struct facts *facts, struct answer event);
+void counts_add_decision(struct counts *counts, const struct facts *facts, struct answer decision);
+void counts_add_proposal(struct counts *counts, const struct facts *facts, struct answer proposal);
+void counts_add_poll(struct counts *counts, struct answer poll);
 
 /* Counts the finished tasks of each person. Call this after the last event. */
 void counts_add_tasks(struct counts *counts);

@@ -3,10 +3,9 @@
 
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/escape.h"
 #include "client/report/report.h"
-#include "client/report/phrase.h"
+#include "client/report/label.h"
 
 #define SUMMARY_LATE 2u /* index of the sentence about what is late */
 
@@ -36,52 +35,42 @@ static void write_head(struct layout *layout, const char *title, const char *ran
 /* Writes the key figures, each compared with the previous period. */
 static void write_figures(struct layout *layout)
 {
-    size_t i;
-    const json_t *measure;
-    const json_t *measures = json_object_get(layout->report, "measures");
-    char range[PHRASE_BYTES];
+    struct answer measures = answer_at(layout->report, "measures");
     bool compares = layout_has_measures(layout, "before");
     if (!compares && !layout_has_measures(layout, "now")) {
         return;
     }
     layout_put(layout, "<ul class=\"figures\" role=\"list\">\n");
-    json_array_foreach(measures, i, measure)
-    {
-        char value[PHRASE_BYTES];
-        char change[PHRASE_BYTES];
-        phrase_measure(json_object_get(measure, "now"), convert_text(measure, "unit"), value);
-        phrase_change(measure, change);
+    answer_foreach (measure, measures, "") {
         put_element(layout, "<li><span class=\"label\">",
-                    phrase_measure_name(convert_text(measure, "name")), "</span> ");
-        put_element(layout, "<span class=\"value\">", value, "</span> ");
-        put_element(layout, "<span class=\"change\">", change, "</span>");
+                    label_measure_name(answer_text(measure, "name")), "</span> ");
+        put_element(layout, "<span class=\"value\">", label_measure(measure, "now"), "</span> ");
+        put_element(layout, "<span class=\"change\">", label_change(measure), "</span>");
         chart_measure(layout, measure);
         layout_put(layout, "</li>\n");
     }
     layout_put(layout, "</ul>\n");
     if (compares) {
-        phrase_range(json_object_get(layout->report, "before"), range);
         put_element(layout, "<p class=\"note\">Upper bar: this period. Lower bar: the one before, ",
-                    range, ".</p>\n");
+                    label_range(answer_at(layout->report, "before")), ".</p>\n");
     }
 }
 
 /* Writes the summary. Its sentence about what is late links to the alerts. */
-static void write_summary(struct layout *layout, const json_t *sentences)
+static void write_summary(struct layout *layout, struct answer sentences)
 {
-    size_t i;
-    const json_t *sentence;
-    bool has_alerts = json_array_size(json_object_get(layout->report, "alerts")) > 0;
+    bool has_alerts = answer_count(layout->report, "alerts") > 0;
     layout_put(layout, "<section class=\"summary\" aria-label=\"Summary\">\n");
-    json_array_foreach(sentences, i, sentence)
-    {
-        bool is_link = i == SUMMARY_LATE && has_alerts;
-        layout_put(layout, i == 0 ? "<p class=\"lead\">" : i == 1 ? "<p>" : " ");
-        put_element(layout, is_link ? "<a href=\"#alerts\">" : "", json_string_value(sentence),
+    answer_foreach (sentence, sentences, "") {
+        bool is_link = sentence_index == SUMMARY_LATE && has_alerts;
+        layout_put(layout, sentence_index == 0   ? "<p class=\"lead\">"
+                           : sentence_index == 1 ? "<p>"
+                                                 : " ");
+        put_element(layout, is_link ? "<a href=\"#alerts\">" : "", answer_text(sentence, ""),
                     is_link ? "</a>" : "");
-        layout_put(layout, i == 0 ? "</p>\n" : "");
+        layout_put(layout, sentence_index == 0 ? "</p>\n" : "");
     }
-    layout_put(layout, json_array_size(sentences) > 1 ? "</p>\n" : "");
+    layout_put(layout, answer_count(sentences, "") > 1 ? "</p>\n" : "");
     write_figures(layout);
     layout_put(layout, "<div class=\"charts\">\n");
     chart_outcomes(layout);
@@ -178,7 +167,7 @@ static void write_foot(struct layout *layout, const char *text)
     put_element(layout, "</main>\n<footer><p>", text, "</p></footer>\n</body>\n</html>\n");
 }
 
-void report_write_html(const json_t *report, struct buffer *buffer)
+void report_write_html(struct answer report, struct buffer *buffer)
 {
     static const struct layout_form form = {.head = write_head,
                                             .summary = write_summary,

@@ -15,6 +15,6 @@ void chart_turnout(struct layout *layout);  /* turnout of each decision */
 void chart_activity(struct layout *layout); /* activity over the period */
 
 /* Draws two bars that compare a measure of this period with the previous one. */
-void chart_measure(struct layout *layout, const json_t *measure);
+void chart_measure(struct layout *layout, struct answer measure);
 
 #endif

@@ -1,24 +1,15 @@
-/* What a report contains. See layout.h. */
+/* Chooses the sections of a report and their contents. See layout.h. */
 #include "client/report/layout.h"
 
-#include <conclave/limits.h>
 #include <string.h>
 
-#include "common/json/convert.h"
-#include "client/report/phrase.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
+#include "client/report/compose.h"
 
 /* --- Decisions --- */
 
-static void add_voters(struct layout_line *line, const json_t *item)
-{
-    char voted[PHRASE_BYTES];
-    char of[PHRASE_BYTES];
-    char share[PHRASE_BYTES];
-    phrase_number(convert_u64(item, "voted"), voted);
-    phrase_number(convert_u64(item, "of"), of);
-    phrase_share(convert_u64(item, "voted"), convert_u64(item, "of"), share);
-    layout_line_add(line, "%s of %s voted (%s)", voted, of, share);
-}
+#define STAGES_BYTES 816u /* of the stages of an stv count; later stages are left out */
 
 static enum layout_tone tone_of(const char *outcome)
 {
@@ -29,97 +20,74 @@ static enum layout_tone tone_of(const char *outcome)
                                                  : LAYOUT_BAD;
 }
 
-/* Adds the stages of an stv count, as many as fit. */
-static void add_stages(struct layout_line *line, const json_t *decision)
+/* Returns the stages of an stv count, as many as fit. */
+static const char *describe_stages(struct answer decision)
 {
-    const json_t *stages = json_object_get(decision, "stages");
-    size_t count = json_array_size(stages);
-    for (size_t i = 0; i < count; i++) {
-        const char *text = convert_item_text(stages, i);
-        if (strlen(line->text) + strlen(text) + LIMIT_ID_BYTES * 2 + 80 > sizeof line->text) {
-            layout_line_add(line, "%zu more stages are in `conclave decision show %s`", count - i,
-                            convert_text(decision, "id"));
-            return;
+    struct builder text = builder_begin(decision.scope);
+    answer_foreach (stage, decision, "stages") {
+        if (text.size + strlen(answer_text(stage, "")) > STAGES_BYTES) {
+            builder_add_item(&text, "; ",
+                             scope_format(decision.scope,
+                                          "%zu more stages are in `conclave decision show %s`",
+                                          answer_count(decision, "stages") - stage_index,
+                                          answer_text(decision, "id")));
+            return text.text;
         }
-        layout_line_add(line, "%s", text);
+        builder_add_item(&text, "; ", answer_text(stage, ""));
     }
+    return text.text;
 }
 
-static void write_decision(struct layout *layout, const json_t *decision)
+static void write_decision(struct layout *layout, struct answer decision)
 {
-    struct layout_line sums = {.separator = "; "};
-    struct layout_line stages = {.separator = "; "};
-    struct layout_line facts = {.text = ""};
-    char closed[PHRASE_BYTES];
-    const char *outcome = convert_text(decision, "outcome");
-    const json_t *arithmetic = json_object_get(decision, "arithmetic");
-    const json_t *replaces = json_object_get(decision, "replaces");
-    for (size_t i = 0; i < json_array_size(arithmetic); i++) {
-        layout_line_add(&sums, "%s", convert_item_text(arithmetic, i));
+    struct builder sums = builder_begin(layout->scope);
+    const char *outcome = answer_text(decision, "outcome");
+    answer_foreach (text, decision, "arithmetic") {
+        builder_add_item(&sums, "; ", answer_text(text, ""));
     }
-    add_stages(&stages, decision);
-    phrase_day(layout->zone, convert_u64(decision, "closed"), closed);
-    layout_line_add(&facts, "closed %s", closed);
-    if (convert_text(decision, "proposal")[0] != '\0') {
-        layout_line_add(&facts, "proposal %s", convert_text(decision, "proposal"));
-    }
-    for (size_t i = 0; i < json_array_size(replaces); i++) {
-        layout_line_add(&facts, i == 0 ? "replaces %s" : "%s", convert_item_text(replaces, i));
-    }
-    const struct layout_item item = {.title = convert_text(decision, "title"),
-                                     .id = convert_text(decision, "id"),
-                                     .status = phrase_state(outcome),
+    const char *facts = scope_format(
+        layout->scope, "closed %s%s", layout_day(layout, decision, "closed"),
+        answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"));
+    const struct layout_item item = {.title = answer_text(decision, "title"),
+                                     .id = answer_text(decision, "id"),
+                                     .status = label_state(outcome),
                                      .tone = tone_of(outcome),
-                                     .details = {sums.text, stages.text, facts.text}};
+                                     .details = {sums.text, describe_stages(decision), facts}};
     layout->form->item(layout, &item);
 }
 
-static uint64_t votes_of(const json_t *decision)
+static uint64_t votes_of(struct answer decision)
 {
-    return convert_u64(decision, "voted");
-}
-
-/* Returns a new array of the decisions that were not imported. Adds the number of imported ones to
- * `imported`, and of those that passed to `passed`. */
-static json_t *own_decisions(const struct layout *layout, uint64_t *imported, uint64_t *passed)
-{
-    json_t *own = json_array();
-    size_t i;
-    json_t *decision;
-    json_array_foreach(json_object_get(layout->report, "decided"), i, decision)
-    {
-        if (convert_bool(decision, "imported")) {
-            (*imported)++;
-            *passed += strcmp(convert_text(decision, "outcome"), "passed") == 0;
-        } else if (json_array_append(own, decision) != 0) {
-            layout->out->status = CONCLAVE_NO_MEMORY;
-        }
-    }
-    return own;
+    return answer_u64(decision, "voted");
 }
 
 /* Writes only the number of imported decisions, because old minutes can have hundreds of them. */
 static void write_imported(struct layout *layout, uint64_t imported, uint64_t passed)
 {
-    char count[PHRASE_BYTES];
-    char of[PHRASE_BYTES];
-    phrase_count(imported, "earlier decision", count);
-    phrase_number(passed, of);
-    layout_paragraph(layout, "%s %s imported from minutes: %s passed. The report as JSON has %s.",
-                     count, imported == 1 ? "was" : "were", of, imported == 1 ? "it" : "them");
+    layout_paragraph(
+        layout, "%s imported from minutes: %s passed. The report as JSON has %s.",
+        phrase_count(layout->scope, imported, "earlier decision was", "earlier decisions were"),
+        phrase_number(layout->scope, passed), imported == 1 ? "it" : "them");
 }
 
 static void write_decided(struct layout *layout)
 {
     uint64_t imported = 0;
     uint64_t passed = 0;
-    json_t *decided = own_decisions(layout, &imported, &passed);
-    struct layout_choice choice;
+    struct answer decided = compose_array(layout->scope);
+    answer_foreach (decision, layout->report, "decided") {
+        if (answer_has(decision, "imported")) {
+            imported++;
+            passed += answer_is(decision, "outcome", "passed");
+        } else {
+            compose_add_value(decided, decision);
+        }
+    }
     layout->form->section(layout, "decided", "Decided");
-    layout_choose(decided, votes_of, &choice);
+    struct layout_choice choice = layout_choose(decided, votes_of);
     layout_keep_order(&choice);
-    layout_write_list(layout, decided, &choice, write_decision);
-    layout_write_rest(layout, decided, &choice, "decisions with the most votes");
+    layout_write_list(layout, &choice, write_decision);
+    layout_write_rest(layout, &choice, "decisions with the most votes");
     if (choice.count == 0) {
         layout_paragraph(layout, "Nothing was decided in this period.");
     }
@@ -127,116 +95,97 @@ static void write_decided(struct layout *layout)
         write_imported(layout, imported, passed);
     }
     layout->form->section_end(layout);
-    json_decref(decided);
 }
 
-static void write_superseded_item(struct layout *layout, const json_t *decision)
+static void write_superseded_item(struct layout *layout, struct answer decision)
 {
-    struct layout_line facts = {.text = ""};
-    char day[PHRASE_BYTES];
-    phrase_day(layout->zone, convert_u64(decision, "time"), day);
-    layout_line_add(&facts, "superseded by %s on %s", convert_text(decision, "by"), day);
-    const struct layout_item item = {.title = convert_text(decision, "title"),
-                                     .id = convert_text(decision, "id"),
-                                     .status = "",
-                                     .details = {facts.text}};
+    const char *facts = scope_format(layout->scope, "superseded by %s on %s",
+                                     answer_text(decision, "by"),
+                                     layout_day(layout, decision, "time"));
+    const struct layout_item item = {.title = answer_text(decision, "title"),
+                                     .id = answer_text(decision, "id"),
+                                     .details = {facts}};
     layout->form->item(layout, &item);
 }
 
 static void write_superseded(struct layout *layout)
 {
-    const json_t *superseded = json_object_get(layout->report, "superseded");
-    struct layout_choice choice;
-    layout_choose(superseded, NULL, &choice);
+    struct answer superseded = answer_at(layout->report, "superseded");
+    struct layout_choice choice = layout_choose(superseded, NULL);
     if (choice.count > 0) {
         layout->form->section(layout, "superseded", "No longer in force");
-        layout_write_list(layout, superseded, &choice, write_superseded_item);
-        layout_write_rest(layout, superseded, &choice, "that lost their force first");
+        layout_write_list(layout, &choice, write_superseded_item);
+        layout_write_rest(layout, &choice, "that lost their force first");
         layout->form->section_end(layout);
     }
 }
 
 /* --- Open polls and proposals --- */
 
-/* Adds how many members will probably vote, if there is a forecast. */
-static void add_expected(struct layout_line *facts, const json_t *expected)
+/* Returns how many members will probably vote, or "" if there is no forecast. */
+static const char *describe_expected(struct answer expected)
 {
-    uint64_t from = convert_u64(expected, "from");
-    uint64_t to = convert_u64(expected, "to");
-    char first[PHRASE_BYTES];
-    char last[PHRASE_BYTES];
-    phrase_number(from, first);
-    phrase_number(to, last);
-    if (json_is_object(expected)) {
-        layout_line_add(facts, "%s%s%s expected", from == to ? "" : first, from == to ? "" : " to ",
-                        last);
-    }
+    return answer_format(expected, answer_u64(expected, "from") == answer_u64(expected, "to")
+                                       ? "[{to:number} expected]"
+                                       : "{from:number} to {to:number} expected");
 }
 
-static void write_poll(struct layout *layout, const json_t *poll)
+/* Returns a label and the day at a path, such as "due 24 Dec 2026". Returns "" for the time 0. */
+static const char *describe_day(const struct layout *layout, const char *label, struct answer item,
+                                const char *path)
 {
-    struct layout_line facts = {.text = ""};
-    char time[PHRASE_BYTES];
-    uint64_t missing = convert_u64(poll, "quorum_missing");
-    phrase_time(layout->zone, convert_u64(poll, "closes"), time);
-    layout_line_add(&facts, "closes %s", time);
-    add_voters(&facts, poll);
-    add_expected(&facts, json_object_get(poll, "expected"));
-    if (missing > 0) {
-        char count[PHRASE_BYTES];
-        phrase_number(missing, count);
-        layout_line_add(&facts, "%s more needed for the quorum", count);
-    }
-    const struct layout_item item = {.title = convert_text(poll, "title"),
-                                     .id = convert_text(poll, "id"),
-                                     .status = missing > 0 ? "no quorum yet" : "vote",
-                                     .tone = missing > 0 ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {facts.text}};
+    return answer_u64(item, path) == 0
+               ? ""
+               : scope_join(layout->scope, " ", label, layout_day(layout, item, path));
+}
+
+static void write_poll(struct layout *layout, struct answer poll)
+{
+    bool lacks_quorum = answer_u64(poll, "quorum_missing") > 0;
+    const char *turnout = scope_format(
+        layout->scope, "closes %s, %s voted (%s)", layout_time(layout, poll, "closes"),
+        answer_format(poll, "{voted:number} of {of:number}"),
+        phrase_share(layout->scope, answer_u64(poll, "voted"), answer_u64(poll, "of")));
+    const char *facts = scope_join(
+        layout->scope, ", ", turnout, describe_expected(answer_at(poll, "expected")),
+        lacks_quorum ? answer_format(poll, "{quorum_missing:number} more needed for the quorum")
+                     : "");
+    const struct layout_item item = {.title = answer_text(poll, "title"),
+                                     .id = answer_text(poll, "id"),
+                                     .status = lacks_quorum ? "no quorum yet" : "vote",
+                                     .tone = lacks_quorum ? LAYOUT_WARN : LAYOUT_PLAIN,
+                                     .details = {facts}};
     layout->form->item(layout, &item);
 }
 
-static bool is_late(const json_t *proposal)
+static bool is_late(struct answer proposal)
 {
-    return convert_bool(proposal, "late") || convert_bool(proposal, "stuck");
+    return answer_has(proposal, "late") || answer_has(proposal, "stuck");
 }
 
-static void write_proposal(struct layout *layout, const json_t *proposal)
+static void write_proposal(struct layout *layout, struct answer proposal)
 {
-    struct layout_line facts = {.text = ""};
-    char day[PHRASE_BYTES];
-    uint64_t since_ms = convert_u64(proposal, "since");
-    uint64_t due_ms = convert_u64(proposal, "due");
-    layout_line_add(&facts, "by %s", convert_text(proposal, "author"));
-    if (since_ms != 0) {
-        phrase_day(layout->zone, since_ms, day);
-        layout_line_add(&facts, "since %s", day);
-    }
-    if (due_ms != 0) {
-        phrase_day(layout->zone, due_ms, day);
-        layout_line_add(&facts, "due %s", day);
-    }
-    const struct layout_item item = {.title = convert_text(proposal, "title"),
-                                     .id = convert_text(proposal, "id"),
-                                     .status = convert_bool(proposal, "stuck") ? "stuck"
-                                               : convert_bool(proposal, "late")
+    const char *facts = scope_join(layout->scope, ", ", answer_format(proposal, "by {author}"),
+                                   describe_day(layout, "since", proposal, "since"),
+                                   describe_day(layout, "due", proposal, "due"));
+    const struct layout_item item = {.title = answer_text(proposal, "title"),
+                                     .id = answer_text(proposal, "id"),
+                                     .status = answer_has(proposal, "stuck") ? "stuck"
+                                               : answer_has(proposal, "late")
                                                    ? "late"
-                                                   : convert_text(proposal, "stage"),
+                                                   : answer_text(proposal, "stage"),
                                      .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {convert_text(proposal, "state"), facts.text}};
+                                     .details = {answer_text(proposal, "state"), facts}};
     layout->form->item(layout, &item);
 }
 
-/* Returns a new array of the open proposals that are late if `late` is true, else of the others. */
-static json_t *proposals_by_lateness(const struct layout *layout, bool late)
+/* Returns the open proposals that are late if `late` is true, else the others. */
+static struct answer proposals_by_lateness(const struct layout *layout, bool late)
 {
-    const json_t *open = json_object_get(layout->report, "open");
-    json_t *found = json_array();
-    size_t i;
-    json_t *proposal;
-    json_array_foreach(json_object_get(open, "proposals"), i, proposal)
-    {
-        if (is_late(proposal) == late && json_array_append(found, proposal) != 0) {
-            layout->out->status = CONCLAVE_NO_MEMORY;
+    struct answer found = compose_array(layout->scope);
+    answer_foreach (proposal, layout->report, "open.proposals") {
+        if (is_late(proposal) == late) {
+            compose_add_value(found, proposal);
         }
     }
     return found;
@@ -244,134 +193,107 @@ static json_t *proposals_by_lateness(const struct layout *layout, bool late)
 
 static void write_open(struct layout *layout)
 {
-    const json_t *polls = json_object_get(json_object_get(layout->report, "open"), "polls");
-    json_t *proposals = proposals_by_lateness(layout, false);
-    struct layout_choice choice;
-    char count[PHRASE_BYTES];
+    struct layout_choice polls = layout_choose(answer_at(layout->report, "open.polls"), NULL);
+    struct layout_choice proposals = layout_choose(proposals_by_lateness(layout, false), NULL);
     layout->form->section(layout, "open", "Open");
-    if (json_array_size(polls) + json_array_size(proposals) == 0) {
+    if (polls.count + proposals.count == 0) {
         layout_paragraph(layout, "No poll and no proposal is open.");
     }
-    if (json_array_size(polls) > 0) {
-        phrase_count(json_array_size(polls), "poll", count);
-        layout_paragraph(layout, "%s%s:", count,
-                         json_array_size(polls) == 1 ? "" : ", the next to close first");
-        layout_choose(polls, NULL, &choice);
-        layout_write_list(layout, polls, &choice, write_poll);
-        layout_write_rest(layout, polls, &choice, "polls that close first");
+    if (polls.count > 0) {
+        layout_paragraph(layout, "%s:",
+                         phrase_count(layout->scope, answer_count(polls.list, ""), "poll",
+                                      "polls, the next to close first"));
+        layout_write_list(layout, &polls, write_poll);
+        layout_write_rest(layout, &polls, "polls that close first");
     }
-    if (json_array_size(proposals) > 0) {
-        phrase_count(json_array_size(proposals), "proposal", count);
-        layout_paragraph(layout, "%s%s:", count,
-                         json_array_size(proposals) == 1 ? "" : ", the soonest deadline first");
-        layout_choose(proposals, NULL, &choice);
-        layout_write_list(layout, proposals, &choice, write_proposal);
-        layout_write_rest(layout, proposals, &choice, "proposals with the soonest deadlines");
+    if (proposals.count > 0) {
+        layout_paragraph(layout, "%s:",
+                         phrase_count(layout->scope, answer_count(proposals.list, ""), "proposal",
+                                      "proposals, the soonest deadline first"));
+        layout_write_list(layout, &proposals, write_proposal);
+        layout_write_rest(layout, &proposals, "proposals with the soonest deadlines");
     }
     layout->form->section_end(layout);
-    json_decref(proposals);
 }
 
 static void write_late(struct layout *layout)
 {
-    json_t *proposals = proposals_by_lateness(layout, true);
-    struct layout_choice choice;
-    layout_choose(proposals, NULL, &choice);
+    struct answer proposals = proposals_by_lateness(layout, true);
+    struct layout_choice choice = layout_choose(proposals, NULL);
     if (choice.count > 0) {
         layout->form->section(layout, "late", "Late");
-        layout_write_list(layout, proposals, &choice, write_proposal);
-        layout_write_rest(layout, proposals, &choice, "proposals that have waited longest");
+        layout_write_list(layout, &choice, write_proposal);
+        layout_write_rest(layout, &choice, "proposals that have waited longest");
         layout->form->section_end(layout);
     }
-    json_decref(proposals);
 }
 
 /* --- Tasks and alerts --- */
 
-static void write_task(struct layout *layout, const json_t *task)
+static void write_task(struct layout *layout, struct answer task)
 {
-    struct layout_line facts = {.text = ""};
-    char day[PHRASE_BYTES];
-    uint64_t due_ms = convert_u64(task, "due");
-    uint64_t now_ms = convert_u64(json_object_get(layout->report, "log"), "time");
-    bool overdue = due_ms != 0 && due_ms < now_ms;
-    layout_line_add(&facts, "%s", convert_text(task, "owner"));
-    if (due_ms != 0) {
-        phrase_day(layout->zone, due_ms, day);
-        layout_line_add(&facts, "due %s", day);
-    }
-    if (convert_text(task, "on")[0] != '\0') {
-        layout_line_add(&facts, "for %s", convert_text(task, "on"));
-    }
-    const struct layout_item item = {.title = convert_text(task, "title"),
-                                     .id = convert_text(task, "id"),
+    uint64_t due_ms = answer_u64(task, "due");
+    bool overdue = due_ms != 0 && due_ms < answer_u64(layout->report, "log.time");
+    const char *facts = scope_join(layout->scope, ", ", answer_text(task, "owner"),
+                                   describe_day(layout, "due", task, "due"),
+                                   answer_format(task, "[for {on}]"));
+    const struct layout_item item = {.title = answer_text(task, "title"),
+                                     .id = answer_text(task, "id"),
                                      .status = overdue ? "overdue"
-                                                       : phrase_state(convert_text(task, "status")),
+                                                       : label_state(answer_text(task, "status")),
                                      .tone = overdue ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {facts.text}};
+                                     .details = {facts}};
     layout->form->item(layout, &item);
 }
 
 static void write_tasks(struct layout *layout)
 {
-    const json_t *tasks = json_object_get(layout->report, "tasks");
-    const json_t *items = json_object_get(tasks, "items");
-    struct layout_choice choice;
-    char added[PHRASE_BYTES];
-    char finished[PHRASE_BYTES];
-    char open[PHRASE_BYTES];
-    char overdue[PHRASE_BYTES];
-    phrase_count(convert_u64(tasks, "added"), "new task", added);
-    phrase_number(convert_u64(tasks, "finished"), finished);
-    phrase_number(convert_u64(tasks, "open"), open);
-    phrase_number(convert_u64(tasks, "overdue"), overdue);
+    struct answer tasks = answer_at(layout->report, "tasks");
+    struct layout_choice choice = layout_choose(answer_at(tasks, "items"), NULL);
     layout->form->section(layout, "tasks", "Tasks");
-    if (convert_u64(tasks, "added") + convert_u64(tasks, "finished") + convert_u64(tasks, "open") ==
+    if (answer_u64(tasks, "added") + answer_u64(tasks, "finished") + answer_u64(tasks, "open") ==
         0) {
         layout_paragraph(layout, "There are no tasks.");
-        layout->form->section_end(layout);
-        return;
+    } else {
+        layout_paragraph(
+            layout, "%s, and %s",
+            phrase_count(layout->scope, answer_u64(tasks, "added"), "new task", "new tasks"),
+            answer_format(tasks, "{finished:number} finished. Now {open:number} open, "
+                                 "{overdue:number} of them overdue."));
+        layout_write_list(layout, &choice, write_task);
+        layout_write_rest(layout, &choice, "most urgent tasks");
     }
-    layout_paragraph(layout, "%s, and %s finished. Now %s open, %s of them overdue.", added,
-                     finished, open, overdue);
-    layout_choose(items, NULL, &choice);
-    layout_write_list(layout, items, &choice, write_task);
-    layout_write_rest(layout, items, &choice, "most urgent tasks");
     layout->form->section_end(layout);
 }
 
-static uint64_t is_critical(const json_t *alert)
+static uint64_t is_critical(struct answer alert)
 {
-    return strcmp(convert_text(alert, "level"), "critical") == 0;
+    return answer_is(alert, "level", "critical");
 }
 
-static void write_alert(struct layout *layout, const json_t *alert)
+static void write_alert(struct layout *layout, struct answer alert)
 {
-    uint64_t time_ms = convert_u64(alert, "time");
-    char time[PHRASE_BYTES] = "";
-    uint64_t now_ms = convert_u64(json_object_get(layout->report, "log"), "time");
-    phrase_long_day(layout->zone, time_ms, time);
-    if (time_ms == 0 || time_ms == now_ms || strstr(convert_text(alert, "text"), time) != NULL) {
-        time[0] = '\0'; /* no time if the alert is about the present, or if its text has the day */
-    } else {
-        phrase_time(layout->zone, time_ms, time);
-    }
-    const struct layout_item item = {.title = convert_text(alert, "text"),
-                                     .id = "",
-                                     .status = convert_text(alert, "level"),
-                                     .tone = is_critical(alert) ? LAYOUT_BAD : LAYOUT_WARN,
-                                     .details = {time}};
+    uint64_t time_ms = answer_u64(alert, "time");
+    /* The time is left out if the alert is about the present, or if its text has the day. */
+    bool has_time = time_ms != 0 && time_ms != answer_u64(layout->report, "log.time") &&
+                    strstr(answer_text(alert, "text"),
+                           label_long_day(layout->scope, layout->zone, time_ms)) == NULL;
+    const struct layout_item item = {
+        .title = answer_text(alert, "text"),
+        .id = "",
+        .status = answer_text(alert, "level"),
+        .tone = is_critical(alert) ? LAYOUT_BAD : LAYOUT_WARN,
+        .details = {has_time ? layout_time(layout, alert, "time") : ""}};
     layout->form->item(layout, &item);
 }
 
 static void write_alerts(struct layout *layout)
 {
-    const json_t *alerts = json_object_get(layout->report, "alerts");
-    struct layout_choice choice;
-    layout_choose(alerts, is_critical, &choice);
+    struct answer alerts = answer_at(layout->report, "alerts");
+    struct layout_choice choice = layout_choose(alerts, is_critical);
     layout->form->section(layout, "alerts", "Alerts");
-    layout_write_list(layout, alerts, &choice, write_alert);
-    layout_write_rest(layout, alerts, &choice, "most important alerts");
+    layout_write_list(layout, &choice, write_alert);
+    layout_write_rest(layout, &choice, "most important alerts");
     if (choice.count == 0) {
         layout_paragraph(layout, "There are no alerts.");
     }
@@ -382,44 +304,39 @@ static void write_alerts(struct layout *layout)
 
 static void write_head(struct layout *layout)
 {
-    const json_t *period = json_object_get(layout->report, "period");
-    uint64_t now_ms = convert_u64(json_object_get(layout->report, "log"), "time");
-    struct layout_line range = {.text = ""};
-    char text[PHRASE_BYTES];
-    phrase_range(period, text);
-    layout_line_add(&range, "%s", text);
-    if (now_ms != 0 && now_ms + 1 < convert_u64(period, "until")) {
-        phrase_time(layout->zone, now_ms, text);
-        layout_line_add(&range, "so far: the log ends on %s", text);
+    struct answer period = answer_at(layout->report, "period");
+    uint64_t now_ms = answer_u64(layout->report, "log.time");
+    const char *range = label_range(period);
+    if (now_ms != 0 && now_ms + 1 < answer_u64(period, "until")) {
+        range = scope_format(layout->scope, "%s, so far: the log ends on %s", range,
+                             layout_time(layout, layout->report, "log.time"));
     }
-    phrase_period(period, text);
-    layout->form->head(layout, text, range.text);
+    layout->form->head(layout, label_period(period), range);
 }
 
 static void write_foot(struct layout *layout)
 {
-    const json_t *log = json_object_get(layout->report, "log");
-    struct layout_line foot = {.text = ""};
     bool is_utc = layout->zone == NULL || strcmp(layout->zone, "UTC") == 0;
-    char index[PHRASE_BYTES];
-    char time[PHRASE_BYTES];
-    phrase_number(convert_u64(log, "index"), index);
-    phrase_time(layout->zone, convert_u64(log, "time"), time);
-    layout_line_add(&foot, "Made from the log of cluster %s up to entry %s, %s. Times are in %s%s.",
-                    convert_text(layout->report, "cluster"), index, time,
-                    is_utc ? "" : "the time zone ", is_utc ? "UTC" : layout->zone);
-    layout->form->foot(layout, foot.text);
+    const char *text = scope_format(
+        layout->scope, "%s, %s. Times are in %s.",
+        answer_format(layout->report,
+                      "Made from the log of cluster {cluster} up to entry {log.index:number}"),
+        layout_time(layout, layout->report, "log.time"),
+        is_utc ? "UTC" : answer_format(layout->report, "the time zone {period.zone}"));
+    layout->form->foot(layout, text);
 }
 
-void layout_write(const struct layout_form *form, const json_t *report, struct buffer *out)
+void layout_write(const struct layout_form *form, struct answer report, struct buffer *out)
 {
-    ASSERT(form != NULL && report != NULL && out != NULL);
+    ASSERT(form != NULL && report.json != NULL && out != NULL);
+    struct scope texts = {.parent = report.scope};
     struct layout layout = {.form = form,
-                            .report = report,
-                            .zone = phrase_zone(json_object_get(report, "period")),
+                            .scope = &texts,
+                            .report = answer_borrow(&texts, report.json),
+                            .zone = label_zone(answer_at(report, "period")),
                             .out = out};
     write_head(&layout);
-    form->summary(&layout, json_object_get(report, "summary"));
+    form->summary(&layout, answer_at(layout.report, "summary"));
     write_decided(&layout);
     write_open(&layout);
     write_late(&layout);
@@ -432,4 +349,8 @@ void layout_write(const struct layout_form *form, const json_t *report, struct b
     write_alerts(&layout);
     layout_write_operations(&layout);
     write_foot(&layout);
+    if (texts.failed) {
+        out->status = CONCLAVE_NO_MEMORY;
+    }
+    scope_clear(&texts);
 }

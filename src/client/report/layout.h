@@ -14,9 +14,7 @@
 #ifndef REPORT_LAYOUT_H
 #define REPORT_LAYOUT_H
 
-#include <jansson.h>
-
-#include "common/base/buffer.h"
+#include "client/answer/answer.h"
 
 enum layout_tone {
     LAYOUT_PLAIN,
@@ -54,7 +52,7 @@ struct layout;
 /* A format: the functions that write the parts of a report. */
 struct layout_form {
     void (*head)(struct layout *layout, const char *title, const char *range);
-    void (*summary)(struct layout *layout, const json_t *sentences);
+    void (*summary)(struct layout *layout, struct answer sentences);
     void (*section)(struct layout *layout, const char *id, const char *heading);
     void (*section_end)(struct layout *layout);
     void (*paragraph)(struct layout *layout, const char *text);
@@ -71,7 +69,8 @@ struct layout_form {
 
 struct layout {
     const struct layout_form *form;
-    const json_t *report;
+    struct scope *scope; /* that of `report`; owns the texts until the report is written */
+    struct answer report;
     const char *zone; /* the report's time zone (timezone.h) */
     struct buffer *out;
     const struct layout_column *columns; /* the columns of the current table */
@@ -79,7 +78,7 @@ struct layout {
 };
 
 /* Writes the whole report. */
-void layout_write(const struct layout_form *form, const json_t *report, struct buffer *out);
+void layout_write(const struct layout_form *form, struct answer report, struct buffer *out);
 
 /* Write the sections that are mostly numbers (layout_numbers.c, layout_rationales.c,
  * layout_insight.c). */
@@ -93,50 +92,42 @@ void layout_write_operations(struct layout *layout);
  * ("before"). */
 bool layout_has_measures(const struct layout *layout, const char *period);
 
-/* The indexes of the items of a long list that are shown. */
+/* The items of a long list that are shown. */
 #define LAYOUT_SHOWN 20u
 struct layout_choice {
+    struct answer list;
     size_t count;
-    size_t items[LAYOUT_SHOWN];
+    size_t items[LAYOUT_SHOWN]; /* indexes in `list` */
 };
 
 /* Chooses the LAYOUT_SHOWN items with the greatest weight, and sorts them by it. Items with the
  * same weight keep their order. If `weight` is NULL, chooses the first items. */
-void layout_choose(const json_t *items, uint64_t (*weight)(const json_t *item),
-                   struct layout_choice *choice);
+struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct answer item))
+    MUST_USE;
 
 /* Sorts the chosen items back into the order of the list. */
 void layout_keep_order(struct layout_choice *choice);
 
 /* Writes the chosen items as a list, each by calling `write`. Writes nothing if there are none. */
-void layout_write_list(struct layout *layout, const json_t *items,
-                       const struct layout_choice *choice,
-                       void (*write)(struct layout *layout, const json_t *item));
+void layout_write_list(struct layout *layout, const struct layout_choice *choice,
+                       void (*write)(struct layout *layout, struct answer item));
 
 /* Writes how many items of a list are not shown, if any. `shown` describes those that are, such as
  * "decisions with the most votes". */
-void layout_write_rest(struct layout *layout, const json_t *items,
-                       const struct layout_choice *choice, const char *shown);
+void layout_write_rest(struct layout *layout, const struct layout_choice *choice,
+                       const char *shown);
+
+/* Return a time of the report as a day, or with its time of day, in the report's time zone. */
+const char *layout_day(const struct layout *layout, struct answer item, const char *path) MUST_USE;
+const char *layout_time(const struct layout *layout, struct answer item, const char *path) MUST_USE;
 
 /* Sets the columns of the table that begins, and copies their names to `names` for its header. */
 void layout_set_columns(struct layout *layout, const struct layout_column *columns, size_t count,
                         const char *names[LAYOUT_COLUMNS_MAX]);
 
-/* Append a string, or a formatted string, without escaping. A formatted string is truncated to
- * LAYOUT_LINE_BYTES. */
-#define LAYOUT_LINE_BYTES 1024u
+/* Append a string, or a formatted string, without escaping. */
 void layout_put(struct layout *layout, const char *text);
 void layout_format(struct layout *layout, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-
-/* A line that is built from parts. It is truncated if it is too long. */
-struct layout_line {
-    char text[LAYOUT_LINE_BYTES];
-    const char *separator; /* NULL: a comma */
-};
-
-/* Appends a part, after the separator unless the line is empty. */
-void layout_line_add(struct layout_line *line, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Writes a formatted paragraph. */

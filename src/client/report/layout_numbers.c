@@ -1,12 +1,11 @@
 /* The sections of a report that are mostly numbers. See layout.h. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/layout.h"
-#include "client/report/phrase.h"
 #include "client/report/timezone.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -14,11 +13,8 @@
 
 bool layout_has_measures(const struct layout *layout, const char *period)
 {
-    size_t i;
-    const json_t *measure;
-    json_array_foreach(json_object_get(layout->report, "measures"), i, measure)
-    {
-        if (convert_u64(measure, period) > 0) {
+    answer_foreach (measure, layout->report, "measures") {
+        if (answer_u64(measure, period) > 0) {
             return true;
         }
     }
@@ -26,23 +22,16 @@ bool layout_has_measures(const struct layout *layout, const char *period)
 }
 
 /* Writes a row with the activity in one part of the period, if there was any. */
-static void write_part(struct layout *layout, const json_t *part)
+static void write_part(struct layout *layout, struct answer part)
 {
     static const char *const names[] = {"ballots", "comments", "proposals", "decisions"};
-    char texts[COUNT(names) + 1][PHRASE_BYTES];
-    const char *cells[COUNT(names) + 1];
-    uint64_t since_ms = convert_u64(part, "since");
+    bool is_day = timezone_starts_day(layout->zone, answer_u64(part, "since"));
+    const char *cells[COUNT(names) + 1] = {is_day ? layout_day(layout, part, "since")
+                                                  : layout_time(layout, part, "since")};
     uint64_t total = 0;
-    if (timezone_starts_day(layout->zone, since_ms)) {
-        phrase_day(layout->zone, since_ms, texts[0]);
-    } else {
-        phrase_time(layout->zone, since_ms, texts[0]);
-    }
-    cells[0] = texts[0];
     for (size_t i = 0; i < COUNT(names); i++) {
-        total += convert_u64(part, names[i]);
-        phrase_measure(json_object_get(part, names[i]), "count", texts[i + 1]);
-        cells[i + 1] = texts[i + 1];
+        total += answer_u64(part, names[i]);
+        cells[i + 1] = label_measure(part, names[i]);
     }
     if (total > 0) {
         layout->form->row(layout, cells);
@@ -56,28 +45,24 @@ static void write_activity(struct layout *layout)
                                                    {"Comments", 12},
                                                    {"Proposals", 12},
                                                    {"Decisions", 12}};
-    size_t i;
-    const json_t *part;
     layout->form->table(layout, "Activity", columns, COUNT(columns));
-    json_array_foreach(json_object_get(layout->report, "activity"), i, part)
-    {
+    answer_foreach (part, layout->report, "activity") {
         write_part(layout, part);
     }
     layout->form->table_end(layout);
 }
 
-static bool is_over(const json_t *report)
+static bool is_over(struct answer report)
 {
-    uint64_t now_ms = convert_u64(json_object_get(report, "log"), "time");
-    return convert_u64(json_object_get(report, "period"), "until") <= now_ms + 1;
+    uint64_t now_ms = answer_u64(report, "log.time");
+    return answer_u64(report, "period.until") <= now_ms + 1;
 }
 
 void layout_write_measures(struct layout *layout)
 {
     static const struct layout_column columns[] = {
         {"Measure", 24}, {"This period", 16}, {"Before", 16}, {"Change", 20}};
-    const json_t *measures = json_object_get(layout->report, "measures");
-    char range[PHRASE_BYTES];
+    struct answer measures = answer_at(layout->report, "measures");
     bool compares = layout_has_measures(layout, "before");
     if (!compares && !layout_has_measures(layout, "now")) {
         return;
@@ -85,22 +70,15 @@ void layout_write_measures(struct layout *layout)
     layout->form->section(layout, "measures",
                           compares ? "Compared with the period before" : "In numbers");
     if (compares) {
-        phrase_range(json_object_get(layout->report, "before"), range);
-        layout_paragraph(layout, "The period before is %s.%s", range,
+        layout_paragraph(layout, "The period before is %s.%s",
+                         label_range(answer_at(layout->report, "before")),
                          is_over(layout->report) ? "" : " This one is not over yet.");
     }
     layout->form->table(layout, "Measures", columns, compares ? COUNT(columns) : 2);
-    for (size_t i = 0; i < json_array_size(measures); i++) {
-        const json_t *measure = json_array_get(measures, i);
-        const char *unit = convert_text(measure, "unit");
-        char now[PHRASE_BYTES];
-        char before[PHRASE_BYTES];
-        char change[PHRASE_BYTES];
-        phrase_measure(json_object_get(measure, "now"), unit, now);
-        phrase_measure(json_object_get(measure, "before"), unit, before);
-        phrase_change(measure, change);
-        const char *const cells[] = {phrase_measure_name(convert_text(measure, "name")), now,
-                                     before, change};
+    answer_foreach (measure, measures, "") {
+        const char *const cells[] = {label_measure_name(answer_text(measure, "name")),
+                                     label_measure(measure, "now"),
+                                     label_measure(measure, "before"), label_change(measure)};
         layout->form->row(layout, cells);
     }
     layout->form->table_end(layout);
@@ -112,35 +90,23 @@ void layout_write_measures(struct layout *layout)
 
 /* Returns the number of a member's contributions. Reasons do not count, because they belong to
  * ballots. */
-static uint64_t contributions_of(const json_t *person)
+static uint64_t contributions_of(struct answer person)
 {
-    return convert_u64(person, "ballots") + convert_u64(person, "open") +
-           convert_u64(person, "comments") + convert_u64(person, "reviews") +
-           convert_u64(person, "proposals") + convert_u64(person, "tasks");
+    return answer_u64(person, "ballots") + answer_u64(person, "open") +
+           answer_u64(person, "comments") + answer_u64(person, "reviews") +
+           answer_u64(person, "proposals") + answer_u64(person, "tasks");
 }
 
-static void write_person(struct layout *layout, const json_t *person)
+static void write_person(struct layout *layout, struct answer person)
 {
     static const char *const names[] = {"open",    "reasons",   "comments",
                                         "reviews", "proposals", "tasks"};
-    struct layout_line who = {.text = ""};
-    char numbers[COUNT(names)][PHRASE_BYTES];
-    char of[PHRASE_BYTES];
-    char ballots[PHRASE_BYTES];
-    const char *cells[COUNT(names) + 2] = {who.text, ballots};
-    const char *name = convert_text(person, "name");
-    const char *id = convert_text(person, "id");
-    if (name[0] == '\0' || strcmp(name, id) == 0) {
-        layout_line_add(&who, "%s", id);
-    } else {
-        layout_line_add(&who, "%s (%s)", id, name);
-    }
-    phrase_number(convert_u64(person, "ballots"), numbers[0]);
-    phrase_number(convert_u64(person, "of"), of);
-    (void)snprintf(ballots, sizeof ballots, "%.32s of %.32s", numbers[0], of);
+    const char *id = answer_text(person, "id");
+    const char *cells[COUNT(names) + 2] = {
+        answer_is(person, "name", id) ? id : answer_format(person, "{id}[ ({name})]"),
+        answer_format(person, "{ballots:number} of {of:number}")};
     for (size_t i = 0; i < COUNT(names); i++) {
-        phrase_number(convert_u64(person, names[i]), numbers[i]);
-        cells[i + 2] = numbers[i];
+        cells[i + 2] = phrase_number(layout->scope, answer_u64(person, names[i]));
     }
     layout->form->row(layout, cells);
 }
@@ -150,73 +116,66 @@ void layout_write_people(struct layout *layout)
     static const struct layout_column columns[] = {
         {"Member", 19},  {"Ballots", 11}, {"Open", 5},       {"Reasons", 8},
         {"Comments", 9}, {"Reviews", 8},  {"Proposals", 10}, {"Tasks", 6}};
-    const json_t *people = json_object_get(layout->report, "people");
-    struct layout_choice choice;
-    char count[PHRASE_BYTES];
+    struct answer people = answer_at(layout->report, "people");
     layout->form->section(layout, "people", "Who took part");
-    layout_choose(people, contributions_of, &choice);
+    struct layout_choice choice = layout_choose(people, contributions_of);
     if (choice.count == 0) {
         layout_paragraph(layout, "Nobody took part in this period.");
         layout->form->section_end(layout);
         return;
     }
-    phrase_count(json_array_size(people), "member", count);
     layout_paragraph(layout,
                      "%s took part. Ballots are those in polls that closed in the period, and Open "
                      "those in polls that were still open.",
-                     count);
+                     phrase_count(layout->scope, answer_count(people, ""), "member", "members"));
     layout->form->table(layout, "Members and their contributions", columns, COUNT(columns));
     for (size_t i = 0; i < choice.count; i++) {
-        write_person(layout, json_array_get(people, choice.items[i]));
+        write_person(layout, answer_item(people, choice.items[i]));
     }
     layout->form->table_end(layout);
-    layout_write_rest(layout, people, &choice, "most active members");
+    layout_write_rest(layout, &choice, "most active members");
     layout->form->section_end(layout);
 }
 
 /* --- Operations --- */
 
-static uint64_t urgency_of(const json_t *row)
+static uint64_t urgency_of(struct answer row)
 {
-    const char *level = convert_text(row, "level");
+    const char *level = answer_text(row, "level");
     return strcmp(level, "critical") == 0 ? 2 : strcmp(level, "warning") == 0;
 }
 
-static void write_operation(struct layout *layout, const json_t *row)
+static void write_operation(struct layout *layout, struct answer row)
 {
     static const enum layout_tone tones[] = {LAYOUT_PLAIN, LAYOUT_WARN, LAYOUT_BAD};
-    struct layout_line limit = {.text = ""};
-    char threshold[PHRASE_BYTES];
-    const char *level = convert_text(row, "level");
-    phrase_measure(json_object_get(row, "threshold"), convert_text(row, "unit"), threshold);
-    layout_line_add(&limit, "limit: %s", threshold);
-    const struct layout_item item = {.title = convert_text(row, "text"),
+    const char *level = answer_text(row, "level");
+    const char *limit = scope_format(layout->scope, "limit: %s", label_measure(row, "threshold"));
+    const struct layout_item item = {.title = answer_text(row, "text"),
                                      .status = level,
                                      .tone = strcmp(level, "ok") == 0 ? LAYOUT_GOOD
                                                                       : tones[urgency_of(row)],
-                                     .details = {limit.text}};
+                                     .details = {limit}};
     layout->form->item(layout, &item);
 }
 
 void layout_write_operations(struct layout *layout)
 {
-    const json_t *operations = json_object_get(layout->report, "operations");
-    const json_t *rows = json_object_get(operations, "rows");
-    struct layout_choice choice;
-    if (!json_is_object(operations)) {
+    struct answer operations = answer_at(layout->report, "operations");
+    struct answer rows = answer_at(operations, "rows");
+    if (!answer_has(operations, "")) {
         return;
     }
     layout->form->section(layout, "operations", "Operations");
-    if (convert_text(operations, "problem")[0] != '\0') {
+    if (!answer_is(operations, "problem", "")) {
         layout_paragraph(layout,
                          "It is not known whether the nodes were available. The Prometheus server "
                          "at %s could not be used: %s.",
-                         convert_text(operations, "source"), convert_text(operations, "problem"));
+                         answer_text(operations, "source"), answer_text(operations, "problem"));
     } else {
-        layout_paragraph(layout, "Measured by %s.", convert_text(operations, "source"));
+        layout_paragraph(layout, "Measured by %s.", answer_text(operations, "source"));
     }
-    layout_choose(rows, urgency_of, &choice);
-    layout_write_list(layout, rows, &choice, write_operation);
-    layout_write_rest(layout, rows, &choice, "most urgent measurements");
+    struct layout_choice choice = layout_choose(rows, urgency_of);
+    layout_write_list(layout, &choice, write_operation);
+    layout_write_rest(layout, &choice, "most urgent measurements");
     layout->form->section_end(layout);
 }

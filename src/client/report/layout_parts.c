@@ -1,11 +1,11 @@
-/* Lines, paragraphs and long lists of a report. See layout.h. */
+/* Paragraphs and long lists of a report. See layout.h. */
 #include <inttypes.h>
 #include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "client/report/layout.h"
-#include "client/report/phrase.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
 
 void layout_set_columns(struct layout *layout, const struct layout_column *columns, size_t count,
                         const char *names[LAYOUT_COLUMNS_MAX])
@@ -25,62 +25,56 @@ void layout_put(struct layout *layout, const char *text)
 
 void layout_format(struct layout *layout, const char *format, ...)
 {
-    char text[LAYOUT_LINE_BYTES];
+    struct scope part = {.parent = layout->scope}; /* a chart has a part for each decision */
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    layout_put(layout, scope_vformat(&part, format, arguments));
     va_end(arguments);
-    layout_put(layout, text);
+    scope_clear(&part);
 }
 
-void layout_line_add(struct layout_line *line, const char *format, ...)
+const char *layout_day(const struct layout *layout, struct answer item, const char *path)
 {
-    size_t used = strlen(line->text);
-    if (used > 0) {
-        (void)snprintf(line->text + used, sizeof line->text - used, "%s",
-                       line->separator == NULL ? ", " : line->separator);
-        used = strlen(line->text);
-    }
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(line->text + used, sizeof line->text - used, format, arguments);
-    va_end(arguments);
+    return label_day(layout->scope, layout->zone, answer_u64(item, path));
+}
+
+const char *layout_time(const struct layout *layout, struct answer item, const char *path)
+{
+    return label_time(layout->scope, layout->zone, answer_u64(item, path));
 }
 
 void layout_paragraph(struct layout *layout, const char *format, ...)
 {
-    char text[LAYOUT_LINE_BYTES];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    layout->form->paragraph(layout, scope_vformat(layout->scope, format, arguments));
     va_end(arguments);
-    layout->form->paragraph(layout, text);
 }
 
 /* --- Long lists --- */
 
-void layout_choose(const json_t *items, uint64_t (*weight)(const json_t *item),
-                   struct layout_choice *choice)
+struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct answer item))
 {
+    struct layout_choice choice = {.list = list};
     uint64_t weights[LAYOUT_SHOWN];
-    choice->count = 0;
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        uint64_t own = weight == NULL ? 0 : weight(json_array_get(items, i));
-        size_t place = choice->count;
+    answer_foreach (item, list, "") {
+        uint64_t own = weight == NULL ? 0 : weight(item);
+        size_t place = choice.count;
         while (place > 0 && weights[place - 1] < own) {
             place--;
         }
         if (place == LAYOUT_SHOWN) {
             continue;
         }
-        choice->count += choice->count < LAYOUT_SHOWN;
-        for (size_t j = choice->count - 1; j > place; j--) {
+        choice.count += choice.count < LAYOUT_SHOWN;
+        for (size_t j = choice.count - 1; j > place; j--) {
             weights[j] = weights[j - 1];
-            choice->items[j] = choice->items[j - 1];
+            choice.items[j] = choice.items[j - 1];
         }
         weights[place] = own;
-        choice->items[place] = i;
+        choice.items[place] = item_index;
     }
+    return choice;
 }
 
 void layout_keep_order(struct layout_choice *choice)
@@ -95,28 +89,24 @@ void layout_keep_order(struct layout_choice *choice)
     }
 }
 
-void layout_write_rest(struct layout *layout, const json_t *items,
-                       const struct layout_choice *choice, const char *shown)
+void layout_write_rest(struct layout *layout, const struct layout_choice *choice, const char *shown)
 {
-    char rest[PHRASE_BYTES];
-    size_t count = json_array_size(items);
-    if (count > choice->count) {
-        phrase_number(count - choice->count, rest);
+    size_t rest = answer_count(choice->list, "") - choice->count;
+    if (rest > 0) {
         layout_paragraph(layout, "These are the %zu %s. The report as JSON has %s more.",
-                         choice->count, shown, rest);
+                         choice->count, shown, phrase_number(layout->scope, rest));
     }
 }
 
-void layout_write_list(struct layout *layout, const json_t *items,
-                       const struct layout_choice *choice,
-                       void (*write)(struct layout *layout, const json_t *item))
+void layout_write_list(struct layout *layout, const struct layout_choice *choice,
+                       void (*write)(struct layout *layout, struct answer item))
 {
     if (choice->count == 0) {
         return;
     }
     layout->form->list(layout);
     for (size_t i = 0; i < choice->count; i++) {
-        write(layout, json_array_get(items, choice->items[i]));
+        write(layout, answer_item(choice->list, choice->items[i]));
     }
     layout->form->list_end(layout);
 }

@@ -1,14 +1,12 @@
 /* Makes the JSON object of a report. See report.h and docs/guides/REPORTS.md. */
 #include <stdlib.h>
-#include <string.h>
 
-#include "common/json/convert.h"
+#include "client/answer/pager.h"
 #include "client/report/alerts.h"
 #include "client/report/ballots.h"
+#include "client/report/compose.h"
 #include "client/report/insight/forecast.h"
 #include "client/report/lists.h"
-#include "client/report/order.h"
-#include "client/report/source.h"
 #include "client/report/summary.h"
 
 /* --- Measures --- */
@@ -20,24 +18,24 @@ static int compare_numbers(const void *first, const void *second)
     return a < b ? -1 : a > b;
 }
 
-/* Sorts the durations, and returns their median. Returns JSON null if there are none. */
-static json_t *make_median(struct buffer *durations)
+/* Sorts the durations, and returns their median as a field. It is null if there are none. */
+static struct param median_field(const char *key, struct buffer *durations)
 {
     uint64_t *numbers = (uint64_t *)(void *)durations->data;
     size_t count = durations->size / sizeof *numbers;
     if (count == 0) {
-        return json_null();
+        return param_json(key, json_null());
     }
     qsort(numbers, count, sizeof *numbers, compare_numbers);
     uint64_t low = numbers[(count - 1) / 2];
-    uint64_t median = low + (numbers[count / 2] - low) / 2;
-    return json_integer((json_int_t)median);
+    return param_number(key, low + (numbers[count / 2] - low) / 2);
 }
 
-/* Returns the share have/of in percent, rounded down. Returns JSON null if `of` is 0. */
-static json_t *make_percent(uint64_t have, uint64_t of)
+/* Returns the share have/of in percent, rounded down, as a field. It is null if `of` is 0. */
+static struct param percent_field(const char *key, uint64_t have, uint64_t of)
 {
-    return of == 0 ? json_null() : json_integer((json_int_t)((unsigned __int128)have * 100u / of));
+    return of == 0 ? param_json(key, json_null())
+                   : param_number(key, (uint64_t)((unsigned __int128)have * 100u / of));
 }
 
 enum measure {
@@ -52,36 +50,36 @@ enum measure {
     MEASURES
 };
 
-/* Returns the value of a measure in one period. Returns JSON null if it is not known. */
-static json_t *make_value(struct counts *counts, enum measure measure)
+/* Returns the value of a measure in one period as a field. It is null if it is not known. */
+static struct param measure_field(const char *key, struct counts *counts, enum measure measure)
 {
-    if (!counts->exists || (measure == PARTICIPANTS && !counts->has_all_events)) {
-        return json_null();
+    if (!counts->exists) {
+        return param_json(key, json_null());
     }
     switch (measure) {
     case DECISIONS:
-        return json_integer((json_int_t)counts->decisions);
+        return param_number(key, counts->decisions);
     case PASSED:
-        return json_integer((json_int_t)counts->passed);
+        return param_number(key, counts->passed);
     case TURNOUT:
-        return make_percent(counts->voted, counts->of);
+        return percent_field(key, counts->voted, counts->of);
     case TIME_TO_DECISION:
-        return make_median(&counts->durations);
+        return median_field(key, &counts->durations);
     case PROPOSALS:
-        return json_integer((json_int_t)counts->proposals);
+        return param_number(key, counts->proposals);
     case COMMENTS:
-        return json_integer((json_int_t)counts->comments);
+        return param_number(key, counts->comments);
     case PARTICIPANTS:
-        return json_integer((json_int_t)counts->people.count);
+        return compose_number_or_null(key, counts->has_all_events, counts->people.count);
     case REASONS:
-        return make_percent(counts->reasons, counts->ballots);
+        return percent_field(key, counts->reasons, counts->ballots);
     case MEASURES:
         break;
     }
     UNREACHABLE("measure");
 }
 
-static json_t *make_measures(struct facts *facts)
+static struct answer make_measures(struct facts *facts)
 {
     static const char *const names[MEASURES][2] = {
         [DECISIONS] = {"decisions", "count"},       [PASSED] = {"passed", "count"},
@@ -89,168 +87,151 @@ static json_t *make_measures(struct facts *facts)
         [PROPOSALS] = {"proposals", "count"},       [COMMENTS] = {"comments", "count"},
         [PARTICIPANTS] = {"participants", "count"}, [REASONS] = {"reasons", "percent"},
     };
-    json_t *measures = json_array();
-    bool good = measures != NULL;
-    for (size_t i = 0; good && i < MEASURES; i++) {
-        json_t *now = make_value(&facts->periods[PERIOD_NOW], (enum measure)i);
-        json_t *before = make_value(&facts->periods[PERIOD_BEFORE], (enum measure)i);
-        good = json_array_append_new(measures,
-                                     json_pack("{s:s, s:s, s:o, s:o}", "name", names[i][0], "unit",
-                                               names[i][1], "now", now, "before", before)) == 0;
-    }
-    if (!good) {
-        json_decref(measures);
-        return NULL;
+    struct answer measures = compose_array(facts->scope);
+    for (enum measure i = 0; i < MEASURES; i++) {
+        compose_add(measures,
+                    PARAMS(param_text("name", names[i][0]), param_text("unit", names[i][1]),
+                           measure_field("now", &facts->periods[PERIOD_NOW], i),
+                           measure_field("before", &facts->periods[PERIOD_BEFORE], i)));
     }
     return measures;
 }
 
 /* --- Activity and people --- */
 
-static json_t *make_activity(const struct counts *counts)
+static struct answer make_activity(const struct facts *facts)
 {
-    json_t *activity = json_array();
-    bool good = activity != NULL;
-    for (size_t i = 0; good && i < counts->part_count; i++) {
+    const struct counts *counts = &facts->periods[PERIOD_NOW];
+    struct answer activity = compose_array(facts->scope);
+    for (size_t i = 0; i < counts->part_count; i++) {
         const struct counts_part *part = &counts->parts[i];
-        json_t *ballots = counts->has_all_events ? json_integer((json_int_t)part->ballots)
-                                                 : json_null();
-        good = json_array_append_new(activity,
-                                     json_pack("{s:I, s:o, s:I, s:I, s:I}", "since",
-                                               (json_int_t)part->since_ms, "ballots", ballots,
-                                               "comments", (json_int_t)part->comments, "proposals",
-                                               (json_int_t)part->proposals, "decisions",
-                                               (json_int_t)part->decisions)) == 0;
-    }
-    if (!good) {
-        json_decref(activity);
-        return NULL;
+        compose_add(activity,
+                    PARAMS(param_number("since", part->since_ms),
+                           compose_number_or_null("ballots", counts->has_all_events, part->ballots),
+                           param_number("comments", part->comments),
+                           param_number("proposals", part->proposals),
+                           param_number("decisions", part->decisions)));
     }
     return activity;
 }
 
-/* The context of take_member. */
-struct naming {
-    struct people *people;
-    json_t *list;
-};
-
-static bool take_member(void *context, json_t *member)
+/* Adds the people who took part to an array, with their names. They are sorted by id, like
+ * member.list. Returns false if a query failed. */
+static bool add_people(struct facts *facts, struct answer list)
 {
-    const struct naming *naming = context;
-    const char *id = convert_text(member, "id");
-    const struct person *person = people_find(naming->people, id);
-    return person == NULL ||
-           json_array_append_new(
-               naming->list,
-               json_pack("{s:s, s:s, s:i, s:i, s:i, s:i, s:i, s:i, s:i, s:i}", "id", id, "name",
-                         convert_text(member, "name"), "ballots", (int)person->ballots, "of",
-                         (int)person->of, "reasons", (int)person->reasons, "open",
-                         (int)person->open, "comments", (int)person->comments, "reviews",
-                         (int)person->reviews, "proposals", (int)person->proposals, "tasks",
-                         (int)person->tasks)) == 0;
-}
-
-/* Returns the people who took part, with their names. They are sorted by id, like member.list. */
-static json_t *make_people(struct facts *facts)
-{
-    struct naming naming = {.people = &facts->periods[PERIOD_NOW].people, .list = json_array()};
-    if (naming.list == NULL ||
-        (naming.people->count > 0 &&
-         !source_list(facts->source, "member.list", json_object(), "id", take_member, &naming))) {
-        json_decref(naming.list);
-        return NULL;
+    struct people *people = &facts->periods[PERIOD_NOW].people;
+    if (people->count == 0) {
+        return true;
     }
-    return naming.list;
+    struct pager members = pager_open(facts->source, "id", "member.list", .scope = facts->scope);
+    pager_foreach (member, &members) {
+        const struct person *person = people_find(people, answer_text(member, "id"));
+        if (person != NULL) {
+            compose_add(
+                list,
+                PARAMS(compose_text_at("id", member, "id"), compose_text_at("name", member, "name"),
+                       param_number("ballots", person->ballots), param_number("of", person->of),
+                       param_number("reasons", person->reasons), param_number("open", person->open),
+                       param_number("comments", person->comments),
+                       param_number("reviews", person->reviews),
+                       param_number("proposals", person->proposals),
+                       param_number("tasks", person->tasks)));
+        }
+    }
+    return members.code == CONCLAVE_OK;
 }
 
 /* --- The report --- */
 
-static json_t *make_open(const struct facts *facts)
+/* Returns a report with the fields that say what it is about. */
+static struct answer make_head(const struct facts *facts)
 {
-    json_t *polls = lists_polls(facts);
-    if (polls == NULL || !forecast_add(polls, facts->source)) {
-        json_decref(polls);
-        return NULL;
+    const struct report_period *now = facts->period;
+    const struct counts *earlier = &facts->periods[PERIOD_BEFORE];
+    struct answer period = compose_object(
+        facts->scope, PARAMS(param_text("name", now->name), param_number("since", now->since_ms),
+                             param_number("until", now->until_ms), param_text("zone", now->zone)));
+    struct answer before = compose_object(
+        facts->scope,
+        PARAMS(param_number("since", earlier->since_ms), param_number("until", earlier->until_ms)));
+    struct answer log = compose_object(facts->scope, PARAMS(param_number("index", facts->index),
+                                                            param_number("time", facts->now_ms)));
+    return compose_object(facts->scope,
+                          PARAMS(compose_value("period", period), compose_value("before", before),
+                                 compose_value("log", log),
+                                 compose_text_at("cluster", facts->cluster, "cluster"),
+                                 param_json("summary", json_null())));
+}
+
+/* Reads what `facts` lacks, and adds all other fields to a report. Returns false if a query
+ * failed. */
+static bool add_body(struct facts *facts, struct answer report)
+{
+    struct answer rationales;
+    struct answer insight;
+    struct answer superseded = compose_array(facts->scope);
+    struct answer people = compose_array(facts->scope);
+    struct answer polls = lists_polls(facts);
+    if (!ballots_count(facts, &facts->periods[PERIOD_BEFORE]) ||
+        !ballots_measure(facts, &facts->periods[PERIOD_NOW], &rationales, &insight) ||
+        !lists_add_superseded(facts, superseded) || !forecast_add(polls, facts->source) ||
+        !add_people(facts, people)) {
+        return false;
     }
-    return json_pack("{s:o, s:o}", "polls", polls, "proposals", lists_proposals(facts));
-}
-
-/* Adds the summary and the alerts, which are made from the lists in the report. */
-static bool add_texts(json_t *report, const struct facts *facts)
-{
-    return json_object_set_new(report, "summary", summary_make(facts, report)) == 0 &&
-           json_object_set_new(report, "alerts", alerts_make(facts, report)) == 0;
-}
-
-static json_t *make_report(struct facts *facts, json_t *rationales, json_t *insight)
-{
-    const struct report_period *period = facts->period;
-    const struct counts *now = &facts->periods[PERIOD_NOW];
-    const struct counts *before = &facts->periods[PERIOD_BEFORE];
-    json_t *report =
-        json_pack("{s:{s:s, s:I, s:I, s:s*}, s:{s:I, s:I}, s:{s:I, s:I}, s:s, s:[], s:o, s:o, s:o, "
-                  "s:o, s:o, s:o, "
-                  "s:o, s:o, s:o, s:[], s:n}",
-                  "period", "name", period->name, "since", (json_int_t)period->since_ms, "until",
-                  (json_int_t)period->until_ms, "zone", period->zone, "before", "since",
-                  (json_int_t)before->since_ms, "until", (json_int_t)before->until_ms, "log",
-                  "index", (json_int_t)facts->index, "time", (json_int_t)facts->now_ms, "cluster",
-                  convert_text(facts->cluster, "cluster"), "summary", "decided",
-                  lists_decided(facts), "superseded", lists_superseded(facts), "open",
-                  make_open(facts), "tasks", lists_tasks(facts), "measures", make_measures(facts),
-                  "activity", make_activity(now), "people", make_people(facts), "rationales",
-                  rationales, "insight", insight, "alerts", "operations");
-    if (report == NULL || !add_texts(report, facts)) {
-        json_decref(report);
-        return NULL;
-    }
-    return report;
-}
-
-static bool take_admission(void *context, json_t *member)
-{
-    uint64_t *first_ms = context;
-    uint64_t time_ms = convert_u64(member, "time");
-    *first_ms = time_ms < *first_ms ? time_ms : *first_ms;
+    struct answer open = compose_object(
+        facts->scope,
+        PARAMS(compose_value("polls", polls), compose_value("proposals", lists_proposals(facts))));
+    compose_set(report,
+                PARAMS(compose_value("decided", lists_decided(facts)),
+                       compose_value("superseded", superseded), compose_value("open", open),
+                       compose_value("tasks", lists_tasks(facts)),
+                       compose_value("measures", make_measures(facts)),
+                       compose_value("activity", make_activity(facts)),
+                       compose_value("people", people), compose_value("rationales", rationales),
+                       compose_value("insight", insight)));
+    /* The summary and the alerts are made from the lists above. */
+    compose_set(report, PARAMS(compose_value("summary", summary_make(facts, report)),
+                               compose_value("alerts", alerts_make(facts, report)),
+                               param_json("operations", json_null())));
     return true;
 }
 
 /* Lets a period without a real beginning start with the log. The log begins with the admission of
  * the first chair, also in a cluster that was restored from a backup later. */
-static bool find_beginning(const struct report_source *source, struct report_period *period)
+static bool find_beginning(struct source *source, struct report_period *period)
 {
-    uint64_t first_ms = UINT64_MAX;
     if (period->since_ms >= REPORT_EARLIEST_MS) {
         return true;
     }
-    if (!source_list(source, "member.list", json_object(), "id", take_admission, &first_ms)) {
-        return false;
+    uint64_t first_ms = UINT64_MAX;
+    struct scope pages = {.parent = source->scope};
+    struct pager members = pager_open(source, "id", "member.list", .scope = &pages);
+    pager_foreach (member, &members) {
+        uint64_t time_ms = answer_u64(member, "time");
+        first_ms = time_ms < first_ms ? time_ms : first_ms;
     }
+    scope_clear(&pages);
     if (first_ms >= REPORT_EARLIEST_MS && first_ms < period->until_ms) {
         period->since_ms = first_ms;
     }
-    return true;
+    return members.code == CONCLAVE_OK;
 }
 
-json_t *report_make(const struct report_source *source, const struct report_period *period)
+struct answer report_make(struct source *source, const struct report_period *period)
 {
     ASSERT(source != NULL && period != NULL && period->name != NULL);
-    struct facts facts;
     struct report_period real = *period;
-    json_t *report = NULL;
+    struct answer report = answer_borrow(source->scope, NULL);
     if (!find_beginning(source, &real)) {
-        return NULL;
+        return report;
     }
-    if (facts_open(&facts, source, &real) && ballots_count(&facts, &facts.periods[PERIOD_BEFORE])) {
-        json_t *insight = NULL;
-        json_t *rationales = ballots_measure(&facts, &facts.periods[PERIOD_NOW], &insight);
-        if (rationales != NULL) {
-            report = make_report(&facts, rationales, insight);
-        } else {
-            json_decref(insight);
-        }
+    struct scope work = {.parent = source->scope};
+    struct facts facts;
+    if (facts_open(&facts, source, &work, &real)) {
+        struct answer made = make_head(&facts);
+        report = add_body(&facts, made) ? answer_keep(source->scope, made) : report;
     }
     facts_close(&facts);
-    return report;
+    scope_clear(&work);
+    return work.failed ? answer_borrow(source->scope, NULL) : report;
 }

@@ -21,14 +21,11 @@ static void write_paragraph(struct layout *layout, const char *text)
     layout_put(layout, "\n");
 }
 
-static void write_summary(struct layout *layout, const json_t *sentences)
+static void write_summary(struct layout *layout, struct answer sentences)
 {
-    size_t i;
-    const json_t *sentence;
     layout_put(layout, "\n");
-    json_array_foreach(sentences, i, sentence)
-    {
-        escape_markdown(layout->out, json_string_value(sentence));
+    answer_foreach (sentence, sentences, "") {
+        escape_markdown(layout->out, answer_text(sentence, ""));
         layout_put(layout, "\n");
     }
 }
@@ -102,7 +99,7 @@ static void write_table(struct layout *layout, const char *caption,
     layout_put(layout, "|\n");
 }
 
-void report_write_markdown(const json_t *report, struct buffer *buffer)
+void report_write_markdown(struct answer report, struct buffer *buffer)
 {
     static const struct layout_form form = {.head = write_head,
                                             .summary = write_summary,

@@ -1,11 +1,10 @@
 /* See operations.h. */
 #include "client/report/operations.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/thresholds.h"
+#include "client/report/compose.h"
 
 /* Finds the Prometheus job of the cluster's nodes, unless the URL names it. In the configuration of
  * cluster/prometheus, each cluster has a job of its own, and a single cluster has the job
@@ -16,29 +15,28 @@ static bool find_job(struct operations *operations)
     if (server->job[0] != '\0') {
         return true;
     }
-    json_t *jobs = prometheus_ask(server,
-                                  "count by (job) (count_over_time(conclave_ready[$period])"
-                                  " or count_over_time(up{job=\"conclave\"}[$period]))",
-                                  &operations->now);
-    if (jobs == NULL) {
+    struct answer jobs = prometheus_ask(server,
+                                        "count by (job) (count_over_time(conclave_ready[$period])"
+                                        " or count_over_time(up{job=\"conclave\"}[$period]))",
+                                        &operations->now);
+    if (jobs.json == NULL) {
         return false;
     }
-    const char *first = prometheus_label(json_array_get(jobs, 0), "job");
-    const char *second = prometheus_label(json_array_get(jobs, 1), "job");
-    size_t count = json_array_size(jobs);
-    bool swap = count > 1 && strcmp(first, second) > 0;
-    bool found = count == 1 && prometheus_set_job(server, first);
-    if (count > 1) {
-        (void)snprintf(server->problem, sizeof server->problem,
-                       "the server has the nodes of %zu clusters, such as the jobs \"%.64s\" and "
-                       "\"%.64s\": add ?job=NAME to its URL",
-                       count, swap ? second : first, swap ? first : second);
-    } else if (count == 0) {
-        (void)snprintf(server->problem, sizeof server->problem,
-                       "the server has no data of Conclave nodes for this period");
+    const char *first = answer_text(jobs, "0.metric.job");
+    const char *second = answer_text(jobs, "1.metric.job");
+    bool swap = strcmp(first, second) > 0;
+    size_t count = answer_count(jobs, "");
+    if (count == 0) {
+        return prometheus_fail(server, "the server has no data of Conclave nodes for this period");
     }
-    json_decref(jobs);
-    return found;
+    if (count > 1) {
+        return prometheus_fail(
+            server,
+            "the server has the nodes of %zu clusters, such as the jobs \"%.64s\" and "
+            "\"%.64s\": add ?job=NAME to its URL",
+            count, swap ? second : first, swap ? first : second);
+    }
+    return prometheus_set_job(server, first);
 }
 
 /* If the period is not over, ends it at the server's current time, because there is no later
@@ -53,9 +51,8 @@ static bool clip_period(struct operations *operations)
         operations->now.until_ms = now_ms;
     }
     if (operations->now.since_ms >= operations->now.until_ms) {
-        (void)snprintf(operations->server.problem, sizeof operations->server.problem,
-                       "the period has not begun yet by the server's clock");
-        return false;
+        return prometheus_fail(&operations->server,
+                               "the period has not begun yet by the server's clock");
     }
     return true;
 }
@@ -68,64 +65,58 @@ static bool make(struct operations *operations)
            thresholds_add_resources(operations);
 }
 
-/* Adds the alerts about operations to those of the report, and keeps the critical ones first. */
-static bool merge_alerts(json_t *report, const struct operations *operations)
+/* Appends the report's alerts of one level, and then those in `added`. */
+static void merge_alerts(struct answer alerts, struct answer report, const char *level,
+                         struct answer added)
 {
-    json_t *alerts = json_array();
-    const json_t *old = json_object_get(report, "alerts");
-    const json_t *const added[] = {operations->critical, operations->warnings};
-    static const char *const levels[] = {"critical", "warning"};
-    bool complete = alerts != NULL;
-    for (size_t level = 0; level < 2; level++) {
-        for (size_t i = 0; i < json_array_size(old); i++) {
-            json_t *alert = json_array_get(old, i);
-            if (strcmp(convert_text(alert, "level"), levels[level]) == 0) {
-                complete = complete && json_array_append(alerts, alert) == 0;
-            }
+    answer_foreach (alert, report, "alerts") {
+        if (answer_is(alert, "level", level)) {
+            compose_add_value(alerts, alert);
         }
-        complete = complete && json_array_extend(alerts, (json_t *)(uintptr_t)added[level]) == 0;
     }
-    return json_object_set_new(report, "alerts", alerts) == 0 && complete;
+    compose_extend(alerts, added);
 }
 
-bool operations_add(json_t *report, const char *url, char problem[OPERATIONS_PROBLEM_BYTES])
+static void set_section(struct answer report, const struct prometheus *server, const char *problem,
+                        struct answer rows)
 {
-    const json_t *period = json_object_get(report, "period");
-    const json_t *before = json_object_get(report, "before");
-    struct operations operations = {
-        .now = {convert_u64(period, "since"), convert_u64(period, "until")},
-        .before = {convert_u64(before, "since"), convert_u64(before, "until")},
-        .rows = json_array(),
-        .critical = json_array(),
-        .warnings = json_array()};
-    bool made = prometheus_open(&operations.server, url) && make(&operations);
-    if (made && !operations.no_memory) {
-        json_t *section = json_pack("{s:s, s:n, s:O}", "source", operations.server.shown, "problem",
-                                    "rows", operations.rows);
-        made = merge_alerts(report, &operations) &&
-               json_object_set_new(report, "operations", section) == 0;
-        operations.no_memory = !made;
-    }
-    if (!made || operations.no_memory) {
-        (void)snprintf(problem, OPERATIONS_PROBLEM_BYTES, "%s",
-                       operations.no_memory ? "not enough memory" : operations.server.problem);
-    }
-    json_decref(operations.rows);
-    json_decref(operations.critical);
-    json_decref(operations.warnings);
-    return made && !operations.no_memory;
+    struct answer section =
+        compose_object(report.scope, PARAMS(param_text("source", server->shown),
+                                            compose_text_or_null("problem", problem),
+                                            compose_value("rows", rows)));
+    compose_set(report, PARAMS(compose_value("operations", section)));
 }
 
-bool operations_set_unknown(json_t *report, const char *url, const char *problem)
+const char *operations_add(struct answer report, const char *url)
+{
+    struct scope *scope = report.scope;
+    struct operations operations = {
+        .scope = scope,
+        .now = {answer_u64(report, "period.since"), answer_u64(report, "period.until")},
+        .before = {answer_u64(report, "before.since"), answer_u64(report, "before.until")},
+        .rows = compose_array(scope),
+        .critical = compose_array(scope),
+        .warnings = compose_array(scope)};
+    struct answer alerts = compose_array(scope);
+    if (!prometheus_open(&operations.server, scope, url) || !make(&operations) || scope->failed) {
+        return scope->failed ? "not enough memory" : operations.server.problem;
+    }
+    merge_alerts(alerts, report, "critical", operations.critical);
+    merge_alerts(alerts, report, "warning", operations.warnings);
+    compose_set(report, PARAMS(compose_value("alerts", alerts)));
+    set_section(report, &operations.server, NULL, operations.rows);
+    return NULL;
+}
+
+void operations_set_unknown(struct answer report, const char *url, const char *problem)
 {
     static const char text[] = "Whether the nodes were available is not known, because the "
                                "Prometheus server could not be used.";
     struct prometheus server;
-    ASSERT(prometheus_open(&server, url));
-    json_t *section =
-        json_pack("{s:s, s:s, s:[]}", "source", server.shown, "problem", problem, "rows");
-    json_t *alert = json_pack("{s:s, s:s, s:I}", "level", "warning", "text", text, "time",
-                              (json_int_t)convert_u64(json_object_get(report, "log"), "time"));
-    bool complete = json_object_set_new(report, "operations", section) == 0;
-    return json_array_append_new(json_object_get(report, "alerts"), alert) == 0 && complete;
+    bool is_open = prometheus_open(&server, report.scope, url);
+    ASSERT(is_open || report.scope->failed);
+    set_section(report, &server, problem, compose_array(report.scope));
+    compose_add(answer_at(report, "alerts"),
+                PARAMS(param_text("level", "warning"), param_text("text", text),
+                       compose_number_at("time", report, "log.time")));
 }

@@ -5,16 +5,15 @@
 #define REPORT_OPERATIONS_H
 
 #include "client/report/report.h"
+#include "client/answer/answer.h"
 
 /* Queries the Prometheus server at `url` about the period of the report. Sets `operations` in the
- * report, and adds alerts. If a query fails, returns false with the reason in `problem`, and does
- * not change the report. */
-#define OPERATIONS_PROBLEM_BYTES 600u
-bool operations_add(json_t *report, const char *url, char problem[OPERATIONS_PROBLEM_BYTES])
-    MUST_USE;
+ * report, adds alerts, and returns NULL. If a query fails, returns the reason, and does not change
+ * the report. */
+const char *operations_add(struct answer report, const char *url) MUST_USE;
 
 /* Sets `operations` to the reason why there is no data about the nodes, and adds an alert.
- * prometheus_open must accept `url`. Returns false if there is no memory. */
-bool operations_set_unknown(json_t *report, const char *url, const char *problem) MUST_USE;
+ * prometheus_open must accept `url`. */
+void operations_set_unknown(struct answer report, const char *url, const char *problem);
 
 #endif

@@ -37,7 +37,7 @@ static struct outage *add(struct outages *outages, const char *node, uint64_t ti
     return outage;
 }
 
-void outages_take(void *context, const char *node, uint64_t time_ms)
+void outages_add(void *context, const char *node, uint64_t time_ms)
 {
     struct outages *outages = context;
     struct outage *outage = find(outages, node);

@@ -26,7 +26,7 @@ void outages_close(struct outages *outages);
 
 /* Adds a sample: the node was down at `time_ms`. The samples of a node must come in the order of
  * time. `context` is a struct outages. */
-void outages_take(void *context, const char *node, uint64_t time_ms);
+void outages_add(void *context, const char *node, uint64_t time_ms);
 
 /* Returns the node's longest outage, or NULL if it had none. */
 const struct outage *outages_find(const struct outages *outages, const char *node);

@@ -14,7 +14,7 @@ static const struct {
 } lengths[] = {{"day", 1}, {"week", 7}, {"month", 30}, {"quarter", 91}, {"all", UINT_MAX}};
 
 /* Reads `digits` digits, and moves `text` past them. */
-static bool take_number(const char **text, unsigned digits, int *number)
+static bool consume_number(const char **text, unsigned digits, int *number)
 {
     *number = 0;
     for (unsigned i = 0; i < digits; i++) {
@@ -47,7 +47,7 @@ static uint64_t first_week(int year)
 static bool parse_week(const char *text, int year, struct report_period *period)
 {
     int week;
-    if (!take_number(&text, 2, &week) || *text != '\0' || week == 0) {
+    if (!consume_number(&text, 2, &week) || *text != '\0' || week == 0) {
         return false;
     }
     period->name = "week";
@@ -59,7 +59,7 @@ static bool parse_week(const char *text, int year, struct report_period *period)
 static bool parse_quarter(const char *text, int year, struct report_period *period)
 {
     int quarter;
-    if (!take_number(&text, 1, &quarter) || *text != '\0' || quarter < 1 || quarter > 4) {
+    if (!consume_number(&text, 1, &quarter) || *text != '\0' || quarter < 1 || quarter > 4) {
         return false;
     }
     period->name = "quarter";
@@ -73,7 +73,7 @@ static bool parse_month(const char *text, int year, struct report_period *period
 {
     int month;
     int day;
-    if (!take_number(&text, 2, &month) || month < 1 || month > 12) {
+    if (!consume_number(&text, 2, &month) || month < 1 || month > 12) {
         return false;
     }
     period->name = "month";
@@ -82,7 +82,7 @@ static bool parse_month(const char *text, int year, struct report_period *period
     if (*text == '\0') {
         return true;
     }
-    if (*text++ != '-' || !take_number(&text, 2, &day) || *text != '\0' || day == 0) {
+    if (*text++ != '-' || !consume_number(&text, 2, &day) || *text != '\0' || day == 0) {
         return false;
     }
     uint64_t end_ms = period->until_ms;
@@ -110,7 +110,7 @@ bool period_parse(const char *text, const char *zone, uint64_t end_ms, struct re
             return true;
         }
     }
-    if (!take_number(&text, 4, &year) || year <= 1970 || *text++ != '-') {
+    if (!consume_number(&text, 4, &year) || year <= 1970 || *text++ != '-') {
         return false;
     }
     bool valid = *text == 'W'   ? parse_week(text + 1, year, period)

@@ -2,18 +2,13 @@
 #include "client/report/poll_ballots.h"
 
 #include "common/json/convert.h"
-#include "client/report/order.h"
-#include "client/report/source.h"
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
 
 /* Greater than the number of commands in any log entry. */
 #define ENTRY_COMMANDS_MAX 1000000u
 /* The most answers to one question that are shared. Each new answer is compared with them. */
 #define SHARED_ANSWERS_MAX 16u
-
-struct reading {
-    json_t *ballots;
-    json_t *shared; /* id of a question -> its first different answers without a rationale */
-};
 
 json_t *poll_ballots_pack(const json_t *from, uint64_t position, json_t *answers)
 {
@@ -32,14 +27,14 @@ static json_t *pack_answer(const json_t *answer)
 }
 
 /* Returns a new reference to the answer, or to an equal one of an earlier ballot. Returns NULL if
- * memory runs out. */
-static json_t *keep_answer(struct reading *reading, const json_t *answer)
+ * memory runs out. `known` has the first different answers without a rationale, by question. */
+static json_t *keep_answer(json_t *known, const json_t *answer)
 {
     const char *question = convert_text(answer, "q");
     if (convert_text(answer, "why")[0] != '\0') {
         return pack_answer(answer);
     }
-    json_t *shared = json_object_get(reading->shared, question);
+    json_t *shared = json_object_get(known, question);
     for (size_t i = 0; i < json_array_size(shared); i++) {
         json_t *earlier = json_array_get(shared, i);
         if (json_equal(json_object_get(earlier, "a"), json_object_get(answer, "a"))) {
@@ -48,7 +43,7 @@ static json_t *keep_answer(struct reading *reading, const json_t *answer)
     }
     if (shared == NULL) {
         shared = json_array();
-        if (json_object_set_new(reading->shared, question, shared) != 0) {
+        if (json_object_set_new(known, question, shared) != 0) {
             return NULL;
         }
     }
@@ -60,34 +55,36 @@ static json_t *keep_answer(struct reading *reading, const json_t *answer)
     return kept;
 }
 
-static bool take_ballot(void *context, json_t *ballot)
+static bool add_ballot(json_t *ballots, json_t *known, const json_t *ballot)
 {
-    struct reading *reading = context;
     const json_t *given = json_object_get(ballot, "answers");
     json_t *answers = json_array();
     bool good = answers != NULL;
     for (size_t i = 0; good && i < json_array_size(given); i++) {
-        good = json_array_append_new(answers, keep_answer(reading, json_array_get(given, i))) == 0;
+        good = json_array_append_new(answers, keep_answer(known, json_array_get(given, i))) == 0;
     }
     uint64_t position = convert_u64(ballot, "position");
-    good = good && json_array_append_new(reading->ballots,
-                                         poll_ballots_pack(ballot, position, answers)) == 0;
+    good = good &&
+           json_array_append_new(ballots, poll_ballots_pack(ballot, position, answers)) == 0;
     json_decref(answers);
     return good;
 }
 
-json_t *poll_ballots_read(const struct report_source *source, const char *poll)
+struct answer poll_ballots_read(struct source *source, struct scope *scope, const char *poll)
 {
     ASSERT(source != NULL && poll != NULL);
-    struct reading reading = {.ballots = json_array(), .shared = json_object()};
-    bool good = reading.ballots != NULL && reading.shared != NULL &&
-                source_list(source, "ballot.list", json_pack("{s:s}", "poll", poll), "member",
-                            take_ballot, &reading) &&
-                order_in_place(&reading.ballots, "index", "member");
-    json_decref(reading.shared);
-    if (!good) {
-        json_decref(reading.ballots);
-        return NULL;
+    struct scope work = {.parent = scope};
+    struct answer ballots = compose_array(scope);
+    struct answer known = compose_object(&work, NULL);
+    struct pager pages = pager_open(source, "member", "ballot.list",
+                                    PARAMS(param_text("poll", poll)), .scope = &work,
+                                    .may_be_archived = true);
+    pager_foreach (ballot, &pages) {
+        if (!add_ballot(ballots.json, known.json, ballot.json)) {
+            scope_fail(scope);
+        }
     }
-    return reading.ballots;
+    scope_clear(&work);
+    compose_sort(ballots, "index", "member");
+    return pages.code == CONCLAVE_OK ? ballots : answer_borrow(scope, NULL);
 }

@@ -8,9 +8,11 @@
 
 #include "client/report/report.h"
 
-/* Returns the ballots in the order of their log entries, and within one entry by member. Returns
- * NULL after an error, which may be that they are archived (source_is_archived). */
-json_t *poll_ballots_read(const struct report_source *source, const char *poll) MUST_USE;
+/* Returns the ballots in the order of their log entries, and within one entry by member. Returns a
+ * missing answer if a query failed. If they are archived, the source does not report that, and its
+ * code is CONCLAVE_ARCHIVED. */
+struct answer poll_ballots_read(struct source *source, struct scope *scope, const char *poll)
+    MUST_USE;
 
 /* Returns a ballot with the member, number, index and time of `from`, or NULL if memory runs out.
  * `position` is the position of its command in the log entry. Sorting by `place` gives the order of

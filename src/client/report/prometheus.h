@@ -7,22 +7,14 @@
 #ifndef REPORT_PROMETHEUS_H
 #define REPORT_PROMETHEUS_H
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include <jansson.h>
-
-#include "common/base/assert.h"
-
-#define PROMETHEUS_URL_BYTES     512u
-#define PROMETHEUS_JOB_BYTES     128u
-#define PROMETHEUS_PROBLEM_BYTES 600u
+#include "client/answer/answer.h"
 
 struct prometheus {
-    char url[PROMETHEUS_URL_BYTES];   /* the URL without `?job=` and without a slash at the end */
-    char shown[PROMETHEUS_URL_BYTES]; /* the URL without user and password */
-    char job[PROMETHEUS_JOB_BYTES];   /* label `job`, escaped for queries; "": not known yet */
-    char problem[PROMETHEUS_PROBLEM_BYTES]; /* why a function has failed */
+    struct scope *scope; /* owns the texts and the results */
+    const char *url;     /* the URL without `?job=` and without a slash at the end */
+    const char *shown;   /* the URL without user and password */
+    const char *job;     /* label `job`, escaped for queries; "": not known yet */
+    const char *problem; /* why a function has failed */
 };
 
 struct prometheus_period {
@@ -31,15 +23,19 @@ struct prometheus_period {
 };
 
 /* Reads the URL of a server, such as "https://prometheus.example.org?job=hive". */
-bool prometheus_open(struct prometheus *server, const char *url) MUST_USE;
+bool prometheus_open(struct prometheus *server, struct scope *scope, const char *url) MUST_USE;
+
+/* Sets `problem`, and returns false. */
+bool prometheus_fail(struct prometheus *server, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Sets the label `job` of the cluster's nodes. */
 bool prometheus_set_job(struct prometheus *server, const char *job) MUST_USE;
 
-/* Evaluates a query at the end of the period. Returns the result as a new reference: an array of
- * {metric, value}, or [time, value] for a scalar. Returns NULL after an error. */
-json_t *prometheus_ask(struct prometheus *server, const char *query,
-                       const struct prometheus_period *period) MUST_USE;
+/* Evaluates a query at the end of the period. Returns the result: an array of
+ * {metric, value}, or [time, value] for a scalar. Returns a missing answer after an error. */
+struct answer prometheus_ask(struct prometheus *server, const char *query,
+                             const struct prometheus_period *period) MUST_USE;
 
 /* Evaluates a query whose result is one number. Sets `value` to NaN if the result is empty. Returns
  * false after an error. */
@@ -50,15 +46,15 @@ bool prometheus_ask_number(struct prometheus *server, const char *query,
 bool prometheus_ask_time(struct prometheus *server, uint64_t *now_ms) MUST_USE;
 
 /* Evaluates a query at all times of the period that are multiples of `step_ms`, as subqueries do.
- * Calls `take` for each value. The values of a node come in the order of time. `node` is the label
+ * Calls `add` for each value. The values of a node come in the order of time. `node` is the label
  * `instance`, or "". */
-typedef void (*prometheus_take)(void *context, const char *node, uint64_t time_ms);
+typedef void (*prometheus_sample)(void *context, const char *node, uint64_t time_ms);
 bool prometheus_scan(struct prometheus *server, const char *query,
-                     const struct prometheus_period *period, uint64_t step_ms, prometheus_take take,
-                     void *context) MUST_USE;
+                     const struct prometheus_period *period, uint64_t step_ms,
+                     prometheus_sample add, void *context) MUST_USE;
 
 /* Return the value or a label of an item in a result. */
-double prometheus_value(const json_t *item);
-const char *prometheus_label(const json_t *item, const char *name);
+double prometheus_value(struct answer item);
+const char *prometheus_label(struct answer item, const char *name);
 
 #endif

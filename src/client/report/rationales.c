@@ -4,11 +4,10 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "client/report/copies.h"
 #include "client/report/quality.h"
-#include "client/report/source.h"
+#include "client/report/compose.h"
 
 /* The quality of a ballot's rationales. */
 struct marks {
@@ -23,22 +22,11 @@ struct marks {
 /* The rationales that answer one question. */
 struct answers {
     struct rationales *rationales;
-    const json_t *tally;
+    struct answer decision; /* on the question; its scope ends with the question */
+    const char *question;
     const json_t *ballots;
     struct marks *marks; /* one for each ballot */
-    const char *poll;
 };
-
-bool rationales_open(struct rationales *rationales)
-{
-    *rationales = (struct rationales){.copies = json_array()};
-    return rationales->copies != NULL;
-}
-
-void rationales_close(struct rationales *rationales)
-{
-    json_decref(rationales->copies);
-}
 
 const char *rationales_find(const json_t *ballot, const char *question)
 {
@@ -64,11 +52,10 @@ static void mark(struct marks *marks, const struct quality *quality)
 
 static void measure_texts(const struct answers *answers, const struct quality_question *question)
 {
-    const char *id = convert_text(answers->tally, "question");
     for (size_t i = 0; i < json_array_size(answers->ballots); i++) {
         struct quality quality;
         struct slice reason =
-            slice_of_text(rationales_find(json_array_get(answers->ballots, i), id));
+            slice_of_text(rationales_find(json_array_get(answers->ballots, i), answers->question));
         if (reason.size > 0) {
             quality_measure(question, reason, &quality);
             mark(&answers->marks[i], &quality);
@@ -83,80 +70,74 @@ static bool add_copy(void *context, size_t ballot, size_t earlier, unsigned perc
     const json_t *copy = json_array_get(answers->ballots, ballot);
     const json_t *original = json_array_get(answers->ballots, earlier);
     answers->marks[ballot].is_copied = true;
-    return json_array_append_new(answers->rationales->copies,
-                                 json_pack("{s:s, s:s, s:s, s:s, s:i}", "poll", answers->poll,
-                                           "question", convert_text(answers->tally, "question"),
-                                           "member", convert_text(copy, "member"), "of",
-                                           convert_text(original, "member"), "percent",
-                                           (int)percent)) == 0;
+    compose_add(answers->rationales->copies,
+                PARAMS(compose_text_at("poll", answers->decision, "poll"),
+                       param_text("question", answers->question),
+                       param_text("member", convert_text(copy, "member")),
+                       param_text("of", convert_text(original, "member")),
+                       param_number("percent", percent)));
+    return true;
 }
 
-/* Writes the title of the question, and the title and text of its proposal, to `about`. Leaves
- * `about` empty if the node cannot read the archived proposal, because titles alone are not enough
- * to call a reason vague. */
-static bool read_subject(struct rationales *rationales, const struct facts *facts,
-                         const json_t *tally, struct buffer *about)
+/* Returns the title of the question, and the title and text of its proposal. Returns "" if the node
+ * cannot read the archived proposal, because titles alone are not enough to call a reason vague.
+ * Returns NULL if the query failed. */
+static const char *read_subject(struct rationales *rationales, struct source *source,
+                                struct answer tally)
 {
-    const char *title = convert_text(tally, "title");
-    buffer_append(about, title, strlen(title));
-    if (!convert_is_null(tally, "proposal")) {
-        json_t *proposal = facts->source->ask(
-            facts->source->context, "proposal.get",
-            json_pack("{s:s, s:I}", "id", convert_text(tally, "proposal"), "revision",
-                      (json_int_t)convert_u64(tally, "proposal_revision")));
-        if (proposal == NULL) {
-            buffer_clear(about);
-            rationales->unknown_texts++;
-            return source_is_archived(facts->source);
-        }
-        const char *const texts[] = {"\n", convert_text(proposal, "title"), "\n",
-                                     convert_text(proposal, "body")};
-        for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-            buffer_append(about, texts[i], strlen(texts[i]));
-        }
-        json_decref(proposal);
+    if (!answer_has(tally, "proposal")) {
+        return answer_text(tally, "title");
     }
-    return about->status == CONCLAVE_OK;
+    struct answer proposal =
+        source_ask(source, "proposal.get",
+                   PARAMS(param_text("id", answer_text(tally, "proposal")),
+                          param_number("revision", answer_u64(tally, "proposal_revision"))),
+                   .scope = tally.scope, .may_be_archived = true);
+    if (proposal.json == NULL) {
+        rationales->unknown_texts++;
+        return source->code == CONCLAVE_ARCHIVED ? "" : NULL;
+    }
+    return scope_format(tally.scope, "%s\n%s\n%s", answer_text(tally, "title"),
+                        answer_text(proposal, "title"), answer_text(proposal, "body"));
 }
 
 static bool has_reasons(const struct answers *answers)
 {
-    const char *id = convert_text(answers->tally, "question");
     for (size_t i = 0; i < json_array_size(answers->ballots); i++) {
-        if (rationales_find(json_array_get(answers->ballots, i), id)[0] != '\0') {
+        if (rationales_find(json_array_get(answers->ballots, i), answers->question)[0] != '\0') {
             return true;
         }
     }
     return false;
 }
 
-static bool add_question(struct answers *answers, const struct facts *facts)
+static bool add_question(struct answers *answers, struct source *source)
 {
     if (!has_reasons(answers)) {
         return true; /* saves the query for the proposal */
     }
-    struct slice sections[LIMIT_SECTIONS];
-    struct buffer about;
-    const json_t *rationale = json_object_get(json_object_get(answers->tally, "rule"), "rationale");
-    const json_t *names = json_object_get(rationale, "sections");
-    struct quality_question question = {.sections = sections};
-    for (size_t i = 0; i < json_array_size(names) && i < LIMIT_SECTIONS; i++) {
-        sections[question.section_count++] = slice_of_text(convert_item_text(names, i));
+    struct answer tally = answer_at(answers->decision, "tally");
+    const char *about = read_subject(answers->rationales, source, tally);
+    if (about == NULL) {
+        return false;
     }
-    buffer_init(&about, SIZE_MAX);
-    bool good = read_subject(answers->rationales, facts, answers->tally, &about);
-    question.about = buffer_slice(&about);
-    struct quality_terms *terms = good ? quality_terms_new(question.about) : NULL;
-    question.terms = terms;
-    good = terms != NULL;
-    if (good) {
+    struct slice sections[LIMIT_SECTIONS];
+    struct quality_terms *terms = quality_terms_new(slice_of_text(about));
+    struct quality_question question = {
+        .sections = sections, .about = slice_of_text(about), .terms = terms};
+    answer_foreach (name, tally, "rule.rationale.sections") {
+        if (name_index < LIMIT_SECTIONS) {
+            sections[question.section_count++] = slice_of_text(answer_text(name, ""));
+        }
+    }
+    if (terms != NULL) {
         measure_texts(answers, &question);
-        good = copies_find(answers->ballots, convert_text(answers->tally, "question"), add_copy,
-                           answers);
+    }
+    if (terms == NULL || !copies_find(answers->ballots, answers->question, add_copy, answers)) {
+        scope_fail(tally.scope);
     }
     quality_terms_free(terms);
-    buffer_close(&about);
-    return good;
+    return true;
 }
 
 static void count_marks(struct rationales *rationales, const struct marks *marks, size_t count)
@@ -170,38 +151,37 @@ static void count_marks(struct rationales *rationales, const struct marks *marks
     }
 }
 
-bool rationales_add(struct rationales *rationales, const struct facts *facts, const json_t *poll,
-                    const json_t *ballots)
+bool rationales_add(struct rationales *rationales, struct source *source, struct answer decisions,
+                    struct answer ballots)
 {
-    size_t count = json_array_size(ballots);
-    const char *id = convert_text(poll, "id");
-    if (count == 0) {
-        return true;
-    }
+    size_t count = answer_count(ballots, "");
     struct answers answers = {.rationales = rationales,
-                              .ballots = ballots,
-                              .poll = id,
-                              .marks = memory_allocate_zeroed(count, sizeof *answers.marks)};
+                              .ballots = ballots.json,
+                              .marks = scope_allocate(ballots.scope, count, sizeof *answers.marks)};
     bool good = answers.marks != NULL;
-    const json_t *decisions = json_object_get(facts->decided, id);
-    for (size_t i = 0; good && i < json_array_size(decisions); i++) {
-        answers.tally = json_object_get(json_array_get(decisions, i), "tally");
-        good = add_question(&answers, facts);
+    answer_foreach (decision, decisions, "") {
+        struct scope round = {.parent = ballots.scope};
+        answers.decision = answer_borrow(&round, decision.json);
+        answers.question = answer_text(decision, "tally.question");
+        good = good && add_question(&answers, source);
+        scope_clear(&round);
     }
     if (good) {
         count_marks(rationales, answers.marks, count);
     }
-    memory_free(answers.marks);
     return good;
 }
 
-json_t *rationales_write(const struct rationales *rationales, const struct counts *counts)
+struct answer rationales_write(const struct rationales *rationales, const struct counts *counts)
 {
-    return json_pack(
-        "{s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:O}", "unknown_texts",
-        (json_int_t)rationales->unknown_texts, "archived", (json_int_t)counts->archived, "ballots",
-        (json_int_t)counts->ballots, "reasons", (json_int_t)counts->reasons, "complete",
-        (json_int_t)rationales->complete, "short", (json_int_t)rationales->is_short, "padded",
-        (json_int_t)rationales->padded, "vague", (json_int_t)rationales->vague, "copied",
-        (json_int_t)rationales->copied, "copies", rationales->copies);
+    return compose_object(
+        rationales->copies.scope,
+        PARAMS(param_number("unknown_texts", rationales->unknown_texts),
+               param_number("archived", counts->archived), param_number("ballots", counts->ballots),
+               param_number("reasons", counts->reasons),
+               param_number("complete", rationales->complete),
+               param_number("short", rationales->is_short),
+               param_number("padded", rationales->padded), param_number("vague", rationales->vague),
+               param_number("copied", rationales->copied),
+               compose_value("copies", rationales->copies)));
 }

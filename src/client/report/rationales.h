@@ -13,20 +13,19 @@ struct rationales {
     uint64_t vague;
     uint64_t copied;
     uint64_t unknown_texts; /* questions whose proposal cannot be read from the archive */
-    json_t *copies;
+    struct answer copies;   /* an array, which the caller makes */
 };
-
-bool rationales_open(struct rationales *rationales) MUST_USE;
-void rationales_close(struct rationales *rationales);
 
 /* Returns a ballot's rationale for its answer to a question, or "". */
 const char *rationales_find(const json_t *ballot, const char *question);
 
-/* Adds the ballots of a poll, in the order in which they arrived. Returns false after an error. */
-bool rationales_add(struct rationales *rationales, const struct facts *facts, const json_t *poll,
-                    const json_t *ballots) MUST_USE;
+/* Adds the ballots of a poll, in the order in which they arrived. `decisions` are those of the
+ * poll. Returns false if a query failed or memory ran out. */
+bool rationales_add(struct rationales *rationales, struct source *source, struct answer decisions,
+                    struct answer ballots) MUST_USE;
 
-/* Returns the object `rationales` of the report, or NULL if memory runs out. */
-json_t *rationales_write(const struct rationales *rationales, const struct counts *counts) MUST_USE;
+/* Returns the object `rationales` of the report. */
+struct answer rationales_write(const struct rationales *rationales, const struct counts *counts)
+    MUST_USE;
 
 #endif

@@ -10,9 +10,7 @@
 #ifndef REPORT_REPORT_H
 #define REPORT_REPORT_H
 
-#include <jansson.h>
-
-#include "common/base/buffer.h"
+#include "client/answer/source.h"
 
 /* 2 January 1971 in UTC, when 1970 has ended in all time zones. */
 #define REPORT_EARLIEST_MS UINT64_C(31622400000)
@@ -26,24 +24,15 @@ struct report_period {
     const char *zone;
 };
 
-/* Sends queries to the cluster. `ask` takes the reference to `params`, which may be NULL. It
- * returns the answer as a new reference. On failure it reports the error and returns NULL. */
-struct report_source {
-    void *context;
-    json_t *(*ask)(void *context, const char *method, json_t *params);
-    /* Returns whether the last query failed only because the node cannot read an archive file with
-     * old log entries. `ask` does not report this failure. NULL: always false. */
-    bool (*is_archived)(void *context);
-};
-
-/* Makes the report. Returns a new reference, or NULL if a query failed or there is no memory. */
-json_t *report_make(const struct report_source *source, const struct report_period *period)
-    MUST_USE;
+/* Makes the report, in the scope of the source. Leaves out what the node cannot read from its
+ * archive. Returns a missing answer if a query failed, which the source has reported, or if memory
+ * ran out, which sets `failed` in the scope. */
+struct answer report_make(struct source *source, const struct report_period *period) MUST_USE;
 
 /* Append the report in another format to `buffer`. If memory runs out, the status of `buffer` is an
  * error. The HTML is one page that contains its styles and SVG charts, so it needs no network. */
-void report_write_text(const json_t *report, struct buffer *buffer);
-void report_write_markdown(const json_t *report, struct buffer *buffer);
-void report_write_html(const json_t *report, struct buffer *buffer);
+void report_write_text(struct answer report, struct buffer *buffer);
+void report_write_markdown(struct answer report, struct buffer *buffer);
+void report_write_html(struct answer report, struct buffer *buffer);
 
 #endif

@@ -1,6 +1,5 @@
 /* The resources of the nodes. See thresholds.h. */
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "client/report/thresholds.h"
@@ -21,23 +20,21 @@ static const struct resource {
 };
 #define RESOURCES (sizeof resources / sizeof resources[0])
 
-/* Writes a query for the share of a resource that was used during all of the last 5 minutes. Leaves
- * out the first 5 minutes after a start, because rate() is too low then, and the event loop would
- * seem busy. */
-#define RESOURCE_QUERY_BYTES 512u
-static void write_used(char query[RESOURCE_QUERY_BYTES], const struct resource *resource)
+/* Returns a query for the share of a resource that was used during all of the last 5 minutes.
+ * Leaves out the first 5 minutes after a start, because rate() is too low then, and the event loop
+ * would seem busy. */
+static const char *used_query(struct scope *scope, const struct resource *resource)
 {
-    int size = snprintf(query, RESOURCE_QUERY_BYTES,
+    return scope_format(scope,
                         "(min_over_time((max by (instance) (%s))[5m:1m])"
                         " and on (instance) (conclave_ready{$job} offset 5m))",
                         resource->used);
-    ASSERT(size > 0 && (size_t)size < RESOURCE_QUERY_BYTES);
 }
 
 /* A resource of a node, and its highest use. */
 struct use {
     const struct resource *resource;
-    const json_t *item;
+    struct answer item;
     double share;
 };
 
@@ -56,22 +53,20 @@ static bool is_used_more(const struct use *a, const struct use *b)
 static bool add_use(struct operations *operations, const struct use *use)
 {
     const char *node = prometheus_label(use->item, "instance");
-    char share[ROW_SHARE_BYTES];
     struct row row = {.name = "ConclaveResource",
                       .unit = "permille",
                       .value = row_permille(use->share),
                       .threshold = RESOURCES_MOST,
                       .is_known = true};
-    row_share(share, row.value);
-    (void)snprintf(row.text, sizeof row.text, "%.128s used up to %s of its %s.", node, share,
-                   use->resource->name);
-    (void)snprintf(row.alert, sizeof row.alert, "%.128s used %s of its %s.", node, share,
-                   use->resource->name);
+    const char *share = row_share(operations->scope, row.value);
+    row.text = scope_format(operations->scope, "%.128s used up to %s of its %s.", node, share,
+                            use->resource->name);
+    row.alert = scope_format(operations->scope, "%.128s used %s of its %s.", node, share,
+                             use->resource->name);
     bool done = true;
     if (row.value > row.threshold) {
-        char query[RESOURCE_QUERY_BYTES + 16];
-        write_used(query, use->resource);
-        (void)snprintf(query + strlen(query), 16, " > 0.85");
+        const char *query = scope_format(operations->scope, "%s > 0.85",
+                                         used_query(operations->scope, use->resource));
         done = row_find_first(operations, query, &row.time_ms);
     }
     row_add(operations, &row);
@@ -80,14 +75,13 @@ static bool add_use(struct operations *operations, const struct use *use)
 
 /* Adds a row for the highest use in `results`, and one for each other use above the threshold.
  * `results` has the answer of one query for each resource. */
-static bool add_uses(struct operations *operations, json_t *const results[RESOURCES])
+static bool add_uses(struct operations *operations, const struct answer results[RESOURCES])
 {
     struct use last = {.share = (double)INFINITY};
     for (bool is_first = true;; is_first = false) {
         struct use next = {.resource = NULL};
         for (size_t i = 0; i < RESOURCES; i++) {
-            for (size_t j = 0; j < json_array_size(results[i]); j++) {
-                const json_t *item = json_array_get(results[i], j);
+            answer_foreach (item, results[i], "") {
                 const struct use use = {&resources[i], item, prometheus_value(item)};
                 bool is_left = last.resource == NULL || is_used_more(&last, &use);
                 if (use.share >= 0 && is_left &&
@@ -108,19 +102,14 @@ static bool add_uses(struct operations *operations, json_t *const results[RESOUR
 
 bool thresholds_add_resources(struct operations *operations)
 {
-    json_t *results[RESOURCES] = {NULL};
-    bool done = true;
-    for (size_t i = 0; done && i < RESOURCES; i++) {
-        char used[RESOURCE_QUERY_BYTES];
-        char query[RESOURCE_QUERY_BYTES + 64];
-        write_used(used, &resources[i]);
-        (void)snprintf(query, sizeof query, "max_over_time(%s[$period:1m])", used);
-        results[i] = prometheus_ask(&operations->server, query, &operations->now);
-        done = results[i] != NULL;
-    }
-    done = done && add_uses(operations, results);
+    struct answer results[RESOURCES];
     for (size_t i = 0; i < RESOURCES; i++) {
-        json_decref(results[i]);
+        const char *query = scope_format(operations->scope, "max_over_time(%s[$period:1m])",
+                                         used_query(operations->scope, &resources[i]));
+        results[i] = prometheus_ask(&operations->server, query, &operations->now);
+        if (results[i].json == NULL) {
+            return false;
+        }
     }
-    return done;
+    return add_uses(operations, results);
 }

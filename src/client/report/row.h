@@ -5,14 +5,12 @@
 #include "client/report/prometheus.h"
 
 struct operations {
+    struct scope *scope;
     struct prometheus server;
     struct prometheus_period now, before;
-    json_t *rows, *critical, *warnings; /* arrays of the rows, and of the alerts by level */
-    bool is_partial;                    /* there is no data for a part of the period */
-    bool no_memory;
+    struct answer rows, critical, warnings; /* arrays of the rows, and of the alerts by level */
+    bool is_partial;                        /* there is no data for a part of the period */
 };
-
-#define ROW_TEXT_BYTES 512u
 
 struct row {
     const char *name; /* name of the alert */
@@ -20,9 +18,9 @@ struct row {
     int64_t value, threshold;
     bool is_known;    /* false: there is no value */
     bool is_critical; /* a value above the threshold is critical, else a warning */
-    char text[ROW_TEXT_BYTES];
-    char alert[ROW_TEXT_BYTES]; /* text of the alert */
-    uint64_t time_ms;           /* time of the alert */
+    const char *text;
+    const char *alert; /* text of the alert */
+    uint64_t time_ms;  /* time of the alert */
 };
 
 /* Adds a row, and its alert if the value is above the threshold. */
@@ -34,8 +32,7 @@ bool row_find_first(struct operations *operations, const char *query, uint64_t *
 /* Converts a share to thousandths, rounded to the nearest number. */
 int64_t row_permille(double share);
 
-/* Writes "12.5 %" or "12 %". */
-#define ROW_SHARE_BYTES 24u
-const char *row_share(char text[ROW_SHARE_BYTES], int64_t permille);
+/* Returns a share that is not negative: "12.5 %" or "12 %". */
+const char *row_share(struct scope *scope, int64_t permille) MUST_USE;
 
 #endif

@@ -44,17 +44,3 @@ void sentence_add_title(struct sentence *sentence, const char *title)
     }
     sentence_add(sentence, "\"%.*s...\"", (int)size, title);
 }
-
-void sentence_add_day(struct sentence *sentence, const char *zone, uint64_t time_ms)
-{
-    char text[PHRASE_BYTES];
-    phrase_long_day(zone, time_ms, text);
-    sentence_add(sentence, "%s", text);
-}
-
-void sentence_add_time(struct sentence *sentence, const char *zone, uint64_t time_ms)
-{
-    char text[PHRASE_BYTES];
-    phrase_long_time(zone, time_ms, text);
-    sentence_add(sentence, "%s", text);
-}

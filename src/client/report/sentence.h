@@ -30,8 +30,4 @@ void sentence_add_count(struct sentence *sentence, uint64_t count, const char *o
 /* Appends the title in quotes. Cuts it between characters if it is long. */
 void sentence_add_title(struct sentence *sentence, const char *title);
 
-/* Appends "24 December 2026", or "24 December 2026 at 17:00 CET", in a time zone of timezone.h. */
-void sentence_add_day(struct sentence *sentence, const char *zone, uint64_t time_ms);
-void sentence_add_time(struct sentence *sentence, const char *zone, uint64_t time_ms);
-
 #endif

@@ -1,17 +1,19 @@
 /* The sentences of the summary about votes. See summary.h. */
 #include <string.h>
+#include <inttypes.h>
 
-#include "common/json/convert.h"
 #include "client/report/arithmetic.h"
 #include "client/report/result/result.h"
 #include "client/report/result/text.h"
 #include "client/report/summary.h"
+#include "client/answer/phrase.h"
+#include "client/report/lists.h"
 
 /* A vote was close if its support differs from the needed share by at most this many
  * thousandths. */
 #define CLOSE_THOUSANDTHS 50u
 
-/* --- What was decided --- */
+/* --- The decisions --- */
 
 /* Describes the outcome of a vote: "passed". */
 static const char *outcome_text(const char *outcome)
@@ -33,142 +35,128 @@ static const char *outcome_text(const char *outcome)
     return outcome;
 }
 
-/* Appends the outcome of a vote, and who won if it had several options. */
-static void add_outcome(struct sentence *sentence, const json_t *decided)
+/* Returns the outcome of a vote, or the winners if it had several options. */
+static const char *describe_outcome(struct answer decided)
 {
-    const json_t *winners = json_object_get(decided, "winners");
-    if (json_array_size(winners) > 0) {
-        sentence_add(sentence, " was decided for ");
-        text_add_ids(sentence, winners);
-    } else {
-        sentence_add(sentence, " %s", outcome_text(convert_text(decided, "outcome")));
+    if (answer_count(decided, "winners") == 0) {
+        return outcome_text(answer_text(decided, "outcome"));
     }
-    if (convert_text(decided, "tie")[0] != '\0') {
-        sentence_add(sentence, " (%s)", convert_text(decided, "tie"));
-    }
+    struct sentence winners = {""};
+    text_add_ids(&winners, answer_at(decided, "winners").json);
+    return scope_format(decided.scope, "was decided for %s", winners.text);
 }
 
-/* Returns the first decision that was voted on in the period, or NULL. */
-static const json_t *first_vote(const json_t *decided)
+static const char *title_of(struct answer item)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(decided, i, item)
-    {
-        if (!convert_bool(item, "imported")) {
+    return phrase_title(item.scope, answer_text(item, "title"));
+}
+
+/* Returns the first decision that was voted on in the period, or a missing answer. */
+static struct answer first_vote(struct answer report)
+{
+    answer_foreach (item, report, "decided") {
+        if (!answer_has(item, "imported")) {
             return item;
         }
     }
-    return NULL;
+    return answer_borrow(report.scope, NULL);
 }
 
-void summary_decided(const struct facts *facts, const json_t *report, struct sentence *sentence)
+const char *summary_decided(const struct facts *facts, struct answer report)
 {
     const struct counts *counts = &facts->periods[PERIOD_NOW];
-    const json_t *decided = json_object_get(report, "decided");
-    const json_t *first = first_vote(decided);
-    if (first == NULL) {
-        sentence_add(sentence, "Nothing was decided");
+    struct answer first = first_vote(report);
+    struct builder text = builder_begin(facts->scope);
+    if (first.json == NULL) {
+        builder_add(&text, "Nothing was decided");
     } else if (counts->decisions == 1) {
-        sentence_add(sentence, "One vote ended: ");
-        sentence_add_title(sentence, convert_text(first, "title"));
-        add_outcome(sentence, first);
+        builder_format(&text, "One vote ended: %s %s%s", title_of(first), describe_outcome(first),
+                       answer_format(first, "[ ({tie})]"));
     } else if (counts->passed == 0 || counts->passed == counts->decisions) {
         static const char *const texts[2][2] = {{"none", "all"}, {"neither", "both"}};
-        sentence_add(sentence, "%" PRIu64 " votes ended, and %s passed", counts->decisions,
-                     texts[counts->decisions == 2][counts->passed > 0]);
+        builder_format(&text, "%" PRIu64 " votes ended, and %s passed", counts->decisions,
+                       texts[counts->decisions == 2][counts->passed > 0]);
     } else {
-        sentence_add(sentence,
-                     "%" PRIu64 " votes ended: %" PRIu64 " passed, and %" PRIu64 " did not",
-                     counts->decisions, counts->passed, counts->decisions - counts->passed);
+        builder_format(&text,
+                       "%" PRIu64 " votes ended: %" PRIu64 " passed, and %" PRIu64 " did not",
+                       counts->decisions, counts->passed, counts->decisions - counts->passed);
     }
     if (counts->cancelled > 0) {
-        sentence_add(sentence, "; ");
-        sentence_add_count(sentence, counts->cancelled, "poll was cancelled",
-                           "polls were cancelled");
+        builder_format(&text, "; %s cancelled",
+                       phrase_count(facts->scope, counts->cancelled, "poll was", "polls were"));
     }
     if (counts->imported > 0) {
-        sentence_add(sentence, "; ");
-        sentence_add_count(sentence, counts->imported, "decision was imported from minutes",
-                           "decisions were imported from minutes");
+        builder_format(
+            &text, "; %s imported from minutes",
+            phrase_count(facts->scope, counts->imported, "decision was", "decisions were"));
     }
-    sentence_add(sentence, ".");
+    builder_add(&text, ".");
+    return text.text;
 }
 
-/* --- What was important --- */
+/* --- The most important decision --- */
 
-static const json_t *find_decided(const json_t *decided, const char *id)
+static struct answer find_decided(struct answer report, const char *id)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(decided, i, item)
-    {
-        if (strcmp(convert_text(item, "id"), id) == 0) {
+    answer_foreach (item, report, "decided") {
+        if (answer_is(item, "id", id)) {
             return item;
         }
     }
-    return NULL;
+    return answer_borrow(report.scope, NULL);
 }
 
-static void write_superseded(const json_t *decided, const json_t *superseded,
-                             struct sentence *sentence)
+static const char *describe_superseded(struct answer report)
 {
-    const json_t *first = json_array_get(superseded, 0);
-    size_t others = json_array_size(superseded) - 1;
-    const char *was = convert_text(first, "title");
-    const char *is = convert_text(find_decided(decided, convert_text(first, "by")), "title");
-    if (strcmp(was, is) == 0) {
-        sentence_add(sentence, "A new decision on ");
-        sentence_add_title(sentence, is);
-        sentence_add(sentence, " replaced the earlier one");
+    struct answer old = answer_at(report, "superseded.0");
+    struct answer by = find_decided(report, answer_text(old, "by"));
+    size_t others = answer_count(report, "superseded") - 1;
+    struct builder text = builder_begin(report.scope);
+    if (answer_is(old, "title", answer_text(by, "title"))) {
+        builder_format(&text, "A new decision on %s replaced the earlier one", title_of(by));
     } else {
-        sentence_add_title(sentence, is);
-        sentence_add(sentence, " replaced ");
-        sentence_add_title(sentence, was);
+        builder_format(&text, "%s replaced %s", title_of(by), title_of(old));
     }
     if (others > 0) {
-        sentence_add(sentence, ", and ");
-        sentence_add_count(sentence, others, "more earlier decision was replaced",
-                           "more earlier decisions were replaced");
+        builder_format(&text, ", and %s replaced",
+                       phrase_count(report.scope, others, "more earlier decision was",
+                                    "more earlier decisions were"));
     }
-    sentence_add(sentence, ".");
+    builder_add(&text, ".");
+    return text.text;
 }
 
 /* Returns by how many thousandths the support of a vote differs from the needed share, or
  * UINT64_MAX if its support did not decide, as with several options. */
-static uint64_t margin_of(const json_t *decision)
+static uint64_t margin_of(struct answer decision)
 {
-    const json_t *tally = json_object_get(decision, "tally");
-    const json_t *support = json_object_get(json_object_get(tally, "verdict"), "support");
-    const json_t *pass = json_object_get(json_object_get(tally, "rule"), "pass");
-    const char *outcome = convert_text(decision, "outcome");
-    unsigned __int128 have = (unsigned __int128)convert_item_u64(support, 0) *
-                             convert_item_u64(pass, 1);
-    unsigned __int128 needed = (unsigned __int128)convert_item_u64(support, 1) *
-                               convert_item_u64(pass, 0);
-    unsigned __int128 whole = (unsigned __int128)convert_item_u64(support, 1) *
-                              convert_item_u64(pass, 1);
-    if (whole == 0 || result_has_options(tally) ||
+    struct answer tally = answer_at(decision, "tally");
+    struct answer support = answer_at(tally, "verdict.support");
+    struct answer pass = answer_at(tally, "rule.pass");
+    const char *outcome = answer_text(decision, "outcome");
+    unsigned __int128 have = (unsigned __int128)answer_u64(support, "0") * answer_u64(pass, "1");
+    unsigned __int128 needed = (unsigned __int128)answer_u64(support, "1") * answer_u64(pass, "0");
+    unsigned __int128 whole = (unsigned __int128)answer_u64(support, "1") * answer_u64(pass, "1");
+    if (whole == 0 || result_has_options(tally.json) ||
         (strcmp(outcome, "passed") != 0 && strcmp(outcome, "failed") != 0)) {
         return UINT64_MAX;
     }
     return (uint64_t)((have > needed ? have - needed : needed - have) * 1000u / whole);
 }
 
-/* Returns the vote with the smallest margin, if that is small, or NULL. */
-static const json_t *find_closest(const struct facts *facts, const json_t *decided)
+/* Returns the vote with the smallest margin, if that is small, or a missing answer. */
+static struct answer find_closest(const struct facts *facts, struct answer report)
 {
-    const json_t *closest = NULL;
+    struct answer closest = answer_borrow(facts->scope, NULL);
     uint64_t smallest = CLOSE_THOUSANDTHS + 1;
-    size_t i;
-    const json_t *decision;
-    json_array_foreach(facts->decisions, i, decision)
-    {
+    answer_foreach (decision, facts->decisions, "") {
         uint64_t margin = margin_of(decision);
-        bool is_closer = margin < smallest &&
-                         counts_has(&facts->periods[PERIOD_NOW], convert_u64(decision, "time"));
-        const json_t *item = is_closer ? find_decided(decided, convert_text(decision, "id")) : NULL;
-        if (item != NULL && !convert_bool(item, "imported")) {
+        if (margin >= smallest ||
+            !counts_has(&facts->periods[PERIOD_NOW], answer_u64(decision, "time"))) {
+            continue;
+        }
+        struct answer item = find_decided(report, answer_text(decision, "id"));
+        if (item.json != NULL && !answer_has(item, "imported")) {
             closest = decision;
             smallest = margin;
         }
@@ -176,66 +164,46 @@ static const json_t *find_closest(const struct facts *facts, const json_t *decid
     return closest;
 }
 
-static void write_closest(const struct facts *facts, const json_t *decision,
-                          struct sentence *sentence)
+static const char *describe_closest(const struct facts *facts, struct answer decision)
 {
-    const json_t *tally = json_object_get(decision, "tally");
-    const json_t *proposal = facts_proposal(facts, convert_text(tally, "proposal"));
-    const char *title = convert_text(proposal != NULL ? proposal : tally, "title");
-    bool is_only = facts->periods[PERIOD_NOW].decisions == 1;
-    sentence_add(sentence, is_only ? "The vote on " : "The closest vote was on ");
-    sentence_add_title(sentence, title);
-    sentence_add(sentence, is_only ? " was close" : "");
-    sentence_add(sentence, ": ");
-    arithmetic_add_support(sentence, tally);
-    sentence_add(sentence, ".");
+    const char *title = phrase_title(facts->scope, lists_title(facts, decision));
+    struct sentence support = {""};
+    arithmetic_add_support(&support, answer_at(decision, "tally").json);
+    return facts->periods[PERIOD_NOW].decisions == 1
+               ? scope_format(facts->scope, "The vote on %s was close: %s.", title, support.text)
+               : scope_format(facts->scope, "The closest vote was on %s: %s.", title, support.text);
 }
 
-/* Returns the vote in which the most members took part. */
-static const json_t *find_widest(const json_t *decided)
+/* Returns the vote in which the most members took part, or a missing answer. */
+static struct answer find_widest(struct answer report)
 {
-    const json_t *widest = NULL;
-    size_t i;
-    const json_t *item;
-    json_array_foreach(decided, i, item)
-    {
-        if (!convert_bool(item, "imported") &&
-            (widest == NULL || convert_u64(item, "voted") > convert_u64(widest, "voted"))) {
+    struct answer widest = first_vote(report);
+    answer_foreach (item, report, "decided") {
+        if (!answer_has(item, "imported") &&
+            answer_u64(item, "voted") > answer_u64(widest, "voted")) {
             widest = item;
         }
     }
     return widest;
 }
 
-static void write_widest(const struct facts *facts, const json_t *decision,
-                         struct sentence *sentence)
+static const char *describe_widest(const struct facts *facts, struct answer decided)
 {
-    uint64_t voted = convert_u64(decision, "voted");
-    uint64_t of = convert_u64(decision, "of");
-    if (facts->periods[PERIOD_NOW].decisions == 1) {
-        sentence_add(sentence, "%" PRIu64 " of ", voted);
-        sentence_add_count(sentence, of, "member voted on it.", "members voted on it.");
-    } else {
-        sentence_add(sentence, "The widest vote was on ");
-        sentence_add_title(sentence, convert_text(decision, "title"));
-        sentence_add(sentence, ", with %" PRIu64 " of ", voted);
-        sentence_add_count(sentence, of, "member.", "members.");
-    }
+    const char *voters =
+        scope_format(facts->scope, "%" PRIu64 " of %s", answer_u64(decided, "voted"),
+                     phrase_count(facts->scope, answer_u64(decided, "of"), "member", "members"));
+    return facts->periods[PERIOD_NOW].decisions == 1
+               ? scope_format(facts->scope, "%s voted on it.", voters)
+               : scope_format(facts->scope, "The widest vote was on %s, with %s.",
+                              title_of(decided), voters);
 }
 
-void summary_important(const struct facts *facts, const json_t *report, struct sentence *sentence)
+const char *summary_important(const struct facts *facts, struct answer report)
 {
-    const json_t *decided = json_object_get(report, "decided");
-    const json_t *superseded = json_object_get(report, "superseded");
-    const json_t *closest = find_closest(facts, decided);
-    const json_t *widest = find_widest(decided);
-    if (json_array_size(superseded) > 0) {
-        write_superseded(decided, superseded, sentence);
-    } else if (closest != NULL) {
-        write_closest(facts, closest, sentence);
-    } else if (widest != NULL) {
-        write_widest(facts, widest, sentence);
-    } else {
-        sentence_add(sentence, "No earlier decision lost its force.");
-    }
+    struct answer closest = find_closest(facts, report);
+    struct answer widest = find_widest(report);
+    return answer_count(report, "superseded") > 0 ? describe_superseded(report)
+           : closest.json != NULL                 ? describe_closest(facts, closest)
+           : widest.json != NULL                  ? describe_widest(facts, widest)
+                                                  : "No earlier decision lost its force.";
 }

@@ -18,6 +18,14 @@ static void put_spaces(struct layout *layout, size_t count)
     }
 }
 
+/* Returns a text as one line without control characters. */
+static const char *safe_text(struct layout *layout, const char *text)
+{
+    const char *safe =
+        scope_own(layout->scope, text_safe_copy(slice_of_text(text), TEXT_ONE_LINE), memory_free);
+    return safe == NULL ? "" : safe;
+}
+
 /* Returns the size of the words that fit into `columns`. Includes the first word even if it is too
  * long. */
 static size_t fitting_words(const char *text, size_t columns)
@@ -38,12 +46,7 @@ static size_t fitting_words(const char *text, size_t columns)
 /* Writes a text in lines, all with the same indent. */
 static void put_words(struct layout *layout, size_t indent, const char *text)
 {
-    char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
-    const char *rest = safe;
-    if (safe == NULL) {
-        layout->out->status = CONCLAVE_NO_MEMORY;
-        return;
-    }
+    const char *rest = safe_text(layout, text);
     while (*rest != '\0') {
         size_t size = fitting_words(rest, WIDTH - indent);
         put_spaces(layout, indent);
@@ -51,7 +54,6 @@ static void put_words(struct layout *layout, size_t indent, const char *text)
         layout_put(layout, "\n");
         rest += size + (rest[size] == ' ');
     }
-    memory_free(safe);
 }
 
 static void write_head(struct layout *layout, const char *title, const char *range)
@@ -65,14 +67,11 @@ static void write_paragraph(struct layout *layout, const char *text)
     put_words(layout, INDENT, text);
 }
 
-static void write_summary(struct layout *layout, const json_t *sentences)
+static void write_summary(struct layout *layout, struct answer sentences)
 {
-    size_t i;
-    const json_t *sentence;
     layout_put(layout, "\n");
-    json_array_foreach(sentences, i, sentence)
-    {
-        put_words(layout, INDENT, json_string_value(sentence));
+    answer_foreach (sentence, sentences, "") {
+        put_words(layout, INDENT, answer_text(sentence, ""));
     }
 }
 
@@ -96,16 +95,11 @@ static void write_nothing(struct layout *layout)
 
 static void write_item(struct layout *layout, const struct layout_item *item)
 {
-    struct layout_line title = {.text = ""};
-    layout_line_add(&title, "%s%s%s", layout_has(item->status) ? item->status : "",
-                    layout_has(item->status) ? ": " : "", item->title);
-    size_t used = strlen(title.text);
-    if (layout_has(item->id) && used + strlen(item->id) + sizeof " []" <= sizeof title.text) {
-        memcpy(title.text + used, " [", sizeof " [");
-        memcpy(title.text + used + 2, item->id, strlen(item->id));
-        memcpy(title.text + used + 2 + strlen(item->id), "]", sizeof "]");
-    }
-    put_words(layout, INDENT, title.text);
+    const char *title =
+        scope_join(layout->scope, ": ", layout_has(item->status) ? item->status : "", item->title);
+    put_words(layout, INDENT,
+              layout_has(item->id) ? scope_format(layout->scope, "%s [%s]", title, item->id)
+                                   : title);
     for (size_t i = 0; i < LAYOUT_DETAILS; i++) {
         if (layout_has(item->details[i])) {
             put_words(layout, 3 * INDENT, item->details[i]);
@@ -123,12 +117,8 @@ static void write_item(struct layout *layout, const struct layout_item *item)
  * "bob". If it is still too long, it is truncated. */
 static void put_cell(struct layout *layout, size_t column, const char *text)
 {
-    char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
+    const char *safe = safe_text(layout, text);
     size_t width = layout->columns[column].width;
-    if (safe == NULL) {
-        layout->out->status = CONCLAVE_NO_MEMORY;
-        return;
-    }
     size_t size = strlen(safe);
     size_t used = text_width(safe);
     if (column > 0) {
@@ -145,7 +135,6 @@ static void put_cell(struct layout *layout, size_t column, const char *text)
     } else if (column == 0) {
         put_spaces(layout, width - used);
     }
-    memory_free(safe);
 }
 
 static void write_row(struct layout *layout, const char *const *cells)
@@ -177,7 +166,7 @@ static void write_foot(struct layout *layout, const char *text)
     put_words(layout, INDENT, text);
 }
 
-void report_write_text(const json_t *report, struct buffer *buffer)
+void report_write_text(struct answer report, struct buffer *buffer)
 {
     static const struct layout_form form = {.head = write_head,
                                             .summary = write_summary,

@@ -1,11 +1,9 @@
 /* See thresholds.h. */
 #include "client/report/thresholds.h"
 
-#include <stdio.h>
-#include <string.h>
-
-#include "common/base/duration.h"
 #include "client/report/outages.h"
+#include "client/answer/phrase.h"
+#include "client/report/compose.h"
 
 #define STEP_MS   15000u  /* the scrape interval in cluster/prometheus */
 #define OUTAGE_MS 300000u /* outages that are longer than this cause an alert */
@@ -42,10 +40,9 @@ bool thresholds_add_missing(struct operations *operations)
         return false;
     }
     if (!(steps > 0)) {
-        (void)snprintf(operations->server.problem, sizeof operations->server.problem,
-                       "the server has no data of the job \"%s\" for this period",
-                       operations->server.job);
-        return false;
+        return prometheus_fail(&operations->server,
+                               "the server has no data of the job \"%s\" for this period",
+                               operations->server.job);
     }
     uint64_t known_ms = (uint64_t)steps * STEP_MS;
     if (known_ms + OUTAGE_MS >= length_ms) {
@@ -58,12 +55,12 @@ bool thresholds_add_missing(struct operations *operations)
                       .threshold = OUTAGE_MS,
                       .is_known = true,
                       .time_ms = operations->now.since_ms};
-    char duration[DURATION_BYTES];
-    duration_words(length_ms - known_ms, duration);
-    (void)snprintf(row.text, sizeof row.text,
-                   "For %s of the period there is no data about the nodes.", duration);
-    (void)snprintf(row.alert, sizeof row.alert,
-                   "Prometheus has no data about the nodes for %s of the period.", duration);
+    const char *duration = phrase_duration(operations->scope, length_ms - known_ms);
+    row.text = scope_format(operations->scope,
+                            "For %s of the period there is no data about the nodes.", duration);
+    row.alert = scope_format(operations->scope,
+                             "Prometheus has no data about the nodes for %s of the period.",
+                             duration);
     row_add(operations, &row);
     return true;
 }
@@ -80,7 +77,11 @@ static bool find_outages(struct operations *operations, const char *query, struc
     const struct prometheus_period period = {
         since_ms - (since_ms < OUTAGE_MS ? since_ms : OUTAGE_MS), operations->now.until_ms};
     *outages = (struct outages){.since_ms = since_ms, .step_ms = STEP_MS};
-    return prometheus_scan(&operations->server, query, &period, STEP_MS, outages_take, outages);
+    bool done = prometheus_scan(&operations->server, query, &period, STEP_MS, outages_add, outages);
+    if (outages->no_memory) {
+        scope_fail(operations->scope);
+    }
+    return done;
 }
 
 bool thresholds_add_cluster(struct operations *operations)
@@ -91,25 +92,23 @@ bool thresholds_add_cluster(struct operations *operations)
                       .threshold = OUTAGE_MS,
                       .is_known = true,
                       .is_critical = true};
-    (void)snprintf(row.text, sizeof row.text, "A node could serve at all times%s.",
-                   operations->is_partial ? PARTIAL : "");
+    row.text = scope_format(operations->scope, "A node could serve at all times%s.",
+                            operations->is_partial ? PARTIAL : "");
     bool done = find_outages(operations, "max(" NODES ") == 0", &outages);
     const struct outage *outage = outages_find(&outages, "");
     if (outage != NULL) {
-        char duration[DURATION_BYTES];
-        duration_words(outage->longest_ms, duration);
-        (void)snprintf(row.text, sizeof row.text, "No node could serve for up to %s.", duration);
-        (void)snprintf(row.alert, sizeof row.alert, "No node could serve for %s.", duration);
+        const char *duration = phrase_duration(operations->scope, outage->longest_ms);
+        row.text = scope_format(operations->scope, "No node could serve for up to %s.", duration);
+        row.alert = scope_format(operations->scope, "No node could serve for %s.", duration);
         row.value = (int64_t)outage->longest_ms;
         row.time_ms = outage->longest_from_ms;
     }
     row_add(operations, &row);
-    operations->no_memory |= outages.no_memory;
     outages_close(&outages);
     return done;
 }
 
-static void add_node(struct operations *operations, const json_t *item,
+static void add_node(struct operations *operations, struct answer item,
                      const struct outages *outages)
 {
     const char *node = prometheus_label(item, "instance");
@@ -120,91 +119,65 @@ static void add_node(struct operations *operations, const json_t *item,
                       .is_known = true,
                       .is_critical = true};
     if (outage == NULL) {
-        (void)snprintf(row.text, sizeof row.text, "%.128s was available at all times%s.", node,
-                       operations->is_partial ? PARTIAL : "");
+        row.text = scope_format(operations->scope, "%.128s was available at all times%s.", node,
+                                operations->is_partial ? PARTIAL : "");
     } else {
-        char duration[DURATION_BYTES];
-        char share[ROW_SHARE_BYTES];
         double available = prometheus_value(item);
         /* Rounded down, so that a node with an outage never has 100 %. */
         int64_t permille = available > 0 && available <= 1 ? (int64_t)(available * 1000) : 0;
-        duration_words(outage->longest_ms, duration);
-        (void)snprintf(row.text, sizeof row.text,
-                       "%.128s was available for %s of the time. Its longest outage took %s.", node,
-                       row_share(share, permille), duration);
-        (void)snprintf(row.alert, sizeof row.alert, "%.128s was down for %s.", node, duration);
+        const char *duration = phrase_duration(operations->scope, outage->longest_ms);
+        row.text =
+            scope_format(operations->scope,
+                         "%.128s was available for %s of the time. Its longest outage took %s.",
+                         node, row_share(operations->scope, permille), duration);
+        row.alert = scope_format(operations->scope, "%.128s was down for %s.", node, duration);
         row.value = (int64_t)outage->longest_ms;
         row.time_ms = outage->longest_from_ms;
     }
     row_add(operations, &row);
 }
 
-/* Returns a new array with the items of a result, sorted by node. */
-static json_t *sort_by_node(const json_t *result)
-{
-    json_t *sorted = json_array();
-    for (size_t i = 0; i < json_array_size(result); i++) {
-        json_t *item = json_array_get(result, i);
-        size_t at = json_array_size(sorted);
-        while (at > 0 && strcmp(prometheus_label(json_array_get(sorted, at - 1), "instance"),
-                                prometheus_label(item, "instance")) > 0) {
-            at--;
-        }
-        if (json_array_insert(sorted, at, item) != 0) {
-            json_decref(sorted);
-            return NULL;
-        }
-    }
-    return sorted;
-}
-
 bool thresholds_add_nodes(struct operations *operations)
 {
     struct outages outages = {0};
-    json_t *result = prometheus_ask(&operations->server, "avg_over_time((" NODES ")[$period:15s])",
-                                    &operations->now);
-    json_t *nodes = sort_by_node(result);
-    bool done = result != NULL && find_outages(operations, NODES " == 0", &outages);
-    for (size_t i = 0; done && i < json_array_size(nodes); i++) {
-        add_node(operations, json_array_get(nodes, i), &outages);
+    struct answer nodes = prometheus_ask(
+        &operations->server, "avg_over_time((" NODES ")[$period:15s])", &operations->now);
+    bool done = nodes.json != NULL && find_outages(operations, NODES " == 0", &outages);
+    if (done) {
+        compose_sort(nodes, "", "metric.instance");
+        answer_foreach (node, nodes, "") {
+            add_node(operations, node, &outages);
+        }
     }
-    operations->no_memory |= outages.no_memory || nodes == NULL;
     outages_close(&outages);
-    json_decref(nodes);
-    json_decref(result);
     return done;
 }
 
 /* --- Requests --- */
 
-/* Writes a share that is not 0. */
-static void write_part(char text[ROW_SHARE_BYTES], double share)
+/* Returns a share that is not 0. */
+static const char *describe_part(struct scope *scope, double share)
 {
     int64_t permille = row_permille(share);
-    if (permille == 0) {
-        (void)snprintf(text, ROW_SHARE_BYTES, "less than 0.1 %%");
-    } else {
-        row_share(text, permille);
-    }
+    return permille == 0 ? "less than 0.1 %" : row_share(scope, permille);
 }
 
 /* Describes how many requests failed. `most_failed` is the highest share of failures within 5
  * minutes. */
-static void describe_failures(struct row *row, double all, double failed, double most_failed)
+static void describe_failures(const struct operations *operations, struct row *row, double all,
+                              double failed, double most_failed)
 {
-    char share[ROW_SHARE_BYTES];
-    char most[ROW_SHARE_BYTES];
     if (!(failed > 0 || most_failed > 0)) {
-        (void)snprintf(row->text, sizeof row->text, "None of about %.0f requests failed.", all);
+        row->text = scope_format(operations->scope, "None of about %.0f requests failed.", all);
         return;
     }
-    write_part(share, failed / all);
-    write_part(most, most_failed);
-    (void)snprintf(row->text, sizeof row->text,
-                   "%s of about %.0f requests failed, and up to %s within 5 minutes.", share, all,
-                   most);
-    (void)snprintf(row->alert, sizeof row->alert, "%s of the requests within 5 minutes failed.",
-                   most);
+    const char *share = describe_part(operations->scope, failed / all);
+    const char *most = describe_part(operations->scope, most_failed);
+    row->text = scope_format(operations->scope,
+                             "%s of about %.0f requests failed, and up to %s within 5 minutes.",
+                             share, all, most);
+    row->alert =
+        scope_format(operations->scope, "%s of the requests within 5 minutes failed.", most);
 }
 
 bool thresholds_add_failures(struct operations *operations)
@@ -230,7 +203,7 @@ bool thresholds_add_failures(struct operations *operations)
     if (done && all >= 0.5 && failed >= 0 && most >= 0) {
         row.is_known = true;
         row.value = row_permille(most);
-        describe_failures(&row, all, failed, most);
+        describe_failures(operations, &row, all, failed, most);
     }
     if (done && row.value > row.threshold) {
         done = row_find_first(operations, FAILURES " > 0.05", &row.time_ms);
@@ -251,19 +224,18 @@ bool thresholds_add_duration(struct operations *operations)
     bool done = prometheus_ask_number(&operations->server, DURATION, &operations->now, &now) &&
                 prometheus_ask_number(&operations->server, DURATION, &operations->before, &before);
     if (done && now > 0 && before > 0) {
-        char share[ROW_SHARE_BYTES];
         row.is_known = true;
         row.value = row_permille(now / before - 1);
-        row_share(share, row.value < 0 ? -row.value : row.value);
-        (void)snprintf(row.text, sizeof row.text,
-                       "Commands took %.1f ms on average, %s %s than in the period before.",
-                       now * 1000, share, row.value < 0 ? "less" : "more");
-        (void)snprintf(row.alert, sizeof row.alert,
-                       "Commands took %s longer than in the period before.", share);
+        const char *share = row_share(operations->scope, row.value < 0 ? -row.value : row.value);
+        row.text = scope_format(
+            operations->scope, "Commands took %.1f ms on average, %s %s than in the period before.",
+            now * 1000, share, row.value < 0 ? "less" : "more");
+        row.alert = scope_format(operations->scope,
+                                 "Commands took %s longer than in the period before.", share);
     } else if (done && now > 0) {
-        (void)snprintf(row.text, sizeof row.text,
-                       "Commands took %.1f ms on average. There is no data of the period before.",
-                       now * 1000);
+        row.text = scope_format(
+            operations->scope,
+            "Commands took %.1f ms on average. There is no data of the period before.", now * 1000);
     }
     row_add(operations, &row);
     return done;

@@ -17,19 +17,19 @@ static struct model_fixture fixture;
 static json_t *ask(void *context, const char *method, json_t *params)
 {
     (void)context;
-    char *text = params == NULL ? NULL : json_dumps(params, 0);
-    json_t *answer = model_ask(&fixture, method, "%s", text == NULL ? "{}" : text);
+    char *text = json_dumps(params, 0);
+    json_t *answer = model_ask(&fixture, method, "%s", text);
     free(text);
-    json_decref(params);
     return answer;
 }
 
 static json_t *make(uint64_t since_ms, uint64_t until_ms)
 {
-    const struct report_source source = {.ask = ask};
+    struct json_source fake;
     const struct report_period period = {
         .name = "week", .since_ms = since_ms, .until_ms = until_ms};
-    json_t *report = report_make(&source, &period);
+    json_t *report =
+        json_source_close(&fake, report_make(json_source_open(&fake, ask, NULL), &period));
     assert_non_null(report);
     return report;
 }

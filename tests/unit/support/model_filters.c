@@ -9,7 +9,9 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "client/report/source.h"
+#include "client/answer/pager.h"
+#include "client/report/report.h"
+#include "unit/support/json_source.h"
 
 struct asking {
     struct model_fixture *fixture;
@@ -22,7 +24,6 @@ static json_t *ask(void *context, const char *method, json_t *params)
 {
     struct asking *asking = context;
     struct buffer packed, answer;
-    params = params == NULL ? json_object() : params;
     if (asking->ignores_filters) {
         (void)json_object_del(params, "recent");
         (void)json_object_del(params, "underway");
@@ -41,10 +42,9 @@ static json_t *ask(void *context, const char *method, json_t *params)
     assert_int_equal(
         model_ask_packed(asking->fixture, slice_of_text(method), buffer_slice(&packed), &answer),
         CONCLAVE_OK);
-    json_t *json = convert_packed_to_json(buffer_slice(&answer));
+    json_t *json = model_unpack(buffer_slice(&answer));
     buffer_close(&packed);
     buffer_close(&answer);
-    json_decref(params);
     return json;
 }
 
@@ -55,10 +55,16 @@ static json_t *read_list(struct model_fixture *fixture, const char *method, json
                          unsigned page_items)
 {
     struct asking asking = {.fixture = fixture, .page_items = page_items};
-    const struct report_source source = {.context = &asking, .ask = ask};
-    json_t *items = json_array();
-    assert_true(source_list(&source, method, params, "id", source_append, items));
-    return items;
+    struct json_source fake;
+    struct pager pages = pager_open(json_source_open(&fake, ask, &asking), "id", method,
+                                    PARAMS(param_fields(params)));
+    struct answer items = answer_own(&fake.scope, json_array());
+    pager_foreach (item, &pages) {
+        assert_int_equal(json_array_append(items.json, item.json), 0);
+    }
+    assert_int_equal(pages.code, CONCLAVE_OK);
+    json_decref(params);
+    return json_source_close(&fake, items);
 }
 
 static bool is_underway(const json_t *proposal)
@@ -87,7 +93,7 @@ static void check_filter(struct model_fixture *fixture, const char *method, cons
     json_t *item;
     json_array_foreach(filtered, i, item)
     {
-        assert_true(source_add_by_id(by_id, item));
+        assert_int_equal(json_object_set(by_id, convert_text(item, "id"), item), 0);
     }
     json_array_foreach(all, i, item)
     {
@@ -153,8 +159,9 @@ void model_check_short_todo(struct model_fixture *fixture, const char *member)
 
 static json_t *make_report(struct asking *asking, const struct report_period *period)
 {
-    const struct report_source source = {.context = asking, .ask = ask};
-    json_t *report = report_make(&source, period);
+    struct json_source fake;
+    json_t *report =
+        json_source_close(&fake, report_make(json_source_open(&fake, ask, asking), period));
     assert_non_null(report);
     return report;
 }

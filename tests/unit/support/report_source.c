@@ -117,7 +117,7 @@ static json_t *find_poll(const json_t *answers, const char *id)
     return NULL;
 }
 
-static json_t *ask(void *context, const char *method, json_t *params)
+json_t *report_source_ask(void *context, const char *method, json_t *params)
 {
     static const char *const named[] = {"ballot.list", "poll.roll", "decision.get", "proposal.get"};
     const json_t *answers = context;
@@ -134,23 +134,19 @@ static json_t *ask(void *context, const char *method, json_t *params)
     }
     if (strcmp(convert_text(answers, "broken"), method) == 0 ||
         strcmp(convert_text(answers, "archived"), method) == 0) {
-        json_decref(params);
         return NULL;
     }
     if (answer == NULL) {
         fail_msg("the test has no answer to %s %s", method, name);
     }
-    answer = json_is_array(answer) ? answer_page(answer, params) : json_incref(answer);
-    json_decref(params);
-    return answer;
+    return json_is_array(answer) ? answer_page(answer, params) : json_incref(answer);
 }
 
-static bool is_archived(void *context)
+struct source *report_source_open(struct json_source *fake, json_t *answers)
 {
-    return convert_text(context, "archived")[0] != '\0';
-}
-
-struct report_source report_source_of(json_t *answers)
-{
-    return (struct report_source){.context = answers, .ask = ask, .is_archived = is_archived};
+    struct source *source = json_source_open(fake, report_source_ask, answers);
+    if (convert_text(answers, "archived")[0] != '\0') {
+        fake->failure = CONCLAVE_ARCHIVED;
+    }
+    return source;
 }

@@ -6,6 +6,7 @@
 #define TESTS_UNIT_SUPPORT_REPORT_SOURCE_H
 
 #include "client/report/report.h"
+#include "unit/support/json_source.h"
 
 #define REPORT_START_MS UINT64_C(1767571200000) /* 2026-01-05T00:00:00Z */
 #define REPORT_HOUR_MS  UINT64_C(3600000)
@@ -23,6 +24,9 @@ json_t *report_json(const char *text);
  * Without a field "poll.get", this method returns the poll of "poll.list".
  *
  * The field "broken" names a method that fails, and "archived" a method whose data was archived. */
-struct report_source report_source_of(json_t *answers);
+struct source *report_source_open(struct json_source *fake, json_t *answers);
+
+/* Answers a query as that source does. `answers` is the object of report_source_open. */
+json_t *report_source_ask(void *answers, const char *method, json_t *params);
 
 #endif

@@ -5,7 +5,6 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "common/json/convert.h"
-#include "report/asking.h"
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 
@@ -167,13 +166,12 @@ void reading_report_get(struct agent *agent, const struct agent_tool *tool,
         agent_fail(result, "this period has not begun");
         return;
     }
-    struct asking asking = {.cli = agent->cli};
-    const struct report_source source = asking_source(&asking);
-    json_t *report = report_make(&source, &period);
-    if (report == NULL) {
-        agent_take_error(agent, result);
-        return;
+    struct source source = *agent_source(agent, result);
+    source.follows_first = true;
+    struct answer report = report_make(&source, &period);
+    if (report.json != NULL) {
+        result->value = show_report(agent, report.json, index);
+    } else if (result->outcome != MCP_FAILED) {
+        agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
     }
-    result->value = show_report(agent, report, index);
-    json_decref(report);
 }

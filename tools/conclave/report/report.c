@@ -10,8 +10,6 @@
 #include "frame/own_clock.h"
 #include "arguments/past.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
-#include "report/asking.h"
 #include "client/report/operations.h"
 #include "client/report/period.h"
 #include "client/report/prometheus.h"
@@ -23,7 +21,7 @@
 static const struct form {
     const char *name;
     const char *endings[2]; /* endings of file names for which this format is chosen */
-    void (*write)(const json_t *report, struct buffer *buffer);
+    void (*write)(struct answer report, struct buffer *buffer);
 } forms[] = {
     {"text", {".txt", ".text"}, report_write_text},
     {"markdown", {".md", ".markdown"}, report_write_markdown},
@@ -100,8 +98,8 @@ static int choose_zone(struct cli *cli, const struct form *form, char own[TIMEZO
 
 /* Reads --period. A length such as `week` ends at `end_ms`, but a calendar period has its own end
  * and excludes --until. Returns 0 or the exit status. */
-static int take_period(struct cli *cli, const char *zone, uint64_t end_ms,
-                       struct report_period *period)
+static int parse_period(struct cli *cli, const char *zone, uint64_t end_ms,
+                        struct report_period *period)
 {
     const char *text = args_text(&cli->args, "period");
     bool is_length;
@@ -122,18 +120,16 @@ static int take_period(struct cli *cli, const char *zone, uint64_t end_ms,
  * report. Returns 0 or the exit status. */
 static int choose_period(struct cli *cli, const char *zone, struct report_period *period)
 {
-    int status;
     const char *since = args_text(&cli->args, "since");
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
     }
-    uint64_t last_ms = convert_u64(cluster, "time");
+    uint64_t last_ms = answer_u64(cluster, "time");
     uint64_t now_ms = own_clock_cluster_ms(cli);
     uint64_t since_ms = 0;
-    json_decref(cluster);
     now_ms = now_ms > last_ms ? now_ms : last_ms;
-    status = past_take_at(cli, "since", now_ms, true, &since_ms);
+    int status = past_take_at(cli, "since", now_ms, true, &since_ms);
     if (status == 0) {
         status = past_take_at(cli, "until", now_ms, false, &last_ms);
     }
@@ -141,16 +137,15 @@ static int choose_period(struct cli *cli, const char *zone, struct report_period
         return status;
     }
     if (since == NULL) {
-        status = take_period(cli, zone, last_ms + 1, period);
+        status = parse_period(cli, zone, last_ms + 1, period);
     } else if (args_given(&cli->args, "period")) {
         return cli_usage(cli, "--period and --since exclude each other");
     } else {
         *period = (struct report_period){"", since_ms, last_ms + 1, zone};
     }
     if (status == 0 && period->since_ms > now_ms) {
-        char begins[UNTIL_BOTH_BYTES];
-        until_both_text(period->since_ms, begins);
-        return cli_usage(cli, "the period has not begun: it begins at %s", begins);
+        return cli_usage(cli, "the period has not begun: it begins at %s",
+                         until_both_time(&cli->scope, period->since_ms));
     }
     if (status == 0 && period->since_ms >= period->until_ms) {
         return args_given(&cli->args, "until")
@@ -164,34 +159,29 @@ static int choose_period(struct cli *cli, const char *zone, struct report_period
 
 /* --- The report --- */
 
-/* Returns the report, or NULL after an error. Sets `status` to the exit status. If only the data
- * from Prometheus is missing, returns the report with an exit status that is not 0. So a job that
- * sends the report by mail still has a report to send, and learns of the problem. */
-static json_t *make_report(struct cli *cli, const struct report_period *period, int *status)
+/* Returns the report, or a missing answer after an error. Sets cli->status after an error. If only
+ * the data from Prometheus is missing, returns the report with an exit status that is not 0. So a
+ * job that sends the report by mail still has a report to send, and learns of the problem. */
+static struct answer make_report(struct cli *cli, const struct report_period *period)
 {
-    struct asking asking = {.cli = cli};
-    const struct report_source source = asking_source(&asking);
+    struct source source = *cli_source(cli);
+    source.follows_first = true;
     const char *url = args_text(&cli->args, "prometheus");
-    char problem[OPERATIONS_PROBLEM_BYTES];
-    json_t *report = report_make(&source, period);
-    *status = asking.status;
-    if (report == NULL && *status == 0) {
-        *status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the report");
+    struct answer report = report_make(&source, period);
+    if (report.json == NULL && cli->status == 0) {
+        cli->status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the report");
     }
-    if (report != NULL && url != NULL && !operations_add(report, url, problem)) {
-        *status = cli_error(cli, CONCLAVE_UNREACHABLE, "the report has no operations",
-                            "--prometheus: %s", problem);
-        if (!operations_set_unknown(report, url, problem)) {
-            *status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot make the report");
-            json_decref(report);
-            return NULL;
-        }
+    const char *problem = report.json == NULL || url == NULL ? NULL : operations_add(report, url);
+    if (problem != NULL) {
+        cli->status = cli_error(cli, CONCLAVE_UNREACHABLE, "the report has no operations",
+                                "--prometheus: %s", problem);
+        operations_set_unknown(report, url, problem);
     }
     return report;
 }
 
 /* Writes the report as the same JSON that --json prints. */
-static void write_json(const json_t *report, struct buffer *buffer)
+static void write_json(struct answer report, struct buffer *buffer)
 {
     char *text = NULL;
     size_t size = 0;
@@ -201,7 +191,7 @@ static void write_json(const json_t *report, struct buffer *buffer)
         return;
     }
     const struct output output = {.file = file, .error = stderr};
-    output_json(&output, "report", json_incref((json_t *)(uintptr_t)report));
+    output_json(&output, "report", json_incref(report.json));
     if (fclose(file) != 0) {
         buffer->status = CONCLAVE_NO_MEMORY;
     }
@@ -233,13 +223,13 @@ static int write_file(struct cli *cli, const char *path, struct slice text)
     return status;
 }
 
-static int put_report(struct cli *cli, const struct form *form, const json_t *report)
+static int put_report(struct cli *cli, const struct form *form, struct answer report)
 {
     const char *path = args_text(&cli->args, "out");
     struct buffer text;
     int status = 0;
     if (path == NULL && form->write == NULL) {
-        output_json(&cli->output, "report", json_incref((json_t *)(uintptr_t)report));
+        output_json(&cli->output, "report", json_incref(report.json));
         return 0;
     }
     buffer_init(&text, REPORT_BYTES);
@@ -265,7 +255,7 @@ static int run_report(struct cli *cli)
     const char *zone = NULL;
     const char *url = args_text(&cli->args, "prometheus");
     struct prometheus server;
-    if (url != NULL && !prometheus_open(&server, url)) {
+    if (url != NULL && !prometheus_open(&server, &cli->scope, url)) {
         return cli_usage(cli, "--prometheus: %s", server.problem);
     }
     int status = choose_form(cli, &form);
@@ -278,13 +268,9 @@ static int run_report(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    json_t *report = make_report(cli, &period, &status);
-    if (report != NULL) {
-        int written = put_report(cli, form, report);
-        status = written != 0 ? written : status;
-        json_decref(report);
-    }
-    return status;
+    struct answer report = make_report(cli, &period);
+    status = report.json == NULL ? 0 : put_report(cli, form, report);
+    return status != 0 ? status : cli->status;
 }
 
 static const struct args_option report_options[] = {

@@ -2,17 +2,17 @@
 #include "client/report/insight/answer_codes.h"
 
 #include <conclave/limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <inttypes.h>
 
-#include "common/base/buffer.h"
 #include "common/json/convert.h"
+#include "client/answer/builder.h"
 
 _Static_assert(ANSWER_SCORE + LIMIT_SCORE < ANSWER_OPTIONS, "every score has a code");
 
 /* Sets `options` to the ids of the question's options, with `none` if it can be ranked. */
-static bool take_options(struct answer_codes *codes, const json_t *tally)
+static bool copy_options(struct answer_codes *codes, const json_t *tally)
 {
     const json_t *options = json_object_get(tally, "options");
     const json_t *rule = json_object_get(tally, "rule");
@@ -40,7 +40,7 @@ bool answer_codes_open(struct answer_codes *codes, const json_t *tally)
 {
     ASSERT(codes != NULL && tally != NULL);
     *codes = (struct answer_codes){.question = json_string(convert_text(tally, "question"))};
-    return codes->question != NULL && take_options(codes, tally);
+    return codes->question != NULL && copy_options(codes, tally);
 }
 
 void answer_codes_close(struct answer_codes *codes)
@@ -54,21 +54,16 @@ void answer_codes_close(struct answer_codes *codes)
 
 /* --- Answers that choose between options --- */
 
-static void put(struct buffer *text, const char *word)
-{
-    buffer_append(text, word, strlen(word));
-}
-
 /* Writes the options of an array in the listed order: "fox=owl". */
 static void put_set(const struct answer_codes *codes, const json_t *set, const char *between,
-                    struct buffer *text)
+                    struct builder *text)
 {
     bool is_first = true;
     for (size_t i = 0; i < json_array_size(codes->options); i++) {
         const char *id = convert_item_text(codes->options, i);
         if (convert_has_text(set, id)) {
-            put(text, is_first ? "" : between);
-            put(text, id);
+            builder_add(text, is_first ? "" : between);
+            builder_add(text, id);
             is_first = false;
         }
     }
@@ -88,34 +83,30 @@ static size_t count_ranked(const json_t *ranking)
 /* Writes a ranking, the best first: "fox=owl,cat". Leaves out the last place of a complete ranking
  * if options without a rank are last anyway, so that both forms have the same text. */
 static void put_ranking(const struct answer_codes *codes, const json_t *ranking,
-                        struct buffer *text)
+                        struct builder *text)
 {
     size_t places = json_array_size(ranking);
     bool is_complete = count_ranked(ranking) == json_array_size(codes->options);
     places -= codes->drops_last && is_complete && places > 1 ? 1 : 0;
     for (size_t i = 0; i < places; i++) {
         const json_t *place = json_array_get(ranking, i);
-        put(text, i == 0 ? "" : ",");
+        builder_add(text, i == 0 ? "" : ",");
         if (json_is_array(place)) {
             put_set(codes, place, "=", text);
         } else {
-            put(text, json_string_value(place) == NULL ? "?" : json_string_value(place));
+            builder_add(text, json_string_value(place) == NULL ? "?" : json_string_value(place));
         }
     }
 }
 
 /* Writes the score of each option: "fox:7,owl:3". */
-static void put_scores(const struct answer_codes *codes, const json_t *scores, struct buffer *text)
+static void put_scores(const struct answer_codes *codes, const json_t *scores, struct builder *text)
 {
     for (size_t i = 0; i < json_array_size(codes->options); i++) {
-        char score[32];
         const char *id = convert_item_text(codes->options, i);
         if (json_object_get(scores, id) != NULL) {
-            (void)snprintf(score, sizeof score, ":%llu",
-                           (unsigned long long)convert_u64(scores, id));
-            put(text, text->size == 0 ? "" : ",");
-            put(text, id);
-            put(text, score);
+            builder_format(text, "%s%s:%" PRIu64, text->size == 0 ? "" : ",", id,
+                           convert_u64(scores, id));
         }
     }
 }
@@ -136,8 +127,8 @@ static uint32_t number_of(struct answer_codes *codes, const char *text)
 
 static uint32_t code_of_choice(struct answer_codes *codes, const json_t *answer)
 {
-    struct buffer text;
-    buffer_init(&text, SIZE_MAX);
+    struct scope scope = {0};
+    struct builder text = builder_begin(&scope);
     if (json_is_object(answer)) {
         put_scores(codes, answer, &text);
     } else if (codes->ranks) {
@@ -145,11 +136,10 @@ static uint32_t code_of_choice(struct answer_codes *codes, const json_t *answer)
     } else {
         put_set(codes, answer, ",", &text);
     }
-    put(&text, text.size == 0 ? "none" : "");
-    buffer_append(&text, "", 1);
-    codes->failed = codes->failed || text.status != CONCLAVE_OK;
-    uint32_t code = codes->failed ? ANSWER_NONE : number_of(codes, (const char *)text.data);
-    buffer_close(&text);
+    codes->failed = codes->failed || scope.failed;
+    uint32_t code = codes->failed ? ANSWER_NONE
+                                  : number_of(codes, text.size == 0 ? "none" : text.text);
+    scope_clear(&scope);
     return code;
 }
 
@@ -199,8 +189,7 @@ uint32_t answer_codes_end(const struct answer_codes *codes)
     return ANSWER_OPTIONS + (uint32_t)json_array_size(codes->texts);
 }
 
-const char *answer_codes_text(const struct answer_codes *codes, uint32_t code,
-                              char text[ANSWER_TEXT_BYTES])
+const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, struct scope *scope)
 {
     static const char *const words[] = {[ANSWER_NONE] = "-",
                                         [ANSWER_ABSTAIN] = "abstain",
@@ -212,6 +201,5 @@ const char *answer_codes_text(const struct answer_codes *codes, uint32_t code,
     if (code >= ANSWER_OPTIONS) {
         return convert_item_text(codes->texts, code - ANSWER_OPTIONS);
     }
-    (void)snprintf(text, ANSWER_TEXT_BYTES, "%u", (unsigned)(code - ANSWER_SCORE));
-    return text;
+    return scope_number(scope, code - ANSWER_SCORE);
 }

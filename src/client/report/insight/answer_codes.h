@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "common/base/assert.h"
+#include "client/answer/scope.h"
 
 enum answer_code {
     ANSWER_NONE, /* not answered */
@@ -45,9 +45,8 @@ uint32_t answer_codes_find(struct answer_codes *codes, const json_t *ballot);
 /* Returns a number that is greater than all codes so far. */
 uint32_t answer_codes_end(const struct answer_codes *codes);
 
-/* Returns the text of an answer, such as "yes", "7" or "fox,owl". Writes scores to `text`. */
-#define ANSWER_TEXT_BYTES 8u
-const char *answer_codes_text(const struct answer_codes *codes, uint32_t code,
-                              char text[ANSWER_TEXT_BYTES]);
+/* Returns the text of an answer, such as "yes", "7" or "fox,owl". It is valid as long as
+ * both `codes` and the scope are. */
+const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, struct scope *scope);
 
 #endif

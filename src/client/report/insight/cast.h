@@ -12,16 +12,14 @@
 struct cast {
     /* Ballots as in poll_ballots.h, in the order of the log. `ballot` counts the ballots of a
      * member from 1. */
-    json_t *ballots;
+    struct answer ballots;
     uint64_t replaced;   /* number of replaced ballots */
     const char *missing; /* why replaced ballots are missing: "archived", "many" or "not_stored";
                             NULL if none are */
 };
 
-/* Reads the ballots of a poll. If not all replaced ballots can be read, `ballots` has only the
- * valid ones. Returns false after an error. The caller must call cast_close in any case. */
-bool cast_read(struct cast *cast, const struct report_source *source, const struct past_poll *poll)
-    MUST_USE;
-void cast_close(struct cast *cast);
+/* Reads the ballots of a poll, into the scope of the poll. If not all replaced ballots can be read,
+ * `ballots` has only the valid ones. Returns false if a query failed. */
+bool cast_read(struct cast *cast, struct source *source, const struct past_poll *poll) MUST_USE;
 
 #endif

@@ -1,17 +1,16 @@
 /* Finds answers that were changed to the leading one. See course.h. */
-#include "common/base/memory.h"
-#include "common/json/convert.h"
 #include "client/report/insight/answer_codes.h"
 #include "client/report/insight/course.h"
+#include "client/report/compose.h"
 
 /* The state of a question while its ballots are replayed in the order of the log. */
 struct count {
     const struct cast *cast;
     struct answer_codes codes;
-    uint32_t *answers; /* the code of the answer in each ballot */
-    uint64_t *voters;  /* how many members have given each answer, indexed by its code */
-    uint64_t changed;  /* number of answers that a later ballot changed */
-    json_t *items;     /* changes to the leading answer */
+    uint32_t *answers;   /* the code of the answer in each ballot */
+    uint64_t *voters;    /* how many members have given each answer, indexed by its code */
+    uint64_t changed;    /* number of answers that a later ballot changed */
+    struct answer items; /* changes to the leading answer */
 };
 
 /* Returns the most frequent answer, or ANSWER_NONE if two are equally frequent. Sets `others` to
@@ -34,95 +33,89 @@ static uint32_t find_leader(const struct count *count, uint64_t *others)
 }
 
 /* Adds the change from the ballot number `before` to the ballot number `at`. */
-static bool add_item(const struct count *count, size_t before, size_t at, uint64_t others)
+static void add_item(const struct count *count, size_t before, size_t at, uint64_t others)
 {
-    char from[ANSWER_TEXT_BYTES];
-    char to[ANSWER_TEXT_BYTES];
+    struct scope *scope = count->items.scope;
     uint32_t leader = count->answers[at];
-    const json_t *old = json_array_get(count->cast->ballots, before);
-    const json_t *ballot = json_array_get(count->cast->ballots, at);
-    uint64_t after_ms = convert_u64(ballot, "time") - convert_u64(old, "time");
-    return json_array_append_new(
-               count->items,
-               json_pack("{s:O, s:s, s:s, s:s, s:I, s:I, s:I, s:I, s:I}", "question",
-                         count->codes.question, "member", convert_text(ballot, "member"), "from",
-                         answer_codes_text(&count->codes, count->answers[before], from), "to",
-                         answer_codes_text(&count->codes, leader, to), "same",
-                         (json_int_t)count->voters[leader], "others", (json_int_t)others, "after",
-                         (json_int_t)after_ms, "before_index",
-                         (json_int_t)convert_u64(old, "index"), "index",
-                         (json_int_t)convert_u64(ballot, "index"))) == 0;
+    struct answer old = answer_item(count->cast->ballots, before);
+    struct answer ballot = answer_item(count->cast->ballots, at);
+    compose_add(
+        count->items,
+        PARAMS(param_json("question", count->codes.question),
+               compose_text_at("member", ballot, "member"),
+               param_text("from", answer_codes_text(&count->codes, count->answers[before], scope)),
+               param_text("to", answer_codes_text(&count->codes, leader, scope)),
+               param_number("same", count->voters[leader]), param_number("others", others),
+               param_number("after", answer_u64(ballot, "time") - answer_u64(old, "time")),
+               compose_number_at("before_index", old, "index"),
+               compose_number_at("index", ballot, "index")));
 }
 
 /* Counts the ballot number `at`. `before` is the number of the member's earlier ballot, which it
  * replaces, or SIZE_MAX. Adds an item if the answer changed to the leading one. */
-static bool take_ballot(struct count *count, size_t before, size_t at)
+static void count_ballot(struct count *count, size_t before, size_t at)
 {
     uint32_t from = before == SIZE_MAX ? ANSWER_NONE : count->answers[before];
     uint32_t to = count->answers[at];
-    bool good = true;
     count->voters[from] -= from != ANSWER_NONE;
     if (from != ANSWER_NONE && to != ANSWER_NONE && from != to) {
         uint64_t others;
         uint32_t leader = find_leader(count, &others);
         count->changed++;
-        good = to != leader || others < COURSE_OTHERS_MIN || add_item(count, before, at, others);
+        if (to == leader && others >= COURSE_OTHERS_MIN) {
+            add_item(count, before, at, others);
+        }
     }
     count->voters[to] += to != ANSWER_NONE;
-    return good;
 }
 
-/* Numbers the answers of all ballots. */
-static bool read_answers(struct count *count, const json_t *question)
+/* Numbers the answers of all ballots. Returns false if memory runs out. */
+static bool read_answers(struct count *count, struct scope *scope, struct answer tally)
 {
-    size_t ballots = json_array_size(count->cast->ballots);
-    count->answers = memory_allocate_zeroed(ballots + 1, sizeof *count->answers);
-    if (!answer_codes_open(&count->codes, question) || count->answers == NULL) {
+    count->answers =
+        scope_allocate(scope, answer_count(count->cast->ballots, ""), sizeof *count->answers);
+    if (!answer_codes_open(&count->codes, tally.json) || count->answers == NULL) {
         return false;
     }
-    for (size_t i = 0; i < ballots; i++) {
-        count->answers[i] =
-            answer_codes_find(&count->codes, json_array_get(count->cast->ballots, i));
+    answer_foreach (ballot, count->cast->ballots, "") {
+        count->answers[ballot_index] = answer_codes_find(&count->codes, ballot.json);
     }
-    count->voters = memory_allocate_zeroed(answer_codes_end(&count->codes), sizeof *count->voters);
+    count->voters = scope_allocate(scope, answer_codes_end(&count->codes), sizeof *count->voters);
     return count->voters != NULL && !count->codes.failed;
 }
 
-/* Replays all ballots for one question. */
-static bool count_question(struct count *count, const json_t *question)
+/* Replays all ballots for one question. Returns the number of changed answers. */
+static uint64_t count_question(const struct cast *cast, struct answer tally, struct answer items)
 {
-    json_t *latest = json_object(); /* member -> number of the ballot */
-    bool good = latest != NULL && read_answers(count, question);
-    for (size_t i = 0; good && i < json_array_size(count->cast->ballots); i++) {
-        const char *member = convert_text(json_array_get(count->cast->ballots, i), "member");
-        const json_t *before = json_object_get(latest, member);
-        good =
-            take_ballot(count, before == NULL ? SIZE_MAX : (size_t)json_integer_value(before), i) &&
-            json_object_set_new(latest, member, json_integer((json_int_t)i)) == 0;
+    struct count count = {.cast = cast, .items = items};
+    struct scope work = {.parent = items.scope};
+    struct answer latest = compose_object(&work, NULL); /* member -> number of the ballot */
+    if (read_answers(&count, &work, tally)) {
+        answer_foreach (ballot, cast->ballots, "") {
+            const char *member = answer_text(ballot, "member");
+            struct answer before = answer_field(latest, member);
+            count_ballot(&count, before.json == NULL ? SIZE_MAX : (size_t)answer_u64(before, ""),
+                         ballot_index);
+            compose_set(latest, PARAMS(param_number(member, ballot_index)));
+        }
+    } else {
+        scope_fail(&work);
     }
-    json_decref(latest);
-    memory_free(count->answers);
-    memory_free(count->voters);
-    answer_codes_close(&count->codes);
-    return good;
+    scope_clear(&work);
+    answer_codes_close(&count.codes);
+    return count.changed;
 }
 
-json_t *course_changes(const struct past_poll *poll, const struct cast *cast)
+struct answer course_changes(const struct past_poll *poll, const struct cast *cast)
 {
     ASSERT(poll != NULL && cast != NULL);
-    const json_t *questions = json_object_get(poll->poll, "questions");
-    json_t *items = json_array();
+    struct answer items = compose_array(poll->poll.scope);
     uint64_t changed = 0;
-    bool good = items != NULL;
-    for (size_t i = 0; good && cast->replaced > 0 && i < json_array_size(questions); i++) {
-        struct count count = {.cast = cast, .items = items};
-        good = count_question(&count, json_array_get(questions, i));
-        changed += count.changed;
+    answer_foreach (tally, poll->poll, "questions") {
+        changed += cast->replaced == 0 ? 0 : count_question(cast, tally, items);
     }
-    if (!good) {
-        json_decref(items);
-        return NULL;
-    }
-    return json_pack("{s:I, s:I, s:s?, s:o}", "replaced", (json_int_t)cast->replaced, "answers",
-                     (json_int_t)changed, "why", cast->missing, "items", items);
+    return compose_object(items.scope, PARAMS(param_number("replaced", cast->replaced),
+                                              param_number("answers", changed),
+                                              compose_text_or_null("why", cast->missing),
+                                              compose_value("items", items)));
 }

@@ -1,399 +1,287 @@
 /* See findings.h. */
 #include "client/report/insight/findings.h"
 
-#include <conclave/limits.h>
 #include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-#include <time.h>
 
-#include "common/base/duration.h"
-#include "common/json/convert.h"
 #include "client/report/insight/agreement.h"
-#include "client/report/sentence.h"
+#include "client/answer/phrase.h"
+#include "client/report/compose.h"
 
 /* Collects the findings of one insight. */
 struct writer {
-    const json_t *insight;
-    const char *poll; /* id of the poll */
-    json_t *list;     /* the findings */
-    uint64_t more;    /* facts that did not become findings */
-    bool failed;      /* memory ran out */
+    struct scope *scope;
+    struct answer insight;
+    const char *poll;   /* id of the poll */
+    struct answer list; /* the findings */
+    uint64_t more;      /* facts that did not become findings */
 };
 
-/* Adds a finding with one or two commands that show its data. `second` is "" if there is only
+/* Adds a finding with one or two commands that show its data. `second` is NULL if there is only
  * one. */
-static void add(struct writer *writer, const char *about, const struct sentence *text,
-                const struct sentence *first, const struct sentence *second)
+static void add(const struct writer *writer, const char *about, const char *text, const char *first,
+                const char *second)
 {
-    json_t *show = json_pack("[s]", first->text);
-    if (second->text[0] != '\0') {
-        writer->failed |= json_array_append_new(show, json_string(second->text)) != 0;
+    struct answer show = compose_array(writer->scope);
+    compose_add_text(show, first);
+    if (second != NULL) {
+        compose_add_text(show, second);
     }
-    writer->failed |=
-        json_array_append_new(writer->list, json_pack("{s:s, s:s, s:o}", "about", about, "text",
-                                                      text->text, "show", show)) != 0;
+    compose_add(writer->list, PARAMS(param_text("about", about), param_text("text", text),
+                                     compose_value("show", show)));
 }
 
-/* Appends a number of tenths, such as "10.1" for 101, or "10" for 100. */
-static void add_tenths(struct sentence *sentence, uint64_t tenths)
+/* Returns whether the item with this index gets a sentence. Counts the others in `more`. */
+static bool is_shown(struct writer *writer, size_t index)
 {
-    sentence_add_number(sentence, tenths / 10);
-    if (tenths % 10 != 0) {
-        sentence_add(sentence, ".%u", (unsigned)(tenths % 10));
+    writer->more += index >= FINDINGS_OF_KIND;
+    return index < FINDINGS_OF_KIND;
+}
+
+/* Returns a number of tenths, such as "10.1" for 101, or "10" for 100. */
+static const char *tenths_at(struct answer item, const char *path)
+{
+    uint64_t tenths = answer_u64(item, path);
+    const char *whole = phrase_number(item.scope, tenths / 10);
+    return tenths % 10 == 0 ? whole : scope_format(item.scope, "%s.%" PRIu64, whole, tenths % 10);
+}
+
+static const char *duration_at(struct answer item, const char *path)
+{
+    return phrase_duration(item.scope, answer_u64(item, path));
+}
+
+static const char *questions_at(struct answer item, const char *path)
+{
+    return phrase_count(item.scope, answer_u64(item, path), "question", "questions");
+}
+
+/* Returns the command that shows the answers of one or two members, such as "ann bob". */
+static const char *compare_command(const struct writer *writer, const char *members)
+{
+    uint64_t since_ms = answer_u64(writer->insight, "since");
+    return scope_format(writer->scope, "conclave insight %s %s%s%s", writer->poll, members,
+                        since_ms == 0 ? "" : " --since ",
+                        since_ms == 0 ? "" : scope_time_exact(writer->scope, since_ms));
+}
+
+static const char *ballot_command(const struct writer *writer, const char *member)
+{
+    return scope_format(writer->scope, "conclave ballot show %s %s", writer->poll, member);
+}
+
+/* Adds the item with this index to a list of `count` items. Names only the first FINDINGS_OF_KIND:
+ * "bob, cleo, dan and 4 others". */
+static void add_named(struct builder *text, size_t index, size_t count, const char *item)
+{
+    if (index < FINDINGS_OF_KIND) {
+        builder_add_item(text, index + 1 == count ? " and " : ", ", item);
+    } else if (index == FINDINGS_OF_KIND) {
+        builder_add_item(text, " and ",
+                         phrase_count(text->scope, count - index, "other", "others"));
     }
 }
-
-static void add_duration(struct sentence *sentence, uint64_t duration_ms)
-{
-    char text[DURATION_BYTES];
-    duration_words(duration_ms, text);
-    sentence_add(sentence, "%s", text);
-}
-
-/* Returns the command that shows the answers of one or two members. `second` is "" if there is only
- * one. */
-static struct sentence compare_command(const struct writer *writer, const char *first,
-                                       const char *second)
-{
-    struct sentence command = {""};
-    uint64_t since_ms = convert_u64(writer->insight, "since");
-    sentence_add(&command, "conclave insight %s %s%s%s", writer->poll, first,
-                 second[0] == '\0' ? "" : " ", second);
-    if (since_ms > 0) {
-        char text[32];
-        time_t seconds = (time_t)(since_ms / 1000);
-        struct tm parts = {0};
-        ASSERT(gmtime_r(&seconds, &parts) != NULL);
-        (void)strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &parts);
-        sentence_add(&command, " --since %s.%03uZ", text, (unsigned)(since_ms % 1000));
-    }
-    return command;
-}
-
-static struct sentence ballot_command(const struct writer *writer, const char *member)
-{
-    struct sentence command = {""};
-    sentence_add(&command, "conclave ballot show %s %s", writer->poll, member);
-    return command;
-}
-
-static const struct sentence nothing = {""}; /* for findings with only one command */
 
 /* --- Several polls --- */
 
-/* Appends the average of all voters, such as ". On average, two voters agree on 10.1.". `what` is
- * the text before the number. */
-static void add_average(struct sentence *text, const json_t *item, const char *what)
+/* Adds the finding of a group or a pair. `same` says how many of their answers were the same. */
+static void add_agreement(const struct writer *writer, const char *about, struct answer item,
+                          const char *same)
 {
-    sentence_add(text, ". On average, %s ", what);
-    add_tenths(text, convert_u64(item, "average_tenths"));
-    sentence_add(text, ".");
-}
-
-/* Appends up to FINDINGS_OF_KIND members: "bob, cleo, dan and 4 others". */
-static void add_members(struct sentence *text, const json_t *members)
-{
-    size_t count = json_array_size(members);
-    size_t named = count < FINDINGS_OF_KIND ? count : FINDINGS_OF_KIND;
-    for (size_t i = 0; i < named; i++) {
-        sentence_add(text, "%s%s",
-                     i == 0           ? ""
-                     : i + 1 == count ? " and "
-                                      : ", ",
-                     convert_item_text(members, i));
+    struct builder text = builder_begin(writer->scope);
+    answer_foreach (member, item, "members") {
+        add_named(&text, member_index, answer_count(item, "members"), answer_text(member, ""));
     }
-    if (count > named) {
-        sentence_add(text, " and ");
-        sentence_add_count(text, count - named, "other", "others");
-    }
-}
-
-/* Adds findings for the groups of members with the same answers. Returns the number of pairs in all
- * groups. */
-static uint64_t add_groups(struct writer *writer, const json_t *groups)
-{
-    uint64_t pairs = 0;
-    for (size_t i = 0; i < json_array_size(groups); i++) {
-        const json_t *group = json_array_get(groups, i);
-        const json_t *members = json_object_get(group, "members");
-        size_t count = json_array_size(members);
-        pairs += count * (count - 1) / 2;
-        if (i >= FINDINGS_OF_KIND) {
-            writer->more++;
-            continue;
-        }
-        struct sentence text = {""};
-        add_members(&text, members);
-        sentence_add(&text, " gave the same answers to all ");
-        sentence_add_count(&text, convert_u64(group, "of"), "question", "questions");
-        add_average(&text, group, "two voters agree on");
-        const struct sentence show =
-            compare_command(writer, convert_item_text(members, 0), convert_item_text(members, 1));
-        add(writer, "group", &text, &show, &nothing);
-    }
-    return pairs;
+    builder_format(&text, " gave the same %s %s. On average, two voters agree on %s.", same,
+                   questions_at(item, "of"), tenths_at(item, "average_tenths"));
+    add(writer, about, text.text,
+        compare_command(writer, answer_format(item, "{members.0} {members.1}")), NULL);
 }
 
 /* Returns whether both members of a pair belong to the same group. */
-static bool is_in_group(const json_t *groups, const json_t *members)
+static bool is_in_group(const struct writer *writer, struct answer pair)
 {
-    for (size_t i = 0; i < json_array_size(groups); i++) {
-        const json_t *group = json_object_get(json_array_get(groups, i), "members");
-        if (convert_has_text(group, convert_item_text(members, 0)) &&
-            convert_has_text(group, convert_item_text(members, 1))) {
+    answer_foreach (group, writer->insight, "pairs.groups") {
+        if (answer_contains(group, "members", answer_text(pair, "members.0")) &&
+            answer_contains(group, "members", answer_text(pair, "members.1"))) {
             return true;
         }
     }
     return false;
 }
 
-/* Adds findings for the groups, and for the pairs that stand out and are in no group. */
+/* Adds findings for the groups of members with the same answers, and for the pairs that stand out
+ * and are in no group. */
 static void add_pairs(struct writer *writer)
 {
-    const json_t *pairs = json_object_get(writer->insight, "pairs");
-    const json_t *items = json_object_get(pairs, "items");
-    const json_t *groups = json_object_get(pairs, "groups");
-    uint64_t out = convert_u64(pairs, "stand_out");
-    uint64_t shown = add_groups(writer, groups);
-    uint64_t limit = shown + FINDINGS_OF_KIND;
-    for (size_t i = 0; i < json_array_size(items) && shown < limit; i++) {
-        const json_t *pair = json_array_get(items, i);
-        const json_t *members = json_object_get(pair, "members");
-        if (!convert_bool(pair, "stands_out") || is_in_group(groups, members)) {
-            continue;
+    uint64_t covered = 0; /* pairs that are in a group or have a finding */
+    answer_foreach (group, writer->insight, "pairs.groups") {
+        covered += votes_pairs(answer_count(group, "members"));
+        if (is_shown(writer, group_index)) {
+            add_agreement(writer, "group", group, "answers to all");
         }
-        struct sentence text = {""};
-        add_members(&text, members);
-        sentence_add(&text, " gave the same answer to ");
-        sentence_add_number(&text, convert_u64(pair, "same"));
-        sentence_add(&text, " of ");
-        sentence_add_count(&text, convert_u64(pair, "of"), "question", "questions");
-        add_average(&text, pair, "two voters agree on");
-        const struct sentence show =
-            compare_command(writer, convert_item_text(members, 0), convert_item_text(members, 1));
-        add(writer, "pair", &text, &show, &nothing);
-        shown++;
     }
-    ASSERT(shown <= out);
-    writer->more += out - shown;
+    uint64_t limit = covered + FINDINGS_OF_KIND;
+    answer_foreach (pair, writer->insight, "pairs.items") {
+        if (covered < limit && answer_has(pair, "stands_out") && !is_in_group(writer, pair)) {
+            add_agreement(writer, "pair", pair, answer_format(pair, "answer to {same:number} of"));
+            covered++;
+        }
+    }
+    uint64_t stand_out = answer_u64(writer->insight, "pairs.stand_out");
+    ASSERT(covered <= stand_out);
+    writer->more += stand_out - covered;
 }
 
-/* Returns how many items of a list get a sentence. Adds the number of the others to `more`. */
-static size_t limit_items(struct writer *writer, const json_t *items)
+static void add_majority(const struct writer *writer, struct answer item)
 {
-    size_t count = json_array_size(items);
-    size_t shown = count < FINDINGS_OF_KIND ? count : FINDINGS_OF_KIND;
-    writer->more += count - shown;
-    return shown;
-}
-
-static void add_majority(struct writer *writer)
-{
-    const json_t *items = json_object_get(json_object_get(writer->insight, "majority"), "items");
-    size_t shown = limit_items(writer, items);
-    for (size_t i = 0; i < shown; i++) {
-        const json_t *item = json_array_get(items, i);
-        const char *member = convert_text(item, "member");
-        struct sentence text = {""};
-        sentence_add(&text, "%s gave the most frequent answer to all ", member);
-        sentence_add_count(&text, convert_u64(item, "of"), "question", "questions");
-        sentence_add(&text, " on which the voters differed");
-        add_average(&text, item, "a voter does so for");
-        const struct sentence show = compare_command(writer, member, "");
-        add(writer, "majority", &text, &show, &nothing);
-    }
+    const char *member = answer_text(item, "member");
+    const char *text = scope_format(writer->scope,
+                                    "%s gave the most frequent answer to all %s on which the "
+                                    "voters differed. On average, a voter does so for %s.",
+                                    member, questions_at(item, "of"),
+                                    tenths_at(item, "average_tenths"));
+    add(writer, "majority", text, compare_command(writer, member), NULL);
 }
 
 /* --- One poll --- */
 
 /* Returns whether two reasons are similar to the same earlier reason. */
-static bool has_same_source(const json_t *a, const json_t *b)
+static bool has_same_original(struct answer a, struct answer b)
 {
-    return strcmp(convert_text(a, "question"), convert_text(b, "question")) == 0 &&
-           strcmp(convert_text(a, "of"), convert_text(b, "of")) == 0;
+    return answer_is(a, "question", answer_text(b, "question")) &&
+           answer_is(a, "of", answer_text(b, "of"));
 }
 
-/* Appends " (92 % alike, 4 min later)". Leaves out the time for imported reasons, because it is not
+/* Returns "(92 % alike, 4 min later)". Leaves out the time for imported reasons, because it is not
  * known. */
-static void add_likeness(struct sentence *text, const json_t *item)
+static const char *describe_likeness(struct answer item)
 {
-    sentence_add(text, " (%" PRIu64 " %% alike", convert_u64(item, "percent"));
-    if (!convert_is_null(item, "after") && convert_u64(item, "after") == 0) {
-        sentence_add(text, ", at the same time");
-    } else if (!convert_is_null(item, "after")) {
-        sentence_add(text, ", ");
-        add_duration(text, convert_u64(item, "after"));
-        sentence_add(text, " later");
-    }
-    sentence_add(text, ")");
+    const char *time = !answer_has(item, "after") ? ""
+                       : answer_u64(item, "after") == 0
+                           ? ", at the same time"
+                           : scope_format(item.scope, ", %s later", duration_at(item, "after"));
+    return scope_format(item.scope, "(%" PRIu64 " %% alike%s)", answer_u64(item, "percent"), time);
 }
 
-/* Appends the members whose reasons are similar to the same earlier reason as that of
- * `items[first]`. `all` is their number. */
-static void add_copies(struct sentence *text, const json_t *items, size_t first, uint64_t all)
+/* Adds one finding for all reasons that are similar to the same earlier reason as `first`. */
+static void add_copies(const struct writer *writer, struct answer first)
 {
-    const json_t *source = json_array_get(items, first);
-    uint64_t shown = 0;
-    sentence_add_count(text, all, "reason", "reasons");
-    sentence_add(text, " resemble that of %s: ", convert_text(source, "of"));
-    for (size_t i = first; i < json_array_size(items) && shown < FINDINGS_OF_KIND; i++) {
-        const json_t *item = json_array_get(items, i);
-        if (has_same_source(source, item)) {
-            shown++;
-            sentence_add(text, "%s%s",
-                         shown == 1     ? ""
-                         : shown == all ? " and "
-                                        : ", ",
-                         convert_text(item, "member"));
-            add_likeness(text, item);
+    struct answer copies = compose_array(writer->scope);
+    answer_foreach (item, writer->insight, "reasons.items") {
+        if (has_same_original(first, item)) {
+            compose_add_value(copies, item);
         }
     }
-    if (all > shown) {
-        sentence_add(text, " and ");
-        sentence_add_count(text, all - shown, "other", "others");
+    size_t count = answer_count(copies, "");
+    struct builder names = builder_begin(writer->scope);
+    for (size_t i = 0; i < count && i <= FINDINGS_OF_KIND; i++) {
+        struct answer copy = answer_item(copies, i);
+        add_named(
+            &names, i, count,
+            scope_join(writer->scope, " ", answer_text(copy, "member"), describe_likeness(copy)));
     }
-}
-
-/* Adds one finding for all reasons that are similar to the same earlier reason as that of
- * `items[first]`. */
-static void add_group(struct writer *writer, const json_t *items, size_t first)
-{
-    const json_t *item = json_array_get(items, first);
-    struct sentence text = {""};
-    uint64_t all = 0;
-    for (size_t i = first; i < json_array_size(items); i++) {
-        all += has_same_source(item, json_array_get(items, i));
-    }
-    sentence_add(&text, "For %s, ", convert_text(item, "question"));
-    if (all == 1) {
-        sentence_add(&text, "the reason of %s resembles that of %s", convert_text(item, "member"),
-                     convert_text(item, "of"));
-        add_likeness(&text, item);
-    } else {
-        add_copies(&text, items, first, all);
-    }
-    sentence_add(&text, ".");
-    const struct sentence show = ballot_command(writer, convert_text(item, "of"));
-    const struct sentence copy = ballot_command(writer, convert_text(item, "member"));
-    add(writer, "reasons", &text, &show, &copy);
+    const char *text =
+        count == 1
+            ? scope_format(
+                  writer->scope, "%s %s.",
+                  answer_format(first,
+                                "For {question}, the reason of {member} resembles that of {of}"),
+                  describe_likeness(first))
+            : scope_format(writer->scope, "For %s, %s reasons resemble that of %s: %s.",
+                           answer_text(first, "question"), phrase_number(writer->scope, count),
+                           answer_text(first, "of"), names.text);
+    add(writer, "reasons", text, ballot_command(writer, answer_text(first, "of")),
+        ballot_command(writer, answer_text(first, "member")));
 }
 
 static void add_reasons(struct writer *writer)
 {
-    const json_t *items = json_object_get(json_object_get(writer->insight, "reasons"), "items");
-    json_t *sources = json_object(); /* set of "question/member" of the earlier reasons */
-    uint64_t shown = 0;
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i);
-        char source[2u * LIMIT_ID_BYTES + 2u];
-        (void)snprintf(source, sizeof source, "%s/%s", convert_text(item, "question"),
-                       convert_text(item, "of"));
-        if (json_object_get(sources, source) != NULL) {
-            continue;
+    struct answer originals = compose_object(writer->scope, NULL); /* keys "question/member" */
+    answer_foreach (item, writer->insight, "reasons.items") {
+        struct scope round = {.parent = writer->scope};
+        const char *key = answer_format(answer_borrow(&round, item.json), "{question}/{of}");
+        if (answer_field(originals, key).json == NULL &&
+            is_shown(writer, answer_count(originals, ""))) {
+            add_copies(writer, item);
         }
-        writer->failed |= json_object_set_new(sources, source, json_true()) != 0;
-        if (shown < FINDINGS_OF_KIND) {
-            add_group(writer, items, i);
-            shown++;
-        } else {
-            writer->more++;
+        compose_set(originals, PARAMS(param_flag(key, true)));
+        scope_clear(&round);
+    }
+}
+
+static void add_reading(const struct writer *writer, struct answer item)
+{
+    const char *member = answer_text(item, "member");
+    const char *text = scope_format(
+        writer->scope,
+        "%s voted %s after the text of %s was published. A fast %s needs %s for its %s.", member,
+        duration_at(item, "after"), answer_text(item, "proposal"),
+        answer_has(item, "person") ? "reader" : "model", duration_at(item, "needed"),
+        phrase_count(writer->scope, answer_u64(item, "words"), "new word", "new words"));
+    add(writer, "reading", text, ballot_command(writer, member),
+        answer_format(item, "conclave proposal show {proposal}"));
+}
+
+static void add_change(const struct writer *writer, struct answer item)
+{
+    const char *text = scope_join(
+        writer->scope, "",
+        answer_format(item, "{member} changed the answer to {question} from {from} to {to} after "),
+        duration_at(item, "after"),
+        answer_format(item, ", when {same:number} of {others:number} others had answered {to}."));
+    add(writer, "changes", text,
+        answer_format(item, "conclave log --from {before_index} --limit 1 --json"),
+        answer_format(item, "conclave log --from {index} --limit 1 --json"));
+}
+
+/* Calls `add_item` for the first items of the list at a path of the insight. */
+static void add_each(struct writer *writer, const char *path,
+                     void (*add_item)(const struct writer *writer, struct answer item))
+{
+    answer_foreach (item, writer->insight, path) {
+        if (is_shown(writer, item_index)) {
+            add_item(writer, item);
         }
     }
-    json_decref(sources);
 }
 
-static void add_reading(struct writer *writer)
+const char *findings_independence(struct answer independence)
 {
-    const json_t *items = json_object_get(json_object_get(writer->insight, "reading"), "items");
-    size_t shown = limit_items(writer, items);
-    for (size_t i = 0; i < shown; i++) {
-        const json_t *item = json_array_get(items, i);
-        const char *member = convert_text(item, "member");
-        struct sentence text = {""};
-        struct sentence proposal = {""};
-        sentence_add(&text, "%s voted ", member);
-        add_duration(&text, convert_u64(item, "after"));
-        sentence_add(&text, " after the text of %s was published. A fast %s needs ",
-                     convert_text(item, "proposal"),
-                     convert_bool(item, "person") ? "reader" : "model");
-        add_duration(&text, convert_u64(item, "needed"));
-        sentence_add(&text, " for its ");
-        sentence_add_count(&text, convert_u64(item, "words"), "new word", "new words");
-        sentence_add(&text, ".");
-        sentence_add(&proposal, "conclave proposal show %s", convert_text(item, "proposal"));
-        const struct sentence show = ballot_command(writer, member);
-        add(writer, "reading", &text, &show, &proposal);
+    struct scope *scope = independence.scope;
+    if (answer_is(independence, "why", "few_questions")) {
+        return scope_format(scope,
+                            "With fewer than %u comparable questions, it cannot be said how "
+                            "independently members vote.",
+                            AGREEMENT_QUESTIONS_MIN);
     }
-}
-
-static void add_changes(struct writer *writer)
-{
-    const json_t *items = json_object_get(json_object_get(writer->insight, "changes"), "items");
-    size_t shown = limit_items(writer, items);
-    for (size_t i = 0; i < shown; i++) {
-        const json_t *item = json_array_get(items, i);
-        struct sentence text = {""};
-        struct sentence before = {""};
-        struct sentence after = {""};
-        sentence_add(&text, "%s changed the answer to %s from %s to %s after ",
-                     convert_text(item, "member"), convert_text(item, "question"),
-                     convert_text(item, "from"), convert_text(item, "to"));
-        add_duration(&text, convert_u64(item, "after"));
-        sentence_add(&text, ", when ");
-        sentence_add_number(&text, convert_u64(item, "same"));
-        sentence_add(&text, " of ");
-        sentence_add_number(&text, convert_u64(item, "others"));
-        sentence_add(&text, " others had answered %s.", convert_text(item, "to"));
-        sentence_add(&before, "conclave log --from %" PRIu64 " --limit 1 --json",
-                     convert_u64(item, "before_index"));
-        sentence_add(&after, "conclave log --from %" PRIu64 " --limit 1 --json",
-                     convert_u64(item, "index"));
-        add(writer, "changes", &text, &before, &after);
+    const char *questions = questions_at(independence, "questions");
+    if (answer_is(independence, "why", "all_equal")) {
+        return scope_format(
+            scope,
+            "All answers to %s were the same, which does not show how independently members vote.",
+            questions);
     }
+    return scope_format(
+        scope,
+        "The answers of %s tell as much as those of %s who answer at random (%s). This number is "
+        "low if members follow each other, but also if proposals are clearly good or bad.",
+        phrase_count(scope, answer_u64(independence, "voters"), "voter", "voters"),
+        tenths_at(independence, "effective_tenths"), questions);
 }
 
-json_t *findings_independence(const json_t *independence)
+void findings_add(struct answer insight)
 {
-    struct sentence text = {""};
-    uint64_t voters = convert_u64(independence, "voters");
-    uint64_t questions = convert_u64(independence, "questions");
-    const char *why = convert_text(independence, "why");
-    if (strcmp(why, "few_questions") == 0) {
-        sentence_add(&text,
-                     "With fewer than %u comparable questions, it cannot be said how independently "
-                     "members vote.",
-                     AGREEMENT_QUESTIONS_MIN);
-    } else if (strcmp(why, "all_equal") == 0) {
-        sentence_add(&text, "All answers to ");
-        sentence_add_count(&text, questions, "question", "questions");
-        sentence_add(&text, " were the same, which does not show how independently members vote.");
-    } else {
-        sentence_add(&text, "The answers of ");
-        sentence_add_count(&text, voters, "voter", "voters");
-        sentence_add(&text, " tell as much as those of ");
-        add_tenths(&text, convert_u64(independence, "effective_tenths"));
-        sentence_add(&text, " who answer at random (");
-        sentence_add_count(&text, questions, "question", "questions");
-        sentence_add(&text, "). This number is low if members follow each other, but also if "
-                            "proposals are clearly good or bad.");
-    }
-    return json_string(text.text);
-}
-
-bool findings_add(json_t *insight)
-{
-    ASSERT(insight != NULL);
-    struct writer writer = {
-        .insight = insight, .poll = convert_text(insight, "poll"), .list = json_array()};
+    struct writer writer = {.scope = insight.scope,
+                            .insight = insight,
+                            .poll = answer_text(insight, "poll"),
+                            .list = compose_array(insight.scope)};
+    struct answer independence = answer_at(insight, "independence");
     add_pairs(&writer);
-    add_majority(&writer);
-    add_changes(&writer);
-    add_reading(&writer);
+    add_each(&writer, "majority.items", add_majority);
+    add_each(&writer, "changes.items", add_change);
+    add_each(&writer, "reading.items", add_reading);
     add_reasons(&writer);
-    json_t *independence = json_object_get(insight, "independence");
-    bool good = writer.list != NULL && !writer.failed;
-    return json_object_set_new(insight, "findings", writer.list) == 0 && good &&
-           json_object_set_new(independence, "text", findings_independence(independence)) == 0 &&
-           json_object_set_new(insight, "more", json_integer((json_int_t)writer.more)) == 0;
+    compose_set(independence, PARAMS(param_text("text", findings_independence(independence))));
+    compose_set(insight,
+                PARAMS(compose_value("findings", writer.list), param_number("more", writer.more)));
 }

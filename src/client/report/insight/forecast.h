@@ -13,16 +13,16 @@
 #include "client/report/insight/past.h"
 
 /* Returns the forecast of the first poll in `past`, or JSON null if the poll is not open or all
- * members have voted. Returns NULL if a query failed or there is no memory. */
-json_t *forecast_make(const struct past *past, const struct report_source *source) MUST_USE;
+ * members have voted. Returns a missing answer if a query failed or memory ran out. */
+struct answer forecast_make(const struct past *past, struct source *source) MUST_USE;
 
 /* Adds the field `expected` to the first FORECAST_OPEN_MAX polls of a list of open polls. It is the
  * expected turnout, or JSON null if there is no forecast. Returns false if a query failed or there
  * is no memory. */
 #define FORECAST_OPEN_MAX 5u
-bool forecast_add(json_t *polls, const struct report_source *source) MUST_USE;
+bool forecast_add(struct answer polls, struct source *source) MUST_USE;
 
-/* Appends the forecast as text for a terminal. Appends nothing if it is JSON null. */
-void forecast_write_text(const json_t *forecast, const char *zone, struct buffer *buffer);
+/* Returns the forecast as lines for a terminal, or "" if it is JSON null. */
+const char *forecast_text(struct answer forecast, const char *zone) MUST_USE;
 
 #endif

@@ -1,92 +1,75 @@
 /* Writes a forecast as text for a terminal, with one sentence on each line. Does not wrap long
  * lines. */
-#include <string.h>
 
-#include "common/json/convert.h"
 #include "client/report/insight/forecast.h"
-#include "client/report/sentence.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
 
 #define MINUTE_MS 60000u
 
-/* Appends how many forecasts for earlier polls were right. */
-static void add_check(struct sentence *line, const json_t *part)
+/* Returns how many forecasts for earlier polls were right. */
+static const char *describe_check(struct answer part)
 {
-    sentence_add(line, " (such a forecast was right in ");
-    sentence_add_number(line, convert_u64(part, "right"));
-    sentence_add(line, " of ");
-    sentence_add_count(line, convert_u64(part, "checked"), "earlier poll).\n", "earlier polls).\n");
+    return scope_format(
+        part.scope, "such a forecast was right in %s of %s", answer_format(part, "{right:number}"),
+        phrase_count(part.scope, answer_u64(part, "checked"), "earlier poll", "earlier polls"));
 }
 
-static void write_turnout(const json_t *forecast, struct buffer *buffer)
+static const char *describe_turnout(struct answer forecast)
 {
-    struct sentence line = {"\nTurnout at the end: "};
-    const json_t *turnout = json_object_get(forecast, "turnout");
-    const json_t *expected = json_object_get(turnout, "expected");
-    uint64_t from = convert_u64(expected, "from");
-    uint64_t to = convert_u64(expected, "to");
-    if (json_is_object(expected)) {
-        sentence_add_number(&line, from);
-        if (from != to) {
-            sentence_add(&line, " to ");
-            sentence_add_number(&line, to);
-        }
-        sentence_add(&line, " of ");
-        sentence_add_count(&line, convert_u64(forecast, "of"), "member", "members");
-        add_check(&line, turnout);
-    } else {
-        bool has_few = strcmp(convert_text(turnout, "reason"), "too_few_polls") == 0;
-        sentence_add(&line, "no forecast, because %s.\n",
-                     has_few ? "too few comparable polls have ended"
-                             : "in earlier polls it was not clearly better than the usual turnout");
+    struct answer turnout = answer_at(forecast, "turnout");
+    struct answer expected = answer_at(turnout, "expected");
+    if (!answer_has(expected, "")) {
+        return answer_is(turnout, "reason", "too_few_polls")
+                   ? "no forecast, because too few comparable polls have ended"
+                   : "no forecast, because in earlier polls it was not clearly better than the "
+                     "usual turnout";
     }
-    buffer_append(buffer, line.text, strlen(line.text));
+    bool is_exact = answer_u64(expected, "from") == answer_u64(expected, "to");
+    return scope_format(
+        forecast.scope, "%s of %s (%s)",
+        answer_format(expected, is_exact ? "{from:number}" : "{from:number} to {to:number}"),
+        phrase_count(forecast.scope, answer_u64(forecast, "of"), "member", "members"),
+        describe_check(turnout));
 }
 
-/* Appends the time at which the quorum will probably be reached. A time that is JSON null means
+/* Returns the time at which the quorum will probably be reached. A time that is JSON null means
  * that the quorum is missed. */
-static void add_times(struct sentence *line, const char *zone, const json_t *expected)
+static const char *describe_times(struct answer expected, const char *zone)
 {
-    uint64_t from_ms = convert_u64(expected, "from");
-    uint64_t to_ms = convert_u64(expected, "to");
-    sentence_add(line, "probably ");
-    if (convert_is_null(expected, "from")) {
-        sentence_add(line, "missed");
-    } else if (convert_is_null(expected, "likely")) {
-        sentence_add(line, "missed, or reached after ");
-        sentence_add_time(line, zone, from_ms);
-    } else if (convert_is_null(expected, "to")) {
-        sentence_add(line, "by ");
-        sentence_add_time(line, zone, convert_u64(expected, "likely"));
-        sentence_add(line, ", but it may be missed");
-    } else if (from_ms / MINUTE_MS == to_ms / MINUTE_MS) {
-        sentence_add(line, "by ");
-        sentence_add_time(line, zone, to_ms);
-    } else {
-        sentence_add(line, "between ");
-        sentence_add_time(line, zone, from_ms);
-        sentence_add(line, " and ");
-        sentence_add_time(line, zone, to_ms);
+    struct scope *scope = expected.scope;
+    uint64_t from_ms = answer_u64(expected, "from");
+    uint64_t to_ms = answer_u64(expected, "to");
+    if (!answer_has(expected, "from")) {
+        return "missed";
     }
+    if (!answer_has(expected, "likely")) {
+        return scope_format(scope, "missed, or reached after %s",
+                            label_long_time(scope, zone, from_ms));
+    }
+    if (!answer_has(expected, "to")) {
+        return scope_format(scope, "by %s, but it may be missed",
+                            label_long_time(scope, zone, answer_u64(expected, "likely")));
+    }
+    if (from_ms / MINUTE_MS == to_ms / MINUTE_MS) {
+        return scope_format(scope, "by %s", label_long_time(scope, zone, to_ms));
+    }
+    return scope_format(scope, "between %s and %s", label_long_time(scope, zone, from_ms),
+                        label_long_time(scope, zone, to_ms));
 }
 
-static void write_quorum(const json_t *forecast, const char *zone, struct buffer *buffer)
+const char *forecast_text(struct answer forecast, const char *zone)
 {
-    struct sentence line = {"Quorum, which needs "};
-    const json_t *quorum = json_object_get(forecast, "quorum");
-    const json_t *expected = json_object_get(quorum, "expected");
-    if (json_is_object(expected)) {
-        sentence_add_count(&line, convert_u64(quorum, "missing"), "more vote: ", "more votes: ");
-        add_times(&line, zone, expected);
-        add_check(&line, quorum);
-        buffer_append(buffer, line.text, strlen(line.text));
+    struct builder text = builder_begin(forecast.scope);
+    struct answer quorum = answer_at(forecast, "quorum");
+    if (answer_has(forecast, "")) {
+        builder_format(&text, "\nTurnout at the end: %s.\n", describe_turnout(forecast));
     }
-}
-
-void forecast_write_text(const json_t *forecast, const char *zone, struct buffer *buffer)
-{
-    ASSERT(forecast != NULL && buffer != NULL);
-    if (json_is_object(forecast)) {
-        write_turnout(forecast, buffer);
-        write_quorum(forecast, zone, buffer);
+    if (answer_has(quorum, "expected")) {
+        builder_format(
+            &text, "Quorum, which needs %s: probably %s (%s).\n",
+            phrase_count(quorum.scope, answer_u64(quorum, "missing"), "more vote", "more votes"),
+            describe_times(answer_at(quorum, "expected"), zone), describe_check(quorum));
     }
+    return text.text;
 }

@@ -4,136 +4,147 @@
 #include <string.h>
 
 #include "common/base/memory.h"
-#include "common/json/convert.h"
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/course.h"
 #include "client/report/insight/findings.h"
 #include "client/report/insight/forecast.h"
 #include "client/report/insight/past.h"
+#include "client/report/compose.h"
 
-/* Adds the answers to all questions of the polls. Sets `members` to the number of members who voted
- * in the first poll. These are the first members of `votes`. */
-static bool add_polls(struct votes *votes, const struct past *past, size_t *members)
+/* Opens `votes` with the answers to all questions of the polls. Returns the number of members who
+ * voted in the first poll. These are the first members of `votes`. */
+static size_t open_votes(struct votes *votes, const struct past *past)
 {
-    bool good = true;
-    for (size_t i = 0; good && i < past->count; i++) {
-        const json_t *poll = past->polls[i].poll;
-        const json_t *questions = json_object_get(poll, "questions");
-        for (size_t j = 0; good && j < json_array_size(questions); j++) {
-            good = past->polls[i].is_archived ||
-                   votes_add(votes, convert_text(poll, "id"), json_array_get(questions, j),
-                             past->polls[i].ballots);
+    size_t members = 0;
+    bool good = votes_open(votes);
+    for (size_t i = 0; i < past->count; i++) {
+        const struct past_poll *poll = &past->polls[i];
+        answer_foreach (tally, poll->poll, "questions") {
+            good = good && (poll->is_archived || votes_add(votes, answer_text(poll->poll, "id"),
+                                                           tally.json, poll->ballots.json));
         }
-        *members = i == 0 ? json_object_size(votes->places) : *members;
+        members = i == 0 ? json_object_size(votes->places) : members;
     }
-    return good;
+    if (!good) {
+        scope_fail(past->polls[0].poll.scope);
+    }
+    return members;
 }
 
-bool insight_add_votes(json_t *insight, const struct votes *votes, size_t members)
+void insight_add_votes(struct answer insight, const struct votes *votes, size_t members)
 {
-    ASSERT(insight != NULL && votes != NULL);
-    const char *poll = convert_text(insight, "poll");
-    return json_object_set_new(insight, "questions", json_integer((json_int_t)votes->count)) == 0 &&
-           json_object_set_new(insight, "pairs", agreement_pairs(votes, members)) == 0 &&
-           json_object_set_new(insight, "majority", agreement_majority(votes, members)) == 0 &&
-           json_object_set_new(insight, "independence", agreement_independence(votes, poll)) == 0;
+    struct scope *scope = insight.scope;
+    const char *poll = answer_text(insight, "poll");
+    if (scope->failed) { /* `votes` may be incomplete */
+        return;
+    }
+    compose_set(
+        insight,
+        PARAMS(
+            param_number("questions", votes->count),
+            compose_value("pairs", answer_own(scope, agreement_pairs(votes, members))),
+            compose_value("majority", answer_own(scope, agreement_majority(votes, members))),
+            compose_value("independence", answer_own(scope, agreement_independence(votes, poll)))));
 }
 
-/* Adds the facts about the poll itself: similar reasons, early ballots and changed answers. */
-static bool add_course(json_t *insight, const struct report_source *source,
-                       const struct past_poll *poll)
+/* Adds the facts about the poll itself: similar reasons, early ballots, changed answers and the
+ * forecast. Returns false if a query failed. */
+static bool add_course(struct answer insight, struct source *source, const struct past *past)
 {
+    const struct past_poll *poll = &past->polls[0];
     struct cast cast;
-    bool good = cast_read(&cast, source, poll) &&
-                json_object_set_new(insight, "reasons", course_reasons(poll, &cast)) == 0 &&
-                json_object_set_new(insight, "reading", course_reading(source, poll)) == 0 &&
-                json_object_set_new(insight, "changes", course_changes(poll, &cast)) == 0;
-    cast_close(&cast);
-    return good;
+    if (!cast_read(&cast, source, poll)) {
+        return false;
+    }
+    struct answer reasons = course_reasons(poll, &cast);
+    struct answer reading = course_reading(source, poll);
+    if (reading.json == NULL) {
+        return false;
+    }
+    struct answer forecast = forecast_make(past, source);
+    compose_set(insight,
+                PARAMS(compose_value("reasons", reasons), compose_value("reading", reading),
+                       compose_value("changes", course_changes(poll, &cast)),
+                       compose_value("forecast", forecast)));
+    return forecast.json != NULL;
 }
 
 /* Returns a new insight with the fields about the poll, and the ids of the polls that it is
  * compared with. */
-static json_t *describe(const struct past *past, uint64_t since_ms)
+static struct answer describe(const struct past *past, uint64_t since_ms)
 {
-    const struct past_poll *first = &past->polls[0];
-    json_t *earlier = json_array();
-    json_t *archived = json_array();
-    bool good = earlier != NULL && archived != NULL;
-    for (size_t i = 0; good && i < past->count; i++) {
-        json_t *id = json_object_get(past->polls[i].poll, "id");
-        good = (i == 0 || json_array_append(earlier, id) == 0) &&
-               (!past->polls[i].is_archived || json_array_append(archived, id) == 0);
-    }
-    if (!good) {
-        json_decref(earlier);
-        json_decref(archived);
-        return NULL;
-    }
-    return json_pack("{s:s, s:s, s:s, s:b, s:I, s:I, s:o, s:o}", "poll",
-                     convert_text(first->poll, "id"), "title", convert_text(first->poll, "title"),
-                     "state", convert_text(first->poll, "state"), "imported",
-                     !convert_is_null(first->poll, "imported"), "ballots",
-                     (json_int_t)convert_u64(first->poll, "ballots"), "since", (json_int_t)since_ms,
-                     "earlier", earlier, "archived", archived);
-}
-
-json_t *insight_make_since(const struct report_source *source, const char *poll, uint64_t since_ms)
-{
-    ASSERT(source != NULL && poll != NULL);
-    struct past past = {.count = 0};
-    struct votes votes;
-    size_t members = 0;
-    json_t *insight = NULL;
-    if (votes_open(&votes) && past_read_since(&past, source, poll, since_ms)) {
-        insight = describe(&past, since_ms);
-        if (insight == NULL || !add_polls(&votes, &past, &members) ||
-            !insight_add_votes(insight, &votes, members) ||
-            !add_course(insight, source, &past.polls[0]) ||
-            json_object_set_new(insight, "forecast", forecast_make(&past, source)) != 0 ||
-            !findings_add(insight)) {
-            json_decref(insight);
-            insight = NULL;
+    struct answer poll = past->polls[0].poll;
+    struct answer earlier = compose_array(poll.scope);
+    struct answer archived = compose_array(poll.scope);
+    for (size_t i = 0; i < past->count; i++) {
+        const char *id = answer_text(past->polls[i].poll, "id");
+        if (i > 0) {
+            compose_add_text(earlier, id);
+        }
+        if (past->polls[i].is_archived) {
+            compose_add_text(archived, id);
         }
     }
-    past_close(&past);
-    votes_close(&votes);
-    return insight;
+    return compose_object(
+        poll.scope,
+        PARAMS(compose_text_at("poll", poll, "id"), compose_text_at("title", poll, "title"),
+               compose_text_at("state", poll, "state"),
+               param_flag("imported", answer_has(poll, "imported")),
+               compose_number_at("ballots", poll, "ballots"), param_number("since", since_ms),
+               compose_value("earlier", earlier), compose_value("archived", archived)));
 }
 
-json_t *insight_make(const struct report_source *source, const char *poll)
+/* Clears the scope of the work, and returns its result in the parent scope. */
+static struct answer finish(struct scope *work, struct answer result)
 {
-    return insight_make_since(source, poll, 0);
+    struct answer kept =
+        answer_keep(work->parent, work->failed ? answer_borrow(work, NULL) : result);
+    scope_clear(work);
+    return kept;
+}
+
+struct answer insight_make(struct source *source, const char *poll, uint64_t since_ms)
+{
+    ASSERT(source != NULL && poll != NULL);
+    struct scope work = {.parent = source->scope};
+    struct past past;
+    struct votes votes;
+    if (!past_read(&past, source, &work, poll, since_ms)) {
+        return finish(&work, answer_borrow(&work, NULL));
+    }
+    struct answer insight = describe(&past, since_ms);
+    size_t members = open_votes(&votes, &past);
+    insight_add_votes(insight, &votes, members);
+    votes_close(&votes);
+    if (!add_course(insight, source, &past)) {
+        return finish(&work, answer_borrow(&work, NULL));
+    }
+    findings_add(insight);
+    return finish(&work, insight);
 }
 
 /* --- Answers side by side --- */
 
 /* Returns an object with the number of voters for each answer to a question. */
-static json_t *write_counts(const struct votes_question *question)
+static struct answer count_answers(struct scope *scope, const struct votes_question *question)
 {
-    uint32_t *counts = votes_count(question);
+    uint32_t *counts = scope_own(scope, votes_count(question), memory_free);
     uint32_t end = answer_codes_end(&question->codes);
-    json_t *written = json_object();
-    bool good = written != NULL && counts != NULL;
-    for (uint32_t i = ANSWER_NONE + 1; good && i < end; i++) {
-        char text[ANSWER_TEXT_BYTES];
-        good = counts[i] == 0 ||
-               json_object_set_new(written, answer_codes_text(&question->codes, i, text),
-                                   json_integer(counts[i])) == 0;
+    struct answer all = compose_object(scope, NULL);
+    for (uint32_t i = ANSWER_NONE + 1; counts != NULL && i < end; i++) {
+        if (counts[i] > 0) {
+            compose_set(all, PARAMS(param_number(answer_codes_text(&question->codes, i, scope),
+                                                 counts[i])));
+        }
     }
-    memory_free(counts);
-    if (!good) {
-        json_decref(written);
-        return NULL;
-    }
-    return written;
+    return all;
 }
 
 /* Returns whether two members gave the same answer. If there is only one member, compares its
  * answer with the most frequent one. Returns JSON null if there is no comparison: two answers were
  * equally frequent, or all voters agreed. */
-static json_t *write_same(const struct votes_question *question, const uint32_t *answers,
-                          size_t count)
+static json_t *compare_answers(const struct votes_question *question, const uint32_t *answers,
+                               size_t count)
 {
     uint32_t second = count == 2 ? answers[1] : question->top;
     if (count == 0 || second == ANSWER_NONE || (count == 1 && question->most == question->voters)) {
@@ -143,57 +154,53 @@ static json_t *write_same(const struct votes_question *question, const uint32_t 
 }
 
 /* Adds a question to the list if all `members` answered it. */
-static bool add_question(json_t *list, const struct votes *votes, const struct votes_question *at,
-                         const char *const *members, size_t count)
+static void add_question(struct answer list, const struct votes *votes,
+                         const struct votes_question *at, const char *const *members, size_t count)
 {
     uint32_t answers[INSIGHT_MEMBERS_MAX] = {ANSWER_NONE};
-    json_t *texts = json_array();
-    bool good = texts != NULL;
-    bool has_all = true;
-    for (size_t i = 0; good && i < count; i++) {
-        char text[ANSWER_TEXT_BYTES];
+    for (size_t i = 0; i < count; i++) {
         const json_t *place = json_object_get(votes->places, members[i]);
         answers[i] = place == NULL ? ANSWER_NONE : votes_get(at, (size_t)json_integer_value(place));
-        has_all = has_all && answers[i] != ANSWER_NONE;
-        good = json_array_append_new(
-                   texts, json_string(answer_codes_text(&at->codes, answers[i], text))) == 0;
+        if (answers[i] == ANSWER_NONE) {
+            return;
+        }
     }
-    if (!good || !has_all) {
-        json_decref(texts);
-        return good;
+    struct scope round = {.parent = list.scope};
+    struct answer texts = compose_array(&round);
+    for (size_t i = 0; i < count; i++) {
+        compose_add_text(texts, answer_codes_text(&at->codes, answers[i], &round));
     }
-    return json_array_append_new(list, json_pack("{s:s, s:s, s:o, s:o, s:o}", "poll", at->poll,
-                                                 "question", at->question, "answers", texts, "same",
-                                                 write_same(at, answers, count), "all",
-                                                 write_counts(at))) == 0;
+    compose_add(list, PARAMS(param_text("poll", at->poll), param_text("question", at->question),
+                             compose_value("answers", texts),
+                             param_json("same", compare_answers(at, answers, count)),
+                             compose_value("all", count_answers(&round, at))));
+    scope_clear(&round);
 }
 
-json_t *insight_answers(const struct report_source *source, const char *poll, uint64_t since_ms,
-                        const char *const *members, size_t count)
+struct answer insight_answers(struct source *source, const char *poll, uint64_t since_ms,
+                              const char *const *members, size_t count)
 {
     ASSERT(source != NULL && poll != NULL && count <= INSIGHT_MEMBERS_MAX);
-    struct past past = {.count = 0};
+    struct scope work = {.parent = source->scope};
+    struct past past;
     struct votes votes;
-    size_t voters = 0;
-    json_t *list = json_array();
-    bool good = votes_open(&votes) && list != NULL &&
-                past_read_since(&past, source, poll, since_ms) && add_polls(&votes, &past, &voters);
+    if (!past_read(&past, source, &work, poll, since_ms)) {
+        return finish(&work, answer_borrow(&work, NULL));
+    }
+    struct answer list = compose_array(&work);
+    (void)open_votes(&votes, &past);
+    for (size_t i = 0; !work.failed && i < votes.count; i++) {
+        add_question(list, &votes, &votes.questions[i], members, count);
+    }
+    votes_close(&votes);
     uint64_t same = 0;
     uint64_t of = 0;
-    for (size_t i = 0; good && i < votes.count; i++) {
-        good = add_question(list, &votes, &votes.questions[i], members, count);
+    answer_foreach (question, list, "") {
+        same += answer_has(question, "same");
+        of += json_is_boolean(answer_at(question, "same").json);
     }
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *is_same = json_object_get(json_array_get(list, i), "same");
-        same += json_is_true(is_same);
-        of += json_is_boolean(is_same);
-    }
-    past_close(&past);
-    votes_close(&votes);
-    if (!good) {
-        json_decref(list);
-        return NULL;
-    }
-    return json_pack("{s:s, s:I, s:I, s:o}", "poll", poll, "same", (json_int_t)same, "of",
-                     (json_int_t)of, "questions", list);
+    return finish(
+        &work,
+        compose_object(&work, PARAMS(param_text("poll", poll), param_number("same", same),
+                                     param_number("of", of), compose_value("questions", list))));
 }

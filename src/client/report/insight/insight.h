@@ -12,28 +12,22 @@
 
 struct votes;
 
-/* Returns the facts about a poll as a JSON object, or NULL if a query failed or there is no
- * memory. */
-json_t *insight_make(const struct report_source *source, const char *poll) MUST_USE;
-
-/* Does the same as insight_make, but compares the poll only with polls that closed at `since_ms` or
- * later. */
-json_t *insight_make_since(const struct report_source *source, const char *poll, uint64_t since_ms)
-    MUST_USE;
+/* Returns the facts about a poll, in the scope of the source. Compares the poll only with polls
+ * that closed at `since_ms` or later. Fails as report_make does. */
+struct answer insight_make(struct source *source, const char *poll, uint64_t since_ms) MUST_USE;
 
 /* Adds the fields that compare the answers in several polls: `questions`, `pairs`, `majority` and
- * `independence`. `pairs` and `majority` consider only the first `members` members of `votes`.
- * Returns false if memory runs out. */
-bool insight_add_votes(json_t *insight, const struct votes *votes, size_t members) MUST_USE;
+ * `independence`. `pairs` and `majority` consider only the first `members` members of `votes`. */
+void insight_add_votes(struct answer insight, const struct votes *votes, size_t members);
 
-/* Appends the facts as text for a terminal. */
-void insight_write_text(const json_t *insight, const char *zone, struct buffer *buffer);
+/* Returns the facts as lines for a terminal. Long lines are not wrapped. */
+const char *insight_text(struct answer insight, const char *zone) MUST_USE;
 
 /* Returns the data behind the comparisons: the answers of up to INSIGHT_MEMBERS_MAX members to the
- * questions of the compared polls, and how often each answer was given. Returns NULL if a query
- * failed or there is no memory. */
+ * questions of the compared polls, and how often each answer was given. Fails as report_make
+ * does. */
 #define INSIGHT_MEMBERS_MAX 2u
-json_t *insight_answers(const struct report_source *source, const char *poll, uint64_t since_ms,
-                        const char *const *members, size_t count) MUST_USE;
+struct answer insight_answers(struct source *source, const char *poll, uint64_t since_ms,
+                              const char *const *members, size_t count) MUST_USE;
 
 #endif

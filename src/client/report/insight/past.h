@@ -9,30 +9,29 @@
 #define PAST_BALLOTS_MAX 20000u /* their ballots */
 
 struct past_poll {
-    json_t *poll;     /* the answer to poll.get, which has the questions */
-    json_t *ballots;  /* from poll_ballots_read */
-    bool is_archived; /* the node cannot read the archived ballots, so `ballots` is empty */
+    struct answer poll;    /* the answer to poll.get, which has the questions */
+    struct answer ballots; /* from poll_ballots_read */
+    bool is_archived;      /* the node cannot read the archived ballots, so `ballots` is empty */
 };
 
 struct past {
-    struct past_poll
-        polls[PAST_POLLS_MAX + 1]; /* the poll itself, then earlier polls, latest first */
+    /* The poll itself, and then the earlier polls, the latest first. */
+    struct past_poll polls[PAST_POLLS_MAX + 1];
     size_t count;
 };
 
-/* Reads the poll `id` and the polls that closed before it. Leaves out cancelled polls. Compares
- * imported polls only with imported ones, and other polls only with polls that were not imported.
- * Returns false after an error. The caller must call past_close in any case. */
-bool past_read(struct past *past, const struct report_source *source, const char *id) MUST_USE;
+/* Reads a poll with its ballots. Returns false if a query failed. */
+bool past_read_poll(struct past_poll *poll, struct source *source, struct scope *scope,
+                    const char *id) MUST_USE;
 
-/* Does the same as past_read, but leaves out polls that closed before `since_ms`. */
-bool past_read_since(struct past *past, const struct report_source *source, const char *id,
-                     uint64_t since_ms) MUST_USE;
+/* Reads the poll `id` and the polls that closed before it, at `since_ms` or later. Leaves out
+ * cancelled polls. Compares imported polls only with imported ones, and other polls only with polls
+ * that were not imported. Returns false if a query failed. */
+bool past_read(struct past *past, struct source *source, struct scope *scope, const char *id,
+               uint64_t since_ms) MUST_USE;
 
-/* Replaces the first poll, which must be open, by another open poll. Keeps the earlier polls,
- * because they are the same for all open polls. */
-bool past_replace_open(struct past *past, const struct report_source *source, const char *id)
-    MUST_USE;
-void past_close(struct past *past);
+/* Does the same for a `past` whose first poll was read already. */
+bool past_read_earlier(struct past *past, struct source *source, struct scope *scope,
+                       uint64_t since_ms) MUST_USE;
 
 #endif

@@ -1,70 +1,71 @@
 /* See period_votes.h. */
 #include "client/report/insight/period_votes.h"
 
-#include "common/json/convert.h"
 #include "client/report/insight/findings.h"
 #include "client/report/insight/insight.h"
 #include "client/report/insight/past.h"
-#include "client/report/order.h"
+#include "client/report/compose.h"
 
-bool period_votes_open(struct period_votes *period, const json_t *polls)
+static void choose(struct period_votes *period, struct answer poll)
 {
-    ASSERT(period != NULL);
-    size_t count = json_array_size(polls);
-    *period = (struct period_votes){.polls = json_object(), .count = count};
-    json_t *newest = order_by(polls, "number", "id");
-    bool good = votes_open(&period->votes) && period->polls != NULL && newest != NULL;
-    if (good && count > 0) {
-        json_t *last = json_array_get(polls, count - 1);
-        period->last = last;
-        good = json_object_set(period->polls, convert_text(last, "id"), last) == 0;
+    compose_set(period->polls, PARAMS(compose_value(answer_text(poll, "id"), poll)));
+}
+
+void period_votes_open(struct period_votes *period, struct answer polls)
+{
+    size_t count = answer_count(polls, "");
+    *period = (struct period_votes){.polls = compose_object(polls.scope, NULL), .count = count};
+    if (!votes_open(&period->votes)) {
+        scope_fail(polls.scope);
     }
+    if (count == 0) {
+        return;
+    }
+    period->last = answer_item(polls, count - 1);
+    choose(period, period->last);
+    struct answer by_number = compose_array(polls.scope);
+    compose_extend(by_number, polls);
+    compose_sort(by_number, "number", "id");
     uint64_t ballots = 0;
-    for (size_t i = count; good && i > 0 && ballots < PAST_BALLOTS_MAX; i--) {
-        json_t *poll = json_array_get(newest, i - 1);
-        if (poll != period->last && json_object_size(period->polls) <= PAST_POLLS_MAX) {
-            ballots += convert_u64(poll, "ballots");
-            good = json_object_set(period->polls, convert_text(poll, "id"), poll) == 0;
+    for (size_t i = count; i > 0 && ballots < PAST_BALLOTS_MAX; i--) {
+        struct answer poll = answer_item(by_number, i - 1);
+        if (poll.json != period->last.json && answer_count(period->polls, "") <= PAST_POLLS_MAX) {
+            ballots += answer_u64(poll, "ballots");
+            choose(period, poll);
         }
     }
-    json_decref(newest);
-    return good;
 }
 
 void period_votes_close(struct period_votes *period)
 {
     votes_close(&period->votes);
-    json_decref(period->polls);
 }
 
-bool period_votes_add(struct period_votes *period, const json_t *poll, const json_t *decisions,
+void period_votes_add(struct period_votes *period, const char *poll, struct answer decisions,
                       const json_t *ballots)
 {
-    const char *id = convert_text(poll, "id");
-    bool good = true;
-    for (size_t i = 0;
-         good && json_object_get(period->polls, id) != NULL && i < json_array_size(decisions);
-         i++) {
-        const json_t *tally = json_object_get(json_array_get(decisions, i), "tally");
-        good = votes_add(&period->votes, id, tally, ballots);
+    if (answer_field(period->polls, poll).json == NULL) {
+        return;
     }
-    return good;
+    answer_foreach (decision, decisions, "") {
+        if (!votes_add(&period->votes, poll, answer_at(decision, "tally").json, ballots)) {
+            scope_fail(period->polls.scope);
+        }
+    }
 }
 
-json_t *period_votes_write(const struct period_votes *period, uint64_t since_ms)
+struct answer period_votes_write(const struct period_votes *period, uint64_t since_ms)
 {
     size_t members = json_object_size(period->votes.places);
     if (members == 0) {
-        return json_null();
+        return answer_borrow(period->polls.scope, json_null());
     }
-    json_t *insight = json_pack("{s:s, s:I, s:I, s:I}", "poll", convert_text(period->last, "id"),
-                                "since", (json_int_t)since_ms, "polls",
-                                (json_int_t)json_object_size(period->polls), "of",
-                                (json_int_t)period->count);
-    if (insight == NULL || !insight_add_votes(insight, &period->votes, members) ||
-        !findings_add(insight)) {
-        json_decref(insight);
-        return NULL;
-    }
+    struct answer insight = compose_object(
+        period->polls.scope,
+        PARAMS(compose_text_at("poll", period->last, "id"), param_number("since", since_ms),
+               param_number("polls", answer_count(period->polls, "")),
+               param_number("of", period->count)));
+    insight_add_votes(insight, &period->votes, members);
+    findings_add(insight);
     return insight;
 }

@@ -4,27 +4,28 @@
 #define REPORT_INSIGHT_PERIOD_VOTES_H
 
 #include "client/report/insight/votes.h"
+#include "client/answer/answer.h"
 
 struct period_votes {
     struct votes votes;
-    json_t *polls;      /* the polls that are compared, by id */
-    uint64_t count;     /* number of closed polls in the period */
-    const json_t *last; /* the poll that closed last */
+    struct answer polls; /* the polls that are compared, by id */
+    uint64_t count;      /* number of closed polls in the period */
+    struct answer last;  /* the poll that closed last */
 };
 
 /* Chooses the polls to compare: the same ones that `conclave insight` compares for the last poll of
  * the period. `polls` has the closed polls of the period, in the order in which they closed.
- * Returns false if memory runs out. The caller must call period_votes_close in any case. */
-bool period_votes_open(struct period_votes *period, const json_t *polls) MUST_USE;
+ * The caller must call period_votes_close. */
+void period_votes_open(struct period_votes *period, struct answer polls);
 void period_votes_close(struct period_votes *period);
 
 /* Adds the answers in the ballots of a poll. Ignores polls that were not chosen. `decisions` has
- * the decisions of the poll. Returns false if memory runs out. */
-bool period_votes_add(struct period_votes *period, const json_t *poll, const json_t *decisions,
-                      const json_t *ballots) MUST_USE;
+ * the decisions of the poll. */
+void period_votes_add(struct period_votes *period, const char *poll, struct answer decisions,
+                      const json_t *ballots);
 
-/* Returns the object `insight` of the report, or JSON null if nobody voted. Returns NULL if memory
- * runs out. `since_ms` is the beginning of the period. */
-json_t *period_votes_write(const struct period_votes *period, uint64_t since_ms) MUST_USE;
+/* Returns the object `insight` of the report, or JSON null if nobody voted. `since_ms` is the
+ * beginning of the period. */
+struct answer period_votes_write(const struct period_votes *period, uint64_t since_ms) MUST_USE;
 
 #endif

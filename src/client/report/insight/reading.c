@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "client/report/insight/course.h"
-#include "client/report/source.h"
 #include "client/report/words.h"
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
 
 /* Words of a proposal that were published at the same time. */
 struct part {
@@ -24,8 +24,8 @@ struct part {
 struct parts {
     struct part *list; /* the latest publication first */
     size_t count;
-    json_t *proposals; /* array that owns the strings of the parts */
-    uint64_t unknown;  /* proposals whose text is in an archive that the node cannot read */
+    struct scope *scope; /* owns the list and its texts */
+    uint64_t unknown;    /* proposals whose text is in an archive that the node cannot read */
 };
 
 /* --- The texts --- */
@@ -40,9 +40,9 @@ static int compare_hashes(const void *first, const void *second)
 /* Appends the hashes of all words to `hashes`, and sorts them. Returns the length of the text in
  * words. In scripts without spaces, each character and its successor have a hash, and two
  * characters count as one word. */
-static uint64_t read_words(const json_t *proposal, struct buffer *hashes)
+static uint64_t read_words(struct answer proposal, struct buffer *hashes)
 {
-    struct words words = {slice_of_text(convert_text(proposal, "body"))};
+    struct words words = {slice_of_text(answer_text(proposal, "body"))};
     struct word word;
     uint64_t halves = 0;
     while (words_next(&words, &word)) {
@@ -76,81 +76,80 @@ static uint64_t count_new(const struct buffer *text, const struct buffer *before
     return found;
 }
 
-static json_t *ask_revision(const struct report_source *source, const char *id, uint64_t revision)
+static struct answer ask_revision(struct source *source, struct scope *scope, const char *id,
+                                  uint64_t revision)
 {
-    return source->ask(source->context, "proposal.get",
-                       json_pack("{s:s, s:I}", "id", id, "revision", (json_int_t)revision));
+    return source_ask(source, "proposal.get",
+                      PARAMS(param_text("id", id), param_number("revision", revision)),
+                      .scope = scope, .may_be_archived = true);
 }
 
 /* Adds the words of a proposal as one part for the submission, and another part for the words that
- * are new in this revision. `before` is the previous revision, or NULL if there is none. */
-static bool add_text(struct parts *parts, const char *question, const json_t *proposal,
-                     const json_t *before, uint64_t revision)
+ * are new in this revision. `before` is the previous revision, which is missing for the first. */
+static void add_text(struct parts *parts, const char *question, struct answer proposal,
+                     struct answer before, uint64_t revision)
 {
-    struct buffer hashes;
-    struct buffer old;
-    const json_t *history = json_object_get(proposal, "history");
-    const json_t *first = json_array_get(history, 0);
-    const json_t *last = json_array_get(history, (size_t)revision - 1);
-    struct part part = {.question = question,
-                        .proposal = convert_text(proposal, "id"),
-                        .author = convert_text(first, "author"),
-                        .since_ms = convert_u64(first, "time")};
-    buffer_init(&hashes, SIZE_MAX);
-    buffer_init(&old, SIZE_MAX);
-    uint64_t words = read_words(proposal, &hashes);
-    (void)read_words(before, &old);
-    uint64_t added = before == NULL ? 0 : count_new(&hashes, &old);
+    struct buffer *hashes = scope_buffer(before.scope, SIZE_MAX);
+    struct buffer *old = scope_buffer(before.scope, SIZE_MAX);
+    if (hashes == NULL || old == NULL) {
+        return;
+    }
+    uint64_t words = read_words(proposal, hashes);
+    (void)read_words(before, old);
+    uint64_t added = before.json == NULL ? 0 : count_new(hashes, old);
     added = added < words ? added : words;
-    bool good = hashes.status == CONCLAVE_OK && old.status == CONCLAVE_OK;
-    buffer_close(&hashes);
-    buffer_close(&old);
-    part.words = words - added;
-    parts->list[parts->count++] = part;
-    part.words = added;
-    part.author = convert_text(last, "author");
-    part.since_ms = convert_u64(last, "time");
-    parts->list[parts->count] = part;
-    parts->count += added > 0;
-    return good;
+    if (hashes->status != CONCLAVE_OK || old->status != CONCLAVE_OK) {
+        scope_fail(parts->scope);
+    }
+    const char *id = answer_text(proposal, "id");
+    struct answer first = answer_at(proposal, "history.0");
+    struct answer last = answer_item(answer_at(proposal, "history"), (size_t)revision - 1);
+    parts->list[parts->count++] = (struct part){question, id, answer_text(first, "author"),
+                                                answer_u64(first, "time"), words - added};
+    if (added > 0) {
+        parts->list[parts->count++] = (struct part){question, id, answer_text(last, "author"),
+                                                    answer_u64(last, "time"), added};
+    }
 }
 
 /* Adds the text of a proposal. `about` is the question about it, or one of its options. */
-static bool read_text(struct parts *parts, const struct report_source *source, const char *question,
-                      const json_t *about)
+static bool read_text(struct parts *parts, struct source *source, const char *question,
+                      struct answer about)
 {
-    const char *id = convert_text(about, "proposal");
-    uint64_t revision = convert_u64(about, "proposal_revision");
+    const char *id = answer_text(about, "proposal");
+    uint64_t revision = answer_u64(about, "proposal_revision");
     if (id[0] == '\0' || revision == 0) {
         return true; /* without a proposal there is only a title */
     }
-    json_t *before = NULL;
-    json_t *proposal = ask_revision(source, id, revision);
-    bool good = proposal != NULL;
-    if (good && revision > 1) {
-        before = ask_revision(source, id, revision - 1);
-        good = before != NULL;
+    struct scope round = {.parent = parts->scope};
+    struct answer proposal = ask_revision(source, parts->scope, id, revision);
+    struct answer before = proposal.json != NULL && revision > 1
+                               ? ask_revision(source, &round, id, revision - 1)
+                               : answer_borrow(&round, NULL);
+    if (source->code == CONCLAVE_OK) {
+        add_text(parts, question, proposal, before, revision);
     }
-    if (good) {
-        good = add_text(parts, question, proposal, before, revision);
-    } else if (source_is_archived(source)) {
-        parts->unknown++;
-        good = true;
-    }
-    good = good && (proposal == NULL || json_array_append(parts->proposals, proposal) == 0);
-    json_decref(proposal);
-    json_decref(before);
-    return good;
+    scope_clear(&round);
+    parts->unknown += source->code == CONCLAVE_ARCHIVED;
+    return source->code == CONCLAVE_OK || source->code == CONCLAVE_ARCHIVED;
 }
 
-/* Adds the texts of the proposals that a question and its options are about. */
-static bool read_texts(struct parts *parts, const struct report_source *source, const json_t *tally)
+/* Adds the texts of the proposals that the questions of a poll and their options are about. Returns
+ * false if a query failed or memory ran out. */
+static bool read_texts(struct parts *parts, struct source *source, struct answer poll)
 {
-    const char *question = convert_text(tally, "question");
-    const json_t *options = json_object_get(tally, "options");
-    bool good = read_text(parts, source, question, tally);
-    for (size_t i = 0; good && i < json_array_size(options); i++) {
-        good = read_text(parts, source, question, json_array_get(options, i));
+    size_t texts = 0;
+    answer_foreach (tally, poll, "questions") {
+        texts += 1 + answer_count(tally, "options");
+    }
+    parts->list = scope_allocate(parts->scope, 2 * texts, sizeof *parts->list);
+    bool good = parts->list != NULL;
+    answer_foreach (tally, poll, "questions") {
+        const char *question = answer_text(tally, "question");
+        good = good && read_text(parts, source, question, tally);
+        answer_foreach (option, tally, "options") {
+            good = good && read_text(parts, source, question, option);
+        }
     }
     return good;
 }
@@ -210,89 +209,76 @@ static struct haste find_haste(const struct parts *parts, const json_t *ballot, 
     return worst;
 }
 
-static bool take_person(void *persons, json_t *member)
-{
-    return strcmp(convert_text(member, "kind"), "person") != 0 ||
-           json_object_set_new(persons, convert_text(member, "id"), json_true()) == 0;
-}
-
-/* Returns the set of the members who are persons. Returns an empty set if every ballot left enough
- * time for a person, because the kinds are then not needed. Returns NULL after an error. */
-static json_t *read_persons(const struct report_source *source, const struct parts *parts,
-                            const json_t *ballots)
+/* Adds the ids of the members who are persons to the object `persons`. Adds none if every ballot
+ * left enough time for a person, because the kinds are then not needed. Returns false if a query
+ * failed. */
+static bool read_persons(struct source *source, const struct parts *parts, struct answer ballots,
+                         struct answer persons)
 {
     bool is_needed = false;
-    json_t *persons = json_object();
-    for (size_t i = 0; !is_needed && i < json_array_size(ballots); i++) {
-        const json_t *ballot = json_array_get(ballots, i);
-        is_needed = find_haste(parts, ballot, COURSE_PERSON_MS_PER_WORD).first != NULL;
+    answer_foreach (ballot, ballots, "") {
+        is_needed = is_needed ||
+                    find_haste(parts, ballot.json, COURSE_PERSON_MS_PER_WORD).first != NULL;
     }
-    if (persons == NULL || (is_needed && !source_list(source, "member.list", json_object(), "id",
-                                                      take_person, persons))) {
-        json_decref(persons);
-        return NULL;
+    if (!is_needed) {
+        return true;
     }
-    return persons;
-}
-
-/* Returns the ballots that were cast too early, or NULL if memory runs out. */
-static json_t *find_ballots(const struct parts *parts, const json_t *persons, const json_t *ballots)
-{
-    json_t *items = json_array();
-    bool good = items != NULL;
-    for (size_t i = 0; good && i < json_array_size(ballots); i++) {
-        const json_t *ballot = json_array_get(ballots, i);
-        const char *id = convert_text(ballot, "member");
-        bool is_person = json_object_get(persons, id) != NULL;
-        struct haste haste = find_haste(
-            parts, ballot, is_person ? COURSE_PERSON_MS_PER_WORD : COURSE_MODEL_MS_PER_WORD);
-        if (haste.first != NULL) {
-            good =
-                json_array_append_new(
-                    items, json_pack("{s:s, s:b, s:s, s:I, s:I, s:I}", "member", id, "person",
-                                     is_person, "proposal", haste.first->proposal, "words",
-                                     (json_int_t)haste.words, "needed", (json_int_t)haste.needed_ms,
-                                     "after", (json_int_t)haste.after_ms)) == 0;
+    struct pager members = pager_open(source, "id", "member.list", .scope = persons.scope);
+    pager_foreach (member, &members) {
+        if (answer_is(member, "kind", "person")) {
+            compose_set(persons, PARAMS(param_flag(answer_text(member, "id"), true)));
         }
     }
-    if (!good) {
-        json_decref(items);
-        return NULL;
-    }
-    return items;
+    return members.code == CONCLAVE_OK;
 }
 
-json_t *course_reading(const struct report_source *source, const struct past_poll *poll)
+/* Adds the ballots that were cast too early to the array `items`. Returns false after an error. */
+static bool add_ballots(struct parts *parts, struct source *source, const struct past_poll *poll,
+                        struct answer items)
+{
+    struct answer persons = compose_object(parts->scope, NULL);
+    if (!read_texts(parts, source, poll->poll)) {
+        return false;
+    }
+    qsort(parts->list, parts->count, sizeof *parts->list, compare_parts);
+    if (!read_persons(source, parts, poll->ballots, persons)) {
+        return false;
+    }
+    answer_foreach (ballot, poll->ballots, "") {
+        const char *id = answer_text(ballot, "member");
+        bool is_person = answer_field(persons, id).json != NULL;
+        struct haste haste = find_haste(
+            parts, ballot.json, is_person ? COURSE_PERSON_MS_PER_WORD : COURSE_MODEL_MS_PER_WORD);
+        if (haste.first != NULL) {
+            compose_add(items, PARAMS(param_text("member", id), param_flag("person", is_person),
+                                      param_text("proposal", haste.first->proposal),
+                                      param_number("words", haste.words),
+                                      param_number("needed", haste.needed_ms),
+                                      param_number("after", haste.after_ms)));
+        }
+    }
+    return true;
+}
+
+struct answer course_reading(struct source *source, const struct past_poll *poll)
 {
     ASSERT(source != NULL && poll != NULL);
-    const json_t *questions = json_object_get(poll->poll, "questions");
-    bool is_imported = !convert_is_null(poll->poll, "imported");
-    size_t count = is_imported ? 0 : json_array_size(questions);
-    size_t texts = count;
-    for (size_t i = 0; i < count; i++) {
-        texts += json_array_size(json_object_get(json_array_get(questions, i), "options"));
-    }
-    struct parts parts = {.list = memory_allocate_zeroed(2 * texts + 1, sizeof *parts.list),
-                          .proposals = json_array()};
-    json_t *items = NULL;
+    struct scope *scope = poll->poll.scope;
+    struct scope work = {.parent = scope};
+    struct parts parts = {.scope = &work};
+    struct answer items = compose_array(scope);
+    bool is_imported = answer_has(poll->poll, "imported");
+    bool good = is_imported || add_ballots(&parts, source, poll, items);
     uint64_t words = 0;
-    bool good = parts.list != NULL && parts.proposals != NULL;
-    for (size_t i = 0; good && i < count; i++) {
-        good = read_texts(&parts, source, json_array_get(questions, i));
-    }
-    if (good) {
-        qsort(parts.list, parts.count, sizeof *parts.list, compare_parts);
-        json_t *persons = read_persons(source, &parts, poll->ballots);
-        items = persons == NULL ? NULL : find_ballots(&parts, persons, poll->ballots);
-        json_decref(persons);
-    }
     for (size_t i = 0; i < parts.count; i++) {
         words += parts.list[i].words;
     }
-    memory_free(parts.list);
-    json_decref(parts.proposals);
-    return items == NULL ? NULL
-                         : json_pack("{s:I, s:I, s:s?, s:o}", "words", (json_int_t)words,
-                                     "unknown_texts", (json_int_t)parts.unknown, "why",
-                                     is_imported ? "imported" : NULL, "items", items);
+    scope_clear(&work);
+    if (!good) {
+        return answer_borrow(scope, NULL);
+    }
+    return compose_object(
+        scope, PARAMS(param_number("words", words), param_number("unknown_texts", parts.unknown),
+                      compose_text_or_null("why", is_imported ? "imported" : NULL),
+                      compose_value("items", items)));
 }

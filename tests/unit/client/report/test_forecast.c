@@ -15,6 +15,8 @@
 
 #define EARLIER 10u
 
+static struct scope scope; /* owns the polls of a test */
+
 /* Returns the ballots of a poll that opened at `hour`. `hours` has the times of the ballots, in
  * hours after the opening, and ends with 0. */
 static json_t *ballots_of(unsigned hour, const unsigned *hours)
@@ -41,7 +43,8 @@ static void set_poll(struct past *past, size_t i, const char *state, const unsig
         "'heads']}}]}",
         state, hour, hour + 100, hour + 100, json_array_size(ballots));
     report_put_times(poll);
-    past->polls[i] = (struct past_poll){.poll = poll, .ballots = ballots};
+    past->polls[i] = (struct past_poll){.poll = answer_own(&scope, poll),
+                                        .ballots = answer_own(&scope, ballots)};
 }
 
 /* Sets `past` to an open poll in which 4 of 10 members have voted, and ten earlier ones. */
@@ -55,28 +58,25 @@ static void set_past(struct past *past)
     for (size_t i = 1; i < past->count; i++) {
         set_poll(past, i, "closed", i % 2 == 0 ? quiet : busy);
     }
-    json_object_set_new(past->polls[0].poll, "quorum_missing", json_integer(2));
+    json_object_set_new(past->polls[0].poll.json, "quorum_missing", json_integer(2));
 }
 
 /* Returns the forecast at half of the open poll's time, which is 1,050 hours after the start. */
 static json_t *make(const struct past *past)
 {
     json_t *answers = report_json("{'cluster.get': {'time': '@1050'}}");
-    const struct report_source source = report_source_of(answers);
-    json_t *forecast = forecast_make(past, &source);
+    struct json_source fake;
+    struct source *source = report_source_open(&fake, answers);
+    json_t *forecast = json_source_close(&fake, forecast_make(past, source));
     json_decref(answers);
     return forecast;
 }
 
 static void expect_text(const json_t *forecast, const char *expected)
 {
-    struct buffer buffer;
-    buffer_init(&buffer, 4096);
-    forecast_write_text(forecast, NULL, &buffer);
-    assert_int_equal(buffer.status, CONCLAVE_OK);
-    assert_int_equal(buffer.size, strlen(expected));
-    assert_memory_equal(buffer.data, expected, buffer.size);
-    buffer_close(&buffer);
+    struct scope texts = {0};
+    assert_string_equal(forecast_text(answer_borrow(&texts, forecast), NULL), expected);
+    scope_clear(&texts);
 }
 
 /* Expects three more votes, and a quorum after 80 of 100 hours. This is at @1080, or 45 days after
@@ -103,12 +103,12 @@ static void the_object_and_its_text(void **state)
                 "a forecast was right in 5 of 5 earlier polls).\n");
     json_decref(expected);
     json_decref(forecast);
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 static void set(const struct past *past, size_t i, const char *field, const char *value)
 {
-    assert_int_equal(json_object_set_new(past->polls[i].poll, field, report_json(value)), 0);
+    assert_int_equal(json_object_set_new(past->polls[i].poll.json, field, report_json(value)), 0);
 }
 
 /* A poll is not comparable if it had another electorate, was less than half or more than twice as
@@ -122,7 +122,7 @@ static void only_comparable_polls_count(void **state)
     set(&past, 2, "closes_at", "'@849'"); /* 49 hours instead of 100 */
     set(&past, 3, "closes_at", "'@902'"); /* 202 hours */
     set(&past, 4, "imported", "{'source': 'minutes'}");
-    json_array_clear(past.polls[5].ballots);
+    json_array_clear(past.polls[5].ballots.json);
     set(&past, 6, "closes_at", "'@450'"); /* 50 hours are enough */
     json_t *forecast = make(&past);
     model_expect_at(forecast, "earlier_polls", "5");
@@ -132,7 +132,7 @@ static void only_comparable_polls_count(void **state)
                 "\nTurnout at the end: no forecast, because too few comparable polls have "
                 "ended.\n");
     json_decref(forecast);
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 /* There is no forecast for the quorum if it is reached already. There is also none for a quorum by
@@ -155,7 +155,7 @@ static void quorums_without_a_forecast(void **state)
     forecast = make(&past);
     model_expect_at(forecast, "quorum", "null");
     json_decref(forecast);
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 /* A ballot with only a review does not count as a vote. It comes from an expert outside the
@@ -167,11 +167,11 @@ static void reviews_are_no_votes(void **state)
     set_past(&past);
     json_t *review = report_json("{'ballot': 1, 'time': '@1045', 'answers': [{'q': 'a', 'a': null, "
                                  "'review': 'approve'}]}");
-    assert_int_equal(json_array_append_new(past.polls[0].ballots, review), 0);
+    assert_int_equal(json_array_append_new(past.polls[0].ballots.json, review), 0);
     json_t *forecast = make(&past);
     model_expect_at(forecast, "voted", "4");
     json_decref(forecast);
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 static void nothing_to_forecast(void **state)
@@ -187,7 +187,7 @@ static void nothing_to_forecast(void **state)
     set(&past, 0, "state", "'closed'");
     forecast = make(&past);
     assert_true(json_is_null(forecast));
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 /* Expects the text of a quorum that is expected at these times. */
@@ -227,14 +227,15 @@ static void a_query_or_memory_may_fail(void **state)
     struct past past;
     set_past(&past);
     json_t *answers = report_json("{'broken': 'cluster.get'}");
-    const struct report_source source = report_source_of(answers);
-    assert_null(forecast_make(&past, &source));
+    struct json_source fake;
+    struct source *source = report_source_open(&fake, answers);
+    assert_null(json_source_close(&fake, forecast_make(&past, source)));
     json_decref(answers);
-    memory_fault_arm(5); /* the fifth of the eleven allocations, one for each poll */
+    memory_fault_arm(10); /* after the query: the votes of one of the eleven polls */
     assert_null(make(&past));
     assert_int_equal(memory_fault_hit(), 1);
     memory_fault_arm(0);
-    past_close(&past);
+    scope_clear(&scope);
 }
 
 int main(void)

@@ -66,7 +66,6 @@ static const char *const lunch =
 static json_t *ask(void *context, const char *method, json_t *params)
 {
     json_t *answers = context;
-    const struct report_source lists = report_source_of(answers);
     char name[64] = "";
     if (strcmp(method, "poll.get") == 0) {
         (void)snprintf(name, sizeof name, "%s", convert_text(params, "id"));
@@ -78,9 +77,8 @@ static json_t *ask(void *context, const char *method, json_t *params)
     }
     if (name[0] == '\0' || strcmp(convert_text(answers, "broken"), method) == 0 ||
         strcmp(convert_text(answers, "archived"), method) == 0) {
-        return lists.ask(answers, method, params);
+        return report_source_ask(answers, method, params);
     }
-    json_decref(params);
     json_t *answer = json_object_get(json_object_get(answers, method), name);
     assert_non_null(answer);
     return json_is_array(answer) ? json_pack("{s:O}", "items", answer) : json_incref(answer);
@@ -89,9 +87,10 @@ static json_t *ask(void *context, const char *method, json_t *params)
 /* Returns the insight of a poll, and releases `answers`. */
 static json_t *make(json_t *answers, const char *poll)
 {
-    struct report_source source = report_source_of(answers);
-    source.ask = ask;
-    json_t *insight = insight_make(&source, poll);
+    struct json_source fake;
+    struct source *source = report_source_open(&fake, answers);
+    fake.ask = ask;
+    json_t *insight = json_source_close(&fake, insight_make(source, poll, 0));
     json_decref(answers);
     return insight;
 }
@@ -302,7 +301,10 @@ static void expect_text(json_t *answers, const char *poll, const char *expected)
     struct buffer buffer;
     json_t *insight = make(answers, poll);
     buffer_init(&buffer, 65536);
-    insight_write_text(insight, NULL, &buffer);
+    struct scope scope = {0};
+    const char *text = insight_text(answer_borrow(&scope, insight), NULL);
+    buffer_append(&buffer, text, strlen(text));
+    scope_clear(&scope);
     buffer_append(&buffer, "", 1);
     assert_int_equal(buffer.status, CONCLAVE_OK);
     assert_string_equal((const char *)buffer.data, expected);
@@ -369,10 +371,11 @@ static void answers_side_by_side(void **state)
     (void)state;
     json_t *answers = report_json(lunch);
     const char *const members[] = {"ann", "eve"};
-    struct report_source source = report_source_of(answers);
-    source.ask = ask;
-    json_t *both = insight_answers(&source, "lunch", 0, members, 2);
-    json_t *one = insight_answers(&source, "lunch", 0, members, 1);
+    struct json_source fake;
+    struct source *source = report_source_open(&fake, answers);
+    fake.ask = ask;
+    json_t *both = json_incref(insight_answers(source, "lunch", 0, members, 2).json);
+    json_t *one = json_source_close(&fake, insight_answers(source, "lunch", 0, members, 1));
     model_expect(both, "{'poll': 'lunch', 'same': 0, 'of': 1, 'questions': [{'poll': 'lunch', "
                        "'question': 'q', 'answers': ['yes', 'no'], 'same': false, "
                        "'all': {'no': 1, 'yes': 4}}]}");

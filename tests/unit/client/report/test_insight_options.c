@@ -75,12 +75,13 @@ static void what_the_same_answer_is(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct votes votes;
-        char text[ANSWER_TEXT_BYTES];
+        struct scope scope = {0};
         assert_true(votes_open(&votes));
         add(&votes, cases[i].question, cases[i].answers);
         const struct votes_question *question = &votes.questions[0];
-        assert_string_equal(answer_codes_text(&question->codes, question->answers[0], text),
+        assert_string_equal(answer_codes_text(&question->codes, question->answers[0], &scope),
                             cases[i].first);
+        scope_clear(&scope);
         assert_int_equal(question->voters, 2);
         assert_int_equal(question->same, cases[i].is_same);
         votes_close(&votes);

@@ -39,7 +39,8 @@ static void add_all(struct period_votes *period, const json_t *polls, const char
                                      "{'member': '%s', 'answers': [{'q': 'q', 'a': '%s'}]}, "
                                      "{'member': 'cat', 'answers': [{'q': 'q', 'a': '%s'}]}]",
                                      ann, ann, third, ann, cat);
-        assert_true(period_votes_add(period, poll, decisions, ballots));
+        period_votes_add(period, json_string_value(json_object_get(poll, "id")),
+                         answer_borrow(period->polls.scope, decisions), ballots);
         json_decref(ballots);
     }
     json_decref(decisions);
@@ -53,9 +54,10 @@ static void many_polls(void **state)
     (void)state;
     struct period_votes period;
     json_t *polls = polls_of(30);
-    assert_true(period_votes_open(&period, polls));
+    struct scope scope = {0};
+    period_votes_open(&period, answer_own(&scope, polls));
     add_all(&period, polls, "bob");
-    json_t *insight = period_votes_write(&period, 1797206400123);
+    json_t *insight = period_votes_write(&period, 1797206400123).json;
     model_expect_at(insight, "poll", "'p1'");
     model_expect_at(insight, "polls", "%u", PAST_POLLS_MAX + 1);
     model_expect_at(insight, "of", "30");
@@ -64,9 +66,9 @@ static void many_polls(void **state)
                     "questions. On average, two voters agree on 7.', 'show': "
                     "['conclave insight p1 ann bob --since 2026-12-14T00:00:00.123Z']}");
     model_expect_at(insight, "more", "0");
-    json_decref(insight);
-    json_decref(polls);
+    assert_false(scope.failed);
     period_votes_close(&period);
+    scope_clear(&scope);
 }
 
 /* On each question, 3 of 6 pairs agree. These three pairs form a group, and get no findings of
@@ -76,18 +78,19 @@ static void a_group(void **state)
     (void)state;
     struct period_votes period;
     json_t *polls = polls_of(20);
-    assert_true(period_votes_open(&period, polls));
+    struct scope scope = {0};
+    period_votes_open(&period, answer_own(&scope, polls));
     add_all(&period, polls, "dan");
-    json_t *insight = period_votes_write(&period, 0);
+    json_t *insight = period_votes_write(&period, 0).json;
     model_expect_at(insight, "findings.0",
                     "{'about': 'group', 'text': 'ann, bob and dan gave the same answers to all 20 "
                     "questions. On average, two voters agree on 10.', 'show': "
                     "['conclave insight p1 ann bob']}");
     model_expect_at(insight, "findings.1.about", "'majority'");
     model_expect_at(insight, "more", "0");
-    json_decref(insight);
-    json_decref(polls);
+    assert_false(scope.failed);
     period_votes_close(&period);
+    scope_clear(&scope);
 }
 
 static void no_votes(void **state)
@@ -95,11 +98,13 @@ static void no_votes(void **state)
     (void)state;
     struct period_votes period;
     json_t *polls = json_array();
-    assert_true(period_votes_open(&period, polls));
-    json_t *insight = period_votes_write(&period, 0);
+    struct scope scope = {0};
+    period_votes_open(&period, answer_own(&scope, polls));
+    json_t *insight = period_votes_write(&period, 0).json;
     assert_true(json_is_null(insight));
-    json_decref(polls);
+    assert_false(scope.failed);
     period_votes_close(&period);
+    scope_clear(&scope);
 }
 
 int main(void)

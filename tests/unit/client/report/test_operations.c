@@ -20,8 +20,10 @@
 
 #define PARTS 3u
 
+static struct scope scope; /* owns the texts of all tests */
+
 /* The answer to requests that contain all of these parts. */
-struct answer {
+struct response {
     const char *parts[PARTS];
     const char *body;
 };
@@ -47,7 +49,7 @@ struct answer {
 
 /* The server's answers for the period from 1797903420 to 1797903870 (Unix time). The first one that
  * matches a request is sent. */
-static const struct answer answers[] = {
+static const struct response answers[] = {
     {{QUERY, "query=time"}, TIME("1797903891.831")},
     {{QUERY, JOBS}, VECTOR("{\"metric\":{\"job\":\"conclave\"},\"value\":[1797903870,\"3\"]}")},
     {{RANGE, "query=max%28max"}, MATRIX("")},
@@ -73,7 +75,7 @@ static const struct answer answers[] = {
     {{QUERY, "query=max_over_time"}, VECTOR(OF_NODE("2", "0.0004950638648590704"))},
 };
 
-static bool matches(const struct answer *answer, const char *request)
+static bool matches(const struct response *answer, const char *request)
 {
     bool all = true;
     for (size_t i = 0; i < PARTS; i++) {
@@ -87,7 +89,7 @@ static bool matches(const struct answer *answer, const char *request)
 static void serve(void *context, int client, const char *request)
 {
     const char *body = NULL;
-    for (const struct answer *own = context; body == NULL && own->body != NULL; own++) {
+    for (const struct response *own = context; body == NULL && own->body != NULL; own++) {
         body = matches(own, request) ? own->body : NULL;
     }
     for (size_t i = 0; body == NULL && i < sizeof answers / sizeof answers[0]; i++) {
@@ -99,7 +101,7 @@ static void serve(void *context, int client, const char *request)
 
 /* --- Reports --- */
 
-static struct answer none[] = {{.body = NULL}};
+static struct response none[] = {{.body = NULL}};
 
 /* Returns a report without operations, for the period of `answers`. */
 static json_t *new_report(void)
@@ -112,11 +114,11 @@ static json_t *new_report(void)
 
 /* Adds the operations to a report. The answers in `own` take precedence over those of the
  * server. */
-static json_t *add_to(json_t *report, struct answer *own)
+static json_t *add_to(json_t *report, struct response *own)
 {
-    char problem[OPERATIONS_PROBLEM_BYTES] = "";
     struct fake_http *server = fake_http_start(serve, own);
-    if (!operations_add(report, fake_http_url(server), problem)) {
+    const char *problem = operations_add(answer_borrow(&scope, report), fake_http_url(server));
+    if (problem != NULL) {
         fail_msg("%s", problem);
     }
     fake_http_stop(server);
@@ -177,7 +179,7 @@ static void a_node_was_down(void **state)
 static void the_cluster_was_down(void **state)
 {
     (void)state;
-    static struct answer own[] = {
+    static struct response own[] = {
         {{QUERY, "query=time"}, TIME("1797904270.002")},
         {{RANGE, "query=max%28max"}, MATRIX("{\"metric\":{}," DOWN "}")},
         {{QUERY, "query=avg_over_time"}, VECTOR(OF_NODE("1", "0.1481481481481481"))},
@@ -220,7 +222,7 @@ static void the_cluster_was_down(void **state)
 static void missing_data_is_reported(void **state)
 {
     (void)state;
-    static struct answer own[] = {
+    static struct response own[] = {
         {{QUERY, "query=count_over_time"}, NUMBER("5")},
         {{QUERY, SLOW, "time=1797903420.000"}, VECTOR("")},
         {{QUERY, ALL}, VECTOR("")},
@@ -243,7 +245,7 @@ static void missing_data_is_reported(void **state)
 static void resources_above_the_threshold(void **state)
 {
     (void)state;
-    static struct answer own[] = {
+    static struct response own[] = {
         {{RANGE, "conclave_disk_free_bytes"},
          MATRIX("{\"metric\":{\"instance\":\"127.0.0.1:24202\"},\"values\":"
                 "[[1797903600,\"0.9\"],[1797903660,\"0.9\"]]}")},
@@ -270,15 +272,15 @@ static void resources_above_the_threshold(void **state)
 
 /* Expects this problem, and the report to stay unchanged. `path` is appended to the server's
  * address. */
-static void expect_problem(struct answer *own, const char *path, const char *expected)
+static void expect_problem(struct response *own, const char *path, const char *expected)
 {
-    char problem[OPERATIONS_PROBLEM_BYTES] = "";
     char url[256];
     struct fake_http *server = fake_http_start(serve, own);
     json_t *report = new_report();
     json_t *before = new_report();
     snprintf(url, sizeof url, "%s%s", fake_http_url(server), path);
-    assert_false(operations_add(report, url, problem));
+    const char *problem = operations_add(answer_borrow(&scope, report), url);
+    assert_non_null(problem);
     assert_string_equal(problem, expected);
     assert_true(json_equal(report, before));
     json_decref(before);
@@ -290,7 +292,7 @@ static void problems_are_sentences(void **state)
 {
     (void)state;
     static const struct {
-        struct answer own[2];
+        struct response own[2];
         const char *problem;
     } cases[] = {
         {{{{QUERY}, "404 page not found"}},
@@ -317,13 +319,13 @@ static void problems_are_sentences(void **state)
          "the period has not begun yet by the server's clock"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct answer own[] = {cases[i].own[0], {.body = NULL}};
+        struct response own[] = {cases[i].own[0], {.body = NULL}};
         expect_problem(own, "", cases[i].problem);
     }
     expect_problem(none, "?job=a&b", "only ?job=NAME may follow the address, not ?job=a&b");
     expect_problem(none, "/?x", "only ?job=NAME may follow the address, not ?x");
-    struct answer hive[] = {{{QUERY, "query=count_over_time", "job%3D%22hive%22"}, VECTOR("")},
-                            {.body = NULL}};
+    struct response hive[] = {{{QUERY, "query=count_over_time", "job%3D%22hive%22"}, VECTOR("")},
+                              {.body = NULL}};
     expect_problem(hive, "/?job=hive",
                    "the server has no data of the job \"hive\" for this period");
 }
@@ -334,7 +336,9 @@ static void a_report_without_a_server(void **state)
     (void)state;
     json_t *report = new_report();
     json_object_set_new(report, "log", model_json("%s", "{'time': 7}"));
-    assert_true(operations_set_unknown(report, "http://ann:secret@10.0.0.9:9090", "no answer"));
+    operations_set_unknown(answer_borrow(&scope, report), "http://ann:secret@10.0.0.9:9090",
+                           "no answer");
+    assert_false(scope.failed);
     model_expect_at(report, "operations", "%s",
                     "{'source': 'http://10.0.0.9:9090', 'problem': 'no answer', 'rows': []}");
     model_expect_at(report, "alerts.2", "%s",
@@ -347,7 +351,6 @@ static void a_report_without_a_server(void **state)
 static void the_url_names_the_job(void **state)
 {
     (void)state;
-    char problem[OPERATIONS_PROBLEM_BYTES] = "";
     char url[256];
     char shown[256];
     struct fake_http *server = fake_http_start(serve, none);
@@ -355,7 +358,7 @@ static void the_url_names_the_job(void **state)
     json_t *report = new_report();
     snprintf(url, sizeof url, "http://ann:secret@%s/?job=conclave", address);
     snprintf(shown, sizeof shown, "http://%s", address);
-    assert_true(operations_add(report, url, problem));
+    assert_null(operations_add(answer_borrow(&scope, report), url));
     assert_string_equal(convert_text(json_object_get(report, "operations"), "source"), shown);
     json_decref(report);
     fake_http_stop(server);
@@ -367,7 +370,7 @@ static void the_job_is_quoted(void **state)
 {
     (void)state;
     static const char escaped[] = "job%3D%22a%5C%22b%5C%5Cc%22"; /* job="a\"b\\c" in a URL */
-    static struct answer own[] = {
+    static struct response own[] = {
         {{QUERY, JOBS},
          VECTOR("{\"metric\":{\"job\":\"a\\\"b\\\\c\"},\"value\":[1797903870,\"3\"]}")},
         {{QUERY, "query=count_over_time", escaped}, NUMBER("31")},
@@ -376,12 +379,12 @@ static void the_job_is_quoted(void **state)
     };
     static const char *const paths[] = {"", "/?job=a\"b\\c"};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
-        char problem[OPERATIONS_PROBLEM_BYTES] = "";
         char url[256];
         struct fake_http *server = fake_http_start(serve, own);
         json_t *report = new_report();
         snprintf(url, sizeof url, "%s%s", fake_http_url(server), paths[i]);
-        if (!operations_add(report, url, problem)) {
+        const char *problem = operations_add(answer_borrow(&scope, report), url);
+        if (problem != NULL) {
             fail_msg("%s", problem);
         }
         json_decref(report);
@@ -398,7 +401,7 @@ static void urls_have_two_slashes(void **state)
                                         "http:/ann:secret@host/a://b"};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         struct prometheus server;
-        assert_false(prometheus_open(&server, wrong[i]));
+        assert_false(prometheus_open(&server, &scope, wrong[i]));
         assert_string_equal(server.problem,
                             "two slashes must stand before the host, as in http://host:9090");
     }
@@ -409,7 +412,7 @@ static void urls_are_utf8(void **state)
 {
     (void)state;
     struct prometheus server;
-    assert_false(prometheus_open(&server, "http://host/\xff"));
+    assert_false(prometheus_open(&server, &scope, "http://host/\xff"));
     assert_string_equal(server.problem, "the URL is not valid UTF-8");
 }
 
@@ -419,18 +422,19 @@ static void long_problems_end_with_a_whole_character(void **state)
     (void)state;
     char answer[512] = "{\"status\":\"error\",\"error\":\"a";
     char expected[512] = "the server refused a query: a";
-    char problem[OPERATIONS_PROBLEM_BYTES] = "";
     for (size_t i = 0; i < 200; i++) {
         (void)snprintf(answer + strlen(answer), 3, "é");
         (void)snprintf(expected + strlen(expected), 3, "%s", i < 149 ? "é" : "");
     }
     (void)snprintf(answer + strlen(answer), 3, "\"}");
-    struct answer own[] = {{{QUERY, JOBS}, answer}, {.body = NULL}};
+    struct response own[] = {{{QUERY, JOBS}, answer}, {.body = NULL}};
     struct fake_http *server = fake_http_start(serve, own);
     json_t *report = new_report();
-    assert_false(operations_add(report, fake_http_url(server), problem));
+    const char *problem = operations_add(answer_borrow(&scope, report), fake_http_url(server));
+    assert_non_null(problem);
     assert_string_equal(problem, expected);
-    assert_true(operations_set_unknown(report, fake_http_url(server), problem));
+    operations_set_unknown(answer_borrow(&scope, report), fake_http_url(server), problem);
+    assert_false(scope.failed);
     json_decref(report);
     fake_http_stop(server);
 }
@@ -453,5 +457,7 @@ int main(void)
     (void)unsetenv("http_proxy"); /* would also be used for 127.0.0.1 */
     (void)unsetenv("all_proxy");
     (void)unsetenv("ALL_PROXY");
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    scope_clear(&scope);
+    return failed;
 }

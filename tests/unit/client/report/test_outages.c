@@ -15,7 +15,7 @@
 static void down(struct outages *outages, const char *node, uint64_t from, uint64_t to)
 {
     for (uint64_t time = from; time <= to; time += STEP) {
-        outages_take(outages, node, time);
+        outages_add(outages, node, time);
     }
 }
 
@@ -59,7 +59,7 @@ static void no_memory_is_reported(void **state)
     (void)state;
     struct outages outages = {.since_ms = 1000, .step_ms = STEP};
     memory_fault_arm(1);
-    outages_take(&outages, "a", 1005);
+    outages_add(&outages, "a", 1005);
     memory_fault_arm(0);
     assert_true(outages.no_memory);
     assert_null(outages_find(&outages, "a"));

@@ -33,10 +33,11 @@ static json_t *read_week(void)
 /* Returns the report of the week, and releases `answers`. */
 static json_t *make(json_t *answers)
 {
-    struct report_source source = report_source_of(answers);
+    struct json_source fake;
     const struct report_period period = {
         .name = "week", .since_ms = REPORT_START_MS, .until_ms = REPORT_START_MS + REPORT_WEEK_MS};
-    json_t *report = report_make(&source, &period);
+    json_t *report =
+        json_source_close(&fake, report_make(report_source_open(&fake, answers), &period));
     json_decref(answers);
     return report;
 }

@@ -13,9 +13,10 @@
 #include <ctype.h>
 #include <locale.h>
 
-#include "client/report/phrase.h"
 #include "client/report/report.h"
 #include "unit/support/model_json.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -24,7 +25,7 @@
     "conclave insight minutes-0003 anthropic-claude-4-sonnet google-gemini-2-5-pro --since " \
     "2026-12-14T00:00:00.000Z"
 
-typedef void write_form(const json_t *report, struct buffer *buffer);
+typedef void write_form(struct answer report, struct buffer *buffer);
 
 static write_form *const forms[] = {report_write_text, report_write_markdown, report_write_html};
 
@@ -125,7 +126,9 @@ static json_t *full_report(const char *title)
 static const char *written(json_t *report, write_form *form, struct buffer *buffer)
 {
     buffer_init(buffer, 1u << 24);
-    form(report, buffer);
+    struct scope scope = {0};
+    form(answer_borrow(&scope, report), buffer);
+    scope_clear(&scope);
     buffer_append(buffer, "", 1);
     assert_int_equal(buffer->status, CONCLAVE_OK);
     json_decref(report);
@@ -463,13 +466,12 @@ static void periods_have_names(void **state)
         {"", 1798070400, 1798329600, "24 Dec 2026 to 26 Dec 2026", "24 Dec 2026 to 26 Dec 2026"},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char text[PHRASE_BYTES];
+        struct scope scope = {0};
         json_t *period = json_pack("{s:s, s:I, s:I}", "name", cases[i].name, "since",
                                    cases[i].since_s * 1000, "until", cases[i].until_s * 1000);
-        phrase_period(period, text);
-        assert_string_equal(text, cases[i].title);
-        phrase_range(period, text);
-        assert_string_equal(text, cases[i].range);
+        assert_string_equal(label_period(answer_borrow(&scope, period)), cases[i].title);
+        assert_string_equal(label_range(answer_borrow(&scope, period)), cases[i].range);
+        scope_clear(&scope);
         json_decref(period);
     }
 }
@@ -477,17 +479,15 @@ static void periods_have_names(void **state)
 static void numbers_have_commas(void **state)
 {
     (void)state;
-    char text[PHRASE_BYTES];
-    phrase_number(999, text);
-    assert_string_equal(text, "999");
-    phrase_number(1000, text);
-    assert_string_equal(text, "1,000");
-    phrase_number(UINT64_MAX, text);
-    assert_string_equal(text, "18,446,744,073,709,551,615");
-    phrase_share(2, 3, text);
-    assert_string_equal(text, "66 %");
-    phrase_share(0, 0, text);
-    assert_string_equal(text, "-");
+    struct scope scope = {0};
+    assert_string_equal(phrase_number(&scope, 999), "999");
+    assert_string_equal(phrase_number(&scope, 1000), "1,000");
+    assert_string_equal(phrase_number(&scope, UINT64_MAX), "18,446,744,073,709,551,615");
+    assert_string_equal(phrase_share(&scope, 2, 3), "66 %");
+    assert_string_equal(phrase_share(&scope, 0, 0), "-");
+    assert_string_equal(phrase_units(&scope, 1200000), "12");
+    assert_string_equal(phrase_units(&scope, 100005010), "1,000.0501");
+    scope_clear(&scope);
 }
 
 int main(void)

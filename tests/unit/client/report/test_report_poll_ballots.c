@@ -8,6 +8,7 @@
 
 #include "common/json/convert.h"
 #include "client/report/poll_ballots.h"
+#include "unit/support/json_source.h"
 
 #define BALLOTS 40
 
@@ -17,7 +18,7 @@ static json_t *ask(void *context, const char *method, json_t *params)
 {
     (void)context;
     assert_string_equal(method, "ballot.list");
-    json_decref(params);
+    (void)params;
     json_t *items = json_array();
     for (int i = BALLOTS; i-- > 0;) {
         json_t *ballot =
@@ -38,8 +39,9 @@ static const json_t *answer_of(const json_t *ballots, size_t ballot, size_t ques
 static void only_equal_answers_are_shared(void **state)
 {
     (void)state;
-    const struct report_source source = {.ask = ask};
-    json_t *ballots = poll_ballots_read(&source, "party");
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask, NULL);
+    json_t *ballots = json_source_close(&fake, poll_ballots_read(source, &fake.scope, "party"));
     assert_int_equal(json_array_size(ballots), BALLOTS);
     for (size_t i = 0; i < BALLOTS; i++) {
         const json_t *tea = answer_of(ballots, i, 0);

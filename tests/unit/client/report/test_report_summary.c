@@ -61,10 +61,11 @@ static void expect_summary(const char *name, size_t sentence, const char *expect
         json_object_set_new(json_object_get(answers, "poll.roll"),
                             json_string_value(json_object_get(poll, "id")), json_array());
     }
-    struct report_source source = report_source_of(answers);
+    struct json_source fake;
     const struct report_period period = {
         .name = name, .since_ms = REPORT_START_MS, .until_ms = REPORT_START_MS + REPORT_WEEK_MS};
-    json_t *report = report_make(&source, &period);
+    json_t *report =
+        json_source_close(&fake, report_make(report_source_open(&fake, answers), &period));
     const json_t *summary = json_object_get(report, "summary");
     assert_int_equal(json_array_size(summary), 5);
     assert_string_equal(json_string_value(json_array_get(summary, sentence)), expected);

@@ -11,22 +11,21 @@
 
 #include "client/report/facts.h"
 #include "client/report/period.h"
-#include "client/report/phrase.h"
 #include "client/report/timezone.h"
+#include "client/report/label.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define HOUR_MS      UINT64_C(3600000)
 
 static void expect_title(const struct report_period *period, const char *title, const char *range)
 {
-    char text[PHRASE_BYTES];
+    struct scope scope = {0};
     json_t *object = json_pack("{s:s, s:I, s:I, s:s}", "name", period->name, "since",
                                (json_int_t)period->since_ms, "until", (json_int_t)period->until_ms,
                                "zone", period->zone);
-    phrase_period(object, text);
-    assert_string_equal(text, title);
-    phrase_range(object, text);
-    assert_string_equal(text, range);
+    assert_string_equal(label_period(answer_borrow(&scope, object)), title);
+    assert_string_equal(label_range(answer_borrow(&scope, object)), range);
+    scope_clear(&scope);
     json_decref(object);
 }
 
@@ -77,23 +76,28 @@ static void activity_is_divided_at_midnights(void **state)
 {
     (void)state;
     static const uint64_t starts_s[] = {1792749600, 1792792800, 1792879200, 1792969200};
+    struct scope scope = {0};
     struct counts counts;
-    assert_true(counts_open(&counts, "Europe/Berlin", starts_s[0] * 1000u,
-                            starts_s[3] * 1000u + 12 * HOUR_MS));
+    counts_open(&counts, &scope, "Europe/Berlin", starts_s[0] * 1000u,
+                starts_s[3] * 1000u + 12 * HOUR_MS);
+    assert_false(scope.failed);
     assert_int_equal(counts.part_count, COUNT(starts_s));
     for (size_t i = 0; i < COUNT(starts_s); i++) {
         assert_int_equal(counts.parts[i].since_ms, starts_s[i] * 1000u);
     }
     counts_close(&counts);
+    scope_clear(&scope);
     for (uint64_t days = 2; days < 4000; days += 1 + days / 16) {
-        assert_true(counts_open(&counts, "Europe/Berlin", starts_s[0] * 1000u,
-                                starts_s[0] * 1000u + days * TIMEZONE_DAY_MS));
+        counts_open(&counts, &scope, "Europe/Berlin", starts_s[0] * 1000u,
+                    starts_s[0] * 1000u + days * TIMEZONE_DAY_MS);
+        assert_false(scope.failed);
         for (size_t i = 1; i < counts.part_count; i++) {
             assert_int_equal(timezone_clock("Europe/Berlin", counts.parts[i].since_ms).tm_hour, 0);
             assert_in_range(counts.parts[i].since_ms, counts.parts[i - 1].since_ms + 1,
                             counts.until_ms - 1);
         }
         counts_close(&counts);
+        scope_clear(&scope);
     }
 }
 
@@ -123,9 +127,10 @@ static void *read_times(void *context)
 {
     struct reader *reader = context;
     for (unsigned i = 0; i < 200; i++) {
-        char text[PHRASE_BYTES];
-        phrase_time(reader->zone, 1798155000000u, text);
+        struct scope scope = {0};
+        const char *text = label_time(&scope, reader->zone, 1798155000000u);
         reader->wrong += strcmp(text, reader->expected) != 0;
+        scope_clear(&scope);
     }
     return NULL;
 }

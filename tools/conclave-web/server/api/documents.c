@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "client/calendar/calendar.h"
-#include "common/json/convert.h"
 #include "client/report/insight/insight.h"
 #include "client/report/period.h"
 #include "client/report/report.h"
@@ -60,8 +59,7 @@ static void make_report(struct api_job *job, struct conclave_client *client)
     const char *name = (const char *)job->params.data;
     const char *format = name + strlen(name) + 1;
     const char *zone = format + strlen(format) + 1;
-    struct asking asking = {job, client};
-    const struct report_source source = {.context = &asking, .ask = ask};
+    struct source *source = job_source(job, client);
     struct report_period period;
     if (strcmp(format, "json") != 0 && strcmp(format, "html") != 0 &&
         strcmp(format, "markdown") != 0) {
@@ -73,20 +71,19 @@ static void make_report(struct api_job *job, struct conclave_client *client)
                   "an offset such as -03:30");
         return;
     }
-    json_t *cluster = job_ask(job, client, "cluster.get", NULL);
-    if (cluster == NULL) {
+    struct answer cluster = source_ask(source, "cluster.get");
+    if (cluster.json == NULL) {
         return;
     }
-    uint64_t end_ms = convert_u64(cluster, "time") + 1;
-    json_decref(cluster);
+    uint64_t end_ms = answer_u64(cluster, "time") + 1;
     if (!parse_period(name, zone[0] == '\0' ? NULL : zone, end_ms, &period)) {
         fail(job, "the period is not day, week, month, quarter or all, nor a day such as "
                   "2026-12-24, a week such as 2026-W52, a month, a quarter, or two of these "
                   "in order, such as 2026-12-01..2026-12-15");
         return;
     }
-    json_t *report = report_make(&source, &period);
-    if (report == NULL) {
+    struct answer report = report_make(source, &period);
+    if (report.json == NULL) {
         job->code = job->code == CONCLAVE_OK ? CONCLAVE_NO_MEMORY : job->code;
     } else if (strcmp(format, "html") == 0) {
         job->type = "text/html; charset=utf-8";
@@ -95,9 +92,8 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         job->type = "text/markdown; charset=utf-8";
         report_write_markdown(report, &job->answer);
     } else {
-        job_answer_json(job, json_incref(report));
+        job_answer_json(job, json_incref(report.json));
     }
-    json_decref(report);
 }
 
 /* --- insights?poll=lunch --- */
@@ -105,15 +101,14 @@ static void make_report(struct api_job *job, struct conclave_client *client)
 static void make_insight(struct api_job *job, struct conclave_client *client)
 {
     const char *poll = (const char *)job->params.data;
-    struct asking asking = {job, client};
-    const struct report_source source = {.context = &asking, .ask = ask};
+    struct source *source = job_source(job, client);
     if (poll[0] == '\0') {
         fail(job, "the poll is missing, such as insights?poll=lunch");
         return;
     }
-    json_t *insight = insight_make(&source, poll);
-    if (insight != NULL) {
-        job_answer_json(job, insight);
+    struct answer insight = insight_make(source, poll, 0);
+    if (insight.json != NULL) {
+        job_answer_json(job, json_incref(insight.json));
     } else if (job->code == CONCLAVE_OK) {
         job->code = CONCLAVE_NO_MEMORY;
     }
