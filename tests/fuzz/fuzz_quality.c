@@ -3,10 +3,10 @@
  *
  * fuzz: -max_len=4096
  */
-#include "client/report/quality.h"
+#include "client/report/rationales/quality.h"
 
 #include "fuzz/harness.h"
-#include "client/report/words.h"
+#include "client/report/rationales/words.h"
 
 void fuzz_open(void)
 {

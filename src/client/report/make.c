@@ -2,12 +2,12 @@
 #include <stdlib.h>
 
 #include "client/answer/pager.h"
-#include "client/report/alerts.h"
-#include "client/report/ballots.h"
+#include "client/report/summary/alerts.h"
+#include "client/report/facts/ballots.h"
 #include "client/report/compose.h"
 #include "client/report/insight/forecast.h"
-#include "client/report/lists.h"
-#include "client/report/summary.h"
+#include "client/report/facts/lists.h"
+#include "client/report/summary/summary.h"
 
 /* --- Measures --- */
 

@@ -10,9 +10,9 @@
 #include "frame/own_clock.h"
 #include "arguments/past.h"
 #include "frame/session.h"
-#include "client/report/operations.h"
+#include "client/report/operations/operations.h"
 #include "client/report/period.h"
-#include "client/report/prometheus.h"
+#include "client/report/operations/prometheus.h"
 
 #define REPORT_BYTES (256u * 1024u * 1024u)
 

@@ -2,7 +2,7 @@
 #include "voting/option_titles.h"
 
 #include "frame/warnings.h"
-#include "client/report/words.h"
+#include "client/report/rationales/words.h"
 
 static void check_option(struct answer question, struct answer option, json_t **warnings)
 {

@@ -1,7 +1,7 @@
 /* See reasons.h. */
 #include "voting/reasons.h"
 
-#include "client/report/rationales.h"
+#include "client/report/rationales/rationales.h"
 #include "frame/session.h"
 
 #define HINT_MS 1000u

@@ -8,7 +8,7 @@
 #define CONCLAVE_REASONS_H
 
 #include "frame/cli.h"
-#include "client/report/quality.h"
+#include "client/report/rationales/quality.h"
 #include "voting/ballot_draft.h"
 
 #define REASONS_BALLOTS 200u

@@ -6,7 +6,7 @@
 
 #include "common/codec/utf8.h"
 #include "proposals/rule.h"
-#include "client/report/escape.h"
+#include "client/report/layout/escape.h"
 #include "client/report/result/result.h"
 #include "voting/closing.h"
 #include "voting/option_answer.h"

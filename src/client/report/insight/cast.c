@@ -2,9 +2,9 @@
 #include "client/report/insight/cast.h"
 
 #include "common/json/entry_json.h"
-#include "client/report/poll_ballots.h"
+#include "client/report/facts/poll_ballots.h"
 #include "client/report/compose.h"
-#include "client/report/events.h"
+#include "client/report/facts/events.h"
 
 /* Returns whether an event is about a replaced ballot of a poll. `last` has the number of each
  * member's valid ballot, if that replaced another one. */

@@ -1,7 +1,7 @@
 /* See past.h. */
 #include "client/report/insight/past.h"
 
-#include "client/report/poll_ballots.h"
+#include "client/report/facts/poll_ballots.h"
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
 

@@ -8,7 +8,7 @@
 
 #include "common/json/convert.h"
 #include "client/report/insight/course.h"
-#include "client/report/words.h"
+#include "client/report/rationales/words.h"
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
 

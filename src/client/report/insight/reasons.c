@@ -1,9 +1,9 @@
 /* Finds similar reasons and the member who wrote each first. See course.h. */
 #include <string.h>
 
-#include "client/report/copies.h"
+#include "client/report/rationales/copies.h"
 #include "client/report/insight/course.h"
-#include "client/report/rationales.h"
+#include "client/report/rationales/rationales.h"
 #include "client/report/compose.h"
 
 /* The reasons for the answers to one question. */

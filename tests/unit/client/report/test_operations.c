@@ -13,8 +13,8 @@
 #include <stdlib.h>
 
 #include "common/json/convert.h"
-#include "client/report/operations.h"
-#include "client/report/prometheus.h"
+#include "client/report/operations/operations.h"
+#include "client/report/operations/prometheus.h"
 #include "unit/support/fake_http.h"
 #include "unit/support/model_json.h"
 

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "client/report/outages.h"
+#include "client/report/operations/outages.h"
 
 #define STEP 15u
 

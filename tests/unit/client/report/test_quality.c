@@ -8,9 +8,9 @@
 
 #include <cmocka.h>
 
-#include "client/report/common_words.h"
-#include "client/report/quality.h"
-#include "client/report/words.h"
+#include "client/report/rationales/common_words.h"
+#include "client/report/rationales/quality.h"
+#include "client/report/rationales/words.h"
 
 static const char lunch[] = "Pizza on Friday\nShall we order pizza for the team lunch on Friday, "
                             "and pay with the AI bonus?";

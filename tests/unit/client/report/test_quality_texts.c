@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "client/report/quality.h"
+#include "client/report/rationales/quality.h"
 #include "unit/support/random_rule.h"
 
 #define TEXT_BYTES 512u

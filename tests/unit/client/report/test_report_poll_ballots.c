@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "client/report/poll_ballots.h"
+#include "client/report/facts/poll_ballots.h"
 #include "unit/support/json_source.h"
 
 #define BALLOTS 40

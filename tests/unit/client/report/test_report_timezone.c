@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "client/report/facts.h"
+#include "client/report/facts/facts.h"
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 #include "client/report/label.h"

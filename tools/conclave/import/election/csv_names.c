@@ -3,7 +3,7 @@
 #include "import/election/csv_table.h"
 #include "import/election/scan.h"
 #include "import/minutes/minutes_value.h"
-#include "client/report/words.h"
+#include "client/report/rationales/words.h"
 
 /* With more candidates, similar names are usual: most are write-ins. */
 #define SIMILAR_MAX 32u

@@ -1,0 +1,178 @@
+/* See ballots.h. Only the ballots of one poll are in memory at a time. */
+#include "client/report/facts/ballots.h"
+
+#include "common/json/convert.h"
+#include "client/report/insight/period_votes.h"
+#include "client/report/facts/poll_ballots.h"
+#include "client/report/rationales/rationales.h"
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
+
+/* Returns the polls that closed in the period, oldest first, without imported and cancelled ones.
+ */
+static struct answer closed_polls(const struct facts *facts, const struct counts *counts)
+{
+    struct answer polls = compose_array(facts->scope);
+    const char *id;
+    json_t *json;
+    json_object_foreach(facts->polls.json, id, json)
+    {
+        struct answer poll = answer_borrow(facts->scope, json);
+        if (answer_is(poll, "state", "closed") && counts_has_end_of(counts, poll) &&
+            !facts_is_imported(poll)) {
+            compose_add_value(polls, poll);
+        }
+    }
+    compose_sort(polls, "closed_at", "id");
+    return polls;
+}
+
+/* Returns whether any answer has a reason. */
+static bool has_reason(const json_t *ballot)
+{
+    const json_t *answers = json_object_get(ballot, "answers");
+    for (size_t i = 0; i < json_array_size(answers); i++) {
+        if (convert_text(json_array_get(answers, i), "why")[0] != '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void count_ballots(struct counts *counts, const json_t *ballots)
+{
+    for (size_t i = 0; i < json_array_size(ballots); i++) {
+        const json_t *ballot = json_array_get(ballots, i);
+        struct person *person = people_get(&counts->people, convert_text(ballot, "member"));
+        bool reason = has_reason(ballot);
+        person->ballots++;
+        person->reasons += reason;
+        counts->ballots++;
+        counts->reasons += reason;
+    }
+}
+
+static struct pager open_roll(const struct facts *facts, struct scope *scope, struct answer poll)
+{
+    return pager_open(facts->source, "member", "poll.roll",
+                      PARAMS(param_text("id", answer_text(poll, "id"))), .scope = scope);
+}
+
+/* Counts the voters of a poll by its roll, because its ballots are archived. */
+static bool count_archived(const struct facts *facts, struct counts *counts, struct scope *scope,
+                           struct answer poll)
+{
+    struct pager roll = open_roll(facts, scope, poll);
+    pager_foreach (voter, &roll) {
+        if (answer_has(voter, "voted")) {
+            people_get(&counts->people, answer_text(voter, "member"))->ballots++;
+            counts->archived++;
+        }
+    }
+    return roll.code == CONCLAVE_OK;
+}
+
+/* The measures of a period that need the contents of its ballots. */
+struct measured {
+    struct rationales rationales;
+    struct period_votes votes;
+};
+
+/* Reads and counts the ballots of one poll. Adds them to `measured`, unless it is NULL. */
+static bool read_poll(const struct facts *facts, struct counts *counts, struct answer poll,
+                      struct measured *measured)
+{
+    struct scope round = {.parent = facts->scope};
+    const char *id = answer_text(poll, "id");
+    struct answer ballots = answer_u64(poll, "ballots") == 0
+                                ? compose_array(&round)
+                                : poll_ballots_read(facts->source, &round, id);
+    bool good = ballots.json != NULL;
+    count_ballots(counts, ballots.json);
+    if (good && measured != NULL) {
+        struct answer decisions = answer_field(facts->decided, id);
+        good = rationales_add(&measured->rationales, facts->source, decisions, ballots);
+        period_votes_add(&measured->votes, id, decisions, ballots.json);
+    } else if (!good && facts->source->code == CONCLAVE_ARCHIVED) {
+        good = count_archived(facts, counts, &round, poll);
+    }
+    scope_clear(&round);
+    return good;
+}
+
+static bool read_polls(const struct facts *facts, struct counts *counts, struct answer polls,
+                       struct measured *measured)
+{
+    answer_foreach (poll, polls, "") {
+        if (!read_poll(facts, counts, poll, measured)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ballots_count(struct facts *facts, struct counts *counts)
+{
+    return read_polls(facts, counts, closed_polls(facts, counts), NULL);
+}
+
+/* --- Rolls --- */
+
+/* Returns a key for the roll of a poll. It is the number of the roll, so polls with the same roll
+ * have the same key. Nodes of earlier releases do not report this number. Then the key is the id of
+ * the poll. */
+static const char *roll_key(struct answer poll)
+{
+    return answer_text(poll, answer_u64(poll, "roll_number") == 0 ? "id" : "roll_number");
+}
+
+/* Counts `polls` more polls for each person on the roll of a poll. */
+static bool count_roll(const struct facts *facts, struct people *people, struct answer poll,
+                       uint32_t polls)
+{
+    struct scope pages = {.parent = facts->scope};
+    struct pager roll = open_roll(facts, &pages, poll);
+    pager_foreach (voter, &roll) {
+        struct person *person = people_find(people, answer_text(voter, "member"));
+        if (person != NULL) {
+            person->of += polls;
+        }
+    }
+    scope_clear(&pages);
+    return roll.code == CONCLAVE_OK;
+}
+
+/* Counts for how many polls each person was on the roll. A roll that several polls use is read only
+ * once. */
+static bool read_rolls(const struct facts *facts, struct people *people, struct answer polls)
+{
+    struct answer uses = compose_object(facts->scope, NULL); /* key of a roll -> polls to count */
+    answer_foreach (poll, polls, "") {
+        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
+        compose_set(uses, PARAMS(param_number(roll_key(poll), count + 1)));
+    }
+    answer_foreach (poll, polls, "") {
+        uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
+        if (count > 0 && !count_roll(facts, people, poll, (uint32_t)count)) {
+            return false;
+        }
+        compose_set(uses, PARAMS(param_number(roll_key(poll), 0)));
+    }
+    return true;
+}
+
+bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *rationales,
+                     struct answer *insight)
+{
+    struct answer polls = closed_polls(facts, counts);
+    struct measured measured = {.rationales = {.copies = compose_array(facts->scope)}};
+    period_votes_open(&measured.votes, polls);
+    bool good = read_polls(facts, counts, polls, &measured) &&
+                read_rolls(facts, &counts->people, polls);
+    if (good) {
+        *insight = period_votes_write(&measured.votes, counts->since_ms);
+        *rationales = rationales_write(&measured.rationales, counts);
+    }
+    period_votes_close(&measured.votes);
+    return good;
+}

@@ -1,0 +1,261 @@
+/* See facts.h. */
+#include "client/report/facts/facts.h"
+
+#include "client/report/compose.h"
+#include "client/report/facts/events.h"
+#include "common/base/state_version.h"
+
+struct answer facts_poll(const struct facts *facts, const char *id)
+{
+    return answer_field(facts->polls, id);
+}
+
+struct answer facts_proposal(const struct facts *facts, const char *id)
+{
+    return answer_field(facts->proposals, id);
+}
+
+bool facts_is_imported(struct answer poll)
+{
+    return answer_has(poll, "imported");
+}
+
+bool counts_has_end_of(const struct counts *counts, struct answer poll)
+{
+    return !answer_is(poll, "state", "open") && counts_has(counts, answer_u64(poll, "closed_at"));
+}
+
+static bool load_cluster(struct facts *facts)
+{
+    facts->cluster = source_ask(facts->source, "cluster.get", .scope = facts->scope);
+    facts->index = answer_u64(facts->cluster, "index");
+    facts->now_ms = answer_u64(facts->cluster, "time");
+    facts->has_version_4 = answer_u64(facts->cluster, "rules") >= STATE_VERSION_4;
+    uint64_t created_ms = answer_u64(facts->cluster, "created");
+    for (size_t i = 0; i < PERIODS; i++) {
+        struct counts *counts = &facts->periods[i];
+        counts->exists = counts->until_ms > created_ms && counts->since_ms <= facts->now_ms;
+    }
+    return facts->cluster.json != NULL;
+}
+
+/* Adds all items of a list to an array, or by their ids to an object. */
+static bool load_list(const struct facts *facts, struct answer into, const char *cursor,
+                      const char *method, const struct param *params)
+{
+    struct pager items = pager_open(facts->source, cursor, method, params, .scope = facts->scope);
+    pager_foreach (item, &items) {
+        if (json_is_array(into.json)) {
+            compose_add_value(into, item);
+        } else {
+            compose_set(into, PARAMS(compose_value(answer_text(item, "id"), item)));
+        }
+    }
+    return items.code == CONCLAVE_OK;
+}
+
+/* Loads the items of the two periods, and for poll.list also the open polls. With `recent`, the
+ * node finds these items by an index. Without the index, it ignores `recent`. */
+static bool load_recent(const struct facts *facts, struct answer into, const char *method)
+{
+    return load_list(facts, into, "id", method,
+                     PARAMS(param_number("since", facts->periods[PERIOD_BEFORE].since_ms),
+                            param_number("until", facts->period->until_ms),
+                            param_flag("recent", true)));
+}
+
+/* Loads the decisions, and groups them by poll. */
+static bool load_decisions(const struct facts *facts)
+{
+    if (!load_recent(facts, facts->decisions, "decision.list")) {
+        return false;
+    }
+    compose_sort(facts->decisions, "time", "id");
+    answer_foreach (decision, facts->decisions, "") {
+        const char *poll = answer_text(decision, "poll");
+        if (answer_field(facts->decided, poll).json == NULL) {
+            compose_set(facts->decided, PARAMS(compose_value(poll, compose_array(facts->scope))));
+        }
+        compose_add_value(answer_field(facts->decided, poll), decision);
+    }
+    return true;
+}
+
+bool facts_load_proposal(const struct facts *facts, const char *id)
+{
+    if (id[0] == '\0' || facts_proposal(facts, id).json != NULL) {
+        return true;
+    }
+    struct answer proposal = source_ask(facts->source, "proposal.get",
+                                        PARAMS(param_text("id", id), param_flag("brief", true)),
+                                        .scope = facts->scope);
+    compose_set(facts->proposals, PARAMS(param_json(id, proposal.json)));
+    return proposal.json != NULL;
+}
+
+/* Loads the proposals that were submitted in the two periods, those that are underway, and those
+ * that were decided in the periods. Call this after the decisions are loaded. */
+static bool load_proposals(const struct facts *facts)
+{
+    if (!facts->has_version_4) { /* nodes of such a cluster may not know the filters */
+        return load_list(facts, facts->proposals, "id", "proposal.list", NULL);
+    }
+    bool good = load_recent(facts, facts->proposals, "proposal.list") &&
+                load_list(facts, facts->proposals, "id", "proposal.list",
+                          PARAMS(param_flag("underway", true)));
+    answer_foreach (decision, facts->decisions, "") {
+        good = good && facts_load_proposal(facts, answer_text(decision, "tally.proposal"));
+    }
+    return good;
+}
+
+static bool load_lists(const struct facts *facts)
+{
+    return load_recent(facts, facts->polls, "poll.list") && load_decisions(facts) &&
+           load_proposals(facts) &&
+           (!facts->has_version_4 || load_list(facts, facts->tasks, "place", "task.list",
+                                               PARAMS(param_flag("unfinished", true))));
+}
+
+/* --- Counts --- */
+
+/* Returns the period to which a time belongs, or NULL. */
+static struct counts *counts_at(struct facts *facts, uint64_t time_ms)
+{
+    for (size_t i = 0; i < PERIODS; i++) {
+        if (counts_has(&facts->periods[i], time_ms)) {
+            return &facts->periods[i];
+        }
+    }
+    return NULL;
+}
+
+/* Adds the poll of an event or a proposal to `polls`, if it is missing there because it ended after
+ * the period. */
+static bool load_poll_of(const struct facts *facts, struct answer item)
+{
+    const char *id = answer_text(item, "poll");
+    if (id[0] == '\0' || facts_poll(facts, id).json != NULL) {
+        return true;
+    }
+    struct answer poll =
+        source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = item.scope);
+    /* This is possible only if the log time was set back. */
+    bool ended_before = !answer_is(poll, "state", "open") &&
+                        answer_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
+    compose_set(facts->polls, PARAMS(param_if(!ended_before, param_json(id, poll.json))));
+    return poll.json != NULL;
+}
+
+/* Loads the polls about the proposals of both periods, because imported ones are not counted. */
+static bool load_polls_of_proposals(struct facts *facts)
+{
+    const char *id;
+    json_t *json;
+    json_object_foreach(facts->proposals.json, id, json)
+    {
+        struct answer proposal = answer_borrow(facts->scope, json);
+        if (counts_at(facts, answer_u64(proposal, "time")) != NULL &&
+            !load_poll_of(facts, proposal)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool count_event(struct facts *facts, struct answer event)
+{
+    struct counts *counts = counts_at(facts, answer_u64(event, "time"));
+    if (counts == NULL || answer_u64(event, "index") > facts->index) {
+        return true;
+    }
+    if (answer_is(event, "type", "ballot.in") && !load_poll_of(facts, event)) {
+        return false;
+    }
+    counts_add_event(counts, facts, event);
+    return true;
+}
+
+static bool count_events(struct facts *facts)
+{
+    struct scope pages = {.parent = facts->scope};
+    struct events events = events_open(
+        facts->source, &pages, facts->periods[PERIOD_BEFORE].since_ms, facts->period->until_ms);
+    uint64_t stored_ms = UINT64_MAX; /* the log time since which events are stored */
+    bool good = true;
+    while (good && facts->has_version_4 && events_next(&events)) {
+        stored_ms = answer_u64(events.pager.page, "stored_since");
+        answer_foreach (event, events.pager.page, "items") {
+            good = good && count_event(facts, event);
+        }
+    }
+    scope_clear(&pages);
+    for (size_t i = 0; i < PERIODS; i++) {
+        counts_add_tasks(&facts->periods[i]);
+        facts->periods[i].has_all_events = facts->periods[i].since_ms >= stored_ms;
+    }
+    return good && events.pager.code == CONCLAVE_OK;
+}
+
+static void count_objects(struct facts *facts)
+{
+    const char *id;
+    json_t *json;
+    json_object_foreach(facts->polls.json, id, json)
+    {
+        struct answer poll = answer_borrow(facts->scope, json);
+        struct counts *counts = counts_at(facts, answer_u64(poll, "closed_at"));
+        if (counts != NULL && counts_has_end_of(counts, poll)) {
+            counts_add_poll(counts, poll);
+        }
+    }
+    json_object_foreach(facts->proposals.json, id, json)
+    {
+        struct answer proposal = answer_borrow(facts->scope, json);
+        struct counts *counts = counts_at(facts, answer_u64(proposal, "time"));
+        if (counts != NULL) {
+            counts_add_proposal(counts, facts, proposal);
+        }
+    }
+    answer_foreach (decision, facts->decisions, "") {
+        struct counts *counts = counts_at(facts, answer_u64(decision, "time"));
+        if (counts != NULL) {
+            counts_add_decision(counts, facts, decision);
+        }
+    }
+}
+
+bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
+                const struct report_period *period)
+{
+    ASSERT(period->since_ms < period->until_ms);
+    uint64_t length_ms = period->until_ms - period->since_ms;
+    uint64_t before_ms = length_ms < period->since_ms ? period->since_ms - length_ms : 0;
+    *facts = (struct facts){.source = source,
+                            .scope = scope,
+                            .period = period,
+                            .decisions = compose_array(scope),
+                            .decided = compose_object(scope, NULL),
+                            .polls = compose_object(scope, NULL),
+                            .proposals = compose_object(scope, NULL),
+                            .tasks = compose_array(scope)};
+    counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
+                period->until_ms);
+    counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);
+    if (!load_cluster(facts) || !load_lists(facts) || !load_polls_of_proposals(facts) ||
+        !count_events(facts)) {
+        return false;
+    }
+    count_objects(facts);
+    return true;
+}
+
+void facts_close(struct facts *facts)
+{
+    for (size_t i = 0; i < PERIODS; i++) {
+        if (counts_failed(&facts->periods[i])) {
+            scope_fail(facts->scope);
+        }
+        counts_close(&facts->periods[i]);
+    }
+}

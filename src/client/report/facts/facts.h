@@ -1,0 +1,107 @@
+/* Reads the data of a report from the cluster, and counts what happened in its period and in the
+ * previous one. */
+#ifndef REPORT_FACTS_H
+#define REPORT_FACTS_H
+
+#include <conclave/limits.h>
+
+#include "client/report/facts/people.h"
+#include "client/report/report.h"
+
+#define PARTS_MAX 32u
+
+/* Counts of what happened in one period. Imported minutes count only in `imported`. */
+struct counts {
+    uint64_t since_ms;
+    uint64_t until_ms;
+    bool exists;         /* the cluster existed in the period */
+    bool has_all_events; /* false: some events of the period were not stored */
+    struct people people;
+    struct answer open_ballots; /* keys "POLL/MEMBER" of ballots in polls still open at the end */
+    struct answer finished;     /* finished tasks: number -> owner */
+    uint64_t decisions;
+    uint64_t passed;
+    uint64_t imported;  /* decisions from imported minutes */
+    uint64_t cancelled; /* polls that were cancelled */
+    uint64_t voted;     /* members with a ballot, in all polls that closed */
+    uint64_t of;        /* members who could vote, in all polls that closed */
+    uint64_t ballots;   /* ballots in the polls that closed, except archived ones */
+    uint64_t archived;  /* ballots whose reasons are in an archive file that cannot be read */
+    uint64_t reasons;   /* how many of `ballots` have a reason */
+    uint64_t proposals;
+    uint64_t comments;
+    uint64_t tasks_added;
+    struct buffer durations; /* array of uint64_t: ms from submission to decision */
+    struct counts_part {
+        uint64_t since_ms;
+        uint64_t ballots;
+        uint64_t comments;
+        uint64_t proposals;
+        uint64_t decisions;
+    } parts[PARTS_MAX]; /* the period in parts: see `zone` in struct report_period */
+    size_t part_count;
+};
+
+enum {
+    PERIOD_NOW,
+    PERIOD_BEFORE,
+    PERIODS
+};
+
+struct facts {
+    struct source *source;
+    struct scope *scope; /* owns the facts */
+    const struct report_period *period;
+    struct answer cluster; /* the answer to cluster.get */
+    uint64_t index;        /* log index of the last entry */
+    uint64_t now_ms;       /* log time of the last entry */
+    bool has_version_4;
+    struct answer decisions; /* at least those of the two periods, oldest first */
+    struct answer decided;   /* id of a poll -> its decisions */
+    struct answer polls; /* id -> poll; open, or with ballots, proposals or an end in the periods */
+    struct answer proposals; /* id -> proposal; underway, or submitted or decided in the periods */
+    struct answer tasks;     /* unfinished tasks, by deadline */
+    struct counts periods[PERIODS];
+};
+
+/* Reads all data except ballots. Returns false if a query failed. The caller must call facts_close
+ * in any case. */
+bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
+                const struct report_period *period) MUST_USE;
+void facts_close(struct facts *facts);
+
+/* Return a poll or a proposal, which may be missing. */
+struct answer facts_poll(const struct facts *facts, const char *id);
+struct answer facts_proposal(const struct facts *facts, const char *id);
+
+/* Adds an earlier proposal to `proposals`, unless it is there already or `id` is empty. Returns
+ * false if the query failed. */
+bool facts_load_proposal(const struct facts *facts, const char *id) MUST_USE;
+
+/* Returns whether the poll holds imported minutes. */
+bool facts_is_imported(struct answer poll);
+
+/* Returns whether the poll ended in this period. */
+bool counts_has_end_of(const struct counts *counts, struct answer poll);
+
+/* --- counts.c --- */
+
+void counts_open(struct counts *counts, struct scope *scope, const char *zone, uint64_t since_ms,
+                 uint64_t until_ms);
+void counts_close(struct counts *counts);
+bool counts_has(const struct counts *counts, uint64_t time_ms);
+
+/* Count an event, a decision, a new proposal, or the end of a poll. Its time must be in the
+ * period. */
+void counts_add_event(struct counts *counts, const struct facts *facts, struct answer event);
+void counts_add_decision(struct counts *counts, const struct facts *facts, struct answer decision);
+void counts_add_proposal(struct counts *counts, const struct facts *facts, struct answer proposal);
+void counts_add_poll(struct counts *counts, struct answer poll);
+
+/* Counts the finished tasks of each person. Call this after the last event. */
+void counts_add_tasks(struct counts *counts);
+
+/* Returns whether memory ran out during counting. */
+bool counts_failed(const struct counts *counts);
+
+#endif

@@ -1,0 +1,19 @@
+/* The lists of a report: decisions, superseded decisions, open polls and proposals, and tasks. They
+ * belong to the scope of the facts. */
+#ifndef REPORT_LISTS_H
+#define REPORT_LISTS_H
+
+#include "client/report/facts/facts.h"
+
+struct answer lists_decided(const struct facts *facts) MUST_USE;
+struct answer lists_polls(const struct facts *facts) MUST_USE;
+struct answer lists_proposals(const struct facts *facts) MUST_USE;
+struct answer lists_tasks(const struct facts *facts) MUST_USE;
+
+/* Adds the decisions that lost their force to an array. Returns false if a query failed. */
+bool lists_add_superseded(const struct facts *facts, struct answer superseded) MUST_USE;
+
+/* Returns the title of the proposal that was decided, or of the question if it has no proposal. */
+const char *lists_title(const struct facts *facts, struct answer decision);
+
+#endif

@@ -1,0 +1,126 @@
+/* The polls, proposals and tasks that are open at the end of the log. See lists.h. */
+
+#include "client/report/facts/lists.h"
+#include "client/report/step_text.h"
+#include "client/report/compose.h"
+
+struct answer lists_polls(const struct facts *facts)
+{
+    struct answer list = compose_array(facts->scope);
+    const char *id;
+    json_t *json;
+    json_object_foreach(facts->polls.json, id, json)
+    {
+        struct answer poll = answer_borrow(facts->scope, json);
+        if (answer_is(poll, "state", "open") && !facts_is_imported(poll)) {
+            compose_add(list, PARAMS(param_text("id", id), compose_text_at("title", poll, "title"),
+                                     compose_number_at("closes", poll, "closes_at"),
+                                     compose_number_at("voted", poll, "voted"),
+                                     compose_number_at("of", poll, "roll.heads"),
+                                     compose_number_at("quorum_missing", poll, "quorum_missing")));
+        }
+    }
+    compose_sort(list, "closes", "id");
+    return list;
+}
+
+/* --- Proposals --- */
+
+static bool has_running_step(struct answer proposal)
+{
+    return answer_is(proposal, "step.state", "active") ||
+           answer_is(proposal, "step.state", "returned");
+}
+
+/* Returns whether the proposal is open: it is not decided yet, or it is being carried out. */
+static bool is_open(struct answer proposal)
+{
+    return answer_is(proposal, "stage", "submitted") || answer_is(proposal, "stage", "voting") ||
+           answer_is(proposal, "stage", "revision") || has_running_step(proposal);
+}
+
+/* Returns the state of a proposal: "in technical review, 1 of 2 approvals". */
+static const char *state_of(struct answer proposal)
+{
+    if (has_running_step(proposal)) {
+        char step[STEP_TEXT_BYTES];
+        step_text(answer_at(proposal, "step").json, "", "", step);
+        return scope_join(
+            proposal.scope, "",
+            answer_format(proposal, "[superseded by {standing.superseded_by}, but still ]"), step);
+    }
+    return answer_is(proposal, "stage", "voting")
+               ? answer_format(proposal, "under vote, poll {poll}")
+           : answer_is(proposal, "stage", "revision") ? "waits for a revision by its author"
+                                                      : "submitted, waits for a poll";
+}
+
+/* Returns the deadline of the proposal's current step, or of its vote. Returns 0 if there is
+ * none. */
+static uint64_t due_of(const struct facts *facts, struct answer proposal)
+{
+    struct answer poll = facts_poll(facts, answer_text(proposal, "poll"));
+    uint64_t due_ms = answer_u64(proposal, "step.due");
+    return due_ms == 0 && answer_is(poll, "state", "open") ? answer_u64(poll, "closes_at") : due_ms;
+}
+
+static void add_proposal(const struct facts *facts, struct answer list, const char *id,
+                         struct answer proposal)
+{
+    uint64_t due_ms = due_of(facts, proposal);
+    bool is_late = answer_has(proposal, "step.late") || (due_ms > 0 && due_ms < facts->now_ms);
+    compose_add(list,
+                PARAMS(param_text("id", id), compose_text_at("title", proposal, "title"),
+                       compose_text_at("author", proposal, "author"),
+                       compose_text_at("stage", proposal, "stage"),
+                       compose_text_at("track", proposal, "track"),
+                       compose_text_at("step", proposal, "step.name"),
+                       param_text("state", state_of(proposal)),
+                       compose_number_at("since", proposal,
+                                         answer_has(proposal, "step") ? "step.since" : "time"),
+                       param_number("due", due_ms), param_flag("late", is_late),
+                       param_flag("stuck", answer_has(proposal, "step.stuck"))));
+}
+
+struct answer lists_proposals(const struct facts *facts)
+{
+    struct answer list = compose_array(facts->scope);
+    const char *id;
+    json_t *json;
+    json_object_foreach(facts->proposals.json, id, json)
+    {
+        struct answer proposal = answer_borrow(facts->scope, json);
+        if (is_open(proposal)) {
+            add_proposal(facts, list, id, proposal);
+        }
+    }
+    compose_sort(list, "due", "id");
+    return list;
+}
+
+/* --- Tasks --- */
+
+/* Returns the overdue tasks, and the numbers of new, finished, open and overdue tasks. */
+struct answer lists_tasks(const struct facts *facts)
+{
+    const struct counts *counts = &facts->periods[PERIOD_NOW];
+    struct answer items = compose_array(facts->scope);
+    answer_foreach (task, facts->tasks, "") {
+        uint64_t due_ms = answer_u64(task, "due");
+        if (due_ms > 0 && due_ms < facts->now_ms) {
+            compose_add(items,
+                        PARAMS(compose_number_at("id", task, "task"),
+                               compose_text_at("title", task, "title"),
+                               compose_text_at("on", task, "on"),
+                               compose_text_at("owner", task, "owner"), param_number("due", due_ms),
+                               compose_text_at("status", task, "status")));
+        }
+    }
+    compose_sort(items, "due", "title");
+    return compose_object(facts->scope,
+                          PARAMS(param_number("added", counts->tasks_added),
+                                 param_number("finished", answer_count(counts->finished, "")),
+                                 param_number("open", answer_count(facts->tasks, "")),
+                                 param_number("overdue", answer_count(items, "")),
+                                 compose_value("items", items)));
+}

@@ -1,0 +1,356 @@
+/* Chooses the sections of a report and their contents. See layout.h. */
+#include "client/report/layout/layout.h"
+
+#include <string.h>
+
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
+#include "client/report/compose.h"
+
+/* --- Decisions --- */
+
+#define STAGES_BYTES 816u /* of the stages of an stv count; later stages are left out */
+
+static enum layout_tone tone_of(const char *outcome)
+{
+    return strcmp(outcome, "passed") == 0        ? LAYOUT_GOOD
+           : strcmp(outcome, "to_revision") == 0 ? LAYOUT_WARN
+           : strcmp(outcome, "tied") == 0        ? LAYOUT_WARN
+           : strcmp(outcome, "cancelled") == 0   ? LAYOUT_PLAIN
+                                                 : LAYOUT_BAD;
+}
+
+/* Returns the stages of an stv count, as many as fit. */
+static const char *describe_stages(struct answer decision)
+{
+    struct builder text = builder_begin(decision.scope);
+    answer_foreach (stage, decision, "stages") {
+        if (text.size + strlen(answer_text(stage, "")) > STAGES_BYTES) {
+            builder_add_item(&text, "; ",
+                             scope_format(decision.scope,
+                                          "%zu more stages are in `conclave decision show %s`",
+                                          answer_count(decision, "stages") - stage_index,
+                                          answer_text(decision, "id")));
+            return text.text;
+        }
+        builder_add_item(&text, "; ", answer_text(stage, ""));
+    }
+    return text.text;
+}
+
+static void write_decision(struct layout *layout, struct answer decision)
+{
+    struct builder sums = builder_begin(layout->scope);
+    const char *outcome = answer_text(decision, "outcome");
+    answer_foreach (text, decision, "arithmetic") {
+        builder_add_item(&sums, "; ", answer_text(text, ""));
+    }
+    const char *facts = scope_format(
+        layout->scope, "closed %s%s", layout_day(layout, decision, "closed"),
+        answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"));
+    const struct layout_item item = {.title = answer_text(decision, "title"),
+                                     .id = answer_text(decision, "id"),
+                                     .status = label_state(outcome),
+                                     .tone = tone_of(outcome),
+                                     .details = {sums.text, describe_stages(decision), facts}};
+    layout->form->item(layout, &item);
+}
+
+static uint64_t votes_of(struct answer decision)
+{
+    return answer_u64(decision, "voted");
+}
+
+/* Writes only the number of imported decisions, because old minutes can have hundreds of them. */
+static void write_imported(struct layout *layout, uint64_t imported, uint64_t passed)
+{
+    layout_paragraph(
+        layout, "%s imported from minutes: %s passed. The report as JSON has %s.",
+        phrase_count(layout->scope, imported, "earlier decision was", "earlier decisions were"),
+        phrase_number(layout->scope, passed), imported == 1 ? "it" : "them");
+}
+
+static void write_decided(struct layout *layout)
+{
+    uint64_t imported = 0;
+    uint64_t passed = 0;
+    struct answer decided = compose_array(layout->scope);
+    answer_foreach (decision, layout->report, "decided") {
+        if (answer_has(decision, "imported")) {
+            imported++;
+            passed += answer_is(decision, "outcome", "passed");
+        } else {
+            compose_add_value(decided, decision);
+        }
+    }
+    layout->form->section(layout, "decided", "Decided");
+    struct layout_choice choice = layout_choose(decided, votes_of);
+    layout_keep_order(&choice);
+    layout_write_list(layout, &choice, write_decision);
+    layout_write_rest(layout, &choice, "decisions with the most votes");
+    if (choice.count == 0) {
+        layout_paragraph(layout, "Nothing was decided in this period.");
+    }
+    if (imported > 0) {
+        write_imported(layout, imported, passed);
+    }
+    layout->form->section_end(layout);
+}
+
+static void write_superseded_item(struct layout *layout, struct answer decision)
+{
+    const char *facts = scope_format(layout->scope, "superseded by %s on %s",
+                                     answer_text(decision, "by"),
+                                     layout_day(layout, decision, "time"));
+    const struct layout_item item = {.title = answer_text(decision, "title"),
+                                     .id = answer_text(decision, "id"),
+                                     .details = {facts}};
+    layout->form->item(layout, &item);
+}
+
+static void write_superseded(struct layout *layout)
+{
+    struct answer superseded = answer_at(layout->report, "superseded");
+    struct layout_choice choice = layout_choose(superseded, NULL);
+    if (choice.count > 0) {
+        layout->form->section(layout, "superseded", "No longer in force");
+        layout_write_list(layout, &choice, write_superseded_item);
+        layout_write_rest(layout, &choice, "that lost their force first");
+        layout->form->section_end(layout);
+    }
+}
+
+/* --- Open polls and proposals --- */
+
+/* Returns how many members will probably vote, or "" if there is no forecast. */
+static const char *describe_expected(struct answer expected)
+{
+    return answer_format(expected, answer_u64(expected, "from") == answer_u64(expected, "to")
+                                       ? "[{to:number} expected]"
+                                       : "{from:number} to {to:number} expected");
+}
+
+/* Returns a label and the day at a path, such as "due 24 Dec 2026". Returns "" for the time 0. */
+static const char *describe_day(const struct layout *layout, const char *label, struct answer item,
+                                const char *path)
+{
+    return answer_u64(item, path) == 0
+               ? ""
+               : scope_join(layout->scope, " ", label, layout_day(layout, item, path));
+}
+
+static void write_poll(struct layout *layout, struct answer poll)
+{
+    bool lacks_quorum = answer_u64(poll, "quorum_missing") > 0;
+    const char *turnout = scope_format(
+        layout->scope, "closes %s, %s voted (%s)", layout_time(layout, poll, "closes"),
+        answer_format(poll, "{voted:number} of {of:number}"),
+        phrase_share(layout->scope, answer_u64(poll, "voted"), answer_u64(poll, "of")));
+    const char *facts = scope_join(
+        layout->scope, ", ", turnout, describe_expected(answer_at(poll, "expected")),
+        lacks_quorum ? answer_format(poll, "{quorum_missing:number} more needed for the quorum")
+                     : "");
+    const struct layout_item item = {.title = answer_text(poll, "title"),
+                                     .id = answer_text(poll, "id"),
+                                     .status = lacks_quorum ? "no quorum yet" : "vote",
+                                     .tone = lacks_quorum ? LAYOUT_WARN : LAYOUT_PLAIN,
+                                     .details = {facts}};
+    layout->form->item(layout, &item);
+}
+
+static bool is_late(struct answer proposal)
+{
+    return answer_has(proposal, "late") || answer_has(proposal, "stuck");
+}
+
+static void write_proposal(struct layout *layout, struct answer proposal)
+{
+    const char *facts = scope_join(layout->scope, ", ", answer_format(proposal, "by {author}"),
+                                   describe_day(layout, "since", proposal, "since"),
+                                   describe_day(layout, "due", proposal, "due"));
+    const struct layout_item item = {.title = answer_text(proposal, "title"),
+                                     .id = answer_text(proposal, "id"),
+                                     .status = answer_has(proposal, "stuck") ? "stuck"
+                                               : answer_has(proposal, "late")
+                                                   ? "late"
+                                                   : answer_text(proposal, "stage"),
+                                     .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
+                                     .details = {answer_text(proposal, "state"), facts}};
+    layout->form->item(layout, &item);
+}
+
+/* Returns the open proposals that are late if `late` is true, else the others. */
+static struct answer proposals_by_lateness(const struct layout *layout, bool late)
+{
+    struct answer found = compose_array(layout->scope);
+    answer_foreach (proposal, layout->report, "open.proposals") {
+        if (is_late(proposal) == late) {
+            compose_add_value(found, proposal);
+        }
+    }
+    return found;
+}
+
+static void write_open(struct layout *layout)
+{
+    struct layout_choice polls = layout_choose(answer_at(layout->report, "open.polls"), NULL);
+    struct layout_choice proposals = layout_choose(proposals_by_lateness(layout, false), NULL);
+    layout->form->section(layout, "open", "Open");
+    if (polls.count + proposals.count == 0) {
+        layout_paragraph(layout, "No poll and no proposal is open.");
+    }
+    if (polls.count > 0) {
+        layout_paragraph(layout, "%s:",
+                         phrase_count(layout->scope, answer_count(polls.list, ""), "poll",
+                                      "polls, the next to close first"));
+        layout_write_list(layout, &polls, write_poll);
+        layout_write_rest(layout, &polls, "polls that close first");
+    }
+    if (proposals.count > 0) {
+        layout_paragraph(layout, "%s:",
+                         phrase_count(layout->scope, answer_count(proposals.list, ""), "proposal",
+                                      "proposals, the soonest deadline first"));
+        layout_write_list(layout, &proposals, write_proposal);
+        layout_write_rest(layout, &proposals, "proposals with the soonest deadlines");
+    }
+    layout->form->section_end(layout);
+}
+
+static void write_late(struct layout *layout)
+{
+    struct answer proposals = proposals_by_lateness(layout, true);
+    struct layout_choice choice = layout_choose(proposals, NULL);
+    if (choice.count > 0) {
+        layout->form->section(layout, "late", "Late");
+        layout_write_list(layout, &choice, write_proposal);
+        layout_write_rest(layout, &choice, "proposals that have waited longest");
+        layout->form->section_end(layout);
+    }
+}
+
+/* --- Tasks and alerts --- */
+
+static void write_task(struct layout *layout, struct answer task)
+{
+    uint64_t due_ms = answer_u64(task, "due");
+    bool overdue = due_ms != 0 && due_ms < answer_u64(layout->report, "log.time");
+    const char *facts = scope_join(layout->scope, ", ", answer_text(task, "owner"),
+                                   describe_day(layout, "due", task, "due"),
+                                   answer_format(task, "[for {on}]"));
+    const struct layout_item item = {.title = answer_text(task, "title"),
+                                     .id = answer_text(task, "id"),
+                                     .status = overdue ? "overdue"
+                                                       : label_state(answer_text(task, "status")),
+                                     .tone = overdue ? LAYOUT_WARN : LAYOUT_PLAIN,
+                                     .details = {facts}};
+    layout->form->item(layout, &item);
+}
+
+static void write_tasks(struct layout *layout)
+{
+    struct answer tasks = answer_at(layout->report, "tasks");
+    struct layout_choice choice = layout_choose(answer_at(tasks, "items"), NULL);
+    layout->form->section(layout, "tasks", "Tasks");
+    if (answer_u64(tasks, "added") + answer_u64(tasks, "finished") + answer_u64(tasks, "open") ==
+        0) {
+        layout_paragraph(layout, "There are no tasks.");
+    } else {
+        layout_paragraph(
+            layout, "%s, and %s",
+            phrase_count(layout->scope, answer_u64(tasks, "added"), "new task", "new tasks"),
+            answer_format(tasks, "{finished:number} finished. Now {open:number} open, "
+                                 "{overdue:number} of them overdue."));
+        layout_write_list(layout, &choice, write_task);
+        layout_write_rest(layout, &choice, "most urgent tasks");
+    }
+    layout->form->section_end(layout);
+}
+
+static uint64_t is_critical(struct answer alert)
+{
+    return answer_is(alert, "level", "critical");
+}
+
+static void write_alert(struct layout *layout, struct answer alert)
+{
+    uint64_t time_ms = answer_u64(alert, "time");
+    /* The time is left out if the alert is about the present, or if its text has the day. */
+    bool has_time = time_ms != 0 && time_ms != answer_u64(layout->report, "log.time") &&
+                    strstr(answer_text(alert, "text"),
+                           label_long_day(layout->scope, layout->zone, time_ms)) == NULL;
+    const struct layout_item item = {
+        .title = answer_text(alert, "text"),
+        .id = "",
+        .status = answer_text(alert, "level"),
+        .tone = is_critical(alert) ? LAYOUT_BAD : LAYOUT_WARN,
+        .details = {has_time ? layout_time(layout, alert, "time") : ""}};
+    layout->form->item(layout, &item);
+}
+
+static void write_alerts(struct layout *layout)
+{
+    struct answer alerts = answer_at(layout->report, "alerts");
+    struct layout_choice choice = layout_choose(alerts, is_critical);
+    layout->form->section(layout, "alerts", "Alerts");
+    layout_write_list(layout, &choice, write_alert);
+    layout_write_rest(layout, &choice, "most important alerts");
+    if (choice.count == 0) {
+        layout_paragraph(layout, "There are no alerts.");
+    }
+    layout->form->section_end(layout);
+}
+
+/* --- The whole report --- */
+
+static void write_head(struct layout *layout)
+{
+    struct answer period = answer_at(layout->report, "period");
+    uint64_t now_ms = answer_u64(layout->report, "log.time");
+    const char *range = label_range(period);
+    if (now_ms != 0 && now_ms + 1 < answer_u64(period, "until")) {
+        range = scope_format(layout->scope, "%s, so far: the log ends on %s", range,
+                             layout_time(layout, layout->report, "log.time"));
+    }
+    layout->form->head(layout, label_period(period), range);
+}
+
+static void write_foot(struct layout *layout)
+{
+    bool is_utc = layout->zone == NULL || strcmp(layout->zone, "UTC") == 0;
+    const char *text = scope_format(
+        layout->scope, "%s, %s. Times are in %s.",
+        answer_format(layout->report,
+                      "Made from the log of cluster {cluster} up to entry {log.index:number}"),
+        layout_time(layout, layout->report, "log.time"),
+        is_utc ? "UTC" : answer_format(layout->report, "the time zone {period.zone}"));
+    layout->form->foot(layout, text);
+}
+
+void layout_write(const struct layout_form *form, struct answer report, struct buffer *out)
+{
+    ASSERT(form != NULL && report.json != NULL && out != NULL);
+    struct scope texts = {.parent = report.scope};
+    struct layout layout = {.form = form,
+                            .scope = &texts,
+                            .report = answer_borrow(&texts, report.json),
+                            .zone = label_zone(answer_at(report, "period")),
+                            .out = out};
+    write_head(&layout);
+    form->summary(&layout, answer_at(layout.report, "summary"));
+    write_decided(&layout);
+    write_open(&layout);
+    write_late(&layout);
+    write_superseded(&layout);
+    write_tasks(&layout);
+    layout_write_measures(&layout);
+    layout_write_people(&layout);
+    layout_write_rationales(&layout);
+    layout_write_insight(&layout);
+    write_alerts(&layout);
+    layout_write_operations(&layout);
+    write_foot(&layout);
+    if (texts.failed) {
+        out->status = CONCLAVE_NO_MEMORY;
+    }
+    scope_clear(&texts);
+}

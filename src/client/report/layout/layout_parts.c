@@ -1,0 +1,112 @@
+/* Paragraphs and long lists of a report. See layout.h. */
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "client/report/layout/layout.h"
+#include "client/answer/phrase.h"
+#include "client/report/label.h"
+
+void layout_set_columns(struct layout *layout, const struct layout_column *columns, size_t count,
+                        const char *names[LAYOUT_COLUMNS_MAX])
+{
+    ASSERT(count <= LAYOUT_COLUMNS_MAX);
+    layout->columns = columns;
+    layout->column_count = count;
+    for (size_t i = 0; i < LAYOUT_COLUMNS_MAX; i++) {
+        names[i] = i < count ? columns[i].name : NULL;
+    }
+}
+
+void layout_put(struct layout *layout, const char *text)
+{
+    buffer_append(layout->out, text, strlen(text));
+}
+
+void layout_format(struct layout *layout, const char *format, ...)
+{
+    struct scope part = {.parent = layout->scope}; /* a chart has a part for each decision */
+    va_list arguments;
+    va_start(arguments, format);
+    layout_put(layout, scope_vformat(&part, format, arguments));
+    va_end(arguments);
+    scope_clear(&part);
+}
+
+const char *layout_day(const struct layout *layout, struct answer item, const char *path)
+{
+    return label_day(layout->scope, layout->zone, answer_u64(item, path));
+}
+
+const char *layout_time(const struct layout *layout, struct answer item, const char *path)
+{
+    return label_time(layout->scope, layout->zone, answer_u64(item, path));
+}
+
+void layout_paragraph(struct layout *layout, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    layout->form->paragraph(layout, scope_vformat(layout->scope, format, arguments));
+    va_end(arguments);
+}
+
+/* --- Long lists --- */
+
+struct layout_choice layout_choose(struct answer list, uint64_t (*weight)(struct answer item))
+{
+    struct layout_choice choice = {.list = list};
+    uint64_t weights[LAYOUT_SHOWN];
+    answer_foreach (item, list, "") {
+        uint64_t own = weight == NULL ? 0 : weight(item);
+        size_t place = choice.count;
+        while (place > 0 && weights[place - 1] < own) {
+            place--;
+        }
+        if (place == LAYOUT_SHOWN) {
+            continue;
+        }
+        choice.count += choice.count < LAYOUT_SHOWN;
+        for (size_t j = choice.count - 1; j > place; j--) {
+            weights[j] = weights[j - 1];
+            choice.items[j] = choice.items[j - 1];
+        }
+        weights[place] = own;
+        choice.items[place] = item_index;
+    }
+    return choice;
+}
+
+void layout_keep_order(struct layout_choice *choice)
+{
+    for (size_t i = 1; i < choice->count; i++) {
+        size_t item = choice->items[i];
+        size_t place = i;
+        for (; place > 0 && choice->items[place - 1] > item; place--) {
+            choice->items[place] = choice->items[place - 1];
+        }
+        choice->items[place] = item;
+    }
+}
+
+void layout_write_rest(struct layout *layout, const struct layout_choice *choice, const char *shown)
+{
+    size_t rest = answer_count(choice->list, "") - choice->count;
+    if (rest > 0) {
+        layout_paragraph(layout, "These are the %zu %s. The report as JSON has %s more.",
+                         choice->count, shown, phrase_number(layout->scope, rest));
+    }
+}
+
+void layout_write_list(struct layout *layout, const struct layout_choice *choice,
+                       void (*write)(struct layout *layout, struct answer item))
+{
+    if (choice->count == 0) {
+        return;
+    }
+    layout->form->list(layout);
+    for (size_t i = 0; i < choice->count; i++) {
+        write(layout, answer_item(choice->list, choice->items[i]));
+    }
+    layout->form->list_end(layout);
+}

@@ -1,0 +1,154 @@
+/* See alerts.h. */
+#include "client/report/summary/alerts.h"
+
+#include "client/report/step_text.h"
+#include "client/answer/phrase.h"
+#include "client/report/compose.h"
+#include "client/report/label.h"
+
+/* A poll without a quorum is critical if it closes within this time. */
+#define CRITICAL_MS UINT64_C(86400000)
+
+/* At most this many alerts of each kind are listed. One more alert says how many others there
+ * are. */
+#define EACH_MAX 10u
+
+/* An alert is added if turnout fell to 2/3 of that in the previous period, or lower. */
+#define TURNOUT_SHARE    2u
+#define TURNOUT_SHARE_OF 3u
+
+struct alerts {
+    const struct facts *facts;
+    struct scope *scope;
+    const char *zone;
+    struct answer critical;
+    struct answer warnings;
+};
+
+static void add(const struct alerts *alerts, bool is_critical, uint64_t time_ms, const char *text)
+{
+    compose_add(is_critical ? alerts->critical : alerts->warnings,
+                PARAMS(param_text("level", is_critical ? "critical" : "warning"),
+                       param_text("text", text), param_number("time", time_ms)));
+}
+
+/* Adds an alert such as "12 more open polls have no quorum yet." if `count` is above EACH_MAX. */
+static void add_rest(const struct alerts *alerts, size_t count, const char *one, const char *many)
+{
+    if (count > EACH_MAX) {
+        add(alerts, false, alerts->facts->now_ms,
+            phrase_count(alerts->scope, count - EACH_MAX, one, many));
+    }
+}
+
+static const char *title_of(struct answer item)
+{
+    return phrase_title(item.scope, answer_text(item, "title"));
+}
+
+bool alerts_misses_quorum(const struct facts *facts, struct answer poll)
+{
+    uint64_t opened_ms = answer_u64(poll, "opened_at");
+    uint64_t closes_ms = answer_u64(poll, "closes_at");
+    return answer_u64(poll, "quorum_missing") > 0 && facts->now_ms <= closes_ms &&
+           facts->now_ms >= closes_ms - (closes_ms - opened_ms) / 4;
+}
+
+static void add_polls(const struct alerts *alerts, struct answer report)
+{
+    const struct facts *facts = alerts->facts;
+    size_t count = 0;
+    answer_foreach (item, report, "open.polls") {
+        uint64_t closes_ms = answer_u64(item, "closes");
+        if (alerts_misses_quorum(facts, facts_poll(facts, answer_text(item, "id"))) &&
+            count++ < EACH_MAX) {
+            add(alerts, closes_ms <= facts->now_ms + CRITICAL_MS, closes_ms,
+                scope_format(alerts->scope, "The poll %s has no quorum yet and closes on %s.",
+                             title_of(item),
+                             label_long_time(alerts->scope, alerts->zone, closes_ms)));
+        }
+    }
+    add_rest(alerts, count, "more open poll has no quorum yet.",
+             "more open polls have no quorum yet.");
+}
+
+/* Adds an alert for a proposal that is late or waits for a chair. */
+static void add_proposal(const struct alerts *alerts, struct answer item)
+{
+    struct answer proposal = facts_proposal(alerts->facts, answer_text(item, "id"));
+    bool is_stuck = answer_has(item, "stuck");
+    uint64_t due_ms = answer_u64(item, "due");
+    if (!is_stuck || answer_is(proposal, "step.stuck", "late")) {
+        add(alerts, is_stuck, due_ms,
+            scope_format(alerts->scope, "The proposal %s has been late since %s%s.", title_of(item),
+                         label_long_day(alerts->scope, alerts->zone, due_ms),
+                         is_stuck ? ", and waits for a chair" : ""));
+    } else {
+        add(alerts, true, answer_u64(item, "since"),
+            scope_format(alerts->scope, "The proposal %s waits for a chair: %s.", title_of(item),
+                         step_stuck_text(answer_text(proposal, "step.stuck"))));
+    }
+}
+
+static void add_proposals(const struct alerts *alerts, struct answer report)
+{
+    size_t stuck = 0;
+    size_t late = 0;
+    answer_foreach (item, report, "open.proposals") {
+        if (answer_has(item, "stuck") ? stuck++ < EACH_MAX
+                                      : answer_has(item, "late") && late++ < EACH_MAX) {
+            add_proposal(alerts, item);
+        }
+    }
+    add_rest(alerts, stuck, "more proposal waits for a chair.", "more proposals wait for a chair.");
+    add_rest(alerts, late, "more proposal is late.", "more proposals are late.");
+}
+
+/* Adds one alert for all overdue tasks. */
+static void add_tasks(const struct alerts *alerts, struct answer report)
+{
+    struct answer oldest = answer_at(report, "tasks.items.0");
+    uint64_t count = answer_u64(report, "tasks.overdue");
+    uint64_t due_ms = answer_u64(oldest, "due");
+    if (count > 0) {
+        add(alerts, false, due_ms,
+            scope_format(alerts->scope, "%s %s by %s, due on %s.",
+                         phrase_count(alerts->scope, count,
+                                      "task is overdue:", "tasks are overdue, the oldest of them"),
+                         title_of(oldest), answer_text(oldest, "owner"),
+                         label_long_day(alerts->scope, alerts->zone, due_ms)));
+    }
+}
+
+static void add_turnout(const struct alerts *alerts)
+{
+    const struct facts *facts = alerts->facts;
+    const struct counts *now = &facts->periods[PERIOD_NOW];
+    const struct counts *before = &facts->periods[PERIOD_BEFORE];
+    if (now->of == 0 || before->of == 0 || before->voted == 0 ||
+        (unsigned __int128)now->voted * before->of * TURNOUT_SHARE_OF >
+            (unsigned __int128)before->voted * now->of * TURNOUT_SHARE) {
+        return;
+    }
+    add(alerts, false, now->until_ms < facts->now_ms ? now->until_ms : facts->now_ms,
+        scope_format(alerts->scope, "Turnout fell from %s to %s.",
+                     phrase_share(alerts->scope, before->voted, before->of),
+                     phrase_share(alerts->scope, now->voted, now->of)));
+}
+
+struct answer alerts_make(const struct facts *facts, struct answer report)
+{
+    const struct alerts alerts = {.facts = facts,
+                                  .scope = facts->scope,
+                                  .zone = facts->period->zone,
+                                  .critical = compose_array(facts->scope),
+                                  .warnings = compose_array(facts->scope)};
+    add_polls(&alerts, report);
+    add_proposals(&alerts, report);
+    add_tasks(&alerts, report);
+    add_turnout(&alerts);
+    compose_sort(alerts.critical, "time", "text");
+    compose_sort(alerts.warnings, "time", "text");
+    compose_extend(alerts.critical, alerts.warnings);
+    return alerts.critical;
+}
