@@ -12,6 +12,12 @@ static void check(struct scope *scope, int result)
     }
 }
 
+static bool is_omitted(const struct param *field)
+{
+    return field->type == PARAM_OMITTED || (field->type == PARAM_TEXT && field->text == NULL) ||
+           (field->type == PARAM_JSON && field->json == NULL);
+}
+
 static json_t *make_value(const struct param *field)
 {
     if (field->type == PARAM_TEXT) {
@@ -30,7 +36,7 @@ static json_t *make_value(const struct param *field)
 void compose_set(struct answer object, const struct param *fields)
 {
     for (; fields != NULL && fields->type != PARAM_END; fields++) {
-        if (fields->type != PARAM_OMITTED) {
+        if (!is_omitted(fields)) {
             check(object.scope, json_object_set_new(object.json, fields->key, make_value(fields)));
         }
     }

@@ -4,12 +4,18 @@
 #include <conclave/limits.h>
 
 #include "unit/support/model_json.h"
+#include "common/json/convert.h"
 
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
     struct json_source *fake = context;
-    json_t *given = model_unpack(params);
+    static const char *const text_keys[] = {"id", "after", "poll", "question", NULL};
+    json_t *given = convert_packed_to_json(params);
+    if (given == NULL) { /* tests make allocations fail */
+        return CONCLAVE_NO_MEMORY;
+    }
+    convert_restore_integers(given, text_keys);
     json_t *json = fake->ask(fake->context, method, given);
     json_decref(given);
     if (json == NULL) {

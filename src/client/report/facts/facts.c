@@ -242,8 +242,8 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
     counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
                 period->until_ms);
     counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);
-    if (!load_cluster(facts) || !load_lists(facts) || !load_polls_of_proposals(facts) ||
-        !count_events(facts)) {
+    if (scope->failed || !load_cluster(facts) || !load_lists(facts) ||
+        !load_polls_of_proposals(facts) || !count_events(facts)) {
         return false;
     }
     count_objects(facts);

@@ -64,8 +64,8 @@ struct facts {
     struct counts periods[PERIODS];
 };
 
-/* Reads all data except ballots. Returns false if a query failed. The caller must call facts_close
- * in any case. */
+/* Reads all data except ballots. Returns false after an error. The caller must call facts_close in
+ * any case. */
 bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                 const struct report_period *period) MUST_USE;
 void facts_close(struct facts *facts);

@@ -86,11 +86,13 @@ static bool add_superseded(const struct facts *facts, const char *id, struct ans
     if (id[size] == '\0') {
         return true;
     }
-    struct answer decision =
-        source_ask(facts->source, "decision.get",
-                   PARAMS(param_text("poll", scope_copy(by.scope, slice_of(id, size))),
-                          param_text("question", id + size + 1)),
-                   .scope = by.scope);
+    const char *poll = scope_copy(by.scope, slice_of(id, size));
+    if (by.scope->failed) {
+        return false;
+    }
+    struct answer decision = source_ask(
+        facts->source, "decision.get",
+        PARAMS(param_text("poll", poll), param_text("question", id + size + 1)), .scope = by.scope);
     if (!answer_is(decision, "superseded_by", answer_text(by, "id"))) {
         return decision.json != NULL;
     }
