@@ -135,25 +135,12 @@ static int write_filters(struct cli *cli, const char *on, struct body *params)
     return 0;
 }
 
-/* Applies --limit and --after. Returns 0 or the exit status. */
-static int read_range(struct cli *cli, struct pager *comments)
-{
-    const char *after = args_text(&cli->args, "after");
-    uint64_t number;
-    int status = session_number(cli, "limit", 1, UINT64_MAX, PAGER_ALL, &comments->wanted);
-    if (status != 0 || after == NULL || after[0] == '\0') {
-        return status;
-    }
-    comments->after = after;
-    return session_number(cli, "after", 1, UINT64_MAX - 1, 0, &number);
-}
-
 /* Prints the numbers of comments on a subject, and the comments that pass the filters. */
 static int list(struct cli *cli, const struct discussion *subject)
 {
     struct json_stream stream;
     struct pager comments = pager_open(cli_source(cli), "comment", "comment.list");
-    int status = comments.code != CONCLAVE_OK ? cli->status : read_range(cli, &comments);
+    int status = comments.code != CONCLAVE_OK ? cli->status : listing_read_options(cli, &comments);
     if (status != 0 || (status = write_filters(cli, subject->on, comments.params)) != 0) {
         return status;
     }
