@@ -181,7 +181,7 @@ static bool fits_named(const char *name, const json_t *schema, const msgpack_obj
     if (strcmp(name, "integer") == 0 || strcmp(name, "time") == 0) {
         return fits_integer(value);
     }
-    if (strcmp(name, "hex") == 0 || strcmp(name, "bytes") == 0) {
+    if (strcmp(name, "hex") == 0 || strcmp(name, "bytes") == 0 || strcmp(name, "base64") == 0) {
         return fits_bytes(schema, value, strcmp(name, "hex") == 0 ? 2 : 1);
     }
     return strcmp(name, "event") == 0 ? fits_event(value)

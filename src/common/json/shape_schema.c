@@ -68,11 +68,12 @@ static void add_property(json_t *object, const char *name, bool required, json_t
     }
 }
 
+/* `items` adds nothing to `prefixItems` here, but is all that older tools understand. */
 static json_t *tuple_of(json_t *items)
 {
     json_int_t count = (json_int_t)json_array_size(items);
-    return json_pack("{s:s, s:o, s:I, s:I, s:b}", "type", "array", "prefixItems", items, "minItems",
-                     count, "maxItems", count, "items", false);
+    return json_pack("{s:s, s:O, s:I, s:I, s:{s:o}}", "type", "array", "prefixItems", items,
+                     "minItems", count, "maxItems", count, "items", "anyOf", items);
 }
 
 /* --- Scalars --- */
@@ -235,6 +236,9 @@ static json_t *convert_type(struct converter converter, const struct shape_type 
         return of_type("integer");
     case SHAPE_BYTES:
         return bytes_schema(converter, type->size);
+    case SHAPE_BASE64:
+        return named_string(converter.named, "base64", "^[0-9A-Za-z_-]*$",
+                            "Bytes, in base64url without padding");
     case SHAPE_WORD:
         return field_schema_words(type->text);
     case SHAPE_NAMED:
@@ -273,7 +277,10 @@ json_t *shape_schema_answer(json_t *named, const struct schema_query *query)
 {
     const struct shape *shape = shape_find(SHAPE_OF_ANSWER, query->rule.name);
     ASSERT(shape != NULL); /* each method needs a row ANSWER */
-    return convert_type((struct converter){named, false}, shape->type);
+    const struct shape_field *first = shape->type->fields;
+    bool is_only_named = first->presence == SHAPE_INCLUDED && first[1].type == NULL;
+    return convert_type((struct converter){named, false},
+                        is_only_named ? first->type : shape->type);
 }
 
 json_t *shape_schema_event(json_t *named, const struct schema_event *event)
@@ -330,8 +337,8 @@ json_t *shape_schema_command(json_t *named)
     for (size_t i = 0; i < count; i++) {
         (void)json_array_append_new(envelopes, envelope_schema(named, &commands[i]));
     }
-    json_t *envelope = with(
-        with(bytes_schema(input, 0), "contentMediaType", json_string("application/msgpack")),
+    json_t *envelope = json_pack(
+        "{s:s, s:s, s:o}", "type", "string", "contentMediaType", "application/msgpack",
         "contentSchema", define(named, "envelope", "", json_pack("{s:o}", "oneOf", envelopes)));
     return define(named, "command", "",
                   tuple_of(json_pack("[o, o]", titled("envelope", envelope),

@@ -5,8 +5,9 @@
  * no others, to the object `named`, which OpenAPI has as "#/components/schemas".
  *
  * Answers are described as JSON has them (convert.h): integers and bytes are strings, with the
- * named schemas `integer`, `time` and `hex`. Bodies are always MessagePack, so their integers are
- * integers, and their bytes have the named schema `bytes`. A shape in a body is named NAME_input.
+ * named schemas `integer`, `time`, `hex` and `base64`. Bodies are always MessagePack, so their
+ * integers are integers, and their bytes have the named schema `bytes`. A shape in a body is named
+ * NAME_input.
  */
 #ifndef JSON_SHAPE_SCHEMA_H
 #define JSON_SHAPE_SCHEMA_H
@@ -17,7 +18,7 @@
 
 #define SHAPE_SCHEMA_PREFIX "#/components/schemas/"
 
-/* Returns the schema of the answer to a method, with its properties in place. */
+/* Returns the schema of the answer to a method. */
 json_t *shape_schema_answer(json_t *named, const struct schema_query *query) MUST_USE;
 
 /* Return a reference to the schema of a named shape, an event, a command's body or its result. */

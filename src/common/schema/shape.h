@@ -20,6 +20,7 @@ enum shape_form {
     SHAPE_TIME,        /* the same, in milliseconds since 1970 */
     SHAPE_JSON_NUMBER, /* an integer that is a number in JSON; only in the gateway's own answers */
     SHAPE_BYTES,       /* `size` bytes, or any number if it is 0; in JSON hexadecimal */
+    SHAPE_BASE64,      /* bytes under one of the keys that JSON has in base64url (entry_json.h) */
     SHAPE_WORD,        /* one of the words in `text`: "open, closed or cancelled" */
     SHAPE_NAMED,       /* the named shape `text` */
     SHAPE_NULLABLE,    /* nil, or the type of the only field */

@@ -70,10 +70,11 @@ static bool has_rows(const struct shape_type *type)
 static void print_type(FILE *file, const struct shape_type *type)
 {
     static const char *const names[] = {
-        [SHAPE_ID] = "id",           [SHAPE_TEXT] = "str",      [SHAPE_FLAG] = "bool",
-        [SHAPE_NUMBER] = "uint",     [SHAPE_SIGNED] = "int",    [SHAPE_TIME] = "ms",
-        [SHAPE_JSON_NUMBER] = "int", [SHAPE_BYTES] = "bin",     [SHAPE_OBJECT] = "map",
-        [SHAPE_PLAIN_ITEM] = "map",  [SHAPE_ANY_EVENT] = "map", [SHAPE_ANY_RESULT] = "map"};
+        [SHAPE_ID] = "id",           [SHAPE_TEXT] = "str",       [SHAPE_FLAG] = "bool",
+        [SHAPE_NUMBER] = "uint",     [SHAPE_SIGNED] = "int",     [SHAPE_TIME] = "ms",
+        [SHAPE_JSON_NUMBER] = "int", [SHAPE_BYTES] = "bin",      [SHAPE_BASE64] = "bin",
+        [SHAPE_OBJECT] = "map",      [SHAPE_PLAIN_ITEM] = "map", [SHAPE_ANY_EVENT] = "map",
+        [SHAPE_ANY_RESULT] = "map"};
     if (type->form == SHAPE_WORD) {
         print_words(file, type->text);
     } else if (type->form == SHAPE_NAMED) {
@@ -86,6 +87,9 @@ static void print_type(FILE *file, const struct shape_type *type)
         print_inline(file, type, "{str: ", "", "}");
     } else if (type->form == SHAPE_ONE_OF) {
         print_inline(file, type, "", OR, "");
+    } else if (type->form == SHAPE_OBJECT && type->fields[0].presence == SHAPE_INCLUDED &&
+               type->fields[1].type == NULL) {
+        print_type(file, type->fields->type);
     } else if (type->form == SHAPE_OBJECT && !has_rows(type)) {
         print_inline(file, type, "{", ", ", "}");
     } else if (type->size > 0) {

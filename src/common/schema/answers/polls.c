@@ -32,9 +32,10 @@ const struct shape shapes_of_polls[] = {
     RESULT("poll.close", F("decisions", NAMED("decisions"), "")),
     ALIAS("decisions", "", LIST(TUPLE(ITEM("question", ID), ITEM("outcome", NAMED("outcome"))))),
 
-    ANSWER("poll.get", APPLIED_INDEX, ALL_OF("poll")),
+    ANSWER("poll.get", ALL_OF("poll")),
     ANSWER("poll.list", PAGE(NAMED("poll_summary"))),
     SHAPE("poll", "",
+        APPLIED_INDEX,
         ALL_OF("poll_summary"),
         F("delegation", NULLABLE(NAMED("delegations")), "Nil if delegations do not count"),
         F("questions", LIST(NAMED("tally")), "")),

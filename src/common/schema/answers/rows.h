@@ -66,6 +66,7 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_ga
 #define JSON_NUMBER         TYPE(JSON_NUMBER, NULL, 0, NULL)
 #define BYTES(size_)        TYPE(BYTES, NULL, size_, NULL)
 #define ANY_BYTES           BYTES(0)
+#define BASE64              TYPE(BASE64, NULL, 0, NULL)
 #define WORD(words_)        TYPE(WORD, words_, 0, NULL)
 #define NAMED(shape_)       TYPE(NAMED, shape_, 0, NULL)
 #define ANY_EVENT           TYPE(ANY_EVENT, NULL, 0, NULL)

@@ -57,7 +57,7 @@ const struct shape shapes_of_teamwork[] = {
         F("changes", NUMBER, ""),
         F("owner", ID, ""),
         F("author", ID, "")),
-    ANSWER("task.history", PAGE(NAMED("task_change"))),
+    ANSWER("task.history", PAGE(OBJECT(ALL_OF("task_change")))),
     SHAPE("task_change", "The first one added the task.",
         F("change", NUMBER, ""),
         F("time", TIME, ""),

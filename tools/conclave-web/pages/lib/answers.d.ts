@@ -172,98 +172,18 @@ export type HelloAnswer = {
   words?: Catalogue;
 };
 
-export type StatusAnswer = {
-  cluster: Hex;
-  node: Integer;
-  /** The cluster's name */
-  name: string;
-  /** The program's version */
-  version: string;
-  state: 'leader' | 'follower' | 'candidate' | 'unavailable';
-  seat: 'voter' | 'standby' | 'none';
-  leader: Integer;
-  term: Integer;
-  commit: Integer;
-  applied: Integer;
-  /** The log's last index */
-  last: Integer;
-  /** Log time */
-  time: Time;
-  /** As in `hello` */
-  clock: Time;
-  /** This node's clock minus `clock`, if known */
-  clock_offset_ms: Integer | null;
-  /** The version in force */
-  rules: Integer;
-  /** The latest that the program knows */
-  rules_max: Integer;
-  ballot_checks: 'every_node' | 'receiver';
-  /** Of the state */
-  digest: Hex;
-  record: {
-    size: Integer;
-    root: Hex;
-    final: Integer;
-    disagreements: Integer;
-    diverged: {
-      size: Integer;
-      own: Hex;
-      other: Hex;
-    } | null;
-  };
-  halted: {
-    entry: Integer;
-    part: string;
-    cause: string;
-  } | null;
-  /** If the node is far behind */
-  catch_up: {
-    /** Nil while the node only applies entries */
-    source: Integer | null;
-    /** A log index */
-    begun: Integer;
-    /** A log index */
-    target: Integer;
-    /** Received */
-    bytes: Integer;
-    bytes_s: Integer;
-    left_s: Integer | null;
-  } | null;
-  health: 'ok' | 'degraded' | 'not ready';
-  /** The reason, or empty */
-  why: string;
-  ready: boolean;
-  /** Why another node refuses this one's disk and so excludes it, or empty */
-  refusal: string;
-  peers: Array<Peer>;
-  tls: {
-    certificate_ends: Time;
-    ca_ends: Time;
-  } | null;
-  /** Of clients */
-  connections: Integer;
-  /** Undecided commands */
-  in_flight: Integer;
-  uptime_ms: Integer;
-  /** The address of its metrics, or empty */
-  http: string;
-  /** In bytes, measured every 5 s */
-  disk: {
-    size: Integer;
-    free: Integer;
-  } | null;
-  /** A cumulative histogram; nil: all */
-  latency: Array<[microseconds: Integer | null, commands: Integer]>;
-};
+export type StatusAnswer = Status;
 
 export type RecordCheckpointAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
   size: Integer;
   root: Hex;
   /** The size of the newest final checkpoint, or 0 */
   final: Integer;
   note: string | null;
   /** If the signers are not the nodes of genesis */
-  links?: Array<Hex>;
+  links?: Array<Base64>;
 };
 
 export type BallotGetAnswer = {
@@ -607,47 +527,7 @@ export type DecisionListAnswer = {
   recent?: boolean;
 };
 
-export type PollGetAnswer = {
-  /** The log index of the state that is shown */
-  applied: Integer;
-  id: string;
-  number: Integer;
-  title: string;
-  state: 'open' | 'closed' | 'cancelled';
-  /** Empty if a track opened it */
-  author: string;
-  opened_at: Time;
-  closes_at: Time;
-  closed_at: Time | null;
-  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
-  closed_early: ClosedEarly | null;
-  index: Integer;
-  roll: {
-    heads: Integer;
-    weight: Integer;
-  };
-  /** Voters with a valid ballot */
-  ballots: Integer;
-  /** Those of them in the electorate */
-  voted: Integer;
-  /** The most answers or weight that an open question lacks */
-  quorum_missing: Integer;
-  /** Equal for polls with the same roll */
-  roll_number: Integer;
-  /** Classes */
-  electorate: Array<string>;
-  imported: {
-    source: string;
-    sha256: Hex;
-  } | null;
-  category: string | null;
-  asked: Hex | null;
-  /** With the parameter `words` */
-  words?: PollWords;
-  /** Nil if delegations do not count */
-  delegation: Delegations | null;
-  questions: Array<Tally>;
-};
+export type PollGetAnswer = Poll;
 
 export type PollListAnswer = {
   items: Array<PollSummary>;
@@ -826,7 +706,18 @@ export type TaskGetAnswer = {
 };
 
 export type TaskHistoryAnswer = {
-  items: Array<TaskChange>;
+  items: Array<{
+    change: Integer;
+    time: Time;
+    author: string;
+    /** After the change, like the next two */
+    status: 'open' | 'doing' | 'done' | 'dropped';
+    owner: string;
+    due: Time;
+    /** If the change has one */
+    title: string | null;
+    note: string | null;
+  }>;
   /** The log index of the state that is shown */
   index: Integer;
   /** Whether another page follows */
@@ -2306,6 +2197,9 @@ export type Catalogue = {
   messages: Record<string, string>;
 };
 
+/** Bytes, in base64url without padding */
+export type Base64 = string;
+
 /** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
 export type Choice = 'yes' | 'no' | 'abstain' | Integer | Array<string | Array<string>> | Record<string, Integer>;
 
@@ -3407,6 +3301,48 @@ export type PollWords = {
   delegation: Array<string>;
 };
 
+export type Poll = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  id: string;
+  number: Integer;
+  title: string;
+  state: 'open' | 'closed' | 'cancelled';
+  /** Empty if a track opened it */
+  author: string;
+  opened_at: Time;
+  closes_at: Time;
+  closed_at: Time | null;
+  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
+  closed_early: ClosedEarly | null;
+  index: Integer;
+  roll: {
+    heads: Integer;
+    weight: Integer;
+  };
+  /** Voters with a valid ballot */
+  ballots: Integer;
+  /** Those of them in the electorate */
+  voted: Integer;
+  /** The most answers or weight that an open question lacks */
+  quorum_missing: Integer;
+  /** Equal for polls with the same roll */
+  roll_number: Integer;
+  /** Classes */
+  electorate: Array<string>;
+  imported: {
+    source: string;
+    sha256: Hex;
+  } | null;
+  category: string | null;
+  asked: Hex | null;
+  /** With the parameter `words` */
+  words?: PollWords;
+  /** Nil if delegations do not count */
+  delegation: Delegations | null;
+  questions: Array<Tally>;
+};
+
 export type PollSummary = {
   id: string;
   number: Integer;
@@ -3558,11 +3494,11 @@ export type Entry = {
   closes: Array<string>;
   /** A copy has the same code, so count by envelope */
   commands: Array<{
-    command: Hex;
+    command: Base64;
     code: string;
   }>;
   /** In batches of version 2 */
-  notices?: Array<Hex>;
+  notices?: Array<Base64>;
 };
 
 export type Reply = {
@@ -3599,20 +3535,6 @@ export type Reply = {
   reason?: string;
   /** The values in the sentence; texts have at most 64 bytes */
   details?: Record<string, string | Integer>;
-};
-
-/** The first one added the task. */
-export type TaskChange = {
-  change: Integer;
-  time: Time;
-  author: string;
-  /** After the change, like the next two */
-  status: 'open' | 'doing' | 'done' | 'dropped';
-  owner: string;
-  due: Time;
-  /** If the change has one */
-  title: string | null;
-  note: string | null;
 };
 
 export type Task = {
@@ -3824,52 +3746,26 @@ export type Page = {
   recent?: boolean;
 };
 
-export type Poll = {
-  id: string;
-  number: Integer;
-  title: string;
-  state: 'open' | 'closed' | 'cancelled';
-  /** Empty if a track opened it */
-  author: string;
-  opened_at: Time;
-  closes_at: Time;
-  closed_at: Time | null;
-  closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
-  closed_early: ClosedEarly | null;
-  index: Integer;
-  roll: {
-    heads: Integer;
-    weight: Integer;
-  };
-  /** Voters with a valid ballot */
-  ballots: Integer;
-  /** Those of them in the electorate */
-  voted: Integer;
-  /** The most answers or weight that an open question lacks */
-  quorum_missing: Integer;
-  /** Equal for polls with the same roll */
-  roll_number: Integer;
-  /** Classes */
-  electorate: Array<string>;
-  imported: {
-    source: string;
-    sha256: Hex;
-  } | null;
-  category: string | null;
-  asked: Hex | null;
-  /** With the parameter `words` */
-  words?: PollWords;
-  /** Nil if delegations do not count */
-  delegation: Delegations | null;
-  questions: Array<Tally>;
-};
-
 export type Figures = {
   yes: Votes;
   no: Votes;
   abstain: Votes;
   scored: Votes;
   score_sum: Integer;
+};
+
+/** The first one added the task. */
+export type TaskChange = {
+  change: Integer;
+  time: Time;
+  author: string;
+  /** After the change, like the next two */
+  status: 'open' | 'doing' | 'done' | 'dropped';
+  owner: string;
+  due: Time;
+  /** If the change has one */
+  title: string | null;
+  note: string | null;
 };
 
 export type EventPlace = {
