@@ -26,8 +26,8 @@ const routes = [
   ['decisions'], ['decisions?in_force=true'], ['decisions/monday/monday', 'decision show monday/monday'], ['decisions/overdue'], ['members'], ['members/ada', 'member show ada'],
   ['members/a%3Ab%2Bc', 'member show a:b+c'], ['policies'], ['policies/score', 'policy show score'], ['tracks'], ['tracks/hive', 'track show hive'], ['tasks'], ['tasks/1'], ['tasks/1/history'],
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'],
-  ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/signers'], ['status'], [''],
-  ['health'], ['reports?period=day'], ['reports?period=2026-12-01..2026-W53'], ['insights?poll=lunch', 'insight lunch'], ['calendar?format=json'], ['calendar?format=json&member=bob'], ['openapi.json'],
+  ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
+  ['health'], ['reports?period=day'], ['reports?period=2026-12-01..2026-W53'], ['insights?poll=lunch', 'insight lunch'], ['insights?poll=autumn'], ['reports?period=all&zone=-03:30'], ['calendar?format=json'], ['calendar?format=json&member=bob'], ['openapi.json'],
 ];
 
 const problems = [
@@ -47,18 +47,47 @@ async function lint(description) {
   assert.equal(status, 0, out + error);
 }
 
-// Returns a function that checks an answer against the schema of its route.
+// Calls `visit` with each object in a JSON value, and its path.
+function walk(value, visit, where = '') {
+  if (value === null || typeof value !== 'object') return;
+  if (!Array.isArray(value)) visit(value, where);
+  for (const [key, inner] of Object.entries(value)) walk(inner, visit, `${where}/${key}`);
+}
+
+// Returns the paths of all properties, items and alternatives that allow any value.
+function untyped(description) {
+  const isTyped = (schema) => schema.$ref || schema.anyOf || schema.oneOf || (schema.type === 'array' ? schema.items || schema.prefixItems
+    : schema.type === 'object' ? schema.properties || schema.additionalProperties : schema.type);
+  const found = [];
+  walk(description, (object, where) => {
+    if (/\/(properties|schemas)$/.test(where)) found.push(...Object.keys(object).filter((name) => !isTyped(object[name])).map((name) => `${where}/${name}`));
+    else if (/\/(items|additionalProperties|schema|(anyOf|oneOf|prefixItems)\/\d+)$/.test(where) && !isTyped(object)) found.push(where);
+  });
+  return found;
+}
+
+// Returns functions that check a value against the schema of a route, or against a named schema. The description allows fields
+// that later releases add, but these checks do not.
 function checker(description) {
+  walk(description, (schema) => {
+    if (schema.type === 'object' && schema.properties) schema.additionalProperties = false;
+  });
   const Ajv = createRequire(path.join(packages, 'package.json'))('ajv/dist/2020.js');
   const ajv = new Ajv({ strict: false, allErrors: true });
   ajv.addSchema(description, 'api');
   const patterns = Object.keys(description.paths).sort((a, b) => a.split('{').length - b.split('{').length)
     .map((route) => [route, new RegExp(`^${route.replaceAll(/\{\w+\}/g, '[^/]+')}$`)]);
-  return (address, body) => {
-    const [route] = patterns.find(([, pattern]) => pattern.test(`/${address.split('?')[0]}`));
-    const pointer = `api#/paths/${route.replaceAll('~', '~0').replaceAll('/', '~1')}/get/responses/200/content/application~1json/schema`;
-    const validate = ajv.getSchema(encodeURI(pointer));
-    assert(validate(body), `${address}: ${ajv.errorsText(validate.errors)}\n${JSON.stringify(body).slice(0, 1500)}`);
+  const fits = (pointer, what, value) => {
+    const validate = ajv.getSchema(encodeURI(`api#${pointer}`));
+    assert(validate(value), `${what}: ${JSON.stringify(validate.errors?.slice(0, 5))}\n${JSON.stringify(value).slice(0, 1500)}`);
+  };
+  return {
+    named: (name, value) => fits(`/components/schemas/${name}`, name, value),
+    answer: (address, body) => {
+      const [route] = patterns.find(([, pattern]) => pattern.test(`/${address.split('?')[0]}`));
+      fits(`/paths/${route.replaceAll('~', '~0').replaceAll('/', '~1')}/get/responses/200/content/application~1json/schema`, address, body);
+      return route;
+    },
   };
 }
 
@@ -74,21 +103,47 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
   const submit = (command) => fetch(`${api}/commands`, { method: 'POST', body: command });
   const command = (author, kind, body) => makeCommand({ cluster: team.cluster, author, key: team.key(author), kind, body, lifetimeMs: HOUR_MS }).command;
 
-  await t.test('every answer has the described schema, and is that of the command line', async () => {
-    const description = await (await get('openapi.json')).text();
+  const description = await (await get('openapi.json')).text();
+  const check = checker(JSON.parse(description));
+
+  await t.test('the description is valid, and gives everything a type', async () => {
     await lint(description);
-    const check = checker(JSON.parse(description));
-    for (const [address, words] of routes) {
+    assert.deepEqual(untyped(JSON.parse(description)), ['/paths//openapi.json/get/responses/200/content/application/json/schema']);
+  });
+
+  await t.test('every answer has the described schema, and is that of the command line', async () => {
+    const signed = makeCommand({ cluster: team.cluster, author: 'ada', key: team.key('ada'), kind: 'comment.add', body: { on: 'poll/lunch', body: 'Soon' }, lifetimeMs: HOUR_MS });
+    check.named('reply', await (await submit(signed.command)).json());
+    const outcome = `commands/ada/${signed.nonce}`;
+    const { paths } = JSON.parse(description);
+    const unchecked = new Set(Object.keys(paths));
+    for (const [address, words] of [...routes, [outcome], [`${outcome}/receipt`]]) {
       const answer = await get(address);
       const body = await answer.json();
       assert.equal(answer.status, 200, `${address}: ${JSON.stringify(body)}`);
-      check(address, body);
+      const route = check.answer(address, body);
+      unchecked.delete(route);
+      if (paths[route].get.parameters.some(({ name }) => name === 'words')) {
+        check.answer(address, await (await get(`${address}${address.includes('?') ? '&' : '?'}words=true`)).json());
+      }
       if (words) {
         const { status, out, error } = await cluster.conclave([...words.split(' '), '--json']);
         assert.equal(status, 0, error);
         const printed = JSON.parse(out); // the command may print more fields, from other queries
         for (const [name, value] of Object.entries(body)) if (!['index', 'applied'].includes(name)) assert.deepEqual(printed[name], value, `${address}: ${name}`);
       }
+    }
+    assert.deepEqual([...unchecked], ['/commands', '/events']);
+  });
+
+  await t.test('the messages of the stream have the described schemas', async () => {
+    for (const [after, name] of [[0, 'event_message'], [1_000_000, 'reset_message']]) {
+      let text = '';
+      for await (const piece of (await get(`events?after=${after}`)).body.pipeThrough(new TextDecoderStream())) {
+        text += piece;
+        if (/^data: .*\n/m.test(text)) break;
+      }
+      check.named(name, JSON.parse(text.match(/^data: (.*)\n/m)[1]));
     }
   });
 
@@ -111,11 +166,13 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     for (const [address, status, code] of problems) {
       const answer = await get(address);
       const problem = await answer.json();
+      check.named('problem', problem);
       assert.deepEqual([answer.status, problem.status, problem.code, answer.headers.get('content-type')], [status, status, code, 'application/problem+json'], address);
     }
     for (const [body, status] of [['', 400], ['hello', 400], [Buffer.alloc(100_000), 413]]) assert.equal((await submit(body)).status, status);
     const late = await submit(command('ada', 'ballot.cast', { poll: 'monday', answers: [{ q: 'monday', a: 'yes' }] }));
     const problem = await late.json();
+    check.named('problem', problem);
     assert.deepEqual([late.status, problem.code, problem.reply.code], [422, 'poll_closed', 'poll_closed']);
     assert.equal((await submit(command('ada', 'poll.close', { id: 'none' }))).status, 404);
     assert.equal((await submit(command('bob', 'poll.close', { id: 'lunch' }))).status, 403);

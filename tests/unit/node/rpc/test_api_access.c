@@ -10,6 +10,7 @@
 
 #include "common/base/memory.h"
 #include "support/api_fixture.h"
+#include "support/shape_check.h"
 
 #define MEMBER  ROLE_SET(ROLE_MEMBER)
 #define NONCE_1 1
@@ -41,6 +42,7 @@ static void expect_proved(struct api_fixture *fixture, uint32_t message_id, bool
 {
     msgpack_unpacked message;
     const msgpack_object *result = fixture_expect_result(fixture, 1, message_id, &message);
+    assert_null(shape_check_answer(slice_of_text("prove"), result));
     assert_int_equal(result->via.map.size, 2);
     assert_memory_equal(fixture_get(result, "member")->via.str.ptr, "ada", 3);
     assert_int_equal(fixture_get(result, "chair")->via.boolean, chair);

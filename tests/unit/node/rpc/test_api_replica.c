@@ -11,6 +11,7 @@
 #include "common/kv/kv_memory.h"
 #include "node/log/log_memory.h"
 #include "support/api_fixture.h"
+#include "support/shape_check.h"
 
 struct node {
     struct api_fixture *fixture;
@@ -401,6 +402,28 @@ static void test_hello_and_status(void **state)
     msgpack_unpacked_destroy(&message);
 }
 
+static void expect_described(struct node *node, uint32_t message_id, const char *method)
+{
+    msgpack_unpacked message;
+    const char *problem = shape_check_answer(
+        slice_of_text(method), fixture_expect_result(node->fixture, 1, message_id, &message));
+    assert_string_equal(problem == NULL ? "" : problem, "");
+    msgpack_unpacked_destroy(&message);
+}
+
+/* The generator of histories checks the queries, and test_api_access.c checks `prove`. */
+static void test_answers_are_as_described(void **state)
+{
+    static const char *const methods[] = {"hello", "status", "record.checkpoint", "watch"};
+    struct node *node = *state;
+    submit_admit(node, 5, 'b', 7, NULL);
+    expect_described(node, 5, "submit");
+    for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
+        ask(node, 6, methods[i], FIXTURE_NO_PARAMS);
+        expect_described(node, 6, methods[i]);
+    }
+}
+
 static void test_watch(void **state)
 {
     struct node *node = *state;
@@ -477,6 +500,7 @@ static void test_no_quorum(void **state)
     ask(node, 7, "status", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
     const msgpack_object *status = fixture_expect_result(node->fixture, 1, 7, &message);
+    assert_null(shape_check_answer(slice_of_text("status"), status));
     assert_false(is_text(fixture_get(status, "state"), "leader"));
     assert_false(fixture_get(status, "ready")->via.boolean);
     assert_int_equal(fixture_get(status, "peers")->via.array.size, 2);
@@ -491,6 +515,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_queries, setup, teardown),
         cmocka_unit_test_setup_teardown(test_log, setup, teardown),
         cmocka_unit_test_setup_teardown(test_hello_and_status, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_answers_are_as_described, setup, teardown),
         cmocka_unit_test_setup_teardown(test_watch, setup, teardown),
         cmocka_unit_test_setup_teardown(test_pipeline, setup, teardown),
         cmocka_unit_test(test_no_quorum),
