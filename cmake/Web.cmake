@@ -8,7 +8,8 @@ set(PAGES_FILE "${PAGES_DIR}/page_files.c")
 if(NOT EXISTS "${PAGES_FILE}")
     set(PAGES_FILE "${PROJECT_BINARY_DIR}/page_files.c")
     set(PAGES_INSTALLED "${PROJECT_BINARY_DIR}/pages-installed")
-    file(GLOB_RECURSE PAGES_SOURCES CONFIGURE_DEPENDS "${PAGES_DIR}/*.js" "${PAGES_DIR}/*.mjs" "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html")
+    file(GLOB_RECURSE PAGES_SOURCES CONFIGURE_DEPENDS "${PAGES_DIR}/*.ts" "${PAGES_DIR}/*.tsx" "${PAGES_DIR}/*.mjs"
+        "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html")
     list(FILTER PAGES_SOURCES EXCLUDE REGEX "/node_modules/")
     add_custom_command(OUTPUT "${PAGES_INSTALLED}"
         COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/node-packages" "${PAGES_DIR}"

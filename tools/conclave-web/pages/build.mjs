@@ -12,11 +12,17 @@ import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
-const types = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html; charset=utf-8', '.txt': 'text/plain; charset=utf-8', '.svg': 'image/svg+xml' };
+const types = {
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.html': 'text/html; charset=utf-8',
+  '.txt': 'text/plain; charset=utf-8',
+  '.svg': 'image/svg+xml',
+};
 
 const bundle = await esbuild.build({
   absWorkingDir: here,
-  entryPoints: ['app.js', 'style.css'],
+  entryPoints: ['app.tsx', 'style.css'],
   bundle: true,
   splitting: true,
   format: 'esm',
@@ -31,13 +37,16 @@ const bundle = await esbuild.build({
 });
 
 const files = bundle.outputFiles.map(({ path: name, contents }) => ({
-  path: `/${path.relative(path.join(here, 'out'), name)}`, contents: Buffer.from(contents), constant: true,
+  path: `/${path.relative(path.join(here, 'out'), name)}`,
+  contents: Buffer.from(contents),
+  constant: true,
 }));
 
 // Replace the names of the sources in index.html by those of the bundled files.
 let page = fs.readFileSync(path.join(here, 'index.html'), 'utf8');
 for (const [name, { entryPoint }] of Object.entries(bundle.metafile.outputs)) {
-  if (entryPoint === 'app.js' || entryPoint === 'style.css') page = page.replace(`/${entryPoint}`, `/${path.relative('out', name)}`);
+  if (entryPoint === 'app.tsx' || entryPoint === 'style.css')
+    page = page.replace(`/${entryPoint}`, `/${path.relative('out', name)}`);
 }
 
 // Name all scripts of the first page in index.html. Then browsers load them at once, instead of following one import after the other.
@@ -49,25 +58,49 @@ const need = (name) => {
     need(other);
   }
 };
-need(Object.keys(bundle.metafile.outputs).find((name) => bundle.metafile.outputs[name].entryPoint === 'app.js'));
-page = page.replace('  </head>', `${[...needed].map((name) => `    <link rel="modulepreload" href="/${path.relative('out', name)}">\n`).join('')}  </head>`);
+need(
+  Object.keys(bundle.metafile.outputs).find(
+    (name) => bundle.metafile.outputs[name].entryPoint === 'app.tsx',
+  ),
+);
+page = page.replace(
+  '  </head>',
+  `${[...needed].map((name) => `    <link rel="modulepreload" href="/${path.relative('out', name)}">\n`).join('')}  </head>`,
+);
 files.push({ path: '/', type: types['.html'], contents: Buffer.from(page), constant: false });
-files.push({ path: '/icon.svg', contents: fs.readFileSync(path.join(here, 'icon.svg')), constant: false });
+files.push({
+  path: '/icon.svg',
+  contents: fs.readFileSync(path.join(here, 'icon.svg')),
+  constant: false,
+});
 
 // Collect the licences of the bundled libraries.
-const packages = new Set(Object.keys(bundle.metafile.inputs).filter((name) => name.startsWith('node_modules/'))
-  .map((name) => name.split('/').slice(1, name.startsWith('node_modules/@') ? 3 : 2).join('/')));
+const packages = new Set(
+  Object.keys(bundle.metafile.inputs)
+    .filter((name) => name.startsWith('node_modules/'))
+    .map((name) =>
+      name
+        .split('/')
+        .slice(1, name.startsWith('node_modules/@') ? 3 : 2)
+        .join('/'),
+    ),
+);
 const licenses = [...packages].sort().map((name) => {
   const directory = path.join(here, 'node_modules', name);
   const file = fs.readdirSync(directory).find((entry) => /^licen[cs]e/i.test(entry));
   if (!file) throw new Error(`${name} has no licence file`);
   return `${name}\n\n${fs.readFileSync(path.join(directory, file), 'utf8').trim()}\n`;
 });
-files.push({ path: '/licenses.txt', contents: Buffer.from(licenses.join('\n---\n\n')), constant: false });
+files.push({
+  path: '/licenses.txt',
+  contents: Buffer.from(licenses.join('\n---\n\n')),
+  constant: false,
+});
 
 const bytes = (data) => {
   const lines = [];
-  for (let at = 0; at < data.length; at += 24) lines.push([...data.subarray(at, at + 24)].join(','));
+  for (let at = 0; at < data.length; at += 24)
+    lines.push([...data.subarray(at, at + 24)].join(','));
   return lines.join(',\n');
 };
 const tables = [];
@@ -75,15 +108,20 @@ const table = (name, data) => {
   tables.push(`static const unsigned char ${name}[] = {\n${bytes(data)}};\n`);
   return `{${name}, sizeof ${name}}`;
 };
-const rows = files.map(({ path: name, type = types[path.extname(name)], contents, constant }, i) => {
-  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
-  return `    {"${name}", "${type}", "${hash}", ${table(`plain_${i}`, contents)}, ${table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }))}, ${constant}},\n`;
-});
-fs.writeFileSync(process.argv[2], `/* Written by tools/conclave-web/pages/build.mjs. */
+const rows = files.map(
+  ({ path: name, type = types[path.extname(name)], contents, constant }, i) => {
+    const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
+    return `    {"${name}", "${type}", "${hash}", ${table(`plain_${i}`, contents)}, ${table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }))}, ${constant}},\n`;
+  },
+);
+fs.writeFileSync(
+  process.argv[2],
+  `/* Written by tools/conclave-web/pages/build.mjs. */
 #include "server/pages.h"
 
 ${tables.join('\n')}
 const struct page_file page_files[] = {
 ${rows.join('')}};
 const size_t page_file_count = sizeof page_files / sizeof page_files[0];
-`);
+`,
+);

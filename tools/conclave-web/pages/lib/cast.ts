@@ -1,0 +1,99 @@
+// Casts ballots. A ballot is signed once and stored in the browser. The same bytes are sent until the cluster has decided the command, also
+// after a reload of the page, and from other windows.
+import { useEffect, useState } from 'preact/hooks';
+import { Problem } from './api.ts';
+import {
+  allPending,
+  commandOf,
+  dropPending,
+  keepPending,
+  readPending,
+  saveDraft,
+  type Pending,
+} from './draft.ts';
+import { sign, submitSigned } from './sign.ts';
+
+/** `waiting`: the cluster has not answered yet, so the outcome is unknown. `refused`: the ballot had no effect. */
+export type Cast = {
+  state: 'sending' | 'waiting' | 'counted' | 'refused';
+  pending: Pending;
+  problem?: Problem;
+};
+
+/** The latest ballot of each poll that this window sent. */
+const casts: Map<string, Cast> = new Map();
+const listeners: Set<() => void> = new Set();
+
+const keyOf = (member: string, poll: string) => `${member} ${poll}`;
+
+function become(cast: Cast) {
+  casts.set(keyOf(cast.pending.member, cast.pending.poll), cast);
+  for (const listener of [...listeners]) listener();
+}
+
+/** Sends a signed ballot until it is decided. */
+async function deliver(pending: Pending) {
+  const known = casts.get(keyOf(pending.member, pending.poll));
+  if (known?.pending.command === pending.command) return; // this window is already sending it
+  become({ state: 'sending', pending });
+  for (;;) {
+    try {
+      // Other windows send a stored ballot too, so even the first attempt of this window may not be the only one.
+      await submitSigned(commandOf(pending), {
+        hasCopies: true,
+        onRetry: (problem) => become({ state: 'waiting', pending, problem }),
+      });
+      saveDraft(pending.member, pending.poll, null);
+      dropPending(pending);
+      become({ state: 'counted', pending });
+      return;
+    } catch (error) {
+      const problem = error instanceof Problem ? error : new Problem({ detail: String(error) });
+      if (problem.isTemporary) continue;
+      dropPending(pending);
+      if (problem.code === 'unknown_outcome')
+        dismiss(pending.member, pending.poll); // the page then shows the ballot that counts, if any
+      else become({ state: 'refused', pending, problem });
+      return;
+    }
+  }
+}
+
+/** Signs a ballot, stores it in the browser, and sends it.
+ * @param answers as in docs/reference/PROTOCOL.md */
+export async function cast(ballot: Omit<Pending, 'command'>, answers: Record<string, any>[]) {
+  const command = await sign('ballot.cast', { poll: ballot.poll, answers });
+  deliver(keepPending(ballot, command));
+}
+
+/** Forgets the outcome of the last ballot, so that the form appears again. */
+export function dismiss(member: string, poll: string) {
+  casts.delete(keyOf(member, poll));
+  for (const listener of [...listeners]) listener();
+}
+
+/** Resends all ballots whose outcome was unknown when their page was closed. */
+export function resume(member: string) {
+  allPending(member).forEach(deliver);
+}
+
+/** Returns the state of the ballot that the member is casting, or undefined. */
+export function useCast(member: string, poll: string): Cast | undefined {
+  const [, render] = useState(0);
+  useEffect(() => {
+    const listener = () => render((count) => count + 1);
+    const look = () => {
+      // also runs after another window has signed a ballot
+      const pending = readPending(member, poll);
+      if (pending) deliver(pending);
+    };
+    listeners.add(listener);
+    addEventListener('storage', look);
+    look();
+    return () => {
+      listeners.delete(listener);
+      removeEventListener('storage', look);
+    };
+  }, [member, poll]);
+  return casts.get(keyOf(member, poll));
+}

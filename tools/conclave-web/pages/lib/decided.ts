@@ -1,0 +1,6 @@
+// The decisions of polls that have ended.
+import { get } from './api.ts';
+
+/** Returns the decisions of each poll, in the order of the polls. */
+export const decisionsOf = (polls: { id: string }[]): Promise<any[][]> =>
+  Promise.all(polls.map(async ({ id }) => (await get('decisions', { poll: id })).items));

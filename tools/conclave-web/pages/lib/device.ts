@@ -1,0 +1,87 @@
+// Writes and reads requests. With a request, a new device asks another device of the same member to add its key:
+//
+//   conclave-key~1~MEMBER~KEY~PROOF~NAME
+//
+// KEY and PROOF are base64url without padding, NAME is percent-encoded. The proof is the new key's signature over the statement
+// that docs/reference/PROTOCOL.md describes, so nobody can add a key that somebody else has.
+import { get } from './api.ts';
+import { fromBase64, toBase64, type Identity } from './keys.ts';
+import { urlOf } from './root.ts';
+import { fromHex } from './sign.ts';
+
+const HEAD = 'conclave-key~1~';
+const STATEMENT = 'conclave member.add-key v1\n';
+
+export type DeviceRequest = { member: string; key: Uint8Array; proof: Uint8Array; name: string };
+
+export async function writeRequest({ member, publicKey, key }: Identity, name: string) {
+  const text = new TextEncoder();
+  const { cluster } = await get('');
+  const statement = Uint8Array.from([
+    ...text.encode(STATEMENT),
+    ...fromHex(cluster),
+    ...publicKey,
+    ...text.encode(member),
+  ]);
+  const proof = new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement));
+  // "~" separates the parts, and encodeURIComponent does not encode it.
+  return `${HEAD}${member}~${toBase64(publicKey)}~${toBase64(proof)}~${encodeURIComponent(name).replaceAll('~', '%7E')}`;
+}
+
+function decoded(name: string) {
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return name;
+  }
+}
+
+/** Reads a request, or a link that contains one. */
+export function readRequest(text: string): DeviceRequest {
+  const given = text.trim();
+  const word = URL.canParse(given) ? (new URL(given).searchParams.get('request') ?? '') : given;
+  const [member, key, proof, name, ...more] = word.startsWith(HEAD)
+    ? word.slice(HEAD.length).split('~')
+    : [];
+  if (
+    !member ||
+    !/^[\w-]{43}$/.test(key ?? '') ||
+    !/^[\w-]{86}$/.test(proof ?? '') ||
+    name === undefined ||
+    more.length > 0
+  ) {
+    throw new Error(
+      'This is not a request of another device, or a part of it is missing. Copy it again.',
+    );
+  }
+  return { member, key: fromBase64(key), proof: fromBase64(proof), name: decoded(name) };
+}
+
+/** Returns the link that the other device opens. */
+export const requestLink = (request: string) =>
+  urlOf(`/keys/add?request=${encodeURIComponent(request)}`);
+
+/** Returns the beginning of a key, which people compare on two screens. */
+export const checkCode = (key: Uint8Array) =>
+  (toBase64(key).slice(0, 12).match(/.{4}/g) as string[]).join(' ');
+
+/** Returns a name for this device: "Firefox on Linux". */
+export function deviceName() {
+  const agent = navigator.userAgent;
+  const find = (table: [RegExp, string][]) => table.find(([pattern]) => pattern.test(agent))?.[1];
+  const browser =
+    find([
+      [/Firefox/, 'Firefox'],
+      [/Edg\//, 'Edge'],
+      [/Chrom/, 'Chrome'],
+      [/Safari/, 'Safari'],
+    ]) ?? 'Browser';
+  const system = find([
+    [/Android/, 'Android'],
+    [/iPhone|iPad/, 'iOS'],
+    [/Windows/, 'Windows'],
+    [/Mac OS/, 'a Mac'],
+    [/Linux/, 'Linux'],
+  ]);
+  return system ? `${browser} on ${system}` : browser;
+}

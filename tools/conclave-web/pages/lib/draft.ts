@@ -1,0 +1,114 @@
+// Stores drafts of ballots, and signed ballots whose outcome is not known.
+//
+// Both are in localStorage, because it is synchronous. So nothing is lost if the page is closed.
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { fromBase64, toBase64 } from './keys.ts';
+import { storedName } from './root.ts';
+
+/** The voter's entries for one question. `a` is '' if the question is not answered. For a question with options, `a` has the approved options, the
+ * places of a ranking, or the score of each option as text, and there is a veto and a review for each option. */
+export type Entry = {
+  a: any;
+  why: string;
+  veto: boolean;
+  review: string;
+  vetoes?: string[];
+  reviews?: Record<string, string>;
+};
+/** The entries of a ballot, by question. */
+export type Entries = Record<string, Entry>;
+/** A signed ballot that was sent, or is about to be. */
+export type Pending = {
+  member: string;
+  poll: string;
+  title: string;
+  command: string;
+  entries: Entries;
+};
+
+const DRAFT = 'conclave-draft';
+const PENDING = 'conclave-ballot';
+
+const nameOf = (kind: string, member: string, poll: string) =>
+  storedName(`${kind} ${member} ${poll}`);
+
+function read(name: string): any {
+  try {
+    return JSON.parse(localStorage.getItem(name) ?? 'null');
+  } catch {
+    return null; // the browser forbids storage, or the text is not from this module
+  }
+}
+
+export const readDraft = (member: string, poll: string): Entries | null =>
+  read(nameOf(DRAFT, member, poll));
+
+/** Stores a draft. Returns false if the browser cannot store it. */
+export function saveDraft(member: string, poll: string, entries: Entries | null) {
+  try {
+    if (entries) localStorage.setItem(nameOf(DRAFT, member, poll), JSON.stringify(entries));
+    else localStorage.removeItem(nameOf(DRAFT, member, poll));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+export const readPending = (member: string, poll: string): Pending | null =>
+  read(nameOf(PENDING, member, poll));
+
+/** Stores a signed ballot until it is decided. Throws if the browser cannot store it. Then the ballot must not be sent. */
+export function keepPending(
+  ballot: Omit<Pending, 'command'>,
+  command: Uint8Array<ArrayBuffer>,
+): Pending {
+  const pending = { ...ballot, command: toBase64(command) };
+  localStorage.setItem(nameOf(PENDING, ballot.member, ballot.poll), JSON.stringify(pending));
+  return pending;
+}
+
+/** Removes a signed ballot, unless another window has signed a later one for the poll. */
+export function dropPending(pending: Pending) {
+  const name = nameOf(PENDING, pending.member, pending.poll);
+  if (read(name)?.command === pending.command) localStorage.removeItem(name);
+}
+
+export const commandOf = (pending: Pending) => fromBase64(pending.command);
+
+/** Returns all ballots of the member whose outcome is not known. */
+export function allPending(member: string): Pending[] {
+  try {
+    return Object.keys(localStorage)
+      .filter((name) => name.startsWith(nameOf(PENDING, member, '')))
+      .map(read)
+      .filter(Boolean);
+  } catch {
+    return [];
+  }
+}
+
+/** Returns the member's draft for a poll, or null, and a function that changes it. All windows share the draft. */
+export function useDraft(
+  member: string,
+  poll: string,
+): [Entries | null, (entries: Entries | null) => boolean] {
+  const [, render] = useState(0);
+  const changed = () => render((count) => count + 1);
+  const draft = useRef<Entries | null | undefined>(undefined);
+  if (draft.current === undefined) draft.current = readDraft(member, poll);
+  useEffect(() => {
+    const follow = ({ key }: StorageEvent) => {
+      if (key !== nameOf(DRAFT, member, poll)) return;
+      draft.current = readDraft(member, poll);
+      changed();
+    };
+    addEventListener('storage', follow);
+    return () => removeEventListener('storage', follow);
+  }, [member, poll]);
+  const set = (entries: Entries | null) => {
+    draft.current = entries;
+    changed();
+    return saveDraft(member, poll, entries);
+  };
+  return [draft.current, set];
+}

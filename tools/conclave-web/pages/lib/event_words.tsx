@@ -1,0 +1,179 @@
+// Describes events of the log in sentences with links.
+import { pathOf } from './api.ts';
+import { nameWords } from './steps.ts';
+import type { Event } from './live.ts';
+
+const link = (place: string, text: any, ...ids: string[]) => (
+  <a href={`/${pathOf(place, ...ids)}`}>{text}</a>
+);
+const member = (id: string) => link('members', id, id);
+const poll = (id: string) => link('polls', id, id);
+const proposal = (id: string) => link('proposals', id, id);
+
+/** Returns a link to a subject such as "proposal/H-001". */
+function subject(on: string) {
+  const [kind, ...ids] = on.split('/');
+  const place = {
+    proposal: 'proposals',
+    poll: 'polls',
+    decision: 'decisions',
+    meeting: 'meetings',
+  }[kind];
+  return place ? (
+    <>
+      {kind} {link(place, ids.join('/'), ...ids)}
+    </>
+  ) : (
+    on
+  );
+}
+
+const OUTCOMES: Record<string, string> = {
+  no_quorum: 'no quorum',
+  rejected_by_veto: 'vetoed',
+  to_revision: 'returned for revision',
+  experts_missing: 'experts missing',
+};
+const STAGES: Record<string, string> = {
+  submitted: 'was submitted',
+  voting: 'is voted on',
+  accepted: 'was accepted',
+  rejected: 'was rejected',
+  revision: 'went back to its author',
+  withdrawn: 'was withdrawn',
+};
+const STUCK: Record<string, string> = {
+  no_reviewers: 'nobody can review it',
+  objections: 'there are objections',
+  no_poll: 'its vote could not be opened',
+  no_quorum: 'too few members voted',
+  cancelled: 'its vote was cancelled',
+  late: 'it is late',
+};
+
+const outcomesOf = (decisions: [question: string, outcome: string][]) =>
+  decisions.map(([question, outcome]) => `${question} ${OUTCOMES[outcome] ?? outcome}`).join(', ');
+
+const SENTENCES: Record<string, (event: Event) => any> = {
+  'ballot.in': (event) => (
+    <>
+      {member(event.member)} voted in {poll(event.poll)}
+    </>
+  ),
+  'poll.opened': (event) => <>The poll {link('polls', event.title, event.poll)} was opened</>,
+  'poll.closed': (event) => (
+    <>
+      The poll {poll(event.poll)} ended: {outcomesOf(event.decisions)}
+    </>
+  ),
+  'proposal.changed': (event) => (
+    <>
+      The proposal {proposal(event.proposal)} {STAGES[event.stage] ?? event.stage}
+      {event.revision === '1' ? '' : ` (revision ${event.revision})`}
+    </>
+  ),
+  'proposal.step': (event) =>
+    event.step && (
+      <>
+        The proposal {proposal(event.proposal)} began the step “{nameWords(event.step)}”
+      </>
+    ),
+  'proposal.reviewed': (event) => (
+    <>
+      {member(event.member)} {event.verdict === 'approve' ? 'approved' : 'objected to'} the proposal{' '}
+      {proposal(event.proposal)}
+    </>
+  ),
+  'proposal.late': (event) => (
+    <>
+      The proposal {proposal(event.proposal)} is late in the step “{nameWords(event.step)}”
+    </>
+  ),
+  'proposal.stuck': (event) => (
+    <>
+      The proposal {proposal(event.proposal)} needs a chair: {STUCK[event.why] ?? event.why}
+    </>
+  ),
+  'proposal.report_due': (event) => (
+    <>A report about the proposal {proposal(event.proposal)} is due</>
+  ),
+  'proposal.replaced': (event) => (
+    <>
+      The proposal {proposal(event.proposal)} was replaced by {proposal(event.by)}
+    </>
+  ),
+  'proposal.transferred': (event) => (
+    <>
+      The proposal {proposal(event.proposal)} went from {member(event.from)} to {member(event.to)}
+    </>
+  ),
+  'comment.added': (event) => (
+    <>
+      {member(event.author)} wrote a {event.kind} on {subject(event.on)}
+    </>
+  ),
+  'comment.changed': (event) => (
+    <>
+      {member(event.by)} {event.change} a {event.kind} on {subject(event.on)}
+    </>
+  ),
+  'task.added': (event) => (
+    <>
+      {member(event.author)} gave {member(event.owner)} the task “{event.title}”
+    </>
+  ),
+  'task.changed': (event) => (
+    <>
+      The task “{event.title}” of {member(event.owner)} is {event.status}
+    </>
+  ),
+  'meeting.called': (event) => (
+    <>
+      {member(event.author)} called the meeting {link('meetings', event.title, event.meeting)}
+    </>
+  ),
+  'meeting.changed': (event) => (
+    <>The meeting {link('meetings', event.title, event.meeting)} was changed</>
+  ),
+  'meeting.occurrence': (event) => (
+    <>
+      One occurrence of the meeting {link('meetings', event.title, event.meeting)} was{' '}
+      {event.status === 'regular' ? 'restored' : event.status}
+    </>
+  ),
+  'meeting.cancelled': (event) => (
+    <>The meeting {link('meetings', event.title, event.meeting)} was cancelled</>
+  ),
+  'member.changed': (event) => (
+    <>
+      {member(event.member)} was admitted or changed ({event.status})
+    </>
+  ),
+  'delegation.changed': (event) => (
+    <>
+      {member(event.member)}{' '}
+      {event.to ? (
+        <>lets {member(event.to)} vote for them</>
+      ) : (
+        'no longer lets anybody vote for them'
+      )}{' '}
+      ({event.scope})
+    </>
+  ),
+  'policy.changed': (event) => `The policy ${event.policy} has version ${event.version} now`,
+  'track.changed': (event) => `The track ${event.track} has version ${event.version} now`,
+  'node.changed': (event) =>
+    `Node ${event.node} is ${event.role === 'removed' ? 'removed' : `a ${event.role}`} now`,
+  'seat.taken': (event) => `Node ${event.by} has replaced node ${event.node}`,
+  'cluster.changed': () => 'Settings of the cluster were changed',
+  'cluster.upgraded': (event) => `State machine version ${event.rules} is in force`,
+  'checks.changed': (event) =>
+    event.ballot_checks === 'receiver'
+      ? 'Only the receiving node checks the signature of a ballot'
+      : 'Every node checks the signature of a ballot',
+  'archive.allowed': (event) => `Entries before ${event.before} may be archived`,
+  'time.set': () => "The cluster's time was set back",
+};
+
+/** Returns a sentence about an event, or "" if another event of the same log entry already describes it. */
+export const wordsOf = (event: Event) => (SENTENCES[event.type] ?? (() => event.type))(event);

@@ -1,0 +1,46 @@
+// Stores values in this browser that must survive a reload: unsent texts, and what the reader has already seen.
+import { useEffect, useState } from 'preact/hooks';
+import { storedName } from './root.ts';
+
+const keyOf = (name: string) => storedName(`conclave-${name}`);
+
+/** @returns null if there is nothing */
+export function readKept(name: string): any {
+  try {
+    return JSON.parse(localStorage.getItem(keyOf(name)) ?? 'null');
+  } catch {
+    return null; // the browser forbids storage, or the text is not from this module
+  }
+}
+
+/** Stores a value. Returns false if the browser cannot store it.
+ * @param value null removes it */
+export function keep(name: string, value: any) {
+  try {
+    if (value === null) localStorage.removeItem(keyOf(name));
+    else localStorage.setItem(keyOf(name), JSON.stringify(value));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Like useState, but the value is stored in this browser and shared by all windows. Setting null removes it. */
+export function useKept<T>(name: string, standard: T): [T, (value: T | null) => void] {
+  const [state, setState] = useState(() => ({ name, value: readKept(name) }));
+  const current = state.name === name ? state.value : readKept(name);
+  useEffect(() => {
+    const follow = ({ key }: StorageEvent) => {
+      if (key === keyOf(name)) setState({ name, value: readKept(name) });
+    };
+    addEventListener('storage', follow);
+    return () => removeEventListener('storage', follow);
+  }, [name]);
+  return [
+    current ?? standard,
+    (value) => {
+      keep(name, value);
+      setState({ name, value });
+    },
+  ];
+}

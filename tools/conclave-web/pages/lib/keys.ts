@@ -1,0 +1,152 @@
+// The member's key in this browser.
+//
+// The secret key is in IndexedDB, as a CryptoKey that cannot be exported. So no script can read it.
+// It is lost if the browser clears its storage, so members save a key file first.
+import { useEffect, useState } from 'preact/hooks';
+import { storeAccess } from './database.ts';
+
+/** `key` signs, `publicKey` has 32 bytes, and `member` is the id of the key's owner. */
+export type Identity = {
+  member: string;
+  publicKey: Uint8Array<ArrayBuffer>;
+  key: CryptoKey;
+  made: number;
+};
+/** A key that the cluster does not know yet. `way` is "join" for a new member, and "device" for another device of a member.
+ * `request` is the text with which a chair, or another device, adds the key to the cluster. */
+export type Waiting = Identity & { way: 'join' | 'device'; name: string; request: string };
+
+const CURRENT = 'current';
+const WAITING = 'waiting';
+const SEEN = 'seen';
+
+const withStore = storeAccess('conclave', 'identities');
+
+export const toBase64 = (bytes: Uint8Array) =>
+  btoa(String.fromCharCode(...bytes))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replace(/=+$/, '');
+
+export const fromBase64 = (text: string) =>
+  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) =>
+    character.charCodeAt(0),
+  );
+
+/** Returns a public key in the notation of the API and the command line. */
+export const keyText = (key: Uint8Array) => `ed25519:${toBase64(key)}`;
+
+/** Tells other tabs that the identity has changed. */
+const channel = new BroadcastChannel('conclave-identity');
+const listeners: Set<() => void> = new Set();
+/** undefined: not read yet */
+let current: Identity | null | undefined;
+let waiting: Waiting | null | undefined;
+/** The latest read of the keys. */
+let reading: Promise<void> | undefined;
+channel.onmessage = () => {
+  read();
+};
+
+const isSame = (known: Identity | null | undefined, found: Identity | null) =>
+  known &&
+  found &&
+  known.member === found.member &&
+  keyText(known.publicKey) === keyText(found.publicKey);
+
+/** Loads the keys. IndexedDB returns a new object each time, but `current` is replaced only by another key, because token.ts makes a token for
+ * each object. */
+async function load() {
+  const get = (name: string) => withStore('readonly', (store) => store.get(name)).catch(() => null);
+  const [identityFound, waitingFound] = await Promise.all([get(CURRENT), get(WAITING)]);
+  if (!isSame(current, identityFound)) current = identityFound ?? null;
+  waiting = waitingFound ?? null;
+  for (const listener of listeners) listener();
+}
+
+/** Loads the keys after all earlier reads have ended, so that an old result cannot replace a newer one. */
+function read() {
+  reading = reading ? reading.then(load, load) : load();
+  return reading;
+}
+
+async function changed() {
+  await read();
+  channel.postMessage('');
+}
+
+/** Returns the identity of this browser, or null. */
+export async function identity() {
+  if (current === undefined) await (reading ?? read());
+  return current ?? null;
+}
+
+/** Renders the component again when a key of this browser changes. */
+function useKeys() {
+  const [, render] = useState(0);
+  const rendered = current;
+  useEffect(() => {
+    const listener = () => render((count) => count + 1);
+    listeners.add(listener);
+    if (!reading) read();
+    else if (current !== rendered) listener(); // the identity was read between the rendering and this effect
+    return () => {
+      listeners.delete(listener);
+    };
+  }, []);
+}
+
+/** Returns the identity, null if there is none, or undefined until it has been read. */
+export function useIdentity() {
+  useKeys();
+  return current;
+}
+
+/** Returns the key that the cluster does not know yet, null if there is none, or undefined until it has been read. */
+export function useWaiting() {
+  useKeys();
+  return waiting;
+}
+
+/** Stores the identity, and removes the former one and the waiting key. */
+async function keep(next: Identity) {
+  await withStore('readwrite', (store) => {
+    store.delete(WAITING);
+    return store.put(next, CURRENT);
+  });
+  navigator.storage?.persist?.().catch(() => false); // Firefox asks the user for permission
+  await changed();
+}
+
+/** Stores a key that the cluster does not know yet. */
+export async function keepWaiting(next: Waiting) {
+  await withStore('readwrite', (store) => store.put(next, WAITING));
+  navigator.storage?.persist?.().catch(() => false);
+  await changed();
+}
+
+/** Makes this key the identity of this browser. */
+export const signWith = ({ member, publicKey, key, made }: Identity) =>
+  keep({ member, publicKey, key, made });
+
+/** Removes the waiting key from this browser. */
+export async function forgetWaiting() {
+  await withStore('readwrite', (store) => store.delete(WAITING));
+  await changed();
+}
+
+/** Removes the key from this browser. */
+export async function forget() {
+  await withStore('readwrite', (store) => store.delete(CURRENT));
+  await changed();
+}
+
+/** Returns the member's public keys that this browser already knows, or null if it knows none. */
+export const seenKeys = async (member: string): Promise<string[] | null> =>
+  (await withStore('readonly', (store) => store.get(`${SEEN} ${member}`))) ?? null;
+
+export const setSeenKeys = (member: string, keys: string[]) =>
+  withStore('readwrite', (store) => store.put(keys, `${SEEN} ${member}`));
+
+/** Returns true if this browser can sign. Browsers do not allow it on pages that came by plain http from another machine. */
+export const canSign = () => isSecureContext && crypto.subtle !== undefined;

@@ -1,0 +1,155 @@
+// The cluster's events, from one stream for the whole tab.
+//
+// If the connection is lost, the next one continues after the last event, so no event is missed or repeated. After the message `reset`,
+// events may be missing, so all answers are reloaded. Hidden tabs close their stream, because browsers allow only six connections to a server.
+import { Problem, problemOf, request } from './api.ts';
+import { readMessages, type Message } from './event_stream.ts';
+
+export type Event = { type: string; index: string; time: string; [field: string]: any };
+export type State = 'connecting' | 'live' | 'waiting';
+
+const RETRY_MS = 500;
+const RETRY_MOST_MS = 15_000;
+const CHECK_MS = 5000;
+const SILENT_MS = 40_000; // the server sends something every 15 s
+const HIDDEN_MS = 10_000;
+const AWAY_MS = 10 * 60_000; // after this time, reloading all answers is cheaper than reading the missed events
+const PACE_MS = 1000;
+
+/** null: events may be missing */
+const listeners: Set<(events: Event[] | null) => void> = new Set();
+const watchers: Set<(state: State) => void> = new Set();
+let state: State = 'connecting';
+let last = '';
+let heardAt = Date.now();
+
+const pause = (ms: number) =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ms);
+  });
+
+function become(next: State) {
+  if (next === state) return;
+  state = next;
+  for (const watcher of watchers) watcher(state);
+}
+
+/** Calls `listener` with new events, at most once a second, or with null if events may be missing. Returns a function that removes it. */
+export function listen(listener: (events: Event[] | null) => void) {
+  listeners.add(listener);
+  return () => {
+    listeners.delete(listener);
+  };
+}
+
+/** Calls `watcher` when the connection is lost or found again. */
+export function watchState(watcher: (state: State) => void) {
+  watchers.add(watcher);
+  watcher(state);
+  return () => {
+    watchers.delete(watcher);
+  };
+}
+
+function publish(events: Event[] | null) {
+  for (const listener of [...listeners]) listener(events);
+}
+
+/** Events that arrived since the last call of the listeners. */
+let collected: Event[] = [];
+let isPaced = false;
+
+function publishCollected() {
+  const events = collected;
+  collected = [];
+  isPaced = events.length > 0;
+  if (!isPaced) return;
+  setTimeout(publishCollected, PACE_MS);
+  publish(events);
+}
+
+function handle(message: Message) {
+  heardAt = Date.now();
+  if (message.id) last = message.id;
+  if (message.type === 'reset') publish(null);
+  else if (message.data) {
+    collected.push(...JSON.parse(message.data).events);
+    if (!isPaced) publishCollected();
+  }
+}
+
+/** Closes the connection if it is silent, for example after the computer was suspended, or if the page is hidden. Also closes it when the
+ * reader leaves the page, because the browser may keep the page with its connection in memory. Returns a function that stops this. */
+function supervise(connection: AbortController) {
+  let seenAt = Date.now();
+  const timer = setInterval(() => {
+    if (!document.hidden) seenAt = Date.now();
+    if (Date.now() - heardAt > SILENT_MS || Date.now() - seenAt > HIDDEN_MS) connection.abort();
+  }, CHECK_MS);
+  const leave = () => connection.abort();
+  addEventListener('pagehide', leave);
+  return () => {
+    clearInterval(timer);
+    removeEventListener('pagehide', leave);
+  };
+}
+
+/** @param isLate whether the page may have loaded answers well before this connection */
+async function readStream(isLate: boolean) {
+  const connection = new AbortController();
+  heardAt = Date.now();
+  const stop = supervise(connection);
+  try {
+    const response = await request('events', {
+      headers: last ? { 'Last-Event-ID': last } : {},
+      signal: connection.signal,
+    });
+    if (!response.ok || !response.body) throw await problemOf(response);
+    become('live');
+    if (isLate && !last) publish(null); // this stream begins at the present
+    for await (const message of readMessages(response.body)) handle(message);
+  } finally {
+    stop();
+  }
+}
+
+/** Waits until the page is visible. */
+async function becomeVisible() {
+  if (!document.hidden) return;
+  await new Promise((resolve) => {
+    document.addEventListener('visibilitychange', resolve, { once: true });
+  });
+  await becomeVisible();
+}
+
+/** Reloads all answers instead of reading missed events if the page had no connection for long. */
+function forgetOld() {
+  if (last && Date.now() - heardAt > AWAY_MS) {
+    last = '';
+    publish(null);
+  }
+}
+
+/** Reads the event stream, and reconnects, as long as the page is open. */
+export async function follow() {
+  for (let waitMs = RETRY_MS, isLate = document.hidden; ; isLate = true) {
+    await becomeVisible();
+    forgetOld();
+    const lost = await readStream(isLate).then(
+      () => null,
+      (error) => error,
+    );
+    if (state === 'live') {
+      // the connection worked, so retry soon
+      become('connecting');
+      waitMs = RETRY_MS;
+    } else if (lost instanceof Problem && !lost.isTemporary) {
+      publish(null); // the cluster has no events for this reader, so reload all answers from time to time
+      waitMs = RETRY_MOST_MS;
+    } else {
+      become('waiting');
+      waitMs = Math.min(2 * waitMs, RETRY_MOST_MS);
+    }
+    await pause(waitMs * (0.5 + Math.random()));
+  }
+}

@@ -1,0 +1,46 @@
+// Suggests members after a typed "@". docs/guides/DISCUSSION.md defines mentions.
+import { get } from './api.ts';
+import { membersSpelled } from './member_id.ts';
+
+const SMALL_TEAM = 200;
+const FOUND_MOST = 6;
+
+/** All members of a small team, or null for a larger one. */
+let team: Promise<any[] | null> | null = null;
+
+async function loadTeam() {
+  const { items, more } = await get('members', { limit: SMALL_TEAM });
+  return more ? null : items;
+}
+
+/** Returns the beginning of an id after an "@" that ends at the cursor, or null.
+ * @param text up to the cursor */
+export const startedMention = (text: string) =>
+  /(?:^|[^\w.+\-%/\\@])@([\w.:+-]{0,64})$/.exec(text)?.[1] ?? null;
+
+/** Returns members whose id begins with `start`. In small teams, names are searched too. */
+export async function findMembers(start: string): Promise<any[]> {
+  team ??= loadTeam().catch(() => {
+    team = null;
+    return null;
+  });
+  const known = await team;
+  const wanted = start.toLowerCase();
+  if (known) {
+    const fits = ({ id, name }: any) =>
+      [id, ...name.split(/\s+/)].some((word) => word.toLowerCase().startsWith(wanted));
+    return known
+      .filter(fits)
+      .filter(({ status }) => status !== 'revoked' && status !== 'historic')
+      .slice(0, FOUND_MOST);
+  }
+  if (start === '') return [];
+  const [exact, following] = await Promise.all([
+    membersSpelled(start),
+    get('members', { after: start, limit: FOUND_MOST }),
+  ]);
+  return [...exact, ...following.items.filter(({ id }: any) => id.startsWith(start))].slice(
+    0,
+    FOUND_MOST,
+  );
+}

@@ -1,0 +1,35 @@
+// Suggests an id for the next proposal, such as P-007 if P-006 is the last one.
+import { get } from './api.ts';
+
+const FIRST_ID = 'P-001';
+const NUMBERED = /^(.*?)(\d+)$/;
+
+/** Splits an id such as P-007 into its prefix, its number, and the number of digits. */
+function partsOf(id: string) {
+  const [, head, digits] = NUMBERED.exec(id) ?? [];
+  return digits && digits.length < 10
+    ? { head, number: Number(digits), width: digits.length }
+    : null;
+}
+
+/** @param list the proposals by their ids */
+export async function nextId(
+  list: (after: string, limit: number) => Promise<{ items: { id: string }[]; more: boolean }> = (
+    after,
+    limit,
+  ) => get('proposals', { after: after || undefined, limit }),
+): Promise<string> {
+  const { items, more } = await list('', 100);
+  const known = items.map(({ id }) => partsOf(id)).filter((parts) => parts !== null);
+  if (known.length === 0) return FIRST_ID;
+  const last = known.at(-1) as { head: string; number: number; width: number };
+  const idOf = (number: number) => `${last.head}${String(number).padStart(last.width, '0')}`;
+  let low = last.number; // a proposal with this number exists
+  for (let high = more ? 10 ** last.width : low + 1; low + 1 < high;) {
+    const middle = Math.floor((low + high) / 2);
+    const found = partsOf((await list(idOf(middle - 1), 1)).items[0]?.id ?? '');
+    if (found && found.head === last.head && found.width === last.width) low = found.number;
+    else high = middle;
+  }
+  return idOf(low + 1);
+}

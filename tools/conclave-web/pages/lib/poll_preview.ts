@@ -1,0 +1,55 @@
+// Shows chairs the effects of a poll before they open it: who is on the roll, and which questions can never pass. The cluster repeats these
+// checks (docs/reference/SEMANTICS.md, "What can never work").
+
+/** Returns the smallest whole number that is at least this fraction of `of`. */
+const leastOf = ([numerator, denominator]: string[], of: number) =>
+  Math.ceil((Number(numerator) * of) / Number(denominator));
+
+type Question = { id: string; title: string; proposal: string; policy: string };
+
+/** Returns the members on the roll: the active ones, or those with one of the classes. */
+export const rollOf = (members: any[], classes: string[]) =>
+  members.filter(
+    (member) =>
+      member.status === 'active' &&
+      (classes.length === 0 || member.classes.some((label: string) => classes.includes(label))),
+  );
+
+/** Returns the effects of a policy with this roll. `never` is true if the question can never pass. */
+export function consequences(
+  policy: any,
+  roll: any[],
+  members: any[],
+): { text: string; never: boolean }[] {
+  const found = [];
+  const { quorum, veto, experts } = policy;
+  if (quorum && quorum[2] === 'heads' && quorum[0] !== '0') {
+    found.push({
+      text: `${leastOf(quorum, roll.length)} of ${roll.length} members must answer.`,
+      never: false,
+    });
+  }
+  if (experts) {
+    const count = members.filter(
+      (member) => member.status === 'active' && member.roles.includes(`expert:${experts.domain}`),
+    ).length;
+    const missing = count < Number(experts.approvals);
+    if (missing)
+      found.push({
+        text: `This can never pass: it needs ${experts.approvals} experts in ${experts.domain}, and there ${count === 1 ? 'is 1' : `are ${count}`}.`,
+        never: true,
+      });
+    else
+      found.push({
+        text: `${experts.approvals} of ${count} experts in ${experts.domain} must approve.`,
+        never: false,
+      });
+  }
+  if (veto && !roll.some((member) => member.classes.includes(veto.class))) {
+    found.push({
+      text: `Nobody can veto: no member on the roll has the class ${veto.class}.`,
+      never: false,
+    });
+  }
+  return found;
+}

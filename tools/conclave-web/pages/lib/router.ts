@@ -1,0 +1,134 @@
+// Follows links between pages without a request for a new document.
+import { options, type VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { ROOT } from './root.ts';
+
+/** How the reader came to the present page: by loading it, by a link, or by "back" or "forward". `scroll` is the scroll position at which the
+ * reader last left the page, and `from` the address of the previous page. */
+type Arrival = { by: 'load' | 'link' | 'history'; scroll: number; from: string };
+
+const listeners: Set<() => void> = new Set();
+const changed = () => {
+  for (const listener of listeners) listener();
+};
+
+/** The scroll position at which each page of the history was left, by the number in its state. */
+const scrolls: Map<number, number> = new Map();
+let here = 0;
+let present = location.pathname;
+let arrival: Arrival = { by: 'load', scroll: 0, from: '' };
+
+/** Returns how the reader came to the present page. */
+export const arrivalHere = () => arrival;
+
+function arrive(by: 'link' | 'history', next: number) {
+  arrival = { by, scroll: scrolls.get(next) ?? 0, from: present };
+  here = next;
+  present = location.pathname;
+}
+
+/** Shows another page.
+ * @param address such as "/polls/lunch" */
+export function navigate(address: string, { replace = false }: { replace?: boolean } = {}) {
+  scrolls.set(here, scrollY);
+  if (replace) {
+    history.replaceState(history.state, '', ROOT + address);
+    arrive('link', here);
+  } else {
+    const next = Math.max(here, ...scrolls.keys()) + 1;
+    history.pushState({ page: next }, '', ROOT + address);
+    arrive('link', next);
+  }
+  changed();
+}
+
+/** Returns a path without the root, or null if it is not below the root. */
+const belowRoot = (path: string) =>
+  `${path}/`.startsWith(`${ROOT}/`) ? path.slice(ROOT.length) || '/' : null;
+
+/** Returns the present address. */
+export function useLocation() {
+  const [, render] = useState(0);
+  useEffect(() => {
+    const listener = () => render((count) => count + 1);
+    listeners.add(listener);
+    return () => {
+      listeners.delete(listener);
+    };
+  }, []);
+  return {
+    path: (belowRoot(location.pathname) ?? location.pathname).replace(/(?<=.)\/+$/, ''),
+    search: new URLSearchParams(location.search),
+  };
+}
+
+/** Puts the root before the address of every link to this site that any page renders from now on, so no page can forget it. */
+function addRootToLinks() {
+  const { vnode: next } = options;
+  options.vnode = (node: VNode<any>) => {
+    if (node.type === 'a' && node.props.href?.startsWith('/'))
+      node.props.href = ROOT + node.props.href;
+    next?.(node);
+  };
+}
+
+/** Paths that are no pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt is not a file. */
+const NO_PAGE = /^\/api\/|^\/[^/]+\.[a-z]+$/;
+
+/** Handles clicks on links to other pages of this site. */
+export function followLinks() {
+  if (ROOT) addRootToLinks();
+  history.scrollRestoration = 'manual'; // otherwise the browser scrolls before the page has its contents
+  addEventListener('pagehide', () => {
+    history.scrollRestoration = 'auto';
+  });
+  addEventListener('popstate', ({ state }) => {
+    if (location.pathname !== present) {
+      scrolls.set(here, scrollY);
+      arrive('history', state?.page ?? 0);
+    }
+    changed();
+  });
+  document.addEventListener('click', (event) => {
+    const link = event.target instanceof Element ? event.target.closest('a') : null;
+    const plain =
+      event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
+    if (
+      !link?.href ||
+      !plain ||
+      event.defaultPrevented ||
+      link.target ||
+      link.hasAttribute('download')
+    )
+      return;
+    const address = new URL(link.href);
+    const path = belowRoot(address.pathname);
+    if (address.origin !== location.origin || path === null || NO_PAGE.test(path)) return;
+    if (
+      address.pathname === location.pathname &&
+      address.search === location.search &&
+      address.hash
+    )
+      return;
+    event.preventDefault();
+    navigate(path + address.search + address.hash);
+  });
+}
+
+/** Returns the values in a path that fits the pattern, or null: match('/polls/:id', '/polls/lunch') is {id: 'lunch'}. */
+export function match(pattern: string, path: string): Record<string, string> | null {
+  const wanted = pattern.split('/');
+  const given = path.split('/');
+  const values: Record<string, string> = {};
+  if (wanted.length !== given.length) return null;
+  for (const [i, part] of wanted.entries()) {
+    if (part.startsWith(':')) {
+      try {
+        values[part.slice(1)] = decodeURIComponent(given[i]);
+      } catch {
+        return null; // an invalid encoding, such as "%zz"
+      }
+    } else if (part !== given[i]) return null;
+  }
+  return values;
+}

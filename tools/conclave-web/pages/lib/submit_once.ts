@@ -1,0 +1,44 @@
+// Submits commands so that a command takes effect only once, even if the reader presses the button again.
+//
+// After a lost connection, the outcome of a command is unknown. So its signed bytes are stored for this tab. If the same member then submits
+// the same contents, the same bytes are sent, and the cluster applies them only once.
+import { Problem, type Answer } from './api.ts';
+import { fromBase64, identity, keyText, toBase64 } from './keys.ts';
+import { storedName } from './root.ts';
+import { sign, submitSigned } from './sign.ts';
+
+/** A second command of these kinds with the same contents has no further effect. They are signed for each attempt, because the state may
+ * have changed since the last one. */
+const REPEATABLE = new Set([
+  'comment.edit',
+  'comment.hide',
+  'comment.reopen',
+  'comment.resolve',
+  'comment.unhide',
+  'delegation.set',
+  'meeting.update',
+  'meeting.set-occurrence',
+  'member.update',
+  'task.update',
+]);
+
+/** Signs and submits: submitOnce('comment.add', {on: 'poll/lunch', body: 'Why?'}).
+ * @param body fields that are undefined are left out */
+export async function submitOnce(kind: string, body: Record<string, any>): Promise<Answer> {
+  const given = Object.fromEntries(Object.entries(body).filter(([, value]) => value !== undefined));
+  const signer = await identity();
+  const name = storedName(
+    `conclave-sent ${signer && keyText(signer.publicKey)} ${kind} ${JSON.stringify(given)}`,
+  );
+  const kept = REPEATABLE.has(kind) ? null : sessionStorage.getItem(name);
+  const command = kept ? fromBase64(kept) : await sign(kind, given);
+  sessionStorage.setItem(name, toBase64(command));
+  try {
+    const reply = await submitSigned(command, { hasCopies: kept !== null });
+    sessionStorage.removeItem(name);
+    return reply;
+  } catch (error) {
+    if (!(error instanceof Problem && error.isTemporary)) sessionStorage.removeItem(name);
+    throw error;
+  }
+}

@@ -1,0 +1,192 @@
+// Loads the comments on a subject in parts. A page shows consecutive comments of the thread, and those that arrive while it is open.
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { get, pathOf, type Answer } from './api.ts';
+import { listen, type Event } from './live.ts';
+
+export type Comment = Answer;
+/** A comment with the replies to it and to its replies. `answers` is the number of the comment to which the first one replies, if that is not shown. */
+type Group = { first: Comment; replies: Comment[]; answers: string | null };
+
+export const PAGE = 50;
+const LIST_MOST = 1000;
+
+const byNumber = (a: Comment, b: Comment) => a.comment - b.comment;
+
+/** Groups replies below the first comment of their conversation. A new reply can appear above the text that somebody reads. Browsers then keep
+ * this text at its place (scroll anchoring).
+ * @param comments in the order of their numbers */
+export function groupsOf(comments: Comment[]): Group[] {
+  const groups: Map<string, Group> = new Map();
+  const ordered: Group[] = [];
+  for (const comment of comments) {
+    const group = groups.get(comment.reply_to);
+    if (group) group.replies.push(comment);
+    const own = group ?? { first: comment, replies: [], answers: comment.reply_to };
+    if (!group) ordered.push(own);
+    groups.set(comment.comment, own);
+  }
+  return ordered;
+}
+
+/** The displayed part of a thread. Its requests run one after the other. */
+class Part {
+  /** consecutive comments of the thread */
+  items: Comment[] = [];
+  /** the reader's own new comments, which may be outside of this part */
+  own: Map<string, Comment> = new Map();
+  /** the numbers of others' comments that arrived while the page was open */
+  late: Set<string> = new Set();
+  total = 0;
+  /** The reader's id. The reader's own comments are never in `late`. */
+  me = '';
+  loaded = false;
+  problem: Error | null = null;
+  last: Promise<void> = Promise.resolve();
+
+  constructor(on: string, changed: () => void) {
+    this.on = on;
+    this.changed = changed;
+  }
+
+  run(job: () => Promise<void>) {
+    this.last = this.last
+      .then(job)
+      .then(
+        () => {
+          this.problem = null;
+        },
+        (error) => {
+          this.problem = error;
+        },
+      )
+      .then(this.changed);
+    return this.last;
+  }
+
+  get before() {
+    return this.items.length === 0 ? 0 : Number(this.items[0].place) - 1;
+  }
+
+  get after() {
+    return this.items.length === 0 ? 0 : this.total - Number(this.items.at(-1).place);
+  }
+
+  async list(params: Record<string, any>) {
+    return (await get('comments', { on: this.on, limit: PAGE, ...params })).items;
+  }
+
+  async count() {
+    const { comments, hidden } = await get('comments/count', { on: this.on });
+    this.total = Number(comments) + Number(hidden);
+  }
+
+  showLatest() {
+    return this.run(async () => {
+      await this.count();
+      this.items = await this.list({ last: PAGE });
+      this.loaded = true;
+    });
+  }
+
+  /** Shows the comment with this number and the following ones, unless it is already displayed. */
+  showFrom(number: string) {
+    return this.run(async () => {
+      if (this.loaded && this.shown.some(({ comment }) => comment === number)) return;
+      await this.count();
+      this.items = await this.list({ after: Number(number) - 1 });
+      this.loaded = true;
+    });
+  }
+
+  showEarlier() {
+    return this.run(async () => {
+      const first = this.before + 1;
+      const found = await this.list({ last: this.total - first + 1 + PAGE });
+      this.items = [...found.filter(({ place }: Comment) => Number(place) < first), ...this.items];
+    });
+  }
+
+  showLater() {
+    return this.run(async () => {
+      this.items = [...this.items, ...(await this.list({ after: this.items.at(-1)?.comment }))];
+    });
+  }
+
+  /** Shows a new comment of the reader. */
+  showOwn(number: string) {
+    return this.run(async () => {
+      this.own.set(number, await get(pathOf('comments', number)));
+    });
+  }
+
+  /** @param events of this thread */
+  update(events: Event[]) {
+    return this.run(async () => {
+      const atEnd = this.after === 0;
+      const changed = new Set(
+        events.filter(({ type }) => type === 'comment.changed').map(({ comment }) => comment),
+      );
+      const known = new Map(this.shown.map((comment) => [comment.comment, comment]));
+      for (const number of changed) {
+        if (known.has(number)) this.replace(await get(pathOf('comments', number)));
+      }
+      if (!events.some(({ type }) => type === 'comment.added')) return;
+      await this.count();
+      if (!atEnd) return;
+      const found = await this.list({ after: this.items.at(-1)?.comment });
+      for (const { comment, author } of found) {
+        if (author !== this.me) this.late.add(comment);
+      }
+      this.items = [...this.items, ...found];
+    });
+  }
+
+  /** Reloads the displayed comments. Needed after events were missed. */
+  reload() {
+    return this.run(async () => {
+      await this.count();
+      const wanted = Math.min(Math.max(this.items.length, PAGE), LIST_MOST);
+      this.items = await this.list(
+        this.items.length === 0
+          ? { last: PAGE }
+          : { after: this.items[0].comment - 1, limit: wanted },
+      );
+    });
+  }
+
+  replace(comment: Comment) {
+    this.items = this.items.map((each) => (each.comment === comment.comment ? comment : each));
+    if (this.own.has(comment.comment)) this.own.set(comment.comment, comment);
+  }
+
+  /** Returns the displayed comments, ordered by number. */
+  get shown(): Comment[] {
+    const numbers = new Set(this.items.map(({ comment }) => comment));
+    return [
+      ...this.items,
+      ...[...this.own.values()].filter(({ comment }) => !numbers.has(comment)),
+    ].sort(byNumber);
+  }
+}
+
+/** Returns the displayed part of a thread: the latest comments, or those from `number` on.
+ * @param me the reader, or '' */
+export function useThread(on: string, number: string | null, me: string) {
+  const [, render] = useState(0);
+  const part = useRef<Part | null>(null);
+  if (part.current?.on !== on) part.current = new Part(on, () => render((count) => count + 1));
+  part.current.me = me;
+  useEffect(() => {
+    const current = part.current as Part;
+    return listen((events) => {
+      const mine = events?.filter((event) => event.type.startsWith('comment.') && event.on === on);
+      if (!mine) current.reload();
+      else if (mine.length > 0) current.update(mine);
+    });
+  }, [on]);
+  useEffect(() => {
+    if (number) part.current?.showFrom(number);
+    else if (!part.current?.loaded) part.current?.showLatest();
+  }, [on, number]);
+  return part.current;
+}

@@ -1,0 +1,118 @@
+// Formats times for people, in the time zone and the date format of their browser.
+import { useEffect, useState } from 'preact/hooks';
+
+const UNITS = [
+  ['year', 31_557_600_000],
+  ['month', 2_629_800_000],
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+  ['second', 1000],
+] as const;
+const EXACT_UNITS = UNITS.slice(2);
+/** The reader's variant of English if the browser names one, because the pages are in English. */
+const LANGUAGE = navigator.languages.find((language) => language.startsWith('en-')) ?? 'en-GB';
+const relative = new Intl.RelativeTimeFormat(LANGUAGE, { numeric: 'auto' });
+const absolute = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
+const exact = new Intl.DateTimeFormat(LANGUAGE, {
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+  hour: 'numeric',
+  minute: '2-digit',
+});
+const clock = new Intl.DateTimeFormat(LANGUAGE, { timeStyle: 'short' });
+const date = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium' });
+const short = new Intl.DateTimeFormat(LANGUAGE, { day: 'numeric', month: 'short' });
+const day = new Intl.DateTimeFormat(LANGUAGE, { weekday: 'long', day: 'numeric', month: 'long' });
+
+/** Formats a time relative to now: "in 2 hours", "3 days ago".
+ * @param ms since 1970 */
+export function fromNow(ms: number) {
+  const distance = ms - Date.now();
+  const [unit, size] = UNITS.find(([, each]) => Math.abs(distance) >= each) ?? ['second', 1000];
+  return relative.format(Math.round(distance / size), unit);
+}
+
+/** Formats "22 Dec 2026, 14:30".
+ * @param ms since 1970 */
+export const dateTime = (ms: number) => absolute.format(ms);
+
+/** Formats "Tue 22 Dec, 14:30".
+ * @param ms since 1970 */
+export const dayAndTime = (ms: number) => exact.format(ms);
+
+/** Formats "14:30".
+ * @param ms since 1970 */
+export const clockTime = (ms: number) => clock.format(ms);
+
+/** Formats "22 Dec 2026".
+ * @param ms since 1970 */
+export const dateOf = (ms: number) => date.format(ms);
+
+/** Formats "22 Dec".
+ * @param ms since 1970 */
+export const dayAndMonth = (ms: number) => short.format(ms);
+
+/** Formats a day: "Today", "Tomorrow" or "Thursday 24 December".
+ * @param ms since 1970 */
+export function dayOf(ms: number) {
+  const midnight = (at: number) => new Date(at).setHours(0, 0, 0, 0);
+  const days = Math.round((midnight(ms) - midnight(Date.now())) / 86_400_000); // a day may have 23 or 25 hours
+  return days === 0
+    ? 'Today'
+    : days === 1
+      ? 'Tomorrow'
+      : days === -1
+        ? 'Yesterday'
+        : day.format(ms);
+}
+
+/** Formats a duration in its largest unit: "3 hours", "2 days", "< 1 second". */
+export function lengthOf(ms: number) {
+  const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each) ??
+    UNITS.find(([, each]) => ms >= each) ?? ['second', 1000];
+  const count = Math.round(ms / size);
+  return ms < 1000 ? '< 1 second' : `${count} ${unit}${count === 1 ? '' : 's'}`;
+}
+
+/** Formats a duration without rounding: "90 days". */
+export function exactLength(ms: number) {
+  const [unit, size] = EXACT_UNITS.find(([, each]) => ms >= each && ms % each === 0) ?? [
+    'second',
+    1000,
+  ];
+  const count = ms / size;
+  return `${count} ${unit}${count === 1 ? '' : 's'}`;
+}
+
+/** Returns a time as the value of a datetime-local input, in the reader's time zone. */
+export const toLocalInput = (ms: number) =>
+  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+
+/** The reader's time zone, such as "Europe/Berlin". */
+export const timeZone = () => absolute.resolvedOptions().timeZone;
+
+/** Returns the reader's present offset from UTC, such as "+05:30". */
+export function zoneOffset() {
+  const minutes = new Date().getTimezoneOffset();
+  return `${minutes > 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`;
+}
+
+/** Shows a time relative to now, and the exact time as its tooltip. The text is updated while the page is open.
+ * milliseconds since 1970 */
+export function Time({ at }: { at: string | number }) {
+  const ms = Number(at);
+  const [, render] = useState(0);
+  const distance = Math.abs(ms - Date.now());
+  const untilNext = distance < 60_000 ? 1000 : distance < 3_600_000 ? 30_000 : 600_000;
+  useEffect(() => {
+    const timer = setInterval(() => render((count) => count + 1), untilNext);
+    return () => clearInterval(timer);
+  }, [untilNext]);
+  return (
+    <time dateTime={new Date(ms).toISOString()} title={absolute.format(ms)}>
+      {fromNow(ms)}
+    </time>
+  );
+}

@@ -1,0 +1,150 @@
+// Verifies receipts as described in docs/reference/RECORD.md, without requests to any server.
+import {
+  check,
+  fromBase64,
+  isEqual,
+  isSigned,
+  NotProven,
+  sha256,
+  unpack,
+  unpackShortest,
+} from './bytes.ts';
+import { isIncluded, openCheckpoint } from './checkpoint.ts';
+import { firstSigners, nextSigners } from './signers.ts';
+
+/** The facts that a valid receipt proves. `command` is null if the receipt has only the command's hash. */
+export type Proof = {
+  cluster: string;
+  kind: 'command' | 'copy' | 'closing' | 'internal';
+  code: string;
+  index: number;
+  position: number;
+  time: number;
+  command: {
+    author: string;
+    kind: string;
+    body: any;
+    envelope: Uint8Array;
+    signature: Uint8Array;
+  } | null;
+  size: bigint;
+  nodes: number[];
+  of: number;
+  signedAt: number;
+  byChair: boolean;
+};
+
+const HEAD = 'c2sp.org/tlog-proof@v1';
+const KINDS = ['command', 'closing', 'copy', 'internal'] as const;
+
+function read(text: string) {
+  const blank = text.indexOf('\n\n');
+  const [head, extra, index, ...hashes] = text.slice(0, blank).split('\n');
+  check(blank > 0 && head === HEAD, `this is no receipt: its first line is not "${HEAD}"`);
+  check(
+    extra?.startsWith('extra ') && /^index (0|[1-9]\d*)$/.test(index),
+    'this is no receipt of Conclave',
+  );
+  const [version, leaf, genesis, command, reply, links = []] = unpackShortest(
+    fromBase64(extra.slice(6), 'the second line'),
+    'the second line',
+  );
+  check(
+    version === 1 || version === 2,
+    `the receipt has version ${version}, which this page does not know`,
+  );
+  check(
+    [command, reply].every((part) => part === null || part instanceof Uint8Array),
+    'the receipt has another form',
+  );
+  const path = hashes.map((line) => fromBase64(line, 'a hash of the proof'));
+  check(
+    path.every(({ length }) => length === 32),
+    'a hash of the proof has another length',
+  );
+  return {
+    leaf,
+    genesis,
+    command,
+    reply,
+    links,
+    index: BigInt(index.slice(6)),
+    path,
+    checkpoint: text.slice(blank + 2),
+  };
+}
+
+function readLeaf(bytes: Uint8Array) {
+  const [version, type, index, ...more] = unpackShortest(bytes, 'the leaf');
+  const kind = KINDS[type - 1];
+  check(version === 1 && kind, 'the leaf has an unknown form');
+  if (kind === 'closing' || kind === 'internal')
+    return { kind, index, position: 0, time: more[0], code: 'ok' };
+  const [position, time, code, envelope, signature, reply] = more;
+  check(more.length === 6, 'the leaf has an unknown form');
+  return { kind, index, position, time, code, envelope, signature, reply };
+}
+
+/** Checks that the command belongs to the leaf, and to the cluster if it was accepted. */
+async function readCommand(bytes: Uint8Array, leaf: any, cluster: Uint8Array) {
+  const [envelope, signature] = unpack(bytes, 'the command');
+  check(
+    isEqual(await sha256(envelope), leaf.envelope) && isEqual(signature, leaf.signature),
+    'the command is not the one in the log',
+  );
+  const [, to, author, , , kind, body] = unpack(envelope, "the command's envelope");
+  const isFirst = kind === 'genesis' || kind === 'cluster.restore';
+  check(
+    leaf.code !== 'ok' || isFirst || isEqual(to, cluster),
+    'the command is for another cluster',
+  );
+  return { author, kind, body, envelope, signature };
+}
+
+async function checkReply(bytes: Uint8Array, leaf: any) {
+  check(isEqual(await sha256(bytes), leaf.reply), "the cluster's answer is not the one in the log");
+  const { code, index, position } = unpack(bytes, 'the answer');
+  const isInPlace = leaf.kind === 'copy' || (index === leaf.index && position === leaf.position);
+  check(code === leaf.code && isInPlace, "the cluster's answer does not fit its place in the log");
+}
+
+/** Verifies the text of a receipt. Throws NotProven if a check fails. */
+export async function verifyReceipt(text: string): Promise<Proof> {
+  try {
+    const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
+    let signers = await firstSigners(genesis);
+    for (const link of links) signers = await nextSigners(signers, link);
+    const tree = await openCheckpoint(checkpoint, signers);
+    check(
+      await isIncluded(bytes, index, path, tree),
+      'the command is not in the log that the nodes signed',
+    );
+    const leaf = readLeaf(bytes);
+    const decided = command && (await readCommand(command, leaf, signers.cluster));
+    if (reply) await checkReply(reply, leaf);
+    const { kind, code, position, time } = leaf;
+    return {
+      cluster: signers.id,
+      kind,
+      code,
+      index: leaf.index,
+      position,
+      time,
+      command: decided,
+      size: tree.size,
+      nodes: tree.nodes,
+      of: signers.keys.size,
+      signedAt: 1000 * tree.time,
+      byChair: signers.byChair,
+    };
+  } catch (error) {
+    if (error instanceof NotProven) throw error;
+    throw new NotProven('its data has an unknown form');
+  }
+}
+
+/** Returns true if this key signed the command. */
+export const isSignedBy = (
+  { envelope, signature }: NonNullable<Proof['command']>,
+  publicKey: Uint8Array,
+) => isSigned(publicKey, signature, envelope);

@@ -1,0 +1,69 @@
+// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows (docs/guides/MEETINGS.md, "Time zones").
+
+const DAY_S = 86_400;
+const YEAR_S = 31_556_952;
+const YEARS = 64;
+/** Of these years, at most so many are before the next occurrence. */
+const YEARS_BEFORE = 10;
+/** LIMIT_ZONE_CHANGES */
+const CHANGES_MOST = 128;
+
+/** Returns a function from seconds since 1970 to the zone's offset in seconds. Throws a RangeError for an unknown zone. */
+function offsetsOf(timeZone: string) {
+  const format = new Intl.DateTimeFormat('en-US', {
+    timeZone,
+    timeZoneName: 'longOffset',
+    year: 'numeric',
+  });
+  return (seconds: number) => {
+    const [, sign = '+', hours = 0, minutes = 0] =
+      /GMT([+-])(\d\d):(\d\d)/.exec(format.format(seconds * 1000)) ?? [];
+    const size = Number(hours) * 3600 + Number(minutes) * 60;
+    return sign === '+' ? size : -size;
+  };
+}
+
+/** Returns the field `zone` for a meeting whose first occurrence begins at `firstMs`.
+ * @param name such as "Europe/Berlin" */
+export function zoneOf(name: string, firstMs: number) {
+  const offsetAt = offsetsOf(name);
+  const [earlier, later] = [firstMs, Date.now()]
+    .map((ms) => Math.floor(ms / 1000))
+    .sort((a, b) => a - b);
+  const from = Math.max(earlier, later - YEARS_BEFORE * YEAR_S) - 8 * DAY_S;
+  const changes: [number, number][] = [];
+  let offset = offsetAt(from);
+  for (let day = from; day < from + YEARS * YEAR_S && changes.length < CHANGES_MOST; day += DAY_S) {
+    let [before, after] = [day, day + DAY_S];
+    if (offsetAt(after) === offset) continue;
+    while (after - before > 1) {
+      const middle = Math.floor((before + after) / 2);
+      if (offsetAt(middle) === offset) before = middle;
+      else after = middle;
+    }
+    offset = offsetAt(after);
+    changes.push([after * 1000, offset]);
+  }
+  return { name, offset: offsetAt(from), changes };
+}
+
+/** Returns whether the browser knows a zone. It does not know POSIX rules such as "JST-9". */
+export function isKnownZone(name: string) {
+  try {
+    offsetsOf(name);
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+/** Describes the repetition of a meeting: "on Mondays at 17:00 in Europe/Berlin". */
+export function repetitionOf({ repeat, at, local = at, zone }: any) {
+  const first = new Date(Number(local));
+  const days =
+    repeat === 'weekly'
+      ? `on ${first.toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' })}s`
+      : `on day ${first.getUTCDate()}`;
+  return `${repeat}, ${days} at ${first.toISOString().slice(11, 16)} in ${zone?.name ?? 'UTC'}`;
+}

@@ -1,0 +1,280 @@
+// A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the rules.
+import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { get, pathOf } from '../lib/api.ts';
+import { submitOnce } from '../lib/submit_once.ts';
+import { Time } from '../lib/time.tsx';
+import { Compose } from './compose.tsx';
+import { Markdown } from './markdown.tsx';
+import { Action, Badge, Failure } from './parts.tsx';
+import { Writing } from './writing.tsx';
+import type { Comment } from '../lib/thread.ts';
+
+/** The reader of the page. `id` is '' if the browser has no key. */
+export type Reader = { id: string; chair: boolean };
+
+const WARNS_FOR_MS = 86_400_000; // each warning is a request, so old comments have none
+const COMMENT_MOST = 16_384;
+const REASON_MOST = 4096;
+
+export const Member = ({ id }: { id: string }) => (
+  <a class="member" href={`/${pathOf('members', id)}`}>
+    {id}
+  </a>
+);
+
+function State({ comment: { kind, open, resolved } }: { comment: Comment }) {
+  const isIssue = kind === 'question' || kind === 'concern';
+  return (
+    <>
+      {kind !== 'comment' && (
+        <Badge tone={open ? 'warn' : isIssue ? 'good' : 'accent'}>
+          {open ? `open ${kind}` : kind}
+        </Badge>
+      )}
+      {resolved && <span class="quiet small">resolved by {resolved.by}</span>}
+    </>
+  );
+}
+
+/** Shows a form with one text field. */
+function Ask({
+  label,
+  button,
+  text: begun = '',
+  most,
+  send,
+  close,
+}: {
+  label: string;
+  button: string;
+  text?: string;
+  most: number;
+  send: (text: string) => Promise<any>;
+  close: () => void;
+}) {
+  const [text, setText] = useState(begun);
+  const [problem, setProblem] = useState<Error | null>(null);
+  const [sending, setSending] = useState(false);
+  const submit = async () => {
+    if (sending || text.trim() === '' || text === begun) return;
+    setSending(true);
+    await send(text).then(close, (error) => {
+      setProblem(error);
+      setSending(false);
+    });
+  };
+  return (
+    <form
+      class="stack"
+      onSubmit={(event: Event) => {
+        event.preventDefault();
+        submit();
+      }}
+    >
+      <Writing label={label} value={text} change={setText} most={most} submit={submit} focus />
+      {problem && <Failure problem={problem} />}
+      <div class="row">
+        <button class="main" aria-busy={sending} disabled={text.trim() === '' || text === begun}>
+          {button}
+        </button>
+        <button type="button" onClick={close}>
+          Cancel
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** Shows the earlier versions of a comment. */
+function Earlier({ comment }: { comment: Comment }) {
+  const [versions, setVersions] = useState<any[] | null>(null);
+  const [problem, setProblem] = useState<Error | null>(null);
+  const load = () =>
+    get(pathOf('comments', comment.comment)).then(
+      (answer) => setVersions(answer.versions.slice(0, -1).reverse()),
+      setProblem,
+    );
+  return (
+    <details onToggle={(event: any) => event.target.open && load()}>
+      <summary class="small">
+        Changed <Time at={comment.edited} />
+      </summary>
+      {problem && <Failure problem={problem} />}
+      {versions?.map((version) => (
+        <div class="earlier">
+          <p class="quiet small">
+            Text from <Time at={version.time} />
+          </p>
+          <Markdown text={version.body} level={5} />
+        </div>
+      ))}
+    </details>
+  );
+}
+
+/** Shows who has hidden a comment, and why. */
+function Hidden({ comment: { comment, hidden } }: { comment: Comment }) {
+  const [text, setText] = useState('');
+  const show = async () => setText((await get(pathOf('comments', comment), { hidden: true })).body);
+  return (
+    <>
+      <p class="quiet">
+        Hidden by {hidden.by} <Time at={hidden.time} />: {hidden.reason}
+      </p>
+      {text ? <Markdown text={text} level={5} /> : <Action run={show}>Show the text</Action>}
+    </>
+  );
+}
+
+/** Shows the author of a new or edited comment which of its mentions reach nobody. */
+function Unreached({ comment }: { comment: Comment }) {
+  const { comment: number, body, time, edited } = comment;
+  const isNew = Date.now() - Math.max(Number(time), Number(edited)) < WARNS_FOR_MS;
+  const { value } = useLoaded(
+    isNew && body?.includes('@') ? `warnings of ${number} ${edited}` : null,
+    () => get(pathOf('comments', number), { warnings: true }),
+  );
+  return (value?.warnings ?? []).map((warning: string) => (
+    <p class="note warn" role="status">
+      {warning}.
+    </p>
+  ));
+}
+
+function Actions({
+  comment,
+  reader,
+  open,
+}: {
+  comment: Comment;
+  reader: Reader;
+  open: (form: string) => void;
+}) {
+  const { comment: number, author, kind, hidden } = comment;
+  const change = (what: string) => () => submitOnce(`comment.${what}`, { comment: Number(number) });
+  const isIssue = kind === 'question' || kind === 'concern';
+  const isMine = author === reader.id;
+  if (reader.id === '') return null;
+  return (
+    <div class="row actions">
+      {!hidden && (
+        <button type="button" onClick={() => open('reply')}>
+          Reply<span class="hidden"> to {author}</span>
+        </button>
+      )}
+      {isIssue && !hidden && (isMine || reader.chair) && (
+        <Action run={change(comment.open ? 'resolve' : 'reopen')}>
+          {comment.open ? 'Resolve' : 'Reopen'}
+        </Action>
+      )}
+      {isMine && !hidden && (
+        <button type="button" onClick={() => open('edit')}>
+          Edit
+        </button>
+      )}
+      {reader.chair &&
+        (hidden ? (
+          <Action run={change('unhide')}>Show again</Action>
+        ) : (
+          <button type="button" onClick={() => open('hide')}>
+            Hide
+          </button>
+        ))}
+    </div>
+  );
+}
+
+/** `to` is the comment to which this one replies, unless that is directly above */
+export function CommentItem({
+  comment,
+  reader,
+  fresh = false,
+  to,
+  sent,
+}: {
+  comment: Comment;
+  reader: Reader;
+  fresh?: boolean;
+  to?: Comment | string | null;
+  sent: (comment: string) => void;
+}) {
+  const [form, setForm] = useState('');
+  const { comment: number, author, body, hidden, voter } = comment;
+  const close = () => setForm('');
+  const name = `comment-${number}`;
+  const edit = (text: string) =>
+    submitOnce('comment.edit', { comment: Number(number), body: text });
+  const hide = (reason: string) => submitOnce('comment.hide', { comment: Number(number), reason });
+  const answered = typeof to === 'string' ? to : to?.comment;
+  return (
+    <article class="comment" id={name} tabindex="-1" aria-label={`${comment.kind} by ${author}`}>
+      <p class="row about">
+        <Member id={author} />
+        <State comment={comment} />
+        {fresh && <Badge tone="accent">new</Badge>}
+        <a class="quiet small" href={`#${name}`}>
+          <Time at={comment.time} />
+        </a>
+      </p>
+      {answered && (
+        <p class="quiet small">
+          Answers{' '}
+          <a href={`#comment-${answered}`}>
+            {typeof to === 'object' && to ? `${to.author}: ${excerpt(to)}` : `comment ${answered}`}
+          </a>
+        </p>
+      )}
+      {voter && (
+        <p class="quiet small">
+          On the reasons of <Member id={voter} />
+        </p>
+      )}
+      {form === 'edit' ? (
+        <Ask
+          label="Your text"
+          button="Save"
+          text={body}
+          most={COMMENT_MOST}
+          send={edit}
+          close={close}
+        />
+      ) : hidden ? (
+        <Hidden comment={comment} />
+      ) : (
+        <Markdown text={body ?? ''} level={5} />
+      )}
+      {author === reader.id && !hidden && <Unreached comment={comment} />}
+      {comment.edited !== '0' && !hidden && <Earlier comment={comment} />}
+      {form === '' && <Actions comment={comment} reader={reader} open={setForm} />}
+      {form === 'hide' && (
+        <Ask
+          label="Why do you hide it? Everybody can read this."
+          button="Hide"
+          most={REASON_MOST}
+          send={hide}
+          close={close}
+        />
+      )}
+      {form === 'reply' && (
+        <Compose
+          on={comment.on}
+          replyTo={number}
+          label={`Your reply to ${author}`}
+          focus
+          cancel={close}
+          done={(reply: string) => {
+            close();
+            sent(reply);
+          }}
+        />
+      )}
+    </article>
+  );
+}
+
+/** Returns the beginning of a comment. */
+function excerpt({ body, hidden }: Comment) {
+  const line = hidden ? 'a hidden comment' : (body ?? '').replaceAll(/\s+/g, ' ');
+  return line.length > 60 ? `${line.slice(0, 57)} …` : line;
+}

@@ -1,0 +1,71 @@
+// Shows the changes between two texts. Colours, lines, and hidden words for screen readers mark added and removed parts.
+import { useEffect, useState } from 'preact/hooks';
+
+function Same({
+  text,
+  first,
+  last,
+  shortened,
+}: {
+  text: string;
+  first: boolean;
+  last: boolean;
+  shortened: (text: string, first: boolean, last: boolean) => any;
+}) {
+  const [open, setOpen] = useState(false);
+  const { begin, middle, end } = shortened(text, first, last);
+  if (open || !middle) return text;
+  const lines = middle.trim().split('\n').length;
+  return (
+    <>
+      {begin}
+      <button type="button" class="link small" onClick={() => setOpen(true)}>
+        … {lines === 1 ? '1 unchanged line' : `${lines} unchanged lines`} …
+      </button>
+      {'\n'}
+      {end}
+    </>
+  );
+}
+
+export function Diff({ before, after }: { before: string; after: string }) {
+  const [tools, setTools] = useState<typeof import('../lib/changes.ts') | null>(null);
+  useEffect(() => {
+    import('../lib/changes.ts').then(setTools);
+  }, []);
+  if (!tools)
+    return (
+      <p class="quiet loading" role="status">
+        Loading …
+      </p>
+    );
+  const parts = tools.changesOf(before, after);
+  if (parts.every(({ kind }) => kind === 'same')) return <p class="quiet">The text is the same.</p>;
+  return (
+    <div class="diff">
+      {parts.map(({ kind, text }, i) =>
+        kind === 'same' ? (
+          <Same
+            key={i}
+            text={text}
+            first={i === 0}
+            last={i === parts.length - 1}
+            shortened={tools.shortened}
+          />
+        ) : kind === 'added' ? (
+          <ins>
+            <span class="hidden">{kind}: </span>
+            {text}
+            <span class="hidden"> (end)</span>
+          </ins>
+        ) : (
+          <del>
+            <span class="hidden">{kind}: </span>
+            {text}
+            <span class="hidden"> (end)</span>
+          </del>
+        ),
+      )}
+    </div>
+  );
+}

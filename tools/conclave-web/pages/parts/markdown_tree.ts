@@ -1,0 +1,361 @@
+// Converts Markdown (GitHub's, with footnotes and front matter) to elements. This module creates each element itself, for known kinds of nodes
+// only. All other content stays text, so a text cannot insert HTML, scripts or pictures from other sites.
+//
+// AI agents read the source of a text, so people must see every word of it, also those that Markdown usually hides: addresses and titles of links,
+// link definitions, the words after a code fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the x of a
+// task and <br> may turn into formatting. A block whose elements would lose anything else is shown as its source.
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { gfmFromMarkdown } from 'mdast-util-gfm';
+import { gfm } from 'micromark-extension-gfm';
+import { h } from 'preact';
+import { visible } from '../lib/visible.ts';
+import type {
+  Nodes as Node,
+  Link,
+  Image,
+  LinkReference,
+  ImageReference,
+  Code,
+  ListItem,
+  List,
+  FootnoteReference,
+  FootnoteDefinition,
+  Table,
+} from 'mdast';
+
+/** The context of a node. `outline` has the depths of the enclosing headings, and `links` the addresses of links such as [text][name]. */
+type State = { source: string; level: number; outline: number[]; links: Map<string, string> };
+
+const HEADING_MOST = 6;
+/** More columns, or more lists and quotations inside each other, would push words off the screen of a phone. */
+const COLUMNS_MOST = 8;
+const NESTING_MOST = 6;
+/** A table breaks longer words first. */
+const WORD_MOST = 14;
+/** White space and the punctuation of ASCII, from which Markdown makes its marks. */
+const MARKS = /[\s!-/:-@[-`{-~]/g;
+/** The only HTML that takes effect. It is the only way to break a line in a table. */
+const LINE_BREAK = /<br ?\/?>/gi;
+/** Lines between two lines `---` at the start of a text. They begin with a field, after any comments. */
+const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
+/** Marks from which the parser may search the rest of their block. It also searches from punctuation and entities that could end an address. */
+const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
+/** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below these limits. */
+const MARKS_MOST = 1000;
+/** The limit for the searches of all blocks together. */
+const SEARCHED_MOST = 16_000_000;
+/** Pictures inside each other cost much more than other marks. */
+const PICTURES_MOST = 30;
+/** Its time also grows with the square of the number of lines, list items and quotation marks in a text. */
+const STARTS_MOST = 4000;
+/** The marks of lists, quotations and footnotes at the start of a line. */
+const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
+const DEPTH_MOST = 15;
+const FAR_INDENTED = /^(?:\t{16,}|[ \t]{60,})(?:[-*+>]|\d{1,9}[.)])/m;
+
+const countOf = (pattern: RegExp, text: string) => text.match(pattern)?.length ?? 0;
+
+const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
+
+/** Estimates how many characters the parser searches in a block. After a "[", it also searches back from each word, but faster. */
+const searchedIn = (block: string) =>
+  block.length * countOf(COSTLY, block) +
+  (block.includes('[') ? countOf(/\w+|[^\w\s]/g, block) ** 2 / 12 : 0);
+
+/** Returns true if the parser would take too long for this text. */
+export function isTooComplex(text: string) {
+  const depths = (text.match(PREFIX) ?? []).map((prefix) => countOf(/>|[^>\s]+/g, prefix));
+  const blocks = text.split(/\n[ \t]*\n/);
+  return (
+    FAR_INDENTED.test(text) ||
+    depths.some((depth) => depth > DEPTH_MOST) ||
+    countOf(/\n/g, text) + sumOf(depths) > STARTS_MOST ||
+    blocks.some(
+      (block) => countOf(COSTLY, block) > MARKS_MOST || countOf(/!\[/g, block) > PICTURES_MOST,
+    ) ||
+    sumOf(blocks.map(searchedIn)) > SEARCHED_MOST
+  );
+}
+
+/** Returns the address if links to it are allowed, or else null. */
+export function safeAddress(address: string) {
+  const url = URL.canParse(address) ? new URL(address) : null;
+  return url && ['http:', 'https:', 'mailto:'].includes(url.protocol) ? url.href : null;
+}
+
+const verbatim = (text: string) => h('p', { class: 'verbatim' }, text);
+
+const sourceOf = ({ position }: Node, { source }: State) =>
+  source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
+
+/** Returns a link or a picture, followed by its target as the author wrote it. Without an allowed address it is only text. */
+function linkOf(node: Link | Image | LinkReference | ImageReference, state: State) {
+  const href = safeAddress('url' in node ? node.url : (state.links.get(node.identifier) ?? ''));
+  const content =
+    'children' in node ? childrenOf(node, state) : h('span', { class: 'picture' }, node.alt);
+  const target =
+    'url' in node
+      ? /^!?\[/.test(sourceOf(node, state)) &&
+        `(${node.url}${node.title ? ` "${node.title}"` : ''})`
+      : node.referenceType === 'full' && `[${node.label}]`;
+  return [
+    href ? h('a', { href, rel: 'noopener noreferrer' }, content) : content,
+    target && [' ', h('span', { class: 'quiet' }, target)],
+  ];
+}
+
+const codeOf = ({ lang, meta, value }: Code) =>
+  h(
+    'pre',
+    null,
+    lang && h('span', { class: 'quiet' }, meta ? `${lang} ${meta}\n` : `${lang}\n`),
+    h('code', null, value),
+  );
+
+/** Returns HTML as text, unless it has only line breaks. */
+const htmlOf = (html: string) =>
+  html.replace(LINE_BREAK, '').trim() === ''
+    ? html.match(LINE_BREAK)?.map((tag) => h('br', { 'data-mark': ` ${tag} ` }))
+    : h('span', { class: 'verbatim' }, html);
+
+/** Returns the level of a heading: one below the enclosing heading, so that no level is skipped. */
+function headingLevel(depth: number, { level, outline }: State) {
+  while (outline.length > 0 && (outline.at(-1) as number) >= depth) outline.pop();
+  outline.push(depth);
+  return Math.min(level + outline.length - 1, HEADING_MOST);
+}
+
+const childrenOf = ({ children }: { children: Node[] }, state: State) =>
+  children.map((child) => element(child, state));
+
+/** Returns the box of a task, or nothing for another item. `data-mark` is the word of the source that an element stands for. */
+function boxOf(item: ListItem, state: State) {
+  if (typeof item.checked !== 'boolean') return null;
+  const mark = /\[(.)]/s.exec(sourceOf(item, state))?.[1];
+  const fixed = {
+    tabIndex: -1,
+    'aria-disabled': true,
+    onClick: (event: Event) => event.preventDefault(),
+  }; // a disabled box is too faint
+  return h('input', {
+    type: 'checkbox',
+    checked: item.checked,
+    'aria-label': 'Done',
+    'data-mark': mark,
+    ...fixed,
+  });
+}
+
+/** Returns a list. Its items have the numbers that the author wrote, and their paragraphs get elements only if the list has blank lines. */
+function listOf({ ordered, spread, children: items }: List, state: State) {
+  const contents = (item: ListItem) => {
+    const blocks = item.children.map((child) =>
+      child.type === 'paragraph' && !spread ? childrenOf(child, state) : element(child, state),
+    );
+    const box = boxOf(item, state);
+    return box ? h('div', { class: 'checked-item' }, box, h('div', null, blocks)) : blocks;
+  };
+  if (!ordered)
+    return h(
+      'ul',
+      null,
+      items.map((item) => h('li', null, contents(item))),
+    );
+  return h(
+    'ol',
+    { role: 'list' },
+    items.map((item) =>
+      h(
+        'li',
+        null,
+        h('span', null, /\d+[.)]/.exec(sourceOf(item, state))?.[0]),
+        h('div', null, contents(item)),
+      ),
+    ),
+  );
+}
+
+/** Returns the label of a footnote as a button that leads to the note. */
+function referenceOf({ identifier, label }: FootnoteReference) {
+  const onClick = ({ currentTarget }: MouseEvent) => {
+    const notes =
+      (currentTarget as Element).closest('.markdown')?.querySelectorAll('div[data-note]') ?? [];
+    ([...notes] as HTMLElement[]).find(({ dataset }) => dataset.note === identifier)?.focus();
+  };
+  return h(
+    'sup',
+    null,
+    h(
+      'button',
+      { type: 'button', class: 'link', 'aria-label': `Footnote ${label}`, onClick },
+      label,
+    ),
+  );
+}
+
+/** Returns a footnote, which stays where the author wrote it. */
+const footnoteOf = (note: FootnoteDefinition, state: State) =>
+  h(
+    'div',
+    { class: 'footnote', role: 'note', tabIndex: -1, 'data-note': note.identifier },
+    h('sup', null, note.label),
+    h('div', null, childrenOf(note, state)),
+  );
+
+/** Returns front matter as a list of its fields, with their values as the author wrote them. */
+function frontMatterOf(yaml: string) {
+  const fields = yaml
+    .split(/\n(?=[\w-][\w -]*:(?:\s|$))/)
+    .map((field) => /^([\w-][\w -]*):(?:[ \t]*\n|[ \t]+|$)(.*)$/s.exec(field));
+  if (fields.includes(null)) return h('pre', null, yaml);
+  return h(
+    'dl',
+    { class: 'front-matter' },
+    fields.map((field) => [h('dt', null, field?.[1]), h('dd', null, field?.[2])]),
+  );
+}
+
+/** Returns the text in elements. */
+function textOf(shown: any): string {
+  if (Array.isArray(shown)) return shown.map(textOf).join('');
+  return shown?.props ? (shown.props['data-mark'] ?? textOf(shown.props.children)) : shown || '';
+}
+
+/** Returns the least width of each column. Tables never scroll, so a column gets room for its longest word only if all columns can.
+ * @param rows the elements of each cell */
+function widthsOf(rows: any[][]) {
+  const letters: number[] = [];
+  for (const row of rows) {
+    row.forEach((cell, i) => {
+      letters[i] = textOf(cell)
+        .split(/[ \n]/)
+        .reduce((most, word) => Math.max(most, Math.min(word.length, WORD_MOST)), letters[i] ?? 1);
+    });
+  }
+  const widths = letters.map((count) => count + 2); // with the gap to the next column
+  const all = sumOf(widths);
+  return widths.map((width) => `min(${width}ch, ${Math.floor((100 * width) / all)}cqw)`);
+}
+
+function tableOf({ align, children }: Table, state: State) {
+  const [head, ...rows] = children.map((row) =>
+    row.children.map((cell) => childrenOf(cell, state)),
+  );
+  const widths = widthsOf([head, ...rows]);
+  const row = (cells: any[], name: string) =>
+    h(
+      'tr',
+      null,
+      cells.map((cell, i) =>
+        h(
+          name,
+          { class: align?.[i] ? `align-${align[i]}` : undefined, style: { minWidth: widths[i] } },
+          cell,
+        ),
+      ),
+    );
+  return h(
+    'div',
+    { class: 'table' },
+    h(
+      'table',
+      null,
+      h('thead', null, row(head, 'th')),
+      h(
+        'tbody',
+        null,
+        rows.map((each) => row(each, 'td')),
+      ),
+    ),
+  );
+}
+
+function element(node: Node, state: State): any {
+  switch (node.type) {
+    case 'text':
+      return node.value;
+    case 'html':
+      return htmlOf(node.value);
+    case 'paragraph':
+      return h('p', null, childrenOf(node, state));
+    case 'heading':
+      return h(`h${headingLevel(node.depth, state)}`, null, childrenOf(node, state));
+    case 'emphasis':
+      return h('em', null, childrenOf(node, state));
+    case 'strong':
+      return h('strong', null, childrenOf(node, state));
+    case 'delete':
+      return h('del', null, childrenOf(node, state));
+    case 'inlineCode':
+      return h('code', null, node.value);
+    case 'code':
+      return codeOf(node);
+    case 'break':
+      return h('br', null);
+    case 'thematicBreak':
+      return h('hr', null);
+    case 'blockquote':
+      return h('blockquote', null, childrenOf(node, state));
+    case 'list':
+      return listOf(node, state);
+    case 'table':
+      return tableOf(node, state);
+    case 'footnoteReference':
+      return referenceOf(node);
+    case 'footnoteDefinition':
+      return footnoteOf(node, state);
+    case 'link':
+    case 'image':
+    case 'linkReference':
+    case 'imageReference':
+      return linkOf(node, state);
+    default:
+      return h('p', { class: 'verbatim quiet' }, sourceOf(node, state)); // a link definition
+  }
+}
+
+function isTooWide(node: Node, nesting: number = 0): boolean {
+  if (nesting > NESTING_MOST || (node.type === 'tableRow' && node.children.length > COLUMNS_MOST))
+    return true;
+  const inner = nesting + Number(['list', 'blockquote', 'footnoteDefinition'].includes(node.type));
+  return 'children' in node && node.children.some((child) => isTooWide(child, inner));
+}
+
+/** Returns the elements of a block if they show all words of `source`, or else the source itself. */
+function blockOf(block: Node, source: string, state: State) {
+  const shown = isTooWide(block) ? null : element(block, state);
+  return shown && textOf(shown).replace(MARKS, '') === source.replace(MARKS, '')
+    ? shown
+    : verbatim(source.replace(/^\s*\n/, '').trimEnd());
+}
+
+function blocksOf(source: string, level: number) {
+  if (isTooComplex(source)) return verbatim(source);
+  const tree = fromMarkdown(source, {
+    extensions: [gfm(), { disable: { null: ['characterReference'] } }],
+    mdastExtensions: [gfmFromMarkdown()],
+  });
+  const links: Map<string, string> = new Map();
+  const collect = (node: Node) => {
+    if (node.type === 'definition' && !links.has(node.identifier))
+      links.set(node.identifier, node.url);
+    if ('children' in node) node.children.forEach(collect);
+  };
+  collect(tree);
+  const state = { source, level, outline: [], links };
+  const ends = [
+    0,
+    ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset),
+    source.length,
+  ]; // no gap between the blocks
+  return tree.children.map((block, i) => blockOf(block, source.slice(ends[i], ends[i + 1]), state));
+}
+
+/** Returns the elements of a text. Its headings begin at `level`. */
+export function markdownElements(text: string, level: number) {
+  const source = visible(text.replace(/^\ufeff/, '')); // editors on Windows begin a file with a byte order mark
+  const front = FRONT_MATTER.exec(source);
+  return front
+    ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level)]
+    : blocksOf(source, level);
+}

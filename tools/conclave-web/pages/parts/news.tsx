@@ -1,0 +1,83 @@
+// Lists the changes of a proposal since the reader's last visit.
+import { useEffect, useRef } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
+import { keep, readKept } from '../lib/kept.ts';
+import { counted } from '../lib/steps.ts';
+import { Time } from '../lib/time.tsx';
+
+const COUNTED_MOST = 100;
+
+export function News({
+  proposal,
+  reviews,
+  member,
+  compare,
+}: {
+  proposal: any;
+  reviews: any[];
+  member: string;
+  compare: (revision: string) => void;
+}) {
+  const { id, revision, revised } = proposal;
+  const seen = useRef(readKept(`seen-proposal ${id}`)).current;
+  const on = `proposal/${id}`;
+  const comments = useAnswer(seen ? 'comments' : null, {
+    on,
+    since: seen?.time + 1,
+    limit: COUNTED_MOST,
+  });
+  const last = useAnswer(
+    'comments',
+    { on, last: 1 },
+    (event) => event.type === 'comment.added' && event.on === on,
+  );
+  const time = Math.max(
+    ...[revised, ...reviews.map((review) => review.time), last.value?.items[0]?.time ?? 0].map(
+      Number,
+    ),
+  );
+  useEffect(() => {
+    // changes that arrive while the page is hidden stay new for the next visit
+    if (last.value && document.visibilityState === 'visible')
+      keep(`seen-proposal ${id}`, { revision, time });
+  }, [id, revision, time, last.value]);
+  if (!seen) return null;
+  const newReviews = reviews.filter(
+    (review) => Number(review.time) > seen.time && review.member !== member,
+  );
+  const newComments = (comments.value?.items ?? []).filter(({ author }: any) => author !== member);
+  const newText = Number(revision) > Number(seen.revision);
+  if (!newText && newReviews.length === 0 && newComments.length === 0) return null;
+  return (
+    <div class="note" role="group" aria-label="New since your last visit">
+      <p>
+        <b>
+          New since <Time at={seen.time} />
+        </b>
+      </p>
+      <ul>
+        {newText && (
+          <li>
+            The text was revised.{' '}
+            <button type="button" class="link" onClick={() => compare(seen.revision)}>
+              See what changed
+            </button>
+          </li>
+        )}
+        {newReviews.length > 0 && (
+          <li>
+            <a href="#reviews">{counted(newReviews.length, 'review')}</a>
+          </li>
+        )}
+        {newComments.length > 0 && (
+          <li>
+            <a href={`#comment-${newComments[0].comment}`}>
+              {comments.value.more && 'At least '}
+              {counted(newComments.length, 'comment')}
+            </a>
+          </li>
+        )}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+// One occurrence of a meeting that repeats.
+import { dateTime } from '../lib/time.tsx';
+import { Badge } from './parts.tsx';
+
+export type Occurrence = {
+  day: string;
+  status: string;
+  at: string;
+  regular: string;
+  reason: string | null;
+};
+
+/** Shows its regular time, and whether it is cancelled or moved. */
+export const OccurrenceLine = ({
+  occurrence: { status, at, regular, reason },
+}: {
+  occurrence: Occurrence;
+}) => (
+  <>
+    {dateTime(Number(regular))} {status === 'cancelled' && <Badge tone="bad">Cancelled</Badge>}
+    {status === 'moved' && (
+      <>
+        <Badge tone="accent">Moved</Badge> to {dateTime(Number(at))}
+      </>
+    )}
+    {reason && (
+      <>
+        <br />
+        <span class="quiet small">{reason}</span>
+      </>
+    )}
+  </>
+);

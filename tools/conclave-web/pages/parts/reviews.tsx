@@ -1,0 +1,127 @@
+// Reviews of a proposal, and the form for one.
+import { useState } from 'preact/hooks';
+import { useKept } from '../lib/kept.ts';
+import { nameWords } from '../lib/steps.ts';
+import { submitOnce } from '../lib/submit_once.ts';
+import { Time } from '../lib/time.tsx';
+import { Member } from './comment.tsx';
+import { Markdown } from './markdown.tsx';
+import { Badge, Failure } from './parts.tsx';
+import { bytesOf, Writing } from './writing.tsx';
+
+const REASON_MOST = 4096;
+
+/** `former` is the reader's review in this step */
+export function ReviewForm({
+  proposal,
+  former,
+  close,
+}: {
+  proposal: any;
+  former?: any;
+  close?: () => void;
+}) {
+  const [draft, setDraft] = useKept(`review ${proposal.id}`, {
+    verdict: former?.verdict ?? '',
+    reason: former?.reason ?? '',
+  });
+  const [problem, setProblem] = useState<Error | null>(null);
+  const [wrong, setWrong] = useState('');
+  const [sending, setSending] = useState(false);
+  const send = async (event: Event) => {
+    event.preventDefault();
+    const missing = draft.verdict === 'object' && draft.reason.trim() === '';
+    setWrong(missing ? 'Say why you object, so that the author can change it.' : '');
+    if (missing || sending || draft.verdict === '' || bytesOf(draft.reason) > REASON_MOST) return;
+    setSending(true);
+    setProblem(null);
+    try {
+      await submitOnce('proposal.review', {
+        id: proposal.id,
+        verdict: draft.verdict,
+        reason: draft.reason.trim() || undefined,
+        revision: Number(proposal.revision),
+      });
+      setDraft(null);
+      close?.();
+    } catch (error) {
+      setProblem(error as Error);
+    }
+    setSending(false);
+  };
+  const choice = (verdict: string, text: string) => (
+    <label class="choice">
+      <input
+        type="radio"
+        name="verdict"
+        checked={draft.verdict === verdict}
+        onChange={() => setDraft({ ...draft, verdict })}
+      />
+      {text}
+    </label>
+  );
+  return (
+    <form class="stack" onSubmit={send}>
+      <fieldset>
+        <legend>Your review of revision {proposal.revision}</legend>
+        <div class="row">
+          {choice('approve', 'I approve')}
+          {choice('object', 'I object')}
+        </div>
+      </fieldset>
+      <Writing
+        label={draft.verdict === 'object' ? 'Your reason' : 'Your reason (optional)'}
+        value={draft.reason}
+        change={(reason: string) => setDraft({ ...draft, reason })}
+        most={REASON_MOST}
+        rows={3}
+        wrong={wrong}
+      />
+      {problem && <Failure problem={problem} />}
+      <div class="row">
+        <button class="main" aria-busy={sending} disabled={draft.verdict === ''}>
+          Send the review
+        </button>
+        {close && (
+          <button type="button" onClick={close}>
+            Cancel
+          </button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+/** `compare` shows the changes since a revision */
+export const Reviews = ({
+  reviews,
+  compare,
+}: {
+  reviews: any[];
+  compare: (revision: string) => void;
+}) => (
+  <ul class="list">
+    {[...reviews].reverse().map((review) => (
+      <li class="stack tight" key={review.id}>
+        <p class="row about">
+          <Member id={review.member} />
+          <Badge tone={review.verdict === 'approve' ? 'good' : 'bad'}>
+            {review.verdict === 'approve' ? 'approves' : 'objects'}
+          </Badge>
+          <span class="quiet small">
+            {nameWords(review.step)}, <Time at={review.time} />
+          </span>
+        </p>
+        {review.reason && <Markdown text={review.reason} level={4} />}
+        {review.outdated && (
+          <p class="small quiet">
+            On revision {review.revision}.{' '}
+            <button type="button" class="link" onClick={() => compare(review.revision)}>
+              What changed since<span class="hidden"> revision {review.revision}</span>
+            </button>
+          </p>
+        )}
+      </li>
+    ))}
+  </ul>
+);

@@ -1,0 +1,317 @@
+// A list of tasks, and the forms to finish and to add a task. docs/guides/TASKS.md has the rules.
+import { useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
+import { pathOf, type Answer as Task } from '../lib/api.ts';
+import { needMember } from '../lib/member_id.ts';
+import { submitOnce } from '../lib/submit_once.ts';
+import { dateTime, Time } from '../lib/time.tsx';
+import { Member, type Reader } from './comment.tsx';
+import { Badge, Empty, Failure, Field, Loaded } from './parts.tsx';
+
+export const TASK_STATES: Record<
+  string,
+  { tone: '' | 'good' | 'bad' | 'warn' | 'accent'; name: string }
+> = {
+  open: { tone: '', name: 'open' },
+  doing: { tone: 'accent', name: 'in progress' },
+  done: { tone: 'good', name: 'done' },
+  dropped: { tone: '', name: 'dropped' },
+};
+
+export const isUnfinished = ({ status }: Task) => status === 'open' || status === 'doing';
+export const isOverdue = (task: Task) =>
+  isUnfinished(task) && task.due !== '0' && Number(task.due) < Date.now();
+
+/** Returns the page of a task's subject. */
+export const pageOf = (on: string) =>
+  `/${on
+    .replace(/^(proposal|decision|meeting|poll)\//, '$1s/')
+    .split('/')
+    .map(encodeURIComponent)
+    .join('/')}`;
+
+/** Shows a form that submits a command. */
+function Form({
+  button,
+  close,
+  send,
+  ready = true,
+  children,
+}: {
+  button: string;
+  close?: () => void;
+  send: () => Promise<any>;
+  ready?: boolean;
+  children?: any;
+}) {
+  const [problem, setProblem] = useState<Error | null>(null);
+  const [sending, setSending] = useState(false);
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    if (sending || !ready) return;
+    setSending(true);
+    setProblem(null);
+    await send().then(() => close?.(), setProblem);
+    setSending(false);
+  };
+  return (
+    <form class="stack" onSubmit={submit}>
+      {children}
+      {problem && <Failure problem={problem} />}
+      <div class="row">
+        <button class="main" aria-busy={sending} disabled={!ready}>
+          {button}
+        </button>
+        {close && (
+          <button type="button" onClick={close}>
+            Cancel
+          </button>
+        )}
+      </div>
+    </form>
+  );
+}
+
+function Change({ task, close }: { task: Task; close: () => void }) {
+  const [status, setStatus] = useState(isUnfinished(task) ? 'done' : 'open');
+  const [note, setNote] = useState('');
+  const send = () =>
+    submitOnce('task.update', {
+      task: Number(task.task),
+      status: status === task.status ? undefined : status,
+      note: note.trim() || undefined,
+    });
+  return (
+    <Form
+      button="Save"
+      close={close}
+      send={send}
+      ready={status !== task.status || note.trim() !== ''}
+    >
+      <fieldset>
+        <legend>{task.title} is</legend>
+        <div class="row">
+          {Object.entries(TASK_STATES).map(([value, { name }]) => (
+            <label class="choice">
+              <input
+                type="radio"
+                name={`task ${task.task}`}
+                checked={status === value}
+                onChange={() => setStatus(value)}
+              />
+              {name}
+            </label>
+          ))}
+        </div>
+      </fieldset>
+      <Field label="Note" help="Optional: what came out of it, or why it waits">
+        {(attributes: any) => (
+          <input
+            {...attributes}
+            value={note}
+            onInput={(event: any) => setNote(event.target.value)}
+          />
+        )}
+      </Field>
+    </Form>
+  );
+}
+
+/** Shows the notes of a task. */
+function History({ task }: { task: Task }) {
+  const answer = useAnswer(
+    pathOf('tasks', task.task, 'history'),
+    { limit: 1000 },
+    (event) => event.type === 'task.changed' && event.task === task.task,
+  );
+  return (
+    <Loaded from={answer}>
+      {({ items }: any) => (
+        <ul class="notes small">
+          {items.map((change: any) => (
+            <li>
+              <span class="quiet">
+                {change.author}, <Time at={change.time} />:
+              </span>{' '}
+              {TASK_STATES[change.status].name}
+              {change.note && <> – {change.note}</>}
+            </li>
+          ))}
+        </ul>
+      )}
+    </Loaded>
+  );
+}
+
+function Item({
+  task,
+  mayChange,
+  showSubject,
+}: {
+  task: Task;
+  mayChange: boolean;
+  showSubject: boolean;
+}) {
+  const [open, setOpen] = useState('');
+  const state = TASK_STATES[task.status];
+  return (
+    <li class="stack tight">
+      <div class="row spread">
+        <span class={isUnfinished(task) ? '' : 'quiet'}>{task.title}</span>
+        <span>
+          {isOverdue(task) ? (
+            <Badge tone="bad">overdue</Badge>
+          ) : (
+            <Badge tone={state.tone}>{state.name}</Badge>
+          )}
+        </span>
+      </div>
+      <p class="quiet small">
+        <Member id={task.owner} />
+        {isUnfinished(task) && task.due !== '0' && (
+          <>
+            , {isOverdue(task) ? 'was due' : 'due'} <Time at={task.due} />
+          </>
+        )}
+        {showSubject && (
+          <>
+            , for <a href={pageOf(task.on)}>{task.on.replace(/^\w+\//, '')}</a>
+          </>
+        )}
+      </p>
+      {open === 'history' && <History task={task} />}
+      {open === 'change' ? (
+        <Change task={task} close={() => setOpen('')} />
+      ) : (
+        <div class="row actions">
+          {mayChange && (
+            <button type="button" onClick={() => setOpen('change')}>
+              {isUnfinished(task) ? 'Finish or change' : 'Open again'}
+              <span class="hidden">: {task.title}</span>
+            </button>
+          )}
+          <button
+            type="button"
+            aria-expanded={open === 'history'}
+            onClick={() => setOpen(open ? '' : 'history')}
+          >
+            Notes<span class="hidden"> on {task.title}</span>
+          </button>
+        </div>
+      )}
+    </li>
+  );
+}
+
+/** `manages` is true if the reader may change all of them */
+export const TaskList = ({
+  tasks,
+  reader,
+  manages = false,
+  showSubject = false,
+}: {
+  tasks: Task[];
+  reader: Reader;
+  manages?: boolean;
+  showSubject?: boolean;
+}) => (
+  <ul class="list">
+    {tasks.map((task) => (
+      <Item
+        key={task.task}
+        task={task}
+        mayChange={manages || reader.chair || task.owner === reader.id}
+        showSubject={showSubject}
+      />
+    ))}
+  </ul>
+);
+
+function Add({
+  on,
+  reader,
+  manages,
+  close,
+}: {
+  on: string;
+  reader: Reader;
+  manages: boolean;
+  close: () => void;
+}) {
+  const [task, setTask] = useState({ title: '', owner: reader.id, due: '' });
+  const set = (name: string) => (event: any) => setTask({ ...task, [name]: event.target.value });
+  const past = task.due !== '' && new Date(task.due).getTime() <= Date.now();
+  const ownerId = async () =>
+    task.owner.trim() === reader.id ? reader.id : (await needMember(task.owner.trim())).id;
+  const send = async () =>
+    submitOnce('task.add', {
+      on,
+      title: task.title.trim(),
+      owner: await ownerId(),
+      due: task.due ? new Date(task.due).getTime() : undefined,
+    });
+  return (
+    <Form
+      button="Add the task"
+      close={close}
+      send={send}
+      ready={task.title.trim() !== '' && task.owner.trim() !== '' && !past}
+    >
+      <Field label="What is to be done?">
+        {(attributes: any) => (
+          <input {...attributes} value={task.title} onInput={set('title')} maxlength="250" />
+        )}
+      </Field>
+      {manages && (
+        <Field label="Who does it?" help="The id of a member">
+          {(attributes: any) => <input {...attributes} value={task.owner} onInput={set('owner')} />}
+        </Field>
+      )}
+      <Field
+        label="Until when?"
+        help="Optional"
+        wrong={past && `${dateTime(new Date(task.due).getTime())} is over.`}
+      >
+        {(attributes: any) => (
+          <input {...attributes} type="datetime-local" value={task.due} onInput={set('due')} />
+        )}
+      </Field>
+    </Form>
+  );
+}
+
+/** Shows the tasks about a subject. */
+export function Tasks({ on, reader, manages }: { on: string; reader: Reader; manages: boolean }) {
+  const [adding, setAdding] = useState(false);
+  const answer = useAnswer(
+    'tasks',
+    { on, limit: 1000 },
+    (event) => event.type.startsWith('task.') && event.on === on,
+  );
+  return (
+    <Loaded from={answer}>
+      {({ items }: any) => (
+        <>
+          {items.length === 0 && !adding && <Empty>There are no tasks yet.</Empty>}
+          <TaskList tasks={items} reader={reader} manages={manages} />
+          {adding ? (
+            <Add
+              on={on}
+              reader={reader}
+              manages={manages || reader.chair}
+              close={() => setAdding(false)}
+            />
+          ) : (
+            reader.id !== '' && (
+              <div>
+                <button type="button" onClick={() => setAdding(true)}>
+                  Add a task
+                </button>
+              </div>
+            )
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}

@@ -1,0 +1,204 @@
+// Meetings and deadlines by day, with the address for calendar programs.
+import { useState } from 'preact/hooks';
+import { useLoaded, useAnswer } from '../lib/answer.ts';
+import { get, list, pathOf } from '../lib/api.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { useReader } from '../lib/reader.ts';
+import { urlOf } from '../lib/root.ts';
+import { navigate } from '../lib/router.ts';
+import { saveAnswer } from '../lib/save.ts';
+import { clockTime, dayOf, Time, timeZone } from '../lib/time.tsx';
+import {
+  Action,
+  Badge,
+  Empty,
+  Field,
+  Heading,
+  Loaded,
+  Section,
+  Shortened,
+} from '../parts/parts.tsx';
+
+const EVENTS_STEP = 50;
+/** The page for an event, by the prefix of its id. */
+const PLACES: Record<string, string> = {
+  poll: 'polls',
+  step: 'proposals',
+  report: 'proposals',
+  meeting: 'meetings',
+};
+
+/** Returns the page for an event: "step-H-001-1797916041007@..." is about the proposal H-001. */
+export function pageOf(uid: string) {
+  const [, kind, rest] = /^([a-z]+)-(.*)@/.exec(uid) ?? [];
+  if (kind === 'task') return '/tasks';
+  const id = kind === 'step' || kind === 'report' ? rest.replace(/-\d+$/, '') : rest;
+  return kind in PLACES ? `/${pathOf(PLACES[kind], id)}` : null;
+}
+
+/** Lists the next occurrences of meetings, and the deadlines of all members or of one member, the earliest first. */
+async function loadEvents(member: string | undefined) {
+  const [calendar, meetings] = await Promise.all([
+    get('calendar', { format: 'json', member }),
+    list('meetings', { coming: true }, 'id'),
+  ]);
+  const coming = meetings
+    .filter(({ next }) => next)
+    .map(({ id, title, next, repeat, place }) => ({
+      uid: `meeting-${id}@`,
+      title,
+      at: next,
+      place,
+      repeat,
+    }));
+  const deadlines = calendar.items.filter(
+    ({ uid, cancelled }: any) => !uid.startsWith('meeting-') && !cancelled,
+  );
+  return [...coming, ...deadlines].sort((a, b) => Number(a.at) - Number(b.at));
+}
+
+function Days({ items }: { items: any[] }) {
+  const days: Map<string, any[]> = new Map();
+  const now = Date.now();
+  for (const item of items) {
+    const day = Number(item.at) < now && !item.repeat ? 'Overdue' : dayOf(Number(item.at));
+    days.set(day, [...(days.get(day) ?? []), item]);
+  }
+  if (items.length === 0)
+    return (
+      <Section title="Nothing is planned">
+        <Empty>No meeting is called, and nothing has a deadline.</Empty>
+      </Section>
+    );
+  return [...days].map(([day, events]) => (
+    <Section key={day} title={day}>
+      <ul class="list agenda">
+        {events.map(({ uid, title, at, place, repeat }) => (
+          <li>
+            <time dateTime={new Date(Number(at)).toISOString()}>{clockTime(Number(at))}</time>
+            <span>
+              <a href={pageOf(uid)}>{title}</a>
+              {place && (
+                <>
+                  <br />
+                  <span class="quiet small">{place}</span>
+                </>
+              )}
+            </span>
+            {repeat ? (
+              <Badge tone="accent">meeting, {repeat}</Badge>
+            ) : uid.startsWith('meeting-') ? (
+              <Badge tone="accent">meeting</Badge>
+            ) : (
+              <span class="quiet small">
+                <Time at={at} />
+              </span>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  ));
+}
+
+function Subscribe({ member }: { member: string | undefined }) {
+  const [copied, setCopied] = useState(false);
+  const start = useAnswer('').value;
+  const address = urlOf(`/api/v1/calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`);
+  const copy = async () => {
+    await navigator.clipboard.writeText(address);
+    setCopied(true);
+  };
+  return (
+    <Section title="In your own calendar">
+      {start?.reads === 'members' ? (
+        <p>
+          Only members may read this cluster, and calendar programs cannot sign. Save the file from
+          time to time, or let <code>conclave calendar</code> write it.
+        </p>
+      ) : (
+        <>
+          <p>
+            Add this address to your calendar program as a subscription (“from URL”). It then stays
+            up to date by itself.
+          </p>
+          <Field label="Address">
+            {(attributes: any) => (
+              <input
+                {...attributes}
+                readonly
+                value={address}
+                onFocus={(event: any) => event.target.select()}
+              />
+            )}
+          </Field>
+        </>
+      )}
+      <div class="row">
+        {start?.reads !== 'members' && (
+          <Action run={copy}>{copied ? 'Copied' : 'Copy the address'}</Action>
+        )}
+        <Action
+          run={() =>
+            saveAnswer(
+              `calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`,
+              'conclave.ics',
+            )
+          }
+        >
+          Save as a file
+        </Action>
+      </div>
+    </Section>
+  );
+}
+
+export function Calendar({ search }: { search: URLSearchParams }) {
+  const { id, chair } = useReader();
+  const own = id !== '' && search.get('show') !== 'all';
+  const member = own ? id : undefined;
+  const isKnown = useIdentity() !== undefined; // until then, the page would load the calendar of all members
+  const events = useLoaded(
+    isKnown ? `calendar of ${member}` : null,
+    () => loadEvents(member),
+    (event) => !event.type.startsWith('ballot.') && !event.type.startsWith('comment.'),
+  );
+  const show = (event: any) =>
+    navigate(event.target.checked ? '/calendar' : '/calendar?show=all', { replace: true });
+  return (
+    <>
+      <Heading
+        title="Calendar"
+        actions={
+          chair && (
+            <a class="button" href="/chair/meeting">
+              Call a meeting
+            </a>
+          )
+        }
+      >
+        Meetings and deadlines, in the time of your device ({timeZone()}).
+      </Heading>
+      {id && (
+        <label class="choice">
+          <input type="checkbox" checked={own} onChange={show} />
+          Only what concerns me
+        </label>
+      )}
+      <div class="columns">
+        <div class="stack">
+          <Loaded from={events}>
+            {(items: any[]) => (
+              <Shortened items={items} step={EVENTS_STEP} noun="events">
+                {(shown: any[]) => <Days items={shown} />}
+              </Shortened>
+            )}
+          </Loaded>
+        </div>
+        <div class="stack">
+          <Subscribe member={member} />
+        </div>
+      </div>
+    </>
+  );
+}

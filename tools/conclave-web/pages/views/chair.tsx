@@ -1,0 +1,155 @@
+// The start page of chairs: their to-do items, and links to all functions that only chairs have.
+import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { list, pathOf } from '../lib/api.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { Time } from '../lib/time.tsx';
+import { ChairsOnly } from '../parts/chairs_only.tsx';
+import { Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
+
+const APPLICANTS_STEP = 20;
+
+/** The to-do items that only chairs have, and the page on which a chair settles each of them. docs/guides/MEMBERS.md lists the kinds. */
+const KINDS: Record<string, [string, (item: any) => string]> = {
+  quorum: ['too few have answered', (item) => `/chair/${pathOf('polls', item.id)}`],
+  stuck: ['cannot go on', (item) => `/chair/${pathOf('proposals', item.id)}`],
+  applicant: ['applicant', (item) => `/${pathOf('members', item.id)}`],
+  reassign: [
+    'needs an owner',
+    (item) => `/${item.on.split('/').map(encodeURIComponent).join('/')}`,
+  ],
+};
+
+function Waiting() {
+  const who = useIdentity();
+  const todo = useAnswer(who ? 'todo' : null, { member: who?.member, limit: 1000 }, () => true);
+  return (
+    <Section title="Waits for a chair">
+      <Loaded from={todo}>
+        {({ items }: any) => {
+          const own = items.filter((item: any) => item.kind in KINDS);
+          return own.length === 0 ? (
+            <Empty>Nothing waits for a chair.</Empty>
+          ) : (
+            <ul class="list">
+              {own.map((item: any) => {
+                const [word, place] = KINDS[item.kind];
+                return (
+                  <li class="row spread">
+                    <a href={place(item)}>{item.title || item.id}</a>
+                    <span class="row tight">
+                      <Badge tone="warn">{word}</Badge>
+                      {item.due !== '0' && (
+                        <span class="quiet small">
+                          <Time at={item.due} />
+                        </span>
+                      )}
+                    </span>
+                  </li>
+                );
+              })}
+            </ul>
+          );
+        }}
+      </Loaded>
+    </Section>
+  );
+}
+
+function OpenPolls() {
+  const polls = useAnswer(
+    'polls',
+    { state: 'open', limit: 1000 },
+    (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
+  );
+  return (
+    <Section title="Open polls">
+      <Loaded from={polls}>
+        {({ items }: any) =>
+          items.length === 0 ? (
+            <Empty>No poll is open.</Empty>
+          ) : (
+            <ul class="list">
+              {items.map((poll: any) => (
+                <li class="row spread">
+                  <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
+                  <span class="row tight">
+                    <span class="quiet small">
+                      {poll.voted} of {poll.roll.heads} voted, closes <Time at={poll.closes_at} />
+                    </span>
+                    <a
+                      class="button"
+                      href={`/chair/${pathOf('polls', poll.id)}`}
+                      aria-label={`Close or cancel: ${poll.title}`}
+                    >
+                      Close or cancel
+                    </a>
+                  </span>
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}
+
+function Applicants() {
+  const listed = useLoaded(
+    'applicants',
+    () => list('members', { applicants: true, limit: 1000 }, 'id'),
+    (event) => event.type.startsWith('member.'),
+  );
+  const applicants: any[] = (listed.value ?? []).filter(
+    ({ status }: any) => status === 'applicant',
+  ); // earlier releases ignore the filter
+  return (
+    <Section title="Members">
+      <p>People who are new here send you a link. Open it to admit them.</p>
+      {applicants.length > 0 && (
+        <>
+          <h3>Applicants</h3>
+          <Shortened items={applicants} step={APPLICANTS_STEP} noun="applicants">
+            {(shown: any[]) => (
+              <ul class="list">
+                {shown.map((member) => (
+                  <li>
+                    <a href={`/${pathOf('members', member.id)}`}>{member.name || member.id}</a>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </Shortened>
+        </>
+      )}
+      <p>
+        To suspend somebody, or to change roles and classes, open the person in the{' '}
+        <a href="/members">list of members</a>.
+      </p>
+    </Section>
+  );
+}
+
+export function Chair() {
+  return (
+    <>
+      <h1 tabindex="-1">For chairs</h1>
+      <ChairsOnly>
+        <p class="row">
+          <a class="button main" href="/chair/open-poll">
+            Open a poll
+          </a>
+          <a class="button" href="/chair/meeting">
+            Call a meeting
+          </a>
+          <a class="button" href="/policies">
+            Rules and tracks
+          </a>
+        </p>
+        <Waiting />
+        <OpenPolls />
+        <Applicants />
+      </ChairsOnly>
+    </>
+  );
+}

@@ -1,0 +1,339 @@
+// Calling, changing and cancelling a meeting.
+import { useRef, useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
+import { get, pathOf, Problem } from '../lib/api.ts';
+import { idFrom } from '../lib/people.ts';
+import { navigate } from '../lib/router.ts';
+import { timeZone, toLocalInput } from '../lib/time.tsx';
+import { zoneOf } from '../lib/zone.ts';
+import { Act } from '../parts/act.tsx';
+import { ChairsOnly } from '../parts/chairs_only.tsx';
+import { Choice, Input } from '../parts/input.tsx';
+import { Loaded, Section } from '../parts/parts.tsx';
+import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.tsx';
+
+const MINUTE_MS = 60_000;
+/** The first state machine version with time zones and single occurrences. */
+const ZONES_FROM = 5;
+const REPETITIONS: [string, string][] = [
+  ['never', 'never'],
+  ['weekly', 'every week'],
+  ['monthly', 'every month'],
+];
+
+const hasZones = (cluster: any) => Number(cluster?.rules) >= ZONES_FROM;
+const useCluster = () =>
+  useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
+
+/** What the form has: texts, as they are typed. */
+type Draft = {
+  title: string;
+  at: string;
+  minutes: string;
+  repeat: string;
+  place: string;
+  agenda: string;
+};
+
+/** The form changes all occurrences, so it shows the regular time of one that is moved. */
+const draftOf = ({
+  title,
+  at,
+  next,
+  for_ms: length,
+  repeat,
+  place,
+  agenda,
+  exceptions = [],
+}: any): Draft => ({
+  title,
+  at: toLocalInput(
+    Number(
+      exceptions.find((each: any) => each.status === 'moved' && each.at === next)?.regular ??
+        next ??
+        at,
+    ),
+  ),
+  minutes: String(Number(length) / MINUTE_MS),
+  repeat: repeat ?? 'never',
+  place: place ?? '',
+  agenda: agenda.join('\n'),
+});
+
+/** Returns the fields of the command, or throws an Error that says what is missing. */
+function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt: boolean = true) {
+  const begins = Date.parse(at);
+  if (!title.trim()) throw new Error('Enter a title first.');
+  if (sendsAt && !(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
+  if (!(Number(minutes) > 0)) throw new Error('Enter the length in minutes.');
+  const topics = agenda
+    .split('\n')
+    .map((topic) => topic.trim())
+    .filter(Boolean);
+  return {
+    title: title.trim(),
+    at: begins,
+    for_ms: Math.round(Number(minutes) * MINUTE_MS),
+    repeat,
+    place: place.trim(),
+    agenda: topics,
+  };
+}
+
+/** Returns the fields that give a meeting the browser's time zone, or renew it. A meeting in another zone keeps that one.
+ * @param at the value of the input
+ * @param present the meeting's zone */
+async function zoneFields(at: string, present?: any) {
+  const name = timeZone();
+  if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster')))
+    return {};
+  const isSkipped = toLocalInput(Date.parse(at)) !== at; // clocks go forward at this time
+  return {
+    zone: zoneOf(name, Date.parse(at)),
+    local: isSkipped ? Date.parse(`${at}Z`) : undefined,
+  };
+}
+
+/** Returns an id made of the title and the day. There may be another such meeting, perhaps a cancelled one. */
+async function freeId(title: string, at: number) {
+  const id = `${idFrom(title).slice(0, 40) || 'meeting'}-${new Date(at).toISOString().slice(0, 10)}`;
+  for (let number = 1; ; number++) {
+    const name = number === 1 ? id : `${id}-${number}`;
+    const isFree = await get(pathOf('meetings', name)).then(
+      () => false,
+      (error) => {
+        if (error instanceof Problem && error.status === 404) return true;
+        throw error;
+      },
+    );
+    if (isFree) return name;
+  }
+}
+
+/** `zone` is that by which it will repeat */
+function Fields({
+  draft,
+  change,
+  zone = timeZone(),
+}: {
+  draft: Draft;
+  change: (more: Partial<Draft>) => void;
+  zone?: string;
+}) {
+  const cluster = useCluster();
+  const repeats = hasZones(cluster)
+    ? `It keeps its day and time in ${zone}.`
+    : 'It keeps its day and time in UTC, until this cluster is upgraded and a chair gives it a time zone.';
+  const field = (name: keyof Draft) => ({
+    value: draft[name],
+    change: (value: string) => change({ [name]: value }),
+  });
+  return (
+    <>
+      <Input label="Title" maxlength="200" {...field('title')} />
+      <Input
+        type="datetime-local"
+        label="Begins"
+        help={`Your time: ${timeZone()}`}
+        {...field('at')}
+      />
+      <Input type="number" min="1" max="10080" label="Length in minutes" {...field('minutes')} />
+      <Choice
+        label="Repeat"
+        help={cluster && draft.repeat !== 'never' && repeats}
+        options={REPETITIONS}
+        {...field('repeat')}
+      />
+      <Input
+        label="Place"
+        help="An address or a link. Can stay empty."
+        maxlength="200"
+        {...field('place')}
+      />
+      <Input
+        as="textarea"
+        label="Agenda"
+        help="One topic a line, such as “Holidays” or “proposal/H-003”"
+        {...field('agenda')}
+      />
+    </>
+  );
+}
+
+function useEdits(): [Partial<Draft>, (more: Partial<Draft>) => void] {
+  const [edits, setEdits] = useState({});
+  return [edits, (more) => setEdits((old) => ({ ...old, ...more }))];
+}
+
+function Call() {
+  const [edits, change] = useEdits();
+  const draft = {
+    title: '',
+    at: '',
+    minutes: '60',
+    repeat: 'never',
+    place: '',
+    agenda: '',
+    ...edits,
+  };
+  const command = async () => {
+    const fields = fieldsOf(draft);
+    const id = await freeId(fields.title, fields.at);
+    return {
+      kind: 'meeting.call',
+      body: { id, ...fields, place: fields.place || undefined, ...(await zoneFields(draft.at)) },
+    };
+  };
+  return (
+    <div class="narrow">
+      <Section title="The meeting">
+        <Fields draft={draft} change={change} />
+        <Act
+          key={JSON.stringify(draft)}
+          label="Call the meeting"
+          main
+          command={command}
+          onDone={(_: any, body: any) => navigate(`/${pathOf('meetings', body.id)}`)}
+        >
+          <p>
+            <strong>Everybody sees it in the calendar.</strong> You can change or cancel it later.
+          </p>
+        </Act>
+      </Section>
+    </div>
+  );
+}
+
+function Change({ meeting }: { meeting: any }) {
+  const [edits, change] = useEdits();
+  const atFirstEdit = useRef(meeting);
+  if (Object.keys(edits).length === 0) atFirstEdit.current = meeting;
+  const before = atFirstEdit.current;
+  const draft = { ...draftOf(before), ...edits };
+  const [reason, setReason] = useState('');
+  const { id, repeat, sequence } = meeting;
+  const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
+  const isSeries = hasZones(useCluster()) && repeat;
+  const command = async () => {
+    if (sequence !== before.sequence)
+      throw new Error(
+        'Another chair has changed this meeting in the meantime. Load the page again to see how it is now.',
+      );
+    const names = (Object.keys(draft) as (keyof Draft)[]).filter(
+      (name) => draft[name] !== draftOf(before)[name],
+    );
+    if (names.length === 0) throw new Error('You have not changed anything yet.');
+    const fields = fieldsOf(draft, names.includes('at')) as Record<string, any>;
+    const changed = names
+      .map((name) => (name === 'minutes' ? 'for_ms' : name))
+      .map((name) => [name, fields[name]]);
+    return {
+      kind: 'meeting.update',
+      body: {
+        id,
+        ...Object.fromEntries(changed),
+        ...(names.includes('at') && (await zoneFields(draft.at, meeting.zone))),
+      },
+    };
+  };
+  return (
+    <div class="narrow stack wide">
+      <Section title="Change it">
+        <Fields
+          draft={draft}
+          change={change}
+          zone={meeting.zone?.name ?? (draft.at === draftOf(before).at ? 'UTC' : timeZone())}
+        />
+        <Act
+          key={JSON.stringify(draft)}
+          label="Change the meeting"
+          main
+          command={command}
+          onDone={toMeeting}
+        >
+          <p>
+            <strong>Calendars that subscribe to this one change too.</strong>
+            {repeat && ' All later repetitions follow.'}
+            {meeting.exceptions?.length > 0 &&
+              ' Occurrences stay cancelled or moved only if the meeting is still on their days. Otherwise, first cancel those that are moved.'}
+          </p>
+        </Act>
+      </Section>
+      {isSeries && (
+        <>
+          <ChangeOccurrence meeting={meeting} onDone={toMeeting} />
+          <ChangeZone meeting={meeting} onDone={toMeeting} />
+        </>
+      )}
+      <Section title="Cancel it">
+        <Input
+          label="Reason"
+          help="Everybody can read it. Can stay empty."
+          maxlength="200"
+          value={reason}
+          change={setReason}
+        />
+        <Act
+          key={reason}
+          label="Cancel the meeting"
+          danger
+          command={() => ({
+            kind: 'meeting.cancel',
+            body: { id, reason: reason.trim() || undefined },
+          })}
+          onDone={toMeeting}
+        >
+          <p>
+            <strong>
+              {repeat
+                ? 'The meeting and all its repetitions are cancelled.'
+                : 'The meeting is cancelled.'}
+            </strong>{' '}
+            This cannot be undone, but you can call a new one.
+          </p>
+        </Act>
+      </Section>
+    </div>
+  );
+}
+
+export const NewMeeting = () => (
+  <>
+    <h1 tabindex="-1">Call a meeting</h1>
+    <ChairsOnly>
+      <Call />
+    </ChairsOnly>
+  </>
+);
+
+export function ChangeMeeting({ id }: { id: string }) {
+  const answer = useAnswer(
+    pathOf('meetings', id),
+    {},
+    (event) => event.type.startsWith('meeting.') && event.meeting === id,
+  );
+  return (
+    <>
+      <h1 tabindex="-1">
+        {answer.value ? `Change or cancel: ${answer.value.title}` : 'Change or cancel a meeting'}
+      </h1>
+      <p>
+        <a href={`/${pathOf('meetings', id)}`}>See the meeting</a>
+      </p>
+      <ChairsOnly>
+        <Loaded from={answer}>
+          {(meeting: any) =>
+            meeting.next ? (
+              <Change meeting={meeting} />
+            ) : (
+              <p class="note" role="status">
+                This meeting is {meeting.status === 'cancelled' ? 'cancelled' : 'over'}, and cannot
+                be changed. <a href="/chair/meeting">Call a new one</a>
+              </p>
+            )
+          }
+        </Loaded>
+      </ChairsOnly>
+    </>
+  );
+}

@@ -1,0 +1,159 @@
+// What a chair can change about a meeting that repeats: one occurrence, and the time zone.
+import { useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
+import { pathOf } from '../lib/api.ts';
+import { dateTime, timeZone } from '../lib/time.tsx';
+import { isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
+import { Act } from '../parts/act.tsx';
+import { Choice, Input } from '../parts/input.tsx';
+import { Loaded, Section } from '../parts/parts.tsx';
+import type { Occurrence } from '../parts/occurrence.tsx';
+
+const OFFERED = 60;
+
+const optionOf = ({ day, status, at, regular }: Occurrence): [string, string] => [
+  day,
+  `${dateTime(Number(regular))}${status === 'moved' ? ` (moved to ${dateTime(Number(at))})` : status === 'cancelled' ? ' (cancelled)' : ''}`,
+];
+
+function OccurrenceForm({
+  id,
+  occurrences,
+  onDone,
+}: {
+  id: string;
+  occurrences: Occurrence[];
+  onDone: () => void;
+}) {
+  const [chosen, choose] = useState(occurrences[0].day);
+  const [at, setAt] = useState('');
+  const [reason, setReason] = useState('');
+  const { day, status, regular } =
+    occurrences.find((each) => each.day === chosen) ?? occurrences[0];
+  const commandOf = (fields: Record<string, any>) => ({
+    kind: 'meeting.set-occurrence',
+    body: { id, day, ...fields },
+  });
+  const why = reason.trim() || undefined;
+  const move = () => {
+    if (!(Date.parse(at) > Date.now())) throw new Error('Choose a new beginning that is not over.');
+    return commandOf({ status: 'moved', at: Date.parse(at), reason: why });
+  };
+  const when = dateTime(Number(regular));
+  return (
+    <>
+      <Choice label="Occurrence" options={occurrences.map(optionOf)} value={day} change={choose} />
+      <Input
+        label="Why"
+        help="Everybody can read it. Can stay empty."
+        maxlength="200"
+        value={reason}
+        change={setReason}
+      />
+      <Input
+        type="datetime-local"
+        label="New beginning"
+        help={`Only to move it. Your time: ${timeZone()}`}
+        value={at}
+        change={setAt}
+      />
+      <div class="stack" key={JSON.stringify([day, at, reason])}>
+        <Act label="Move this occurrence" command={move} onDone={onDone}>
+          <p>
+            <strong>Only the meeting of {when} is moved.</strong> The others stay as they are.
+          </p>
+        </Act>
+        {status !== 'cancelled' && (
+          <Act
+            label="Cancel this occurrence"
+            danger
+            command={() => commandOf({ status: 'cancelled', reason: why })}
+            onDone={onDone}
+          >
+            <p>
+              <strong>Only the meeting of {when} is cancelled.</strong> You can restore it until
+              then.
+            </p>
+          </Act>
+        )}
+        {status !== 'regular' && (
+          <Act
+            label="Restore this occurrence"
+            command={() => commandOf({ status: 'regular' })}
+            onDone={onDone}
+          >
+            <p>
+              <strong>The meeting takes place on {when} again.</strong>
+            </p>
+          </Act>
+        )}
+      </div>
+    </>
+  );
+}
+
+export function ChangeOccurrence({
+  meeting: { id },
+  onDone,
+}: {
+  meeting: any;
+  onDone: () => void;
+}) {
+  const answer = useAnswer(
+    pathOf('meetings', id, 'occurrences'),
+    { limit: OFFERED },
+    (event) => event.type.startsWith('meeting.') && event.meeting === id,
+  );
+  return (
+    <Section title="Cancel or move one occurrence">
+      <Loaded from={answer}>
+        {({ items }: any) =>
+          items.length > 0 && <OccurrenceForm id={id} occurrences={items} onDone={onDone} />
+        }
+      </Loaded>
+    </Section>
+  );
+}
+
+export function ChangeZone({ meeting, onDone }: { meeting: any; onDone: () => void }) {
+  const present = meeting.zone?.name;
+  const first = present && isKnownZone(present) ? present : timeZone();
+  const [name, setName] = useState(first);
+  const options = [...new Set([first, 'UTC', ...Intl.supportedValuesOf('timeZone')])]
+    .sort()
+    .map((each) => [each, each]);
+  const command = () => ({
+    kind: 'meeting.update',
+    body: { id: meeting.id, zone: zoneOf(name, Number(meeting.at)) },
+  });
+  return (
+    <Section title="Its time zone">
+      <p>It repeats {repetitionOf(meeting)}.</p>
+      <Choice
+        label="Time zone"
+        help="Renew the rules if the law on summer time has changed."
+        options={options}
+        value={name}
+        change={setName}
+      />
+      <Act
+        key={name}
+        label={name === present ? 'Renew the rules' : 'Change the time zone'}
+        command={command}
+        onDone={onDone}
+      >
+        {name === present ? (
+          <p>
+            <strong>The meeting keeps its local time.</strong> It takes the rules for {name} from
+            this browser.
+          </p>
+        ) : (
+          <p>
+            <strong>The next occurrence keeps its time.</strong> Later ones follow the clocks in{' '}
+            {name}. Cancelled and moved occurrences stay so.
+          </p>
+        )}
+      </Act>
+    </Section>
+  );
+}

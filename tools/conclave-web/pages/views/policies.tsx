@@ -1,0 +1,79 @@
+// Policies and tracks, described in plain sentences.
+import { useAnswer } from '../lib/answer.ts';
+import { policyText, stepText } from '../lib/policy_text.ts';
+import { nameWords } from '../lib/steps.ts';
+import { Loaded } from '../parts/parts.tsx';
+
+const Policy = ({ policy: { id, version, policy } }: { policy: any }) => (
+  <section class="card" aria-labelledby={`policy-${id}`}>
+    <div class="row spread">
+      <h3 id={`policy-${id}`}>{policy.title || id}</h3>
+      <span class="quiet small">
+        <span class="id">{id}</span>, version {version}
+      </span>
+    </div>
+    {policy.for && <p class="quiet">For {policy.for}.</p>}
+    <ul>
+      {policyText(policy).map((sentence) => (
+        <li>{sentence}</li>
+      ))}
+    </ul>
+  </section>
+);
+
+const Track = ({ track: { id, version, track } }: { track: any }) => (
+  <section class="card" aria-labelledby={`track-${id}`}>
+    <div class="row spread">
+      <h3 id={`track-${id}`}>{track.title || id}</h3>
+      <span class="quiet small">
+        <span class="id">{id}</span>, version {version}
+      </span>
+    </div>
+    {track.for && <p class="quiet">For {track.for}.</p>}
+    {track.admits && <p>Applicants who pass its vote become members.</p>}
+    {track.steps.length > 0 ? (
+      <ol>
+        {track.steps.map((step: any) => (
+          <li>
+            <strong>{nameWords(step.name)}</strong>: {stepText(step)}
+          </li>
+        ))}
+      </ol>
+    ) : (
+      <p>A chair opens a poll about the proposal.</p>
+    )}
+  </section>
+);
+
+export function Policies() {
+  const policies = useAnswer(
+    'policies',
+    { limit: 1000 },
+    (event) => event.type === 'policy.changed',
+  );
+  const tracks = useAnswer('tracks', { limit: 1000 }, (event) => event.type === 'track.changed');
+  return (
+    <>
+      <h1 tabindex="-1">Rules and tracks</h1>
+      <p>A rule says when a question passes. A track is the way of a proposal, step by step.</p>
+      <h2>Rules</h2>
+      <div class="cards">
+        <Loaded from={policies}>
+          {({ items }: any) =>
+            items.map((policy: any) => <Policy key={policy.id} policy={policy} />)
+          }
+        </Loaded>
+      </div>
+      <h2>Tracks</h2>
+      <div class="cards">
+        <Loaded from={tracks}>
+          {({ items }: any) => items.map((track: any) => <Track key={track.id} track={track} />)}
+        </Loaded>
+      </div>
+      <p class="quiet small">
+        Chairs change them on the command line: <code>conclave policy put</code> and{' '}
+        <code>conclave track put</code>.
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+// The list of polls. Open polls come first, beginning with those that wait for the member's vote. Then come ended polls, the newest first.
+import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { get, list } from '../lib/api.ts';
+import { decisionsOf } from '../lib/decided.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { Empty, Loaded, Section } from '../parts/parts.tsx';
+import { PollItem } from '../parts/poll_item.tsx';
+
+const PAGE = 25;
+const ORDER = ['missing', undefined, 'voted', 'none'];
+
+/** Loads the open polls, each with the member's state: "missing", "voted" or "none". */
+async function loadOpen(member: string | undefined) {
+  const [polls, waiting, own] = await Promise.all([
+    list('polls', { state: 'open', limit: 1000 }, 'id'),
+    member ? list('polls/waiting', { member, limit: 1000 }, 'id') : [],
+    member ? list('polls', { state: 'open', member, limit: 1000 }, 'id') : [],
+  ]);
+  const [waits, mine] = [waiting, own].map((items) => new Set(items.map(({ id }) => id)));
+  const ownOf = ({ id, imported }: any) =>
+    !member || imported ? undefined : waits.has(id) ? 'missing' : mine.has(id) ? 'voted' : 'none';
+  const items = polls.map((poll) => ({ poll, own: ownOf(poll) }));
+  return items.sort(
+    (a, b) => ORDER.indexOf(a.own) - ORDER.indexOf(b.own) || a.poll.closes_at - b.poll.closes_at,
+  );
+}
+
+function OpenPolls({ member }: { member?: string }) {
+  const open = useLoaded(
+    `open polls ${member}`,
+    () => loadOpen(member),
+    (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
+  );
+  const [most, setMost] = useState(PAGE);
+  return (
+    <Section title="Open">
+      <Loaded from={open}>
+        {(items: any[]) => (
+          <>
+            {items.length === 0 && <Empty>No poll is open.</Empty>}
+            <ul class="list">
+              {items.slice(0, most).map(({ poll, own }) => (
+                <PollItem key={poll.id} poll={poll} own={own} />
+              ))}
+            </ul>
+            {items.length > most && (
+              <p>
+                <button onClick={() => setMost(most * 4)}>Show more of {items.length}</button>
+              </p>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Section>
+  );
+}
+
+/** Returns the next page of ended polls. */
+async function loadEnded(after?: string) {
+  const items = [];
+  for (let cursor = after; ;) {
+    const page = await get('polls', { newest: true, after: cursor, limit: PAGE });
+    items.push(...page.items.filter(({ state }: any) => state !== 'open'));
+    cursor = page.next ?? page.items.at(-1)?.id;
+    if (!page.more || items.length >= PAGE) {
+      const decisions = await decisionsOf(items);
+      return {
+        items: items.map((poll, i) => ({ poll, decisions: decisions[i] })),
+        next: page.more ? cursor : undefined,
+      };
+    }
+  }
+}
+
+/** Shows a page of ended polls, and the next pages when the reader asks for them. */
+function Ended({ after }: { after?: string }) {
+  const page = useLoaded(
+    `ended polls ${after}`,
+    () => loadEnded(after),
+    (event) => !after && event.type === 'poll.closed',
+  );
+  const [goesOn, setGoesOn] = useState(false);
+  return (
+    <Loaded from={page}>
+      {({ items, next }: any) => (
+        <>
+          {items.length === 0 && !after && <Empty>No poll has ended yet.</Empty>}
+          <ul class="list">
+            {items.map(({ poll, decisions }: any) => (
+              <PollItem key={poll.id} poll={poll} decisions={decisions} />
+            ))}
+          </ul>
+          {next &&
+            (goesOn ? (
+              <Ended after={next} />
+            ) : (
+              <p>
+                <button onClick={() => setGoesOn(true)}>Show older polls</button>
+              </p>
+            ))}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+export function Polls() {
+  const who = useIdentity();
+  return (
+    <>
+      <h1 tabindex="-1">Polls</h1>
+      {who !== undefined && <OpenPolls key={who?.member} member={who?.member} />}
+      <Section title="Ended">
+        <Ended />
+      </Section>
+    </>
+  );
+}

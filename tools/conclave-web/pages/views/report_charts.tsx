@@ -1,0 +1,221 @@
+// The charts of a report. All scales begin at 0, and each chart shows the number of its cases.
+import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { get, pathOf } from '../lib/api.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { clockTime, dayAndMonth } from '../lib/time.tsx';
+import { Chart, Columns, Rows } from '../parts/chart.tsx';
+import { Field, Loaded } from '../parts/parts.tsx';
+
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+const LENGTHS = [
+  [HOUR_MS, 'up to an hour'],
+  [DAY_MS, 'up to a day'],
+  [3 * DAY_MS, 'up to 3 days'],
+  [7 * DAY_MS, 'up to a week'],
+  [30 * DAY_MS, 'up to 30 days'],
+  [Infinity, 'longer'],
+] as [number, string][];
+const AGREEMENT_POLLS = 30;
+const AGREEMENT_MEMBERS = 15;
+
+/** @param widthMs of a part of the period: about an hour, or most of a day or more */
+const nameOf = (ms: number, widthMs: number) =>
+  widthMs < 2 * HOUR_MS ? clockTime(ms) : dayAndMonth(ms);
+/** Returns the mean width, because the first part may be the rest of a day, and summer time makes a day shorter. */
+const widthOf = (activity: any[]) =>
+  activity.length > 1
+    ? (activity[activity.length - 1].since - activity[0].since) / (activity.length - 1)
+    : DAY_MS;
+
+/** Shows the turnout of votes over time. Each column has the votes that ended in its part of the period. */
+export function TurnoutChart({
+  votes,
+  activity,
+  until,
+}: {
+  votes: any[];
+  activity: any[];
+  until: number;
+}) {
+  const items = activity.map(({ since }, i) => {
+    const ended = votes.filter(
+      ({ closed }) => closed >= since && closed < (activity[i + 1]?.since ?? until),
+    );
+    const [voted, of] = [
+      ended.reduce((sum, vote) => sum + vote.voted, 0),
+      ended.reduce((sum, vote) => sum + vote.of, 0),
+    ];
+    const value = of === 0 ? null : Math.floor((100 * voted) / of);
+    return {
+      name: nameOf(since, widthOf(activity)),
+      value,
+      text: value === null ? '' : `${value} %`,
+      voted,
+      of,
+      count: ended.length,
+    };
+  });
+  return (
+    <Chart
+      title="Turnout"
+      note={`Of all who could vote, in ${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, by the day on which they ended`}
+      table={{
+        columns: ['From', 'Votes that ended', 'Ballots', 'Turnout'],
+        rows: items.map(({ name, count, voted, of, text }) => [
+          name,
+          count,
+          `${voted} of ${of}`,
+          text || '–',
+        ]),
+      }}
+    >
+      <Columns label="Turnout" items={items} most={100} />
+    </Chart>
+  );
+}
+
+/** Shows how long votes were open. */
+export function DurationChart({ votes }: { votes: any[] }) {
+  const counts = LENGTHS.map(([most, name], i) => {
+    const value = votes.filter(
+      ({ opened, closed }) =>
+        closed - opened <= most && closed - opened > (LENGTHS[i - 1]?.[0] ?? -1),
+    ).length;
+    return { name, value, text: String(value) };
+  });
+  return (
+    <Chart
+      title="How long votes took"
+      note={`From the opening to the result, in ${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}`}
+      table={{ columns: ['Time', 'Votes'], rows: counts.map(({ name, text }) => [name, text]) }}
+    >
+      <Rows label="Votes by their length" items={counts} />
+    </Chart>
+  );
+}
+
+/** Shows how many ballots, comments, proposals and decisions there were over time. Each kind has its own scale. */
+export function ActivityChart({ activity }: { activity: any[] }) {
+  const kinds = [
+    ['ballots', 'Ballots'],
+    ['comments', 'Comments'],
+    ['proposals', 'Proposals'],
+    ['decisions', 'Decisions'],
+  ] as const;
+  const names = activity.map(({ since }) => nameOf(since, widthOf(activity)));
+  return (
+    <Chart
+      title="Timeline of the log"
+      note="Each row has its own scale, which begins at 0"
+      table={{
+        columns: ['From', ...kinds.map(([, name]) => name)],
+        rows: activity.map((part, i) => [
+          names[i],
+          ...kinds.map(([kind]) => part[kind] ?? 'not known'),
+        ]),
+      }}
+    >
+      {kinds
+        .filter(([kind]) => activity.some((part) => part[kind] > 0))
+        .map(([kind, name]) => (
+          <div>
+            <p class="small">{name}</p>
+            <Columns
+              label={name}
+              height={48}
+              items={activity.map((part, i) => ({
+                name: names[i],
+                value: part[kind],
+                text: part[kind] === null ? '?' : String(part[kind]),
+              }))}
+            />
+          </div>
+        ))}
+    </Chart>
+  );
+}
+
+/** Counts for each other member how often they gave the same answer to a question as `member`. */
+export function agreementOf(ballots: any[], member: string) {
+  const own = ballots.filter((ballot) => ballot.member === member);
+  const answers = new Map(
+    own.flatMap((ballot) => ballot.answers.map(({ q, a }: any) => [`${ballot.poll}/${q}`, a])),
+  );
+  const others: Map<string, { same: number; of: number }> = new Map();
+  for (const { member: other, poll, answers: theirs } of ballots) {
+    if (other === member) continue;
+    const count = others.get(other) ?? { same: 0, of: 0 };
+    for (const { q, a } of theirs) {
+      if (!answers.has(`${poll}/${q}`)) continue;
+      count.of += 1;
+      if (answers.get(`${poll}/${q}`) === a) count.same += 1;
+    }
+    others.set(other, count);
+  }
+  const compared = [...others]
+    .filter(([, { of }]) => of > 0)
+    .map(([id, count]) => ({ id, ...count }));
+  return compared.sort(
+    (a, b) => b.same / b.of - a.same / a.of || b.of - a.of || (a.id < b.id ? -1 : 1),
+  );
+}
+
+/** Shows how often other members gave the same answers as a selected one. */
+export function AgreementChart({ votes, people }: { votes: any[]; people: any[] }) {
+  const who = useIdentity();
+  const voters = people.filter(({ ballots }) => ballots > 0);
+  const [chosen, choose] = useState('');
+  const member =
+    chosen || (voters.some(({ id }) => id === who?.member) ? who?.member : voters[0]?.id) || '';
+  const polls = [...new Set(votes.map(({ id }) => id.split('/')[0]))].slice(-AGREEMENT_POLLS);
+  const ballots = useLoaded(
+    member && polls.length > 0 ? `agreement ${polls.join(' ')}` : null,
+    async () =>
+      (await Promise.all(polls.map((poll) => get(pathOf('polls', poll, 'ballots'))))).flatMap(
+        ({ items }) => items,
+      ),
+  );
+  if (!member || polls.length === 0) return null;
+  const nameOfMember = (id: string) => people.find((person) => person.id === id)?.name || id;
+  return (
+    <Loaded from={ballots}>
+      {(items: any[]) => {
+        const others = agreementOf(items, member);
+        const rows = others
+          .slice(0, AGREEMENT_MEMBERS)
+          .map(({ id, same, of }) => ({
+            name: nameOfMember(id),
+            value: same / of,
+            text: `${same} of ${of}`,
+          }));
+        return (
+          <Chart
+            title="Who answers alike"
+            note={`How often others gave the same answer as ${nameOfMember(member)}, of the questions that both answered, in ${polls.length} ${polls.length === 1 ? 'vote' : 'votes'}`}
+            table={{
+              columns: ['Member', 'Same answer', 'Questions of both'],
+              rows: others.map(({ id, same, of }) => [nameOfMember(id), same, of]),
+            }}
+          >
+            <Field label="Compared with">
+              {(attributes: any) => (
+                <select
+                  {...attributes}
+                  value={member}
+                  onChange={(event: any) => choose(event.target.value)}
+                >
+                  {voters.map(({ id, name }) => (
+                    <option value={id}>{name || id}</option>
+                  ))}
+                </select>
+              )}
+            </Field>
+            <Rows label={`Same answers as ${nameOfMember(member)}`} items={rows} most={1} />
+          </Chart>
+        );
+      }}
+    </Loaded>
+  );
+}

@@ -1,0 +1,83 @@
+// The list of tasks: the reader's own, overdue ones, or all.
+import { readList, usePages } from '../lib/pages.ts';
+import { useReader } from '../lib/reader.ts';
+import { saveTable } from '../lib/save.ts';
+import { Action, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { isOverdue, isUnfinished, TaskList } from '../parts/tasks.tsx';
+
+const EXPORT_MOST = 100_000;
+
+export function AllTasks({ search }: { search: URLSearchParams }) {
+  const reader = useReader();
+  const show = search.get('show') ?? (reader.id ? 'mine' : 'open');
+  const shown: [string, string, Record<string, any>][] = [
+    ['mine', 'Mine', { owner: reader.id || undefined }],
+    ['open', 'Unfinished', { unfinished: true }],
+    ['all', 'All', {}],
+  ];
+  const [, , params] = shown.find(([name]) => name === show) ?? shown[1];
+  const { loaded, showMore } = usePages('tasks', params, 'place', (event) =>
+    event.type.startsWith('task.'),
+  );
+  const save = async () => {
+    const { items } = await readList('tasks', params, 'place', EXPORT_MOST);
+    const time = (ms: string) => (ms === '0' ? '' : new Date(Number(ms)).toISOString());
+    await saveTable(
+      'tasks.csv',
+      ['task', 'title', 'status', 'owner', 'due', 'for', 'added by', 'added'],
+      items.map((each) => [
+        Number(each.task),
+        each.title,
+        each.status,
+        each.owner,
+        time(each.due),
+        each.on,
+        each.author,
+        time(each.time),
+      ]),
+    );
+  };
+  const groups = (items: any[]) =>
+    [
+      ['Overdue', items.filter(isOverdue)],
+      ['To do', items.filter((each) => isUnfinished(each) && !isOverdue(each))],
+      ['Finished', items.filter((each) => !isUnfinished(each))],
+    ].filter(([, found]) => found.length > 0);
+  return (
+    <>
+      <Heading title="Tasks">Who does what until when, to carry out what was decided.</Heading>
+      <nav class="row filters" aria-label="Which tasks">
+        {shown
+          .filter(([name]) => name !== 'mine' || reader.id)
+          .map(([name, title]) => (
+            <a href={`/tasks?show=${name}`} aria-current={name === show ? 'page' : undefined}>
+              {title}
+            </a>
+          ))}
+      </nav>
+      <Loaded from={loaded}>
+        {({ items, more }: any) => (
+          <>
+            {items.length === 0 && (
+              <Section title="Nothing to do">
+                <Empty>
+                  There are no such tasks. They are added on the page of a proposal, a decision or a
+                  meeting.
+                </Empty>
+              </Section>
+            )}
+            {groups(items).map(([title, found]) => (
+              <Section key={title} title={title}>
+                <TaskList tasks={found} reader={reader} showSubject />
+              </Section>
+            ))}
+            <div class="row">
+              {more && <button onClick={showMore}>Show more</button>}
+              {items.length > 0 && <Action run={save}>Save as a table (CSV)</Action>}
+            </div>
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}

@@ -1,0 +1,223 @@
+// Verifies a receipt in the browser. The receipt can be a stored one, that of a ballot in the cluster, a file, or a pasted text.
+import { useEffect, useState } from 'preact/hooks';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { get, pathOf } from '../lib/api.ts';
+import { canSign, useIdentity, type Identity } from '../lib/keys.ts';
+import { signedWords } from '../lib/option_entries.ts';
+import { receiptFile, savedReceipts, type Receipt } from '../lib/receipts.ts';
+import { fromHex } from '../lib/sign.ts';
+import { Time } from '../lib/time.tsx';
+import { isSignedBy, verifyReceipt, type Proof } from '../lib/verify/receipt.ts';
+import { Failure, Loaded, Section } from '../parts/parts.tsx';
+
+/** Finds the key that signed the command. Returns "own" for the key in this browser, "cluster" for a key that the cluster knows, or "unknown". */
+async function signerOf({ command }: Proof, who: Identity | null | undefined) {
+  if (!command) return 'unknown';
+  if (who?.member === command.author && (await isSignedBy(command, who.publicKey))) return 'own';
+  const { keys } = await get(pathOf('members', command.author)).catch(() => ({ keys: [] }));
+  for (const { key } of keys) if (await isSignedBy(command, fromHex(key))) return 'cluster';
+  return 'unknown';
+}
+
+const Ballot = ({ answers }: { answers: any[] }) => (
+  <ul class="list answers">
+    {answers.map(({ q, why, ...answer }) => (
+      <li>
+        <p class="row spread">
+          <span>{q}</span>
+          <strong>{signedWords(answer)}</strong>
+        </p>
+        {why && <div class="reason">{why}</div>}
+      </li>
+    ))}
+  </ul>
+);
+
+function Proven({ proof, signer }: { proof: Proof; signer: string }) {
+  const { command, code, index, time, size, nodes, of, signedAt, cluster } = proof;
+  const here = useAnswer('');
+  const isHere = here.value?.cluster === cluster;
+  const what =
+    command?.kind === 'ballot.cast'
+      ? `the ballot of ${command.author} in the poll "${command.body.poll}"`
+      : command
+        ? `the command ${command.kind} of ${command.author}`
+        : 'a command, of which the receipt has only the hash';
+  return (
+    <>
+      <p class="note good">
+        <strong>Proven.</strong> The log has {what}, exactly as it was signed, and it was{' '}
+        {code === 'ok' ? 'accepted' : `refused (${code})`}.
+      </p>
+      {command?.kind === 'ballot.cast' && <Ballot answers={command.body.answers} />}
+      <dl class="facts">
+        <dt>Decided</dt>
+        <dd>
+          <Time at={time} />, in log entry {index}
+        </dd>
+        <dt>Signed by</dt>
+        <dd>
+          nodes {nodes.join(' and ')} ({of} can sign), for a log of {String(size)} commands,{' '}
+          <Time at={signedAt} />
+        </dd>
+        <dt>Cluster</dt>
+        <dd>
+          <code class="id">{cluster}</code>
+          {here.value &&
+            (isHere ? ', the one of this page' : '. This is not the cluster of this page')}
+        </dd>
+        <dt>Voter's key</dt>
+        <dd>
+          {
+            {
+              own: 'The ballot was signed with the key in this browser.',
+              cluster: `The signature is by a key that this cluster names as that of ${command?.author}.`,
+              unknown: 'Whose key signed it is not known here.',
+            }[signer]
+          }
+        </dd>
+      </dl>
+      <h3>What this does not prove</h3>
+      <ul>
+        <li>
+          That this is the right cluster: compare its id with the one that somebody you trust gave
+          you.
+        </li>
+        <li>
+          That a later ballot has not replaced this one. The poll's page shows the ballot that
+          counts.
+        </li>
+        <li>
+          That this page is honest: whoever does not trust this server runs{' '}
+          <code>conclave verify</code> with the receipt's file.
+        </li>
+        {proof.byChair && (
+          <li>
+            That the signing nodes were chosen by a majority: the first chair put them in force.
+          </li>
+        )}
+      </ul>
+    </>
+  );
+}
+
+function Result({ text }: { text: string }) {
+  const who = useIdentity();
+  const checked = useLoaded(who === undefined ? null : `receipt ${text}`, async () => {
+    const proof = await verifyReceipt(text);
+    return { proof, signer: await signerOf(proof, who) };
+  });
+  return (
+    <Section title="Result">
+      <div role="status" class="stack">
+        {checked.problem ? (
+          <p class="note bad">
+            <strong>Not proven:</strong> {checked.problem.message}. The receipt was changed or is
+            incomplete, or its log contradicts what was signed.
+          </p>
+        ) : (
+          <Loaded from={checked}>
+            {({ proof, signer }: any) => <Proven proof={proof} signer={signer} />}
+          </Loaded>
+        )}
+      </div>
+    </Section>
+  );
+}
+
+/** Lists the receipts that are stored in this browser. */
+function Saved({ choose }: { choose: (text: string) => void }) {
+  const saved = useLoaded('saved receipts', savedReceipts);
+  return (
+    <Loaded from={saved}>
+      {(receipts: Receipt[]) =>
+        receipts.length > 0 && (
+          <Section title="Receipts in this browser">
+            <ul class="list">
+              {receipts.map((receipt) => (
+                <li class="row spread" key={receipt.id}>
+                  <span>
+                    {receipt.title}{' '}
+                    <span class="quiet small">
+                      {receipt.member}, <Time at={receipt.time} />
+                    </span>
+                  </span>
+                  <button onClick={() => choose(receipt.text)}>
+                    Check<span class="hidden"> {receiptFile(receipt)}</span>
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </Section>
+        )
+      }
+    </Loaded>
+  );
+}
+
+/** Returns the text of the receipt that the address names, or ''. */
+async function named(search: URLSearchParams): Promise<string> {
+  const [id, poll, member] = ['receipt', 'poll', 'member'].map((name) => search.get(name));
+  if (id) return (await savedReceipts()).find((receipt) => receipt.id === id)?.text ?? '';
+  return poll && member ? (await get('record/receipt', { poll, member })).receipt : '';
+}
+
+export function Verify({ search }: { search: URLSearchParams }) {
+  const [text, setText] = useState('');
+  const [pasted, setPasted] = useState('');
+  const [problem, setProblem] = useState<Error | null>(null);
+  const address = search.toString();
+  useEffect(() => {
+    named(search).then(setText, setProblem);
+  }, [address]);
+  if (!canSign())
+    return (
+      <>
+        <h1 tabindex="-1">Check a receipt</h1>
+        <p class="note bad">
+          Browsers check signatures only on pages from an https address, or from this machine.
+        </p>
+      </>
+    );
+  const readFile = async (event: Event) => {
+    const [file] = (event.target as HTMLInputElement).files ?? [];
+    if (file) setText(await file.text());
+  };
+  return (
+    <>
+      <h1 tabindex="-1">Check a receipt</h1>
+      <p>
+        A receipt proves that a vote is in the log. It is checked here, in your browser, without
+        asking the cluster.
+      </p>
+      {problem && <Failure problem={problem} />}
+      {text && <Result key={text} text={text} />}
+      <Saved choose={setText} />
+      <Section title="Another receipt">
+        <div class="field">
+          <label for="receipt-file">A file that ends with .tlog-proof</label>
+          <input id="receipt-file" type="file" onChange={readFile} />
+        </div>
+        <div class="field">
+          <label for="receipt-text">Or its text</label>
+          <textarea
+            id="receipt-text"
+            class="id"
+            spellcheck={false}
+            value={pasted}
+            onInput={(event: Event) => setPasted((event.target as HTMLTextAreaElement).value)}
+          />
+        </div>
+        <p>
+          <button
+            class="main"
+            disabled={pasted.trim() === ''}
+            onClick={() => setText(`${pasted.trim()}\n`)}
+          >
+            Check the text
+          </button>
+        </p>
+      </Section>
+    </>
+  );
+}
