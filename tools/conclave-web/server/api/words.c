@@ -143,7 +143,8 @@ static void add_to_todo(struct answer item)
  * and the words for codes that arrive in events. */
 static void add_to_hello(struct answer hello)
 {
-    static const char *const prefixes[] = {"time.", "outcome.final.", "step.stuck."};
+    static const char *const prefixes[] = {"time.", "outcome.final.", "result.mark.",
+                                           "step.stuck."};
     struct answer words = begin_words(hello);
     struct answer messages = answer_own(hello.scope, json_object());
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
