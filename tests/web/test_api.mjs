@@ -9,6 +9,7 @@ import test from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { keyOf, makeCommand, seedOf } from '../chaos/lib/rpc.mjs';
 import { Cluster, run, sourceDirectory, until } from '../process/support/cluster.mjs';
+import { pageModule } from './support/page_module.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 import { launch, open, shows, signIn } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
@@ -243,7 +244,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     globalThis.fetch = (address, options) => request(new URL(address, site), options);
     globalThis.BroadcastChannel = class {}; // the one of Node.js would keep this process alive
     t.after(() => { globalThis.fetch = request; });
-    const { submitSigned } = await import('../../tools/conclave-web/pages/lib/sign.js');
+    const { submitSigned } = await pageModule('lib/sign.ts');
     const made = (lifetimeMs, body) => makeCommand({ cluster: team.cluster, author: 'bob', key: team.key('bob'), kind: 'comment.add', body, lifetimeMs }).command;
     const accepted = made(2000, { on: 'poll/lunch', body: 'Once' });
     const refused = made(2000, { on: 'poll/none', body: 'Never' });

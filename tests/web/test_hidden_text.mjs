@@ -5,14 +5,16 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import test from 'node:test';
-import { visible } from '../../tools/conclave-web/pages/lib/visible.js';
-import { markdownElements } from '../../tools/conclave-web/pages/parts/markdown_tree.js';
 import { Random } from '../chaos/lib/random.mjs';
 import { askAgent, call } from '../mcp/support/ask.mjs';
 import { callPatiently } from '../process/support/chair.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { inspect, launch, open } from './support/browser.mjs';
+import { pageModule } from './support/page_module.mjs';
 import { Team } from './support/world.mjs';
+
+const { visible } = await pageModule('lib/visible.ts');
+const { markdownElements } = await pageModule('parts/markdown_tree.ts');
 
 const SEED = process.env.CONCLAVE_SEED ?? '1';
 const TEXTS = 300;

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setImmediate } from 'node:timers/promises';
+import { pageModule } from './support/page_module.mjs';
 
 const reads = []; // for each unfinished read of the storage, the function that ends it
 const tabs = [];
@@ -39,9 +40,9 @@ globalThis.fetch = async (path, options) => {
   return token.startsWith('Bearer ') ? Response.json(token) : Response.json({ code: 'proof_needed' }, { status: 403 });
 };
 
-const api = await import('../../tools/conclave-web/pages/lib/api.js');
-const { identity } = await import('../../tools/conclave-web/pages/lib/keys.js');
-(await import('../../tools/conclave-web/pages/lib/token.js')).useToken();
+const api = await pageModule('lib/api.ts');
+const { identity } = await pageModule('lib/keys.ts');
+(await pageModule('lib/token.ts')).useToken();
 
 async function store(member) {
   const { privateKey, publicKey } = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);

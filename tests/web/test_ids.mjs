@@ -8,7 +8,7 @@ import { Team } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
 const ON_PAGES = ['waiting', 'constructor', 'A:b+c_d-e..json'];
-const IDS = [...ON_PAGES, 'app.js', 'a..', 'new', 'me', 'overdue', 'count', 'receipt', 'tally', 'revise', 'toString', '007', '1e3', 'null', 'x'.repeat(64)];
+const IDS = [...ON_PAGES, 'app.tsx', 'a..', 'new', 'me', 'overdue', 'count', 'receipt', 'tally', 'revise', 'toString', '007', '1e3', 'null', 'x'.repeat(64)];
 
 // Makes a member, a policy, a track, a proposal, a meeting, and a poll with a question, a ballot and a decision. All have the same id.
 async function makeThings(team, id) {

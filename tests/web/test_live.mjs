@@ -1,8 +1,10 @@
-// Tests how pages follow the events (pages/lib/live.js), with streams and a clock that the test controls.
+// Tests how pages follow the events (pages/lib/live.ts), with streams and a clock that the test controls.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import FakeTimers from '@sinonjs/fake-timers';
-import { readMessages } from '../../tools/conclave-web/pages/lib/event_stream.js';
+import { pageModule } from './support/page_module.mjs';
+
+const { readMessages } = await pageModule('lib/event_stream.ts');
 
 const bytes = new TextEncoder();
 
@@ -79,7 +81,7 @@ test('a page gets each event once, whatever happens to its connections', async (
   globalThis.document = Object.assign(new EventTarget(), { hidden: false });
   const page = new EventTarget();
   for (const name of ['addEventListener', 'removeEventListener']) globalThis[name] = page[name].bind(page);
-  const { follow, listen, watchState } = await import('../../tools/conclave-web/pages/lib/live.js');
+  const { follow, listen, watchState } = await pageModule('lib/live.ts');
   const heard = [];
   const states = [];
   listen((events) => heard.push(events === null ? null : events.map((event) => `${event.index} ${event.type}`)));

@@ -19,11 +19,11 @@ const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vo
 const MORE = ['/no-such-page', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
   `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
 
-/** Returns an address for every page. Reads them from the table in app.js, so that the test covers new pages, too. */
+/** Returns an address for every page. Reads them from the table in app.tsx, so that the test covers new pages, too. */
 function addresses() {
-  const source = fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/app.js'), 'utf8');
-  const patterns = [...source.matchAll(/^ {2}\['(\/[^']*)', async/gm)].map(([, pattern]) => pattern);
-  assert.ok(patterns.length >= 8, 'the table of pages in app.js was not found');
+  const source = fs.readFileSync(path.join(sourceDirectory, 'tools/conclave-web/pages/app.tsx'), 'utf8');
+  const patterns = [...source.matchAll(/^ {2}\[\s*'(\/[^']*)',\s+async/gm)].map(([, pattern]) => pattern);
+  assert.ok(patterns.length >= 8, 'the table of pages in app.tsx was not found');
   return [...MORE, ...patterns.map((pattern) => pattern.replace(/([\w-]+)((\/:\w+)+)/g, (_, place, names) => {
     const values = EXAMPLES[place] ?? [];
     assert.equal(values.length, names.split('/').length - 1, `EXAMPLES has no example for ${pattern}`);

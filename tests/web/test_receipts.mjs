@@ -8,9 +8,11 @@ import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { NotProven } from '../../tools/conclave-web/pages/lib/verify/bytes.js';
-import { isSignedBy, verifyReceipt } from '../../tools/conclave-web/pages/lib/verify/receipt.js';
 import { encode } from '../process/second-client/client.mjs';
+import { pageModule } from './support/page_module.mjs';
+
+const { NotProven } = await pageModule('lib/verify/bytes.ts');
+const { isSignedBy, verifyReceipt } = await pageModule('lib/verify/receipt.ts');
 
 const stored = fileURLToPath(new URL('../process/stored', import.meta.url));
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), crypto.createHash('sha256')).digest();

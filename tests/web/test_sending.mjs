@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto';
 import test from 'node:test';
 import { keyOf, readCommand } from '../chaos/lib/rpc.mjs';
 import { Cluster, until } from '../process/support/cluster.mjs';
+import { pageModule } from './support/page_module.mjs';
 import { Team } from './support/world.mjs';
 
 const GIVE_UP_MS = 31_000; // pages send a command again for half a minute
 
-// The part of IndexedDB that lib/keys.js needs.
+// The part of IndexedDB that lib/keys.ts needs.
 const stored = new Map();
 const answerWith = (result) => {
   const request = { result };
@@ -31,8 +32,8 @@ Object.assign(globalThis, {
 globalThis.navigator ??= {};
 
 test('pressing a button again sends the same command, unless somebody else signs in', async (t) => {
-  const { newSeed, useSeed } = await import('../../tools/conclave-web/pages/lib/key_seed.js');
-  const { submitOnce } = await import('../../tools/conclave-web/pages/lib/submit_once.js');
+  const { newSeed, useSeed } = await pageModule('lib/key_seed.ts');
+  const { submitOnce } = await pageModule('lib/submit_once.ts');
   const sent = [];
   let lost = true;
   let now = 1_800_000_000_000;
@@ -67,10 +68,10 @@ test('pressing a button again sends the same command, unless somebody else signs
 });
 
 test('a refusal that is not stored does not leave an earlier copy to take effect', async (t) => {
-  const { useSeed } = await import('../../tools/conclave-web/pages/lib/key_seed.js');
-  const { cast } = await import('../../tools/conclave-web/pages/lib/cast.js');
-  const { readPending } = await import('../../tools/conclave-web/pages/lib/draft.js');
-  const { submitOnce } = await import('../../tools/conclave-web/pages/lib/submit_once.js');
+  const { useSeed } = await pageModule('lib/key_seed.ts');
+  const { cast } = await pageModule('lib/cast.ts');
+  const { readPending } = await pageModule('lib/draft.ts');
+  const { submitOnce } = await pageModule('lib/submit_once.ts');
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
   t.after(() => team.close());

@@ -3,18 +3,18 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import test from 'node:test';
-import { changesOf, shortened } from '../../tools/conclave-web/pages/lib/changes.js';
-import { answersOf, answerWords, entriesOf, problemsOf } from '../../tools/conclave-web/pages/lib/entries.js';
-import { startedMention } from '../../tools/conclave-web/pages/lib/mention.js';
-import { nextId } from '../../tools/conclave-web/pages/lib/next_id.js';
-import { signedWords } from '../../tools/conclave-web/pages/lib/option_entries.js';
-import { shuffledFor } from '../../tools/conclave-web/pages/lib/option_order.js';
-import { joinAbove, moveDown, moveUp, placeAt, putBeside } from '../../tools/conclave-web/pages/lib/ranking.js';
-import { reasonsOf, stageWords } from '../../tools/conclave-web/pages/lib/result_reasons.js';
-import { reasonWords, withCarried } from '../../tools/conclave-web/pages/lib/rule.js';
-import { tableOf } from '../../tools/conclave-web/pages/lib/save.js';
-import { groupsOf } from '../../tools/conclave-web/pages/lib/thread.js';
-import { isTooComplex, markdownElements } from '../../tools/conclave-web/pages/parts/markdown_tree.js';
+import { pageModule } from './support/page_module.mjs';
+
+const { changesOf, shortened } = await pageModule('lib/changes.ts');
+const { answersOf, answerWords, entriesOf, problemsOf } = await pageModule('lib/entries.ts');
+const { startedMention } = await pageModule('lib/mention.ts');
+const { nextId } = await pageModule('lib/next_id.ts');
+const { signedWords } = await pageModule('lib/option_entries.ts');
+const { shuffledFor } = await pageModule('lib/option_order.ts');
+const { joinAbove, moveDown, moveUp, placeAt, putBeside } = await pageModule('lib/ranking.ts');
+const { tableOf } = await pageModule('lib/save.ts');
+const { groupsOf } = await pageModule('lib/thread.ts');
+const { isTooComplex, markdownElements } = await pageModule('parts/markdown_tree.ts');
 
 // Returns elements as HTML: tags with their attributes, and escaped text.
 function written(node) {
@@ -180,45 +180,4 @@ test('a receipt shows every kind of answer', () => {
     [{ a: { friday: 4, monday: 2 } }, 'friday:4,monday:2'],
     [{ a: [['fox', 'owl'], 'cat'], veto: ['elk'], review: { fox: 'approve' } }, 'fox=owl,cat, with a veto of elk, fox:approve as an expert']];
   for (const [answer, words] of cases) assert.equal(signedWords(answer), words);
-});
-
-test('votes by delegates are added once', () => {
-  const of = (yes, no, more) => ({ yes: [yes, yes], no: [no, no], abstain: ['0', '0'], scored: ['0', '0'], score_sum: '0', ...more });
-  const tally = of('4', '1', { carried: of('1', '1'), roll: { heads: '10', weight: '10' }, rule: { method: 'yesno', base: 'decisive', pass: ['1', '2', '>'] },
-    verdict: { outcome: 'passed', passes: true, support: ['5', '7'] } });
-  for (const each of [tally, withCarried(tally)]) assert.equal(reasonWords(each), '5 said yes and 2 no; more than half must say yes.');
-});
-
-test('options are out only after somebody has voted', () => {
-  const pairs = (votes) => ({ fox: { owl: '0', none: '0' }, owl: { fox: '0', none: '0' }, none: { fox: votes, owl: votes } });
-  const tally = (votes) => ({ method: 'ranked', none: 'Neither', options: titled(['fox', 'owl']), result: { order: [], ties: [], passes: [], pairs: pairs(votes) } });
-  assert.deepEqual([reasonsOf(tally('0')), reasonsOf(tally('1')).length], [[], 1]);
-});
-
-test('a summary names a broken tie and a missed quota', () => {
-  const tie = { where: 'stage 2', options: ['fox', 'owl'], by: 'listed', out: ['owl'] };
-  const tally = { method: 'stv', seats: '1', options: titled(['fox', 'owl']), verdict: { outcome: 'passed' }, tiebreaks: [tie],
-    result: { leading: ['fox'], ties: [tie], quota: '2', stages: [{ votes: { fox: '100000' } }] } };
-  assert.equal(reasonWords(tally), '“FOX” won. A tie was broken by the listed order.');
-  assert.equal(reasonWords({ ...tally, tiebreaks: [] }), '“FOX” won.');
-  assert.equal(reasonsOf(tally)[0], '“FOX” did not reach the quota, but no other option was left.');
-  const half = (comparison) => reasonWords({ method: 'approval', options: titled(['fox']), rule: { pass: ['1', '2', comparison] },
-    verdict: { outcome: 'failed' }, result: { approvals: { fox: '2' }, of: '4' } });
-  assert.deepEqual([half('>='), half('>')], ['No option has enough votes. A tie does not pass.', 'No option has enough votes.']);
-});
-
-test('the published results of elections are explained', () => {
-  const tallyOf = (name, source) => {
-    const { options, rule, expect } = vectorsIn(`vectors/${name}`).find((vector) => vector.name === source);
-    return { method: rule.method, options: titled(options), none: null, result: { ...expect, quota: String(expect.quota) } };
-  };
-  assert.deepEqual(reasonsOf(tallyOf('ranked', 'Schulze, 45 voters')),
-    ['“E” beats “D” 31 to 14, “D” beats “C” 28 to 17 and “C” beats “E” 24 to 21: a circle, in which the weakest victory, “C” over “E”, gives way.']);
-  const food = tallyOf('stv', 'food for a party');
-  assert.deepEqual(food.result.stages.map((_, i) => stageWords(food, i)), [
-    'First choices. “CHOCOLATE” is elected.',
-    '“CHOCOLATE” has 6 more than needed, which move on: “STRAWBERRY” +4, “BURGER” +2.',
-    '“PEAR” has the fewest votes, 2, and goes out; they move on: “ORANGE” +2. “ORANGE” is elected.',
-    '“BURGER” has the fewest votes, 3, and goes out; they move on: 3 to nobody, because the ballots name no other one that is still in. “STRAWBERRY” is elected, because no more options are left than seats.',
-  ]);
 });

@@ -1,18 +1,24 @@
-// The entry point: finds the page for the address, and shows it in the frame. Except for the home page, a page's code is loaded when needed.
-import { render } from 'preact';
+// The entry point: finds the page for the address, and shows it in the frame. Except for the home
+// page, a page's code is loaded when needed.
+import { render, type ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useArrival } from './lib/arrival.ts';
 import { follow } from './lib/live.ts';
 import { followLinks, match, useLocation } from './lib/router.ts';
 import { useToken } from './lib/token.ts';
 import { showInvisible } from './lib/visible.ts';
+import { loadWords } from './lib/words.ts';
 import { Boundary, Frame } from './parts/frame.tsx';
 import { NewKeys } from './parts/new_keys.tsx';
 import { Heading } from './parts/parts.tsx';
 import { Home } from './views/home.tsx';
 
-/** The path of each page, and its component. A component gets the values in the path, and `search`. */
-const VIEWS: [string, () => Promise<any>][] = [
+/** The component of a page. It gets the values in its path, and the query of the address. */
+type View = ComponentType<Record<'id' | 'poll' | 'question', string> & { search: URLSearchParams }>;
+type Values = Record<string, string>;
+
+/** The path of each page, and its component. */
+const VIEWS: [string, () => Promise<View>][] = [
   ['/', async () => Home],
   ['/polls', async () => (await import('./views/polls.tsx')).Polls],
   ['/polls/:id', async () => (await import('./views/poll.tsx')).Poll],
@@ -43,7 +49,7 @@ const VIEWS: [string, () => Promise<any>][] = [
   ['/chair/proposals/:id', async () => (await import('./views/chair_move.tsx')).MoveProposal],
 ];
 
-function find(path: string): { load: () => Promise<any>; values: Record<string, string> } | null {
+function find(path: string): { load: () => Promise<View>; values: Values } | null {
   for (const [pattern, load] of VIEWS) {
     const values = match(pattern, path);
     if (values) return { load, values };
@@ -66,7 +72,10 @@ const NotFound = () => (
   </>
 );
 
-/** Shown if the code of a page cannot be loaded. This happens after an update of the server, because it no longer has the old files. */
+/**
+ * Shown if the code of a page cannot be loaded. This happens after an update of the server, because
+ * it no longer has the old files.
+ */
 const NotLoaded = () => (
   <>
     <Heading title="This page could not be loaded">
@@ -80,17 +89,17 @@ const NotLoaded = () => (
   </>
 );
 
+const NO_VALUES = { id: '', poll: '', question: '' };
+
 function App() {
   const { path, search } = useLocation();
-  const [shown, show] = useState<{ path: string; View: any; values: any } | null>(null);
+  const [shown, show] = useState<{ path: string; View: View; values: Values } | null>(null);
   useEffect(() => {
     const { load, values } = find(path) ?? { load: async () => NotFound, values: {} };
     let left = false;
-    load()
-      .catch(() => NotLoaded)
-      .then((View) => {
-        if (!left) show({ path, View, values });
-      });
+    Promise.all([load().catch(() => NotLoaded), loadWords()]).then(([View]) => {
+      if (!left) show({ path, View, values });
+    });
     return () => {
       left = true;
     };
@@ -101,7 +110,7 @@ function App() {
       <NewKeys />
       {shown && (
         <Boundary key={shown.path}>
-          <shown.View {...shown.values} search={search} />
+          <shown.View {...NO_VALUES} {...shown.values} search={search} />
         </Boundary>
       )}
     </Frame>
@@ -112,4 +121,5 @@ showInvisible();
 followLinks();
 useToken();
 follow();
-render(<App />, document.getElementById('app') as HTMLElement);
+const root = document.getElementById('app');
+if (root) render(<App />, root);

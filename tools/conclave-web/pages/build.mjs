@@ -2,8 +2,8 @@
 //
 //   node build.mjs FILE.c
 //
-// Each file is there twice, plain and compressed, so the gateway does no such work. The names of scripts and styles contain a hash of their
-// contents, so browsers can cache them for ever.
+// Each file is there twice, plain and compressed, so the gateway does no such work. The names of
+// scripts and styles contain a hash of their contents, so browsers can cache them for ever.
 import * as esbuild from 'esbuild';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -49,7 +49,8 @@ for (const [name, { entryPoint }] of Object.entries(bundle.metafile.outputs)) {
     page = page.replace(`/${entryPoint}`, `/${path.relative('out', name)}`);
 }
 
-// Name all scripts of the first page in index.html. Then browsers load them at once, instead of following one import after the other.
+// Name all scripts of the first page in index.html. Then browsers load them at once, instead of
+// following one import after the other.
 const needed = new Set();
 const need = (name) => {
   for (const { path: other, kind } of bundle.metafile.outputs[name].imports) {
@@ -63,10 +64,10 @@ need(
     (name) => bundle.metafile.outputs[name].entryPoint === 'app.tsx',
   ),
 );
-page = page.replace(
-  '  </head>',
-  `${[...needed].map((name) => `    <link rel="modulepreload" href="/${path.relative('out', name)}">\n`).join('')}  </head>`,
+const preloads = [...needed].map(
+  (name) => `    <link rel="modulepreload" href="/${path.relative('out', name)}">\n`,
 );
+page = page.replace('  </head>', `${preloads.join('')}  </head>`);
 files.push({ path: '/', type: types['.html'], contents: Buffer.from(page), constant: false });
 files.push({
   path: '/icon.svg',
@@ -111,7 +112,9 @@ const table = (name, data) => {
 const rows = files.map(
   ({ path: name, type = types[path.extname(name)], contents, constant }, i) => {
     const hash = createHash('sha256').update(contents).digest('hex').slice(0, 16);
-    return `    {"${name}", "${type}", "${hash}", ${table(`plain_${i}`, contents)}, ${table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }))}, ${constant}},\n`;
+    const plain = table(`plain_${i}`, contents);
+    const gzip = table(`gzip_${i}`, zlib.gzipSync(contents, { level: 9 }));
+    return `    {"${name}", "${type}", "${hash}", ${plain}, ${gzip}, ${constant}},\n`;
   },
 );
 fs.writeFileSync(

@@ -1,16 +1,24 @@
 // Loads answers of the API for a page, and reloads them after relevant events.
 //
-// Parts of a page that show the same answer share one request. Events can arrive many times a second, and in thousands of browsers at once.
-// So a page pauses between two requests. The pause grows with the server's response time. A hidden page reloads when it becomes visible.
+// Parts of a page that show the same answer share one request. Events can arrive many times a
+// second, and in thousands of browsers at once. So a page pauses between two requests. The pause
+// grows with the server's response time. A hidden page reloads when it becomes visible.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { get, Problem, type Answer } from './api.ts';
-import { listen, watchState, type Event } from './live.ts';
+import type * as Api from './answers.d.ts';
+import { get, Problem, type ParamsOf, type Route } from './api.ts';
+import { listen, watchState, type ClusterEvent } from './live.ts';
+import { errorOf } from './problem.ts';
 
-export type Loaded = { value: Answer; problem: Error | null; reload: () => Promise<void> };
+/** The state of an answer. `value` is undefined until it arrives. */
+export type Loading<T> = {
+  value: T | undefined;
+  problem: Error | null;
+  reload: () => Promise<void>;
+};
 /** A part of the page that shows an answer. */
-type User = {
-  load: () => Promise<Answer>;
-  concerns: (event: Event) => boolean;
+type Subscriber = {
+  load: () => Promise<unknown>;
+  concerns: (event: ClusterEvent) => boolean;
   render: () => void;
 };
 
@@ -19,9 +27,9 @@ const PAUSE_MS = 400;
 const PAUSE_FACTOR = 8;
 
 class Source {
-  value: Answer = undefined;
+  value: unknown = undefined;
   problem: Error | null = null;
-  users: Set<User> = new Set();
+  users = new Set<Subscriber>();
   running: Promise<void> | null = null;
   again = false;
   readyAt = 0;
@@ -47,8 +55,9 @@ class Source {
         this.value = await user.load();
         this.problem = null;
       } catch (error) {
-        this.problem = error as Error;
-        if (error instanceof Problem && error.code === 'not_active') this.value = undefined; // otherwise it would look current
+        this.problem = errorOf(error);
+        // A suspended member gets no updates, so the old answer would look current.
+        if (error instanceof Problem && error.code === 'not_active') this.value = undefined;
       }
       const now = performance.now();
       this.readyAt = now + Math.max(PAUSE_MS, PAUSE_FACTOR * (now - begun));
@@ -56,7 +65,10 @@ class Source {
     }
   }
 
-  /** Loads the answer after a pause. Its length is partly random, so that not all browsers send requests at once. */
+  /**
+   * Loads the answer after a pause. Its length is partly random, so that not all browsers send
+   * requests at once.
+   */
   reloadSoon() {
     if (this.timer !== 0 || this.users.size === 0) return;
     const waitMs = Math.max(0, this.readyAt - performance.now()) + Math.random() * PAUSE_MS;
@@ -69,8 +81,11 @@ class Source {
   }
 }
 
-/** The sources in use, and recently used ones, so that a page appears at once when its reader returns. */
-const sources: Map<string, Source> = new Map();
+/**
+ * The sources in use, and recently used ones, so that a page appears at once when its reader
+ * returns.
+ */
+const sources = new Map<string, Source>();
 
 function sourceOf(key: string) {
   const source = sources.get(key) ?? new Source();
@@ -94,7 +109,10 @@ watchState((state) => {
     if (state === 'live' && source.problem) source.reloadSoon();
 });
 
-/** Forgets all answers, and reloads the displayed ones. Needed after another member has signed in, who may see other answers. */
+/**
+ * Forgets all answers, and reloads the displayed ones. Needed after another member has signed in,
+ * who may see other answers.
+ */
 export function reloadAll() {
   for (const [key, source] of [...sources]) {
     if (source.users.size === 0) sources.delete(key);
@@ -102,15 +120,22 @@ export function reloadAll() {
   }
 }
 
-/** Loads an answer with `load`, and reloads it after events for which `concerns` returns true. `key` identifies the answer. If `key` is null,
- * nothing is loaded. `value` is undefined until the first answer. */
-export function useLoaded(
+/**
+ * Loads an answer with `load`, and reloads it after events for which `concerns` returns true. `key`
+ * identifies the answer. If `key` is null, nothing is loaded. `value` is undefined until the first
+ * answer.
+ */
+export function useLoaded<T>(
   key: string | null,
-  load: () => Promise<Answer>,
-  concerns: (event: Event) => boolean = () => false,
-): Loaded {
+  load: () => Promise<T>,
+  concerns: (event: ClusterEvent) => boolean = () => false,
+): Loading<T> {
   const [, render] = useState(0);
-  const user = useRef<User>({ load, concerns, render: () => render((count) => count + 1) }).current;
+  const user = useRef<Subscriber>({
+    load,
+    concerns,
+    render: () => render((count) => count + 1),
+  }).current;
   Object.assign(user, { load, concerns });
   useEffect(() => {
     if (key === null) return undefined;
@@ -123,22 +148,27 @@ export function useLoaded(
     };
   }, [key]);
   const source = key === null ? undefined : sources.get(key);
+  const value = source?.value as T | undefined; // all users of a key load the same type
   return {
-    value: source?.value,
+    value,
     problem: source?.problem ?? null,
     reload: async () => (key === null ? undefined : sources.get(key)?.reload()),
   };
 }
 
-/** Loads the answer to a query: useAnswer('polls/lunch', {}, (event) => event.poll === 'lunch'). */
-export function useAnswer(
-  path: string | null,
-  params: Record<string, any> = {},
-  concerns?: (event: Event) => boolean,
-): Loaded {
+/**
+ * Loads the answer to a query, unless `route` is null: useAnswer('polls/{id}', { id }, (event) =>
+ * event.poll === id).
+ */
+export function useAnswer<R extends Route>(
+  route: R | null,
+  params: ParamsOf<R>,
+  concerns?: (event: ClusterEvent) => boolean,
+): Loading<Api.Paths[R]> {
+  const key = route === null ? null : `${route}?${JSON.stringify(params)}`;
   return useLoaded(
-    path === null ? null : `${path}?${JSON.stringify(params)}`,
-    () => get(path as string, params),
+    key,
+    () => (route === null ? Promise.reject(new Error('no route')) : get(route, params)),
     concerns,
   );
 }

@@ -1,24 +1,33 @@
 // Requests to the gateway's HTTP API.
+import type * as Api from './answers.d.ts';
 import { ROOT, urlOf } from './root.ts';
 
-/** An answer of the API, as JSON: integers are strings of decimal digits. */
-export type Answer = any;
+/** The route of a query, such as "polls/{id}". answers.d.ts has the type of each answer. */
+export type Route = keyof Api.Paths;
+/** The routes whose answer is a page of a list. */
+export type ListRoute = {
+  [R in Route]: Api.Paths[R] extends { items: unknown[]; more: boolean } ? R : never;
+}[Route];
+export type Item<R extends ListRoute> = Api.Paths[R]['items'][number];
+
+/** The parameters of a query. Those that are undefined or null are left out. */
+export type Params = Record<string, string | number | boolean | undefined | null>;
+/** The names in braces in a route. */
+type Placeholder<R> = R extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | Placeholder<Rest>
+  : never;
+/** Parameters that include a value for each placeholder of the route. */
+export type ParamsOf<R> = Params & Record<Placeholder<R>, string | undefined>;
+
+type Details = Partial<Api.Problem>;
 
 /** An error that the API reported (RFC 9457), or a lost connection (`unreachable`). */
 export class Problem extends Error {
-  constructor({
-    code = 'internal',
-    status = 0,
-    detail,
-    title,
-    reply,
-  }: {
-    code?: string;
-    status?: number;
-    detail?: string;
-    title?: string;
-    reply?: Answer;
-  }) {
+  readonly code: string;
+  readonly status: number;
+  readonly reply?: Api.Reply;
+
+  constructor({ code = 'internal', status = 0, detail, title, reply }: Details) {
     super(detail || title || code);
     this.code = code;
     this.status = status;
@@ -30,20 +39,39 @@ export class Problem extends Error {
     return this.status === 0 || this.status === 429 || this.status >= 500;
   }
 
-  /** Whether a command was refused for the present only. Its nonce is not used up, so another copy of it can still take effect. */
+  /**
+   * Whether the cluster refused a command without storing the refusal. Its nonce is then unused, so
+   * another copy of the command can still take effect.
+   */
   get isProvisional() {
     return this.reply?.index === '0' && this.code !== 'expired' && this.code !== 'nonce_reused';
   }
 }
 
-/** Returns the bearer token, if reads are for members (token.ts). `refused` is the one that the gateway has refused, '' if it asks for one. */
+/** Returns true if the error says that the requested object does not exist. */
+export const isNotFound = (error: unknown) => error instanceof Problem && error.status === 404;
+
+/** Returns true if the same request may succeed later. */
+export const isTemporary = (error: unknown) => error instanceof Problem && error.isTemporary;
+
+/** Returns the answer, or null if the requested object does not exist. */
+export const orNull = <T>(answer: Promise<T>) =>
+  answer.catch((error: unknown) => {
+    if (isNotFound(error)) return null;
+    throw error;
+  });
+
+/**
+ * Returns the bearer token, if only members may read (token.ts). `refused` is the token that the
+ * gateway has refused, or '' if it asks for a first one.
+ */
 let authorise: (refused: string | null) => Promise<string | null> = async () => null;
 
 export function authoriseWith(source: (refused: string | null) => Promise<string | null>) {
   authorise = source;
 }
 
-/** Whether the address of the page has a proxy's password. fetch refuses addresses that are relative to such a one. */
+/** Whether the page's URL contains a password for a proxy. If so, fetch refuses relative URLs. */
 const hasPassword = /^\w+:\/\/[^/]*@/.test(globalThis.document?.baseURI ?? '');
 
 /** Returns true if the gateway asks for a token, or for another one. */
@@ -53,14 +81,16 @@ const needsToken = async (response: Response) =>
 export async function request(path: string, options: RequestInit = {}) {
   const send = (bearer: string | null) => {
     const headers = new Headers(options.headers);
-    headers.set('Conclave-Authorization', bearer ? `Bearer ${bearer}` : 'none'); // a proxy may need Authorization for its password
+    // A proxy may need Authorization for its password.
+    headers.set('Conclave-Authorization', bearer ? `Bearer ${bearer}` : 'none');
     return fetch(hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`, {
       ...options,
       headers,
     });
   };
   try {
-    if (path === '') return await send(null); // everybody may read the start, also who is suspended
+    // This route needs no token, so suspended members can read it too.
+    if (path.split('?')[0] === '') return await send(null);
     const bearer = await authorise(null);
     const response = await send(bearer);
     const renewed = (await needsToken(response)) ? await authorise(bearer ?? '') : null;
@@ -72,38 +102,32 @@ export async function request(path: string, options: RequestInit = {}) {
 }
 
 export async function problemOf(response: Response) {
-  const body = await response.json().catch(() => ({}));
+  const body = (await response.json().catch(() => ({}))) as Details;
   return new Problem({ status: response.status, title: response.statusText, ...body });
 }
 
-/** Asks a query: get('polls/lunch'), get('comments', {on: 'poll/lunch'}). */
-export async function get(
-  path: string,
-  params: Record<string, string | number | boolean | undefined | null> = {},
-  options: RequestInit = {},
-): Promise<Answer> {
-  const given = Object.entries(params).filter(([, value]) => value !== undefined && value !== null);
-  const query = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
-  const response = await request(query ? `${path}?${query}` : path, options);
-  if (!response.ok) throw await problemOf(response);
-  return response.json();
-}
-
-/** Reads all pages of a list. `cursor` is the field of the last item at which the next page begins. */
-export async function list(
-  path: string,
-  params: Record<string, any>,
-  cursor: string,
-  most: number = 10_000,
-): Promise<Answer[]> {
-  const items = [];
-  for (let after = params.after; ;) {
-    const page = await get(path, { ...params, after });
-    items.push(...page.items);
-    after = page.next ?? page.items.at(-1)?.[cursor];
-    if (!page.more || items.length >= most || after === undefined) return items;
+/** Fills in the placeholders of a route, and appends the other parameters as a query string. */
+function addressOf(route: string, params: Params) {
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(params)) {
+    if (value === undefined || value === null) continue;
+    if (route.includes(`{${name}}`)) route = route.replace(`{${name}}`, encodeURIComponent(value));
+    else query.set(name, String(value));
   }
+  const text = query.toString();
+  return text ? `${route}?${text}` : route;
 }
 
-/** Joins the parts of a path: pathOf('polls', id, 'tally'). */
+/**
+ * Sends a query: get('polls/{id}', { id: 'lunch' }), get('comments', { on: 'poll/lunch' }). It asks
+ * for the field `words`, in which the gateway words rules, results and to-do items.
+ */
+export async function get<R extends Route>(route: R, params: ParamsOf<R>): Promise<Api.Paths[R]> {
+  const words = route === '' ? undefined : true; // for '', it would add the whole catalogue
+  const response = await request(addressOf(route, { words, ...params }));
+  if (!response.ok) throw await problemOf(response);
+  return (await response.json()) as Api.Paths[R];
+}
+
+/** Joins the parts of a page's path: pathOf('polls', id). */
 export const pathOf = (...parts: string[]) => parts.map(encodeURIComponent).join('/');

@@ -2,8 +2,11 @@
 import { useEffect } from 'preact/hooks';
 import { arrivalHere } from './router.ts';
 
-/** Calls `move` after each change of the page's size, until it returns true or the reader scrolls, clicks or types.
- * @returns a function that stops this */
+/**
+ * Calls `move` after each change of the page's size, until it returns true or the reader scrolls,
+ * clicks or types.
+ * @returns a function that stops this
+ */
 function settle(move: () => boolean): () => void {
   const inputs = ['wheel', 'touchstart', 'keydown', 'pointerdown'];
   const observer = new ResizeObserver(() => {
@@ -18,7 +21,10 @@ function settle(move: () => boolean): () => void {
   return end;
 }
 
-/** Returns the element that the fragment of the address names, such as "comment-3" of "/proposals/H-001#comment-3". */
+/**
+ * Returns the element that the fragment of the address names, such as "comment-3" of
+ * "/proposals/H-001#comment-3".
+ */
 function anchored() {
   try {
     return document.getElementById(decodeURIComponent(location.hash.slice(1)));
@@ -33,8 +39,10 @@ function focus(element: Element | null) {
   element.focus({ preventScroll: true });
 }
 
-/** Moves the focus for screen readers and the keyboard: to the heading after a link, and to the link that was used after "back".
- * `path` is the address of the displayed page. */
+/**
+ * Moves the focus for screen readers and the keyboard: to the heading after a link, and to the link
+ * that was used after "back". `path` is the address of the displayed page.
+ */
 export function useArrival(path: string | undefined) {
   useEffect(() => {
     const main = document.querySelector('main');

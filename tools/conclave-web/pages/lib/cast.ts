@@ -1,6 +1,7 @@
-// Casts ballots. A ballot is signed once and stored in the browser. The same bytes are sent until the cluster has decided the command, also
-// after a reload of the page, and from other windows.
+// Casts ballots. A ballot is signed once and stored in the browser. The same bytes are sent until
+// the cluster has decided the command, also after a reload of the page, and from other windows.
 import { useEffect, useState } from 'preact/hooks';
+import type * as Api from './answers.d.ts';
 import { Problem } from './api.ts';
 import {
   allPending,
@@ -13,7 +14,10 @@ import {
 } from './draft.ts';
 import { sign, submitSigned } from './sign.ts';
 
-/** `waiting`: the cluster has not answered yet, so the outcome is unknown. `refused`: the ballot had no effect. */
+/**
+ * `waiting`: the cluster has not answered yet, so the outcome is unknown. `refused`: the ballot had
+ * no effect.
+ */
 export type Cast = {
   state: 'sending' | 'waiting' | 'counted' | 'refused';
   pending: Pending;
@@ -21,8 +25,8 @@ export type Cast = {
 };
 
 /** The latest ballot of each poll that this window sent. */
-const casts: Map<string, Cast> = new Map();
-const listeners: Set<() => void> = new Set();
+const casts = new Map<string, Cast>();
+const listeners = new Set<() => void>();
 
 const keyOf = (member: string, poll: string) => `${member} ${poll}`;
 
@@ -38,7 +42,8 @@ async function deliver(pending: Pending) {
   become({ state: 'sending', pending });
   for (;;) {
     try {
-      // Other windows send a stored ballot too, so even the first attempt of this window may not be the only one.
+      // Other windows send a stored ballot too, so even the first attempt of this window may not be
+      // the only one.
       await submitSigned(commandOf(pending), {
         hasCopies: true,
         onRetry: (problem) => become({ state: 'waiting', pending, problem }),
@@ -59,9 +64,8 @@ async function deliver(pending: Pending) {
   }
 }
 
-/** Signs a ballot, stores it in the browser, and sends it.
- * @param answers as in docs/reference/PROTOCOL.md */
-export async function cast(ballot: Omit<Pending, 'command'>, answers: Record<string, any>[]) {
+/** Signs a ballot, stores it in the browser, and sends it. */
+export async function cast(ballot: Omit<Pending, 'command'>, answers: Api.AnswerInput[]) {
   const command = await sign('ballot.cast', { poll: ballot.poll, answers });
   deliver(keepPending(ballot, command));
 }

@@ -3,9 +3,14 @@ import { diffLines, diffWordsWithSpace } from 'diff';
 
 type Part = { kind: 'same' | 'added' | 'removed'; text: string };
 
-/** Time limit for a comparison by words. Texts that need longer have few words in common, and are compared by lines. */
+/**
+ * Time limit for a comparison by words. Texts that need longer have few words in common, and are
+ * compared by lines.
+ */
 const PATIENCE_MS = 500;
-/** Matches an unchanged text between two changes that is so short that they are shown as one change. */
+/**
+ * Matches an unchanged text between two changes that is so short that they are shown as one change.
+ */
 const BETWEEN = /^\s*(?:\S{1,3}\s*)?$/;
 /** How much unchanged text is shown before and after a change. */
 const CONTEXT = 160;
@@ -50,9 +55,11 @@ export function changesOf(before: string, after: string): Part[] {
   return parts;
 }
 
-/** Splits a long unchanged text into its beginning, a middle part that can be hidden, and its end.
+/**
+ * Splits a long unchanged text into its beginning, a middle part that can be hidden, and its end.
  * @param first true if no change comes before the text
- * @param last true if none comes after it */
+ * @param last true if no change comes after the text
+ */
 export function shortened(text: string, first: boolean, last: boolean) {
   const lineEnd = text.indexOf('\n', CONTEXT);
   const lineStart = text.lastIndexOf('\n', text.length - CONTEXT) + 1;

@@ -1,8 +1,10 @@
 // Access to an IndexedDB database that has one object store.
 //
-// Chromium can freeze a page in its back/forward cache while the page creates a database, and all other pages then wait for that database.
-// So a page that has to wait sends messages on a channel: a browser discards a frozen page that gets one.
-// Web Locks do not serve, because Chromium 156 stops granting a lock if a page is frozen while it waits for that lock.
+// Chromium can freeze a page in its back/forward cache while the page creates a database, and all
+// other pages then wait for that database. So a page that has to wait sends messages on a channel:
+// a browser discards a frozen page that gets one. Web Locks do not help, because Chromium 156 stops
+// granting a lock if a page is frozen while it waits for that lock.
+import { errorOf } from './problem.ts';
 import { storedName } from './root.ts';
 
 const NOT_STORED =
@@ -14,25 +16,24 @@ evictions.onmessage = () => {}; // browsers deliver messages only to pages that 
 const finished = <T>(request: IDBRequest<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
+    request.onerror = () => reject(errorOf(request.error));
   });
 
-/** A full disk is reported here, after all requests have succeeded. */
+/** Waits for the commit. A full disk is reported here, after all requests have succeeded. */
 const committed = (transaction: IDBTransaction) =>
   new Promise((resolve, reject) => {
     transaction.oncomplete = resolve;
     transaction.onabort = () => reject(new Error(NOT_STORED, { cause: transaction.error }));
   });
 
-/** Returns a function that runs requests in a transaction on the store, and returns the result of the request that `use` returns.
- * What it writes is on the disk when it returns. */
+/**
+ * Returns a function that runs requests in a transaction on the store, and returns the result of
+ * the request that `use` returns. Writes are durable when it returns. The caller names the type
+ * that it has stored.
+ */
 export const storeAccess =
-  (
-    databaseName: string,
-    storeName: string,
-    parameters?: IDBObjectStoreParameters,
-  ): (<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest<T>) => Promise<T>) =>
-  async (mode, use) => {
+  (databaseName: string, storeName: string, parameters?: IDBObjectStoreParameters) =>
+  async <T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => IDBRequest): Promise<T> => {
     const evicting = setInterval(() => evictions.postMessage(''), EVICT_EACH_MS);
     let database;
     try {
@@ -44,7 +45,7 @@ export const storeAccess =
       const transaction = database.transaction(storeName, mode, { durability: 'strict' });
       const request = use(transaction.objectStore(storeName));
       await (mode === 'readonly' ? finished(request) : committed(transaction));
-      return request.result;
+      return request.result as T;
     } finally {
       clearInterval(evicting);
       database?.close();

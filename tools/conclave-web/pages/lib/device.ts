@@ -1,9 +1,11 @@
-// Writes and reads requests. With a request, a new device asks another device of the same member to add its key:
+// Writes and reads requests. With a request, a new device asks another device of the same member to
+// add its key:
 //
 //   conclave-key~1~MEMBER~KEY~PROOF~NAME
 //
-// KEY and PROOF are base64url without padding, NAME is percent-encoded. The proof is the new key's signature over the statement
-// that docs/reference/PROTOCOL.md describes, so nobody can add a key that somebody else has.
+// KEY and PROOF are base64url without padding, NAME is percent-encoded. The proof is the new key's
+// signature over the statement that docs/reference/PROTOCOL.md describes, so nobody can add a key
+// that somebody else has.
 import { get } from './api.ts';
 import { fromBase64, toBase64, type Identity } from './keys.ts';
 import { urlOf } from './root.ts';
@@ -16,7 +18,7 @@ export type DeviceRequest = { member: string; key: Uint8Array; proof: Uint8Array
 
 export async function writeRequest({ member, publicKey, key }: Identity, name: string) {
   const text = new TextEncoder();
-  const { cluster } = await get('');
+  const { cluster } = await get('', {});
   const statement = Uint8Array.from([
     ...text.encode(STATEMENT),
     ...fromHex(cluster),
@@ -25,7 +27,8 @@ export async function writeRequest({ member, publicKey, key }: Identity, name: s
   ]);
   const proof = new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement));
   // "~" separates the parts, and encodeURIComponent does not encode it.
-  return `${HEAD}${member}~${toBase64(publicKey)}~${toBase64(proof)}~${encodeURIComponent(name).replaceAll('~', '%7E')}`;
+  const encoded = encodeURIComponent(name).replaceAll('~', '%7E');
+  return HEAD + [member, toBase64(publicKey), toBase64(proof), encoded].join('~');
 }
 
 function decoded(name: string) {
@@ -63,7 +66,9 @@ export const requestLink = (request: string) =>
 
 /** Returns the beginning of a key, which people compare on two screens. */
 export const checkCode = (key: Uint8Array) =>
-  (toBase64(key).slice(0, 12).match(/.{4}/g) as string[]).join(' ');
+  toBase64(key)
+    .slice(0, 12)
+    .replace(/.{4}(?=.)/g, '$& ');
 
 /** Returns a name for this device: "Firefox on Linux". */
 export function deviceName() {

@@ -2,18 +2,29 @@
 //
 // Both are in localStorage, because it is synchronous. So nothing is lost if the page is closed.
 import { useEffect, useRef, useState } from 'preact/hooks';
+import type * as Api from './answers.d.ts';
 import { fromBase64, toBase64 } from './keys.ts';
 import { storedName } from './root.ts';
 
-/** The voter's entries for one question. `a` is '' if the question is not answered. For a question with options, `a` has the approved options, the
- * places of a ranking, or the score of each option as text, and there is a veto and a review for each option. */
+/**
+ * The answer in a form. It is '' if the question is not answered, "yes", "no", "abstain", or a
+ * score as text. For a question with options it can also be the approved options, the places of a
+ * ranking, or the score of each option as text.
+ */
+export type Chosen = string | string[] | string[][] | Record<string, string>;
+/** An expert's review. */
+export type Verdict = Api.Review['verdict'];
+/**
+ * The voter's entries for one question. Questions with options use `vetoes` and `reviews`, the
+ * others `veto` and `review`.
+ */
 export type Entry = {
-  a: any;
+  a: Chosen;
   why: string;
   veto: boolean;
-  review: string;
+  review: Verdict | '';
   vetoes?: string[];
-  reviews?: Record<string, string>;
+  reviews?: Record<string, Verdict>;
 };
 /** The entries of a ballot, by question. */
 export type Entries = Record<string, Entry>;
@@ -32,9 +43,9 @@ const PENDING = 'conclave-ballot';
 const nameOf = (kind: string, member: string, poll: string) =>
   storedName(`${kind} ${member} ${poll}`);
 
-function read(name: string): any {
+function read<T>(name: string): T | null {
   try {
-    return JSON.parse(localStorage.getItem(name) ?? 'null');
+    return JSON.parse(localStorage.getItem(name) ?? 'null') as T | null;
   } catch {
     return null; // the browser forbids storage, or the text is not from this module
   }
@@ -57,7 +68,10 @@ export function saveDraft(member: string, poll: string, entries: Entries | null)
 export const readPending = (member: string, poll: string): Pending | null =>
   read(nameOf(PENDING, member, poll));
 
-/** Stores a signed ballot until it is decided. Throws if the browser cannot store it. Then the ballot must not be sent. */
+/**
+ * Stores a signed ballot until it is decided. Throws if the browser cannot store it. Then the
+ * ballot must not be sent.
+ */
 export function keepPending(
   ballot: Omit<Pending, 'command'>,
   command: Uint8Array<ArrayBuffer>,
@@ -70,7 +84,7 @@ export function keepPending(
 /** Removes a signed ballot, unless another window has signed a later one for the poll. */
 export function dropPending(pending: Pending) {
   const name = nameOf(PENDING, pending.member, pending.poll);
-  if (read(name)?.command === pending.command) localStorage.removeItem(name);
+  if (read<Pending>(name)?.command === pending.command) localStorage.removeItem(name);
 }
 
 export const commandOf = (pending: Pending) => fromBase64(pending.command);
@@ -80,14 +94,16 @@ export function allPending(member: string): Pending[] {
   try {
     return Object.keys(localStorage)
       .filter((name) => name.startsWith(nameOf(PENDING, member, '')))
-      .map(read)
-      .filter(Boolean);
+      .flatMap((name) => read<Pending>(name) ?? []);
   } catch {
     return [];
   }
 }
 
-/** Returns the member's draft for a poll, or null, and a function that changes it. All windows share the draft. */
+/**
+ * Returns the member's draft for a poll, or null, and a function that changes it. All windows share
+ * the draft.
+ */
 export function useDraft(
   member: string,
   poll: string,

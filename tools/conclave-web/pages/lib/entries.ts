@@ -1,87 +1,110 @@
-// The entries of a voter in the form of a ballot: initial values, the same checks as in the cluster, and conversion to the answers of a ballot.
-import { answerOf, checkOptions, entryOf, optionsWords, vetoesOf } from './option_entries.ts';
-import { namesOf } from './options.ts';
-import type { Entry, Entries } from './draft.ts';
+// The entries of a voter in the form of a ballot: initial values, the same checks as in the
+// cluster, and conversion to the answers of a ballot.
+import type * as Api from './answers.d.ts';
+import type { Entries, Entry } from './draft.ts';
+import {
+  answerOf,
+  checkOptions,
+  entryOf,
+  optionsWords,
+  reviewsIn,
+  vetoedIn,
+  vetoesOf,
+  wordIn,
+} from './option_entries.ts';
+import { hasOptions, namesOf, type OptionTally } from './options.ts';
 
-/** A question with its tally, as `polls/ID` answers it. */
-export type Question = any;
-/** A line of the roll, as `polls/ID/roll` answers it. */
-export type Voter = { elector: boolean; classes: string[]; domains: string[] };
+/** An answer of a ballot: as it is signed, or as the API returns it. */
+export type Given = Api.AnswerInput | Api.CastAnswer;
+/** A word, a score, the approved options, a ranking, or the score of each option. */
+export type GivenValue = Api.ChoiceInput | Api.Choice;
 
 const MOST_BYTES = 8192;
 
 /** Returns the initial text of a reason: the headings that the rule demands. */
-const template = ({ rule }: Question) =>
-  rule.rationale.sections.map((section: string) => `${section}\n\n`).join('');
+const template = ({ rule }: Api.Tally) =>
+  rule.rationale.sections.map((section) => `${section}\n\n`).join('');
+
+const isInVetoClass = ({ rule: { veto } }: Api.Tally, voter: Api.Voter) =>
+  veto !== undefined && voter.classes.includes(veto.class);
 
 /** Returns true if the form has a separate veto box for this member. */
-export const mayVeto = ({ rule }: Question, voter: Voter) =>
-  rule.veto?.trigger === 'explicit' && voter.classes.includes(rule.veto.class);
+export const mayVeto = (question: Api.Tally, voter: Api.Voter) =>
+  question.rule.veto?.trigger === 'explicit' && isInVetoClass(question, voter);
 
-export const mayReview = ({ rule }: Question, voter: Voter) =>
-  Boolean(rule.experts) && voter.domains.includes(rule.experts.domain);
+export const mayReview = ({ rule }: Api.Tally, voter: Api.Voter) =>
+  voter.domains.some((domain) => domain === rule.experts?.domain);
 
 /** Returns the initial entries: those of the present ballot, or empty ones. */
-export function entriesOf(questions: Question[], ballot?: any): Entries {
+export function entriesOf(questions: Api.Tally[], ballot?: { answers: Given[] } | null): Entries {
   return Object.fromEntries(
-    questions.map((question) => {
-      const answer = ballot?.answers.find(({ q }: any) => q === question.question);
-      if (question.options) {
-        return [
-          question.question,
-          {
-            a: entryOf(question, answer?.a),
-            why: answer?.why ?? template(question),
-            veto: false,
-            review: '',
-            vetoes: answer?.veto ?? [],
-            reviews: answer?.review ?? {},
-          },
-        ];
-      }
-      return [
-        question.question,
-        {
-          a: answer?.a ?? '',
-          why: answer?.why ?? template(question),
-          veto: Boolean(answer?.veto) && question.rule.veto?.trigger === 'explicit',
-          review: answer?.review ?? '',
-        },
-      ];
+    questions.map((question): [string, Entry] => {
+      const answer = ballot?.answers.find(({ q }) => q === question.question);
+      const { a, veto, review } = answer ?? {};
+      const entry: Entry = {
+        a: entryOf(question, a),
+        why: answer?.why ?? template(question),
+        veto: veto === true && question.rule.veto?.trigger === 'explicit',
+        review: typeof review === 'string' ? review : '',
+      };
+      const ofOptions = hasOptions(question) && {
+        vetoes: vetoedIn(veto),
+        reviews: reviewsIn(review),
+      };
+      return [question.question, { ...entry, ...ofOptions }];
     }),
   );
 }
 
 /** Returns the text of a reason, or '' if nothing was added to the initial headings. */
-const reasonOf = (question: Question, { why }: Entry) =>
+const reasonOf = (question: Api.Tally, { why }: Entry) =>
   why.trim() === template(question).trim() ? '' : why.trim();
 
-/** Returns true if an entry has a valid veto. A veto needs an answer other than yes. */
-export const hasVeto = (question: Question, entry: Entry) =>
+/** Returns true if an entry has an explicit veto. It needs an answer other than yes. */
+export const hasVeto = (question: Api.Tally, entry: Entry) =>
   question.options
     ? vetoesOf(question, entry).length > 0
     : entry.veto && entry.a !== '' && entry.a !== 'yes';
+
+/**
+ * Returns true if the answer is a score so low that the rule counts it as a veto, for members of
+ * its veto class.
+ */
+function isLowScore({ rule: { veto } }: Api.Tally, { a }: Entry) {
+  if (!veto || veto.trigger === 'explicit') return false;
+  return /^\d+$/.test(wordIn(a)) && Number(a) <= Number(veto.trigger[1]);
+}
+
+/** Returns true if this voter must be warned of a veto: an explicit one, or a low score. */
+export const meansVeto = (question: Api.Tally, voter: Api.Voter, entry: Entry) =>
+  hasVeto(question, entry) || (isLowScore(question, entry) && isInVetoClass(question, voter));
 
 /** Returns true if the entry has an answer or a review. */
 const isAnswered = ({ a, review, reviews = {} }: Entry) =>
   a !== '' || review !== '' || Object.keys(reviews).length > 0;
 
-/** Returns true if the voter can give a reason for this entry. */
-export const takesReason = (question: Question, entry: Entry) =>
-  question.rule.rationale.mode !== 'none' || hasVeto(question, entry);
+/**
+ * Returns true if the ballot includes the entry's reason. A rule without reasons still accepts the
+ * justification of a veto.
+ */
+export const takesReason = (question: Api.Tally, entry: Entry) =>
+  question.rule.rationale.mode !== 'none' ||
+  hasVeto(question, entry) ||
+  isLowScore(question, entry);
 
 /** Returns the minimum length of a reason. */
-export function leastBytes(question: Question, entry: Entry) {
+export function leastBytes(question: Api.Tally, entry: Entry) {
   const { rule } = question;
-  const least = rule.rationale.mode === 'none' ? 0 : Number(rule.rationale.min);
-  return hasVeto(question, entry) ? Math.max(least, Number(rule.veto.justification ?? 0)) : least;
+  const justification = Number(rule.veto?.justification ?? 0);
+  if (rule.rationale.mode === 'none') return takesReason(question, entry) ? justification : 0;
+  return Math.max(Number(rule.rationale.min), hasVeto(question, entry) ? justification : 0);
 }
 
-export const mostBytes = ({ rule }: Question) =>
+export const mostBytes = ({ rule }: Api.Tally) =>
   rule.rationale.mode === 'none' ? MOST_BYTES : Number(rule.rationale.max);
 
-/** @returns an error message for the reason, or '' */
-function checkReason(question: Question, entry: Entry): string {
+/** Returns an error message for the reason, or ''. */
+function checkReason(question: Api.Tally, entry: Entry): string {
   const { rationale } = question.rule;
   const text = reasonOf(question, entry);
   const bytes = new TextEncoder().encode(text).length;
@@ -93,20 +116,19 @@ function checkReason(question: Question, entry: Entry): string {
   }
   if (bytes < least)
     return `The reason is too short: please add at least ${least - bytes} more characters.`;
-  if (bytes > mostBytes(question))
-    return `The reason is too long: please remove at least ${bytes - mostBytes(question)} characters.`;
+  const excess = bytes - mostBytes(question);
+  if (excess > 0) return `The reason is too long: please remove at least ${excess} characters.`;
   const missing =
-    rationale.mode !== 'none' &&
-    rationale.sections.find((section: string) => !text.includes(section));
+    rationale.mode !== 'none' && rationale.sections.find((section) => !text.includes(section));
   return missing ? `The reason lacks the heading "${missing}".` : '';
 }
 
-function checkAnswer(question: Question, { a }: Entry) {
+function checkAnswer(question: Api.Tally, { a }: Entry) {
   const { rule } = question;
-  if (question.options) return checkOptions(question, a);
+  if (hasOptions(question)) return checkOptions(question, a);
   if (rule.method !== 'score' || a === '' || a === 'abstain') return '';
   const score = Number(a);
-  const isValid = /^\d+$/.test(a) && score >= Number(rule.min) && score <= Number(rule.max);
+  const isValid = /^\d+$/.test(wordIn(a)) && score >= Number(rule.min) && score <= Number(rule.max);
   return isValid ? '' : `Please enter a whole number from ${rule.min} to ${rule.max}.`;
 }
 
@@ -114,7 +136,7 @@ function checkAnswer(question: Question, { a }: Entry) {
 export type Problems = Record<string, { a?: string; why?: string }>;
 
 /** Checks the entries as the cluster does. */
-export function problemsOf(questions: Question[], entries: Entries): Problems {
+export function problemsOf(questions: Api.Tally[], entries: Entries): Problems {
   const problems: Problems = {};
   for (const question of questions) {
     const entry = entries[question.question];
@@ -143,13 +165,13 @@ export function problemsOf(questions: Question[], entries: Entries): Problems {
 }
 
 /** Returns the `answers` of a ballot (docs/reference/PROTOCOL.md). */
-export function answersOf(questions: Question[], entries: Entries) {
+export function answersOf(questions: Api.Tally[], entries: Entries): Api.AnswerInput[] {
   return questions
     .filter(({ question }) => isAnswered(entries[question]))
     .map((question) => {
       const entry = entries[question.question];
       const why = takesReason(question, entry) ? reasonOf(question, entry) : '';
-      if (question.options) {
+      if (hasOptions(question)) {
         const vetoes = vetoesOf(question, entry);
         const reviews = entry.reviews ?? {};
         return {
@@ -162,7 +184,12 @@ export function answersOf(questions: Question[], entries: Entries) {
       }
       return {
         q: question.question,
-        ...(entry.a !== '' && { a: /^\d+$/.test(entry.a) ? Number(entry.a) : entry.a }),
+        ...(entry.a !== '' && {
+          a:
+            entry.a === 'yes' || entry.a === 'no' || entry.a === 'abstain'
+              ? entry.a
+              : Number(entry.a),
+        }),
         ...(why && { why }),
         ...(hasVeto(question, entry) && { veto: true }),
         ...(entry.review && { review: entry.review }),
@@ -171,16 +198,14 @@ export function answersOf(questions: Question[], entries: Entries) {
 }
 
 /** Returns an answer about options in words: "A fox, with a veto against “An owl”". */
-function optionAnswerWords(
-  question: Question,
-  { a, veto, review }: { a?: any; veto?: any; review?: any },
-) {
+function optionAnswerWords(question: OptionTally, { a, veto, review }: Omit<Given, 'q'>) {
+  const [vetoes, reviews] = [vetoedIn(veto), reviewsIn(review)];
   const reviewed = (verdict: string) =>
-    Object.keys(review ?? {}).filter((id) => review[id] === verdict);
+    Object.keys(reviews).filter((id) => reviews[id] === verdict);
   const [approved, objected] = [reviewed('approve'), reviewed('object')];
   return [
     a !== undefined && a !== null && a !== '' && optionsWords(question, a),
-    veto?.length > 0 && `with a veto against ${namesOf(question, veto)}`,
+    vetoes.length > 0 && `with a veto against ${namesOf(question, vetoes)}`,
     approved.length > 0 && `approves ${namesOf(question, approved)} as an expert`,
     objected.length > 0 && `objects to ${namesOf(question, objected)} as an expert`,
   ]
@@ -190,16 +215,17 @@ function optionAnswerWords(
 
 /** Returns an answer in words: "yes", "7 of 10", "no, with a veto". */
 export function answerWords(
-  question: Question | undefined,
-  { a, veto, review }: { a?: any; veto?: any; review?: any },
+  question: Api.Tally | undefined,
+  { a, veto, review }: Omit<Given, 'q'>,
 ) {
-  if (question?.options) return optionAnswerWords(question, { a, veto, review });
-  const isScore = /^\d+$/.test(String(a ?? ''));
+  if (question && hasOptions(question)) return optionAnswerWords(question, { a, veto, review });
+  const word = typeof a === 'object' ? '' : String(a ?? '');
+  const isScore = /^\d+$/.test(word);
   const words = [];
-  if (a !== undefined && a !== null && a !== '')
+  if (word)
     words.push(
       isScore
-        ? `${a} of ${question?.rule.max}`
+        ? `${word} of ${question?.rule.max}`
         : a === 'abstain'
           ? 'Abstain'
           : a === 'yes'

@@ -3,11 +3,14 @@
 /** A message. If it has only an id, `data` is empty. */
 export type Message = { id: string; type: string; data: string };
 
-/** Yields each message as soon as it is complete. Ignores an incomplete message at the end of the stream. */
-export async function* readMessages(body: ReadableStream<Uint8Array>): AsyncGenerator<Message> {
-  const reader = body
-    .pipeThrough(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>)
-    .getReader();
+/**
+ * Yields each message as soon as it is complete. Ignores an incomplete message at the end of the
+ * stream.
+ */
+export async function* readMessages(
+  body: ReadableStream<Uint8Array<ArrayBuffer>>,
+): AsyncGenerator<Message> {
+  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let text = '';
   let id = '';
   let type = '';

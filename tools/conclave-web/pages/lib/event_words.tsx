@@ -1,9 +1,11 @@
 // Describes events of the log in sentences with links.
+import type { ComponentChildren } from 'preact';
+import type * as Api from './answers.d.ts';
 import { pathOf } from './api.ts';
 import { nameWords } from './steps.ts';
-import type { Event } from './live.ts';
+import { message } from './words.ts';
 
-const link = (place: string, text: any, ...ids: string[]) => (
+const link = (place: string, text: string, ...ids: string[]) => (
   <a href={`/${pathOf(place, ...ids)}`}>{text}</a>
 );
 const member = (id: string) => link('members', id, id);
@@ -28,12 +30,6 @@ function subject(on: string) {
   );
 }
 
-const OUTCOMES: Record<string, string> = {
-  no_quorum: 'no quorum',
-  rejected_by_veto: 'vetoed',
-  to_revision: 'returned for revision',
-  experts_missing: 'experts missing',
-};
 const STAGES: Record<string, string> = {
   submitted: 'was submitted',
   voting: 'is voted on',
@@ -42,19 +38,18 @@ const STAGES: Record<string, string> = {
   revision: 'went back to its author',
   withdrawn: 'was withdrawn',
 };
-const STUCK: Record<string, string> = {
-  no_reviewers: 'nobody can review it',
-  objections: 'there are objections',
-  no_poll: 'its vote could not be opened',
-  no_quorum: 'too few members voted',
-  cancelled: 'its vote was cancelled',
-  late: 'it is late',
-};
+
+const VERDICTS = { approve: 'approved', object: 'objected to' };
 
 const outcomesOf = (decisions: [question: string, outcome: string][]) =>
-  decisions.map(([question, outcome]) => `${question} ${OUTCOMES[outcome] ?? outcome}`).join(', ');
+  decisions
+    .map(([question, outcome]) => `${question}: ${message(`outcome.final.${outcome}`) ?? outcome}`)
+    .join(', ');
 
-const SENTENCES: Record<string, (event: Event) => any> = {
+/** The event of each type. */
+type Events = { [Event in Api.Event as Event['type']]: Event };
+
+const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentChildren } = {
   'ballot.in': (event) => (
     <>
       {member(event.member)} voted in {poll(event.poll)}
@@ -80,8 +75,7 @@ const SENTENCES: Record<string, (event: Event) => any> = {
     ),
   'proposal.reviewed': (event) => (
     <>
-      {member(event.member)} {event.verdict === 'approve' ? 'approved' : 'objected to'} the proposal{' '}
-      {proposal(event.proposal)}
+      {member(event.member)} {VERDICTS[event.verdict]} the proposal {proposal(event.proposal)}
     </>
   ),
   'proposal.late': (event) => (
@@ -91,7 +85,8 @@ const SENTENCES: Record<string, (event: Event) => any> = {
   ),
   'proposal.stuck': (event) => (
     <>
-      The proposal {proposal(event.proposal)} needs a chair: {STUCK[event.why] ?? event.why}
+      The proposal {proposal(event.proposal)} needs a chair:{' '}
+      {message(`step.stuck.${event.why}`) ?? event.why}
     </>
   ),
   'proposal.report_due': (event) => (
@@ -149,6 +144,13 @@ const SENTENCES: Record<string, (event: Event) => any> = {
       {member(event.member)} was admitted or changed ({event.status})
     </>
   ),
+  'member.key-added': (event) => <>A key of {member(event.member)} was added</>,
+  'member.key-removed': (event) => (
+    <>
+      A key of {member(event.member)} was {event.ended}
+    </>
+  ),
+  'leader.changed': (event) => `Node ${event.leader} is the leader now`,
   'delegation.changed': (event) => (
     <>
       {member(event.member)}{' '}
@@ -175,5 +177,11 @@ const SENTENCES: Record<string, (event: Event) => any> = {
   'time.set': () => "The cluster's time was set back",
 };
 
-/** Returns a sentence about an event, or "" if another event of the same log entry already describes it. */
-export const wordsOf = (event: Event) => (SENTENCES[event.type] ?? (() => event.type))(event);
+const sentenceOf = <Type extends keyof Events>(type: Type, event: Events[Type]) =>
+  SENTENCES[type]?.(event) ?? type;
+
+/**
+ * Returns a sentence about an event, or "" if another event of the same log entry already describes
+ * it.
+ */
+export const wordsOf = (event: Api.Event) => sentenceOf(event.type, event);

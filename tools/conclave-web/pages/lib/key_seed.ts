@@ -1,10 +1,13 @@
-// The secret seed of a key, which only the page for signing in sees: new seeds, key files, and the identity that a seed gives.
+// The secret seed of a key, which only the page for signing in sees: new seeds, key files, and the
+// identity that a seed gives.
 import { getPublicKeyAsync } from '@noble/ed25519';
 import { fromBase64, keepWaiting, signWith, toBase64, type Identity } from './keys.ts';
 
 const FILE_HEAD = 'conclave-secret-key-v1';
 const LOCKED_FILE_HEAD = 'conclave-secret-key-v2';
-/** The beginning of an Ed25519 private key in PKCS #8 (RFC 8410); the 32 bytes of the seed follow. */
+/**
+ * The beginning of an Ed25519 private key in PKCS #8 (RFC 8410); the 32 bytes of the seed follow.
+ */
 const PKCS8_HEAD = Uint8Array.of(
   0x30,
   0x2e,
@@ -35,20 +38,27 @@ export const newSeed = () => crypto.getRandomValues(new Uint8Array(32));
 export const keyFile = (member: string, seed: Uint8Array) =>
   `${FILE_HEAD} ${member}\n${toBase64(seed)}\n`;
 
-/** Reads a key file as `conclave key new` writes it. `seed` is null if the file is encrypted with a passphrase (locked_key.ts). */
+/**
+ * Reads a key file as `conclave key new` writes it. `seed` is null if the file is encrypted with a
+ * passphrase (locked_key.ts).
+ */
 export function readKeyFile(text: string): { member: string; seed: Uint8Array | null } {
   const [head, secret] = text.trim().split(/\r?\n/);
   const [format, member] = (head ?? '').split(' ');
   if (format === LOCKED_FILE_HEAD && member) return { member, seed: null };
   if (format !== FILE_HEAD || !member || !/^[\w-]{43}$/.test(secret?.trim() ?? '')) {
     throw new Error(
-      'This is not a key file of Conclave. Choose the file that "conclave key new" or this page has written.',
+      'This is not a key file of Conclave. ' +
+        'Choose the file that "conclave key new" or this page has written.',
     );
   }
   return { member, seed: fromBase64(secret.trim()) };
 }
 
-/** Uses a library for the public key, because Firefox 140 cannot export the public part of an imported key (its bug 1932396). */
+/**
+ * Uses a library for the public key, because Firefox 140 cannot export the public part of an
+ * imported key (its bug 1932396).
+ */
 async function identityOf(member: string, seed: Uint8Array): Promise<Identity> {
   return {
     member,

@@ -12,8 +12,11 @@ export type Identity = {
   key: CryptoKey;
   made: number;
 };
-/** A key that the cluster does not know yet. `way` is "join" for a new member, and "device" for another device of a member.
- * `request` is the text with which a chair, or another device, adds the key to the cluster. */
+/**
+ * A key that the cluster does not know yet. `way` is "join" for a new member, and "device" for
+ * another device of a member. `request` is the text with which a chair, or another device, adds the
+ * key to the cluster.
+ */
 export type Waiting = Identity & { way: 'join' | 'device'; name: string; request: string };
 
 const CURRENT = 'current';
@@ -38,8 +41,8 @@ export const keyText = (key: Uint8Array) => `ed25519:${toBase64(key)}`;
 
 /** Tells other tabs that the identity has changed. */
 const channel = new BroadcastChannel('conclave-identity');
-const listeners: Set<() => void> = new Set();
-/** undefined: not read yet */
+const listeners = new Set<() => void>();
+/** The identity, null if there is none, or undefined until it has been read. */
 let current: Identity | null | undefined;
 let waiting: Waiting | null | undefined;
 /** The latest read of the keys. */
@@ -48,23 +51,32 @@ channel.onmessage = () => {
   read();
 };
 
-const isSame = (known: Identity | null | undefined, found: Identity | null) =>
+const isSame = (known: Identity | null | undefined, found: Identity | null | undefined) =>
   known &&
   found &&
   known.member === found.member &&
   keyText(known.publicKey) === keyText(found.publicKey);
 
-/** Loads the keys. IndexedDB returns a new object each time, but `current` is replaced only by another key, because token.ts makes a token for
- * each object. */
+/**
+ * Loads the keys. IndexedDB returns a new object each time, but `current` is replaced only by
+ * another key, because token.ts makes a token for each object.
+ */
 async function load() {
-  const get = (name: string) => withStore('readonly', (store) => store.get(name)).catch(() => null);
-  const [identityFound, waitingFound] = await Promise.all([get(CURRENT), get(WAITING)]);
+  const get = <T>(name: string) =>
+    withStore<T | undefined>('readonly', (store) => store.get(name)).catch(() => null);
+  const [identityFound, waitingFound] = await Promise.all([
+    get<Identity>(CURRENT),
+    get<Waiting>(WAITING),
+  ]);
   if (!isSame(current, identityFound)) current = identityFound ?? null;
   waiting = waitingFound ?? null;
   for (const listener of listeners) listener();
 }
 
-/** Loads the keys after all earlier reads have ended, so that an old result cannot replace a newer one. */
+/**
+ * Loads the keys after all earlier reads have ended, so that an old result cannot replace a newer
+ * one.
+ */
 function read() {
   reading = reading ? reading.then(load, load) : load();
   return reading;
@@ -89,7 +101,8 @@ function useKeys() {
     const listener = () => render((count) => count + 1);
     listeners.add(listener);
     if (!reading) read();
-    else if (current !== rendered) listener(); // the identity was read between the rendering and this effect
+    // The identity was read between the rendering and this effect.
+    else if (current !== rendered) listener();
     return () => {
       listeners.delete(listener);
     };
@@ -102,7 +115,10 @@ export function useIdentity() {
   return current;
 }
 
-/** Returns the key that the cluster does not know yet, null if there is none, or undefined until it has been read. */
+/**
+ * Returns the key that the cluster does not know yet, null if there is none, or undefined until it
+ * has been read.
+ */
 export function useWaiting() {
   useKeys();
   return waiting;
@@ -143,10 +159,14 @@ export async function forget() {
 
 /** Returns the member's public keys that this browser already knows, or null if it knows none. */
 export const seenKeys = async (member: string): Promise<string[] | null> =>
-  (await withStore('readonly', (store) => store.get(`${SEEN} ${member}`))) ?? null;
+  (await withStore<string[] | undefined>('readonly', (store) => store.get(`${SEEN} ${member}`))) ??
+  null;
 
 export const setSeenKeys = (member: string, keys: string[]) =>
   withStore('readwrite', (store) => store.put(keys, `${SEEN} ${member}`));
 
-/** Returns true if this browser can sign. Browsers do not allow it on pages that came by plain http from another machine. */
+/**
+ * Returns true if this browser can sign. Browsers do not allow it on pages that came by plain http
+ * from another machine.
+ */
 export const canSign = () => isSecureContext && crypto.subtle !== undefined;

@@ -1,11 +1,16 @@
 // The cluster's events, from one stream for the whole tab.
 //
-// If the connection is lost, the next one continues after the last event, so no event is missed or repeated. After the message `reset`,
-// events may be missing, so all answers are reloaded. Hidden tabs close their stream, because browsers allow only six connections to a server.
+// If the connection is lost, the next one continues after the last event, so no event is missed or
+// repeated. After the message `reset`, events may be missing, so all answers are reloaded. Hidden
+// tabs close their stream, because browsers allow only six connections to a server.
+import type * as Api from './answers.d.ts';
 import { Problem, problemOf, request } from './api.ts';
 import { readMessages, type Message } from './event_stream.ts';
+import { errorOf } from './problem.ts';
 
-export type Event = { type: string; index: string; time: string; [field: string]: any };
+/** The fields by which pages recognize the events that concern them. Each event has only some. */
+type Subjects = 'poll' | 'proposal' | 'member' | 'meeting' | 'task' | 'comment' | 'on';
+export type ClusterEvent = Api.Event & Partial<Record<Subjects, string>>;
 export type State = 'connecting' | 'live' | 'waiting';
 
 const RETRY_MS = 500;
@@ -13,12 +18,13 @@ const RETRY_MOST_MS = 15_000;
 const CHECK_MS = 5000;
 const SILENT_MS = 40_000; // the server sends something every 15 s
 const HIDDEN_MS = 10_000;
-const AWAY_MS = 10 * 60_000; // after this time, reloading all answers is cheaper than reading the missed events
+// After this time, reloading all answers is cheaper than reading the missed events.
+const AWAY_MS = 10 * 60_000;
 const PACE_MS = 1000;
 
-/** null: events may be missing */
-const listeners: Set<(events: Event[] | null) => void> = new Set();
-const watchers: Set<(state: State) => void> = new Set();
+/** Each listener gets new events, or null if events may be missing. */
+const listeners = new Set<(events: ClusterEvent[] | null) => void>();
+const watchers = new Set<(state: State) => void>();
 let state: State = 'connecting';
 let last = '';
 let heardAt = Date.now();
@@ -34,8 +40,11 @@ function become(next: State) {
   for (const watcher of watchers) watcher(state);
 }
 
-/** Calls `listener` with new events, at most once a second, or with null if events may be missing. Returns a function that removes it. */
-export function listen(listener: (events: Event[] | null) => void) {
+/**
+ * Calls `listener` with new events, at most once a second, or with null if events may be missing.
+ * Returns a function that removes it.
+ */
+export function listen(listener: (events: ClusterEvent[] | null) => void) {
   listeners.add(listener);
   return () => {
     listeners.delete(listener);
@@ -51,12 +60,12 @@ export function watchState(watcher: (state: State) => void) {
   };
 }
 
-function publish(events: Event[] | null) {
+function publish(events: ClusterEvent[] | null) {
   for (const listener of [...listeners]) listener(events);
 }
 
 /** Events that arrived since the last call of the listeners. */
-let collected: Event[] = [];
+let collected: ClusterEvent[] = [];
 let isPaced = false;
 
 function publishCollected() {
@@ -73,13 +82,17 @@ function handle(message: Message) {
   if (message.id) last = message.id;
   if (message.type === 'reset') publish(null);
   else if (message.data) {
-    collected.push(...JSON.parse(message.data).events);
+    const data = JSON.parse(message.data) as Api.EventMessage;
+    collected.push(...data.events);
     if (!isPaced) publishCollected();
   }
 }
 
-/** Closes the connection if it is silent, for example after the computer was suspended, or if the page is hidden. Also closes it when the
- * reader leaves the page, because the browser may keep the page with its connection in memory. Returns a function that stops this. */
+/**
+ * Closes the connection if it is silent, for example after the computer was suspended, or if the
+ * page is hidden. Also closes it when the reader leaves the page, because the browser may keep the
+ * page with its connection in memory. Returns a function that stops this.
+ */
 function supervise(connection: AbortController) {
   let seenAt = Date.now();
   const timer = setInterval(() => {
@@ -94,7 +107,10 @@ function supervise(connection: AbortController) {
   };
 }
 
-/** @param isLate whether the page may have loaded answers well before this connection */
+/**
+ * Reads events until the connection ends. `isLate` is true if the page may have loaded its answers
+ * long before this connection.
+ */
 async function readStream(isLate: boolean) {
   const connection = new AbortController();
   heardAt = Date.now();
@@ -135,16 +151,14 @@ export async function follow() {
   for (let waitMs = RETRY_MS, isLate = document.hidden; ; isLate = true) {
     await becomeVisible();
     forgetOld();
-    const lost = await readStream(isLate).then(
-      () => null,
-      (error) => error,
-    );
+    const lost = await readStream(isLate).then(() => null, errorOf);
     if (state === 'live') {
       // the connection worked, so retry soon
       become('connecting');
       waitMs = RETRY_MS;
     } else if (lost instanceof Problem && !lost.isTemporary) {
-      publish(null); // the cluster has no events for this reader, so reload all answers from time to time
+      // The cluster has no events for this reader, so reload all answers from time to time.
+      publish(null);
       waitMs = RETRY_MOST_MS;
     } else {
       become('waiting');

@@ -1,10 +1,14 @@
-// Decrypts key files that have a passphrase. src/common/auth/key_file.h describes the format. This module is loaded only for such a file.
+// Decrypts key files that have a passphrase. src/common/auth/key_file.h describes the format. This
+// module is loaded only for such a file.
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { argon2idAsync } from '@noble/hashes/argon2.js';
 import { fromBase64 } from './keys.ts';
 
 const NONCE_BYTES = 24;
-/** Limits for Argon2id, because more would exhaust a phone. `conclave key passphrase` writes files with 3 passes and 64 MiB. */
+/**
+ * Limits for Argon2id, because more would exhaust a phone. `conclave key passphrase` writes files
+ * with 3 passes and 64 MiB.
+ */
 const PASSES_MOST = 16;
 const MEMORY_MOST_KIB = 1024 * 1024;
 
@@ -18,7 +22,8 @@ export async function unlockKeyFile(text: string, passphrase: string): Promise<U
     throw new Error('This key file is damaged. Use another copy of it.');
   if (Number(passes) > PASSES_MOST || Number(memory) > MEMORY_MOST_KIB) {
     throw new Error(
-      'Unlocking this file takes more memory than a browser has. Lock a copy of it again with "conclave key passphrase".',
+      'Unlocking this file takes more memory than a browser has. ' +
+        'Lock a copy of it again with "conclave key passphrase".',
     );
   }
   const key = await argon2idAsync(new TextEncoder().encode(passphrase), fromBase64(salt), {

@@ -1,32 +1,35 @@
-// Finds the member whom a typed id means. Ids that differ only in letter case are one person, as in tools/conclave/frame/member_id.h.
-import { get, pathOf, Problem } from './api.ts';
+// Finds the member whom a typed id means. Ids that differ only in letter case are one person, as in
+// tools/conclave/frame/member_id.h.
+import type * as Api from './answers.d.ts';
+import { get, orNull } from './api.ts';
 import { wrongId } from './people.ts';
 
 /** Returns the members who have this id in any letter case. */
-export async function membersSpelled(id: string): Promise<any[]> {
+export async function membersSpelled(id: string): Promise<Api.Member[]> {
   if (wrongId(id)) return [];
   const { items } = await get('members', { spelled: id }); // older nodes ignore the parameter
-  return items.filter((member: any) => member.id.toLowerCase() === id.toLowerCase());
+  return items.filter((member) => member.id.toLowerCase() === id.toLowerCase());
 }
 
-/** Returns the member with exactly this id, or else the one who has it in another letter case, or null. Throws an Error if that is ambiguous. */
-export async function findMember(id: string): Promise<any> {
+/**
+ * Returns the member with exactly this id, or else the one who has it in another letter case, or
+ * null. Throws an Error if that is ambiguous.
+ */
+export async function findMember(id: string): Promise<Api.Member | null> {
   if (wrongId(id)) return null;
-  try {
-    return await get(pathOf('members', id));
-  } catch (error) {
-    if (!(error instanceof Problem && error.status === 404)) throw error;
-  }
+  const exact = await orNull(get('members/{id}', { id }));
+  if (exact) return exact;
   const ids = (await membersSpelled(id)).map((member) => member.id);
   if (ids.length > 1)
     throw new Error(
-      `“${id}” is ambiguous, because several members have this id in other capitals. Write ${ids.join(' or ')}.`,
+      `“${id}” is ambiguous, because several members have this id in other capitals. ` +
+        `Write ${ids.join(' or ')}.`,
     );
-  return ids.length === 0 ? null : get(pathOf('members', ids[0]));
+  return ids.length === 0 ? null : get('members/{id}', { id: ids[0] });
 }
 
 /** Like findMember, but also throws an Error if there is no such member. */
-export async function needMember(id: string): Promise<any> {
+export async function needMember(id: string): Promise<Api.Member> {
   const member = await findMember(id);
   if (!member)
     throw new Error(`There is no member with the id “${id}”. The page Members shows all ids.`);

@@ -1,16 +1,19 @@
-// All members, loaded once for each tab. After an event only the changed members are loaded, because a cluster can have many thousands.
+// All members, loaded once for each tab. After an event only the changed members are loaded,
+// because a cluster can have many thousands.
 import { useEffect, useState } from 'preact/hooks';
-import { get, pathOf, type Answer as Member } from './api.ts';
-import { listen, type Event } from './live.ts';
+import type * as Api from './answers.d.ts';
+import { get } from './api.ts';
+import { listen, type ClusterEvent } from './live.ts';
+import { errorOf } from './problem.ts';
 
 const PAGE = 1000;
 /** If more members change at once, loading all members is cheaper. */
 const CHANGES_MOST = 50;
 
-const NONE = { members: new Map() as Map<string, Member>, complete: false, problem: null };
+const NONE = { members: new Map<string, Api.Member>(), complete: false, problem: null };
 
-let members: Map<string, Member> = new Map();
-const listeners: Set<() => void> = new Set();
+let members = new Map<string, Api.Member>();
+const listeners = new Set<() => void>();
 let problem: Error | null = null;
 let complete = false;
 let loading: Promise<void> | null = null;
@@ -21,8 +24,8 @@ const changed = () => {
 };
 
 async function loadAll() {
-  const found: Map<string, Member> = new Map();
-  for (let after; ;) {
+  const found = new Map<string, Api.Member>();
+  for (let after: string | undefined; ;) {
     const page = await get('members', { limit: PAGE, after });
     for (const member of page.items) found.set(member.id, member);
     if (!complete) {
@@ -45,28 +48,31 @@ function run(job: () => Promise<void>) {
       () => {
         problem = null;
       },
-      (error) => {
-        problem = error;
+      (error: unknown) => {
+        problem = errorOf(error);
       },
     )
     .then(changed);
 }
 
-function update(events: Event[] | null) {
+function update(events: ClusterEvent[] | null) {
   const ids = new Set(
     events?.filter((event) => event.type.startsWith('member.')).map((event) => event.member),
   );
   if (events === null || ids.size > CHANGES_MOST) run(loadAll);
   else if (ids.size > 0) {
     run(async () => {
-      const news = await Promise.all([...ids].map((id) => get(pathOf('members', id))));
+      const news = await Promise.all([...ids].map((id) => get('members/{id}', { id })));
       for (const member of news) members.set(member.id, member);
       members = new Map(members);
     });
   }
 }
 
-/** Returns the members that are loaded so far, by id, and whether these are all members. Loads nothing until `wanted` is true. */
+/**
+ * Returns the members that are loaded so far, by id, and whether these are all members. Loads
+ * nothing until `wanted` is true.
+ */
 export function useMembers(wanted = true) {
   const [, render] = useState(0);
   useEffect(() => {

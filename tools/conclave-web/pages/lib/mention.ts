@@ -1,4 +1,5 @@
 // Suggests members after a typed "@". docs/guides/DISCUSSION.md defines mentions.
+import type * as Api from './answers.d.ts';
 import { get } from './api.ts';
 import { membersSpelled } from './member_id.ts';
 
@@ -6,20 +7,22 @@ const SMALL_TEAM = 200;
 const FOUND_MOST = 6;
 
 /** All members of a small team, or null for a larger one. */
-let team: Promise<any[] | null> | null = null;
+let team: Promise<Api.Member[] | null> | null = null;
 
 async function loadTeam() {
   const { items, more } = await get('members', { limit: SMALL_TEAM });
   return more ? null : items;
 }
 
-/** Returns the beginning of an id after an "@" that ends at the cursor, or null.
- * @param text up to the cursor */
+/**
+ * Returns the partial id after an "@" at the end of `text`, which is the text up to the cursor.
+ * Returns null if there is no such "@".
+ */
 export const startedMention = (text: string) =>
   /(?:^|[^\w.+\-%/\\@])@([\w.:+-]{0,64})$/.exec(text)?.[1] ?? null;
 
 /** Returns members whose id begins with `start`. In small teams, names are searched too. */
-export async function findMembers(start: string): Promise<any[]> {
+export async function findMembers(start: string): Promise<Api.Member[]> {
   team ??= loadTeam().catch(() => {
     team = null;
     return null;
@@ -27,7 +30,7 @@ export async function findMembers(start: string): Promise<any[]> {
   const known = await team;
   const wanted = start.toLowerCase();
   if (known) {
-    const fits = ({ id, name }: any) =>
+    const fits = ({ id, name }: Api.Member) =>
       [id, ...name.split(/\s+/)].some((word) => word.toLowerCase().startsWith(wanted));
     return known
       .filter(fits)
@@ -39,7 +42,7 @@ export async function findMembers(start: string): Promise<any[]> {
     membersSpelled(start),
     get('members', { after: start, limit: FOUND_MOST }),
   ]);
-  return [...exact, ...following.items.filter(({ id }: any) => id.startsWith(start))].slice(
+  return [...exact, ...following.items.filter(({ id }) => id.startsWith(start))].slice(
     0,
     FOUND_MOST,
   );

@@ -12,7 +12,10 @@ function partsOf(id: string) {
     : null;
 }
 
-/** @param list the proposals by their ids */
+/**
+ * Finds the highest number in use by binary search. `list` returns a page of proposals, ordered by
+ * id.
+ */
 export async function nextId(
   list: (after: string, limit: number) => Promise<{ items: { id: string }[]; more: boolean }> = (
     after,
@@ -21,8 +24,8 @@ export async function nextId(
 ): Promise<string> {
   const { items, more } = await list('', 100);
   const known = items.map(({ id }) => partsOf(id)).filter((parts) => parts !== null);
-  if (known.length === 0) return FIRST_ID;
-  const last = known.at(-1) as { head: string; number: number; width: number };
+  const last = known.at(-1);
+  if (!last) return FIRST_ID;
   const idOf = (number: number) => `${last.head}${String(number).padStart(last.width, '0')}`;
   let low = last.number; // a proposal with this number exists
   for (let high = more ? 10 ** last.width : low + 1; low + 1 < high;) {

@@ -1,93 +1,122 @@
-// Entries for questions with several options: the same checks as in the cluster, and conversion to the answers of a ballot.
-import { NONE, titleOf } from './options.ts';
-import type { Entry } from './draft.ts';
-import type { Question } from './entries.ts';
+// Entries for questions with several options: the same checks as in the cluster, and conversion to
+// the answers of a ballot.
+import type * as Api from './answers.d.ts';
+import type { Chosen, Entry } from './draft.ts';
+import type { Given, GivenValue } from './entries.ts';
+import { NONE, titleOf, type OptionTally } from './options.ts';
+
+/** Returns the answer to a question without options, or '' for a value of another kind. */
+export const wordIn = (a: Chosen) => (typeof a === 'string' ? a : '');
+
+/** Returns the options of an approval answer. */
+export const approvedIn = (a: GivenValue): string[] => (Array.isArray(a) ? a.flat() : []);
+
+/** Returns the places of a ranked answer. */
+export const rankingIn = (a: GivenValue): string[][] =>
+  Array.isArray(a) ? a.map((place) => [place].flat()) : [];
+
+/** Returns the score of each option, as text. */
+export const scoresIn = (a: GivenValue): Record<string, string> =>
+  typeof a === 'object' && !Array.isArray(a)
+    ? Object.fromEntries(Object.entries(a).map(([id, score]) => [id, String(score)]))
+    : {};
+
+/** Returns the options that an answer of a ballot vetoes. */
+export const vetoedIn = (veto: Given['veto']) => (Array.isArray(veto) ? veto : []);
+
+/** Returns an expert's review of each option. */
+export const reviewsIn = (review: Given['review']) =>
+  review && typeof review === 'object' ? review : {};
 
 /** Returns the options that a voter can choose or rank, with "none of these" as the last one. */
-export const choicesOf = ({ method, options, none }: Question): { id: string; title: string }[] =>
+export const choicesOf = ({
+  method,
+  options,
+  none,
+}: OptionTally): { id: string; title: string }[] =>
   none && method !== 'score' ? [...options, { id: NONE, title: none }] : options;
 
 /** Returns the entry for an answer of a ballot. */
-export function entryOf({ method }: Question, answer: any): Entry['a'] {
-  if (answer === undefined || answer === null || answer === 'abstain') return answer ?? '';
-  return method === 'ranked' || method === 'stv'
-    ? answer.map((place: string | string[]) => [place].flat())
-    : answer;
+export function entryOf({ method }: Api.Tally, a: Given['a']): Chosen {
+  if (a === undefined || a === null) return '';
+  if (typeof a !== 'object') return String(a);
+  if (method === 'score') return scoresIn(a);
+  return method === 'approval' ? approvedIn(a) : rankingIn(a);
 }
 
 /** Returns the answer `a` of a ballot (docs/reference/PROTOCOL.md). */
-export function answerOf({ method, options }: Question, a: Entry['a']) {
+export function answerOf({ method, options }: OptionTally, a: Chosen): Api.ChoiceInput {
   if (a === 'abstain') return a;
   if (method === 'score')
-    return Object.fromEntries(options.map(({ id }: { id: string }) => [id, Number(a[id])]));
+    return Object.fromEntries(options.map(({ id }) => [id, Number(scoresIn(a)[id])]));
   return method === 'approval'
-    ? a
-    : a.map((place: string[]) => (place.length === 1 ? place[0] : place));
+    ? approvedIn(a)
+    : rankingIn(a).map((place) => (place.length === 1 ? place[0] : place));
 }
 
 /** Returns the options that the entry vetoes. An approved option cannot be vetoed. */
-export const vetoesOf = ({ method }: Question, { a, vetoes = [] }: Entry): string[] =>
-  a === '' ? [] : vetoes.filter((id) => method !== 'approval' || !a.includes(id));
+export const vetoesOf = ({ method }: Api.Tally, { a, vetoes = [] }: Entry): string[] =>
+  a === '' ? [] : vetoes.filter((id) => method !== 'approval' || !approvedIn(a).includes(id));
 
-/** @returns an error message, or '' */
-export function checkOptions({ method, rule, options }: Question, a: Entry['a']): string {
+/** Returns an error message for the answer, or ''. */
+export function checkOptions({ method, rule, options }: OptionTally, a: Chosen): string {
   if (a === '' || a === 'abstain') return '';
-  if (method === 'approval' && rule.most && a.length > Number(rule.most))
-    return `Please choose at most ${rule.most} options: these are ${a.length}.`;
+  const [count, scores] = [approvedIn(a).length, scoresIn(a)];
+  if (method === 'approval' && rule.most && count > Number(rule.most))
+    return `Please choose at most ${rule.most} options: these are ${count}.`;
   if (method === 'score') {
     const [min, max] = [Number(rule.min), Number(rule.max)];
     const wrong = options.find(
-      ({ id }: { id: string }) =>
-        !(/^\d+$/.test(a[id] ?? '') && Number(a[id]) >= min && Number(a[id]) <= max),
+      ({ id }) =>
+        !(/^\d+$/.test(scores[id] ?? '') && Number(scores[id]) >= min && Number(scores[id]) <= max),
     );
     return wrong
       ? `Please give each option a whole number from ${min} to ${max}. “${wrong.title}” has none.`
       : '';
   }
-  if (method === 'ranked' && rule.unranked === 'skip' && a.flat().length < 2)
+  if (method === 'ranked' && rule.unranked === 'skip' && count < 2)
     return 'Please rank at least two options: a single one is compared with nothing.';
   return '';
 }
 
 /** Returns a ranking in words: "1. An owl, 2. A fox and A cat equal". */
-export const rankingWords = (question: Question, ranking: (string | string[])[]) =>
+export const rankingWords = (question: OptionTally, ranking: (string | string[])[]) =>
   ranking
     .map((place, i) => {
       const titles = [place].flat().map((id) => titleOf(question, id));
-      return `${i + 1}. ${titles.length > 1 ? `${titles.slice(0, -1).join(', ')} and ${titles.at(-1)} equal` : titles[0]}`;
+      if (titles.length === 1) return `${i + 1}. ${titles[0]}`;
+      return `${i + 1}. ${titles.slice(0, -1).join(', ')} and ${titles.at(-1)} equal`;
     })
     .join(', ');
 
 /** Returns an answer of a ballot in words. */
-export function optionsWords(question: Question, a: any) {
+export function optionsWords(question: OptionTally, a: GivenValue) {
   if (a === 'abstain') return 'Abstain';
   if (question.method === 'score')
-    return question.options.map(({ id, title }: any) => `${title} ${a[id]}`).join(', ');
-  if (question.method !== 'approval') return rankingWords(question, a);
-  return a.length === 0 ? question.none : a.map((id: string) => titleOf(question, id)).join(', ');
+    return question.options.map(({ id, title }) => `${title} ${scoresIn(a)[id]}`).join(', ');
+  if (question.method !== 'approval') return rankingWords(question, rankingIn(a));
+  const approved = approvedIn(a);
+  return approved.length === 0
+    ? question.none
+    : approved.map((id) => titleOf(question, id)).join(', ');
 }
 
 /** Returns an answer as members type it: "fox=owl,cat" or "friday:4,monday:2". */
-function typedWords(a: any): string {
+function typedWords(a: Given['a']): string {
   if (Array.isArray(a))
     return a.length === 0 ? 'none' : a.map((place) => [place].flat().join('=')).join(',');
-  return typeof a === 'object'
+  return a && typeof a === 'object'
     ? Object.entries(a)
         .map(([id, value]) => `${id}:${value}`)
         .join(',')
     : String(a ?? '');
 }
 
-/** Returns an answer of a signed ballot in words. The receipt has no titles, so options are named by their ids. */
-export const signedWords = ({
-  a,
-  veto = [],
-  review = {},
-}: {
-  a?: any;
-  veto?: boolean | string[];
-  review?: string | Record<string, string>;
-}) =>
+/**
+ * Returns an answer of a signed ballot in words. The receipt has no titles, so options are named by
+ * their ids.
+ */
+export const signedWords = ({ a, veto = [], review }: Omit<Given, 'q'>) =>
   [
     typedWords(a),
     Array.isArray(veto)
@@ -95,7 +124,7 @@ export const signedWords = ({
       : veto && 'with a veto',
     typeof review === 'string'
       ? `${review}s as an expert`
-      : Object.keys(review).length > 0 && `${typedWords(review)} as an expert`,
+      : Object.keys(reviewsIn(review)).length > 0 && `${typedWords(review)} as an expert`,
   ]
     .filter(Boolean)
     .join(', ');

@@ -1,10 +1,14 @@
-// The order in which a voter sees the options of a question. People and models favour what stands first, so the order differs from voter to voter.
-// docs/reference/SEMANTICS.md defines it, so that everybody can work it out again.
+// The order in which a voter sees the options of a question. People and models favour what stands
+// first, so the order differs from voter to voter. docs/reference/SEMANTICS.md defines it, so that
+// everybody can work it out again.
 import { sha256, toHex } from './verify/bytes.ts';
 
 const HEAD = 'conclave order v1\n';
 
-/** Returns the options in the order of this voter, by ascending SHA-256. `cluster` is the id of the cluster, 16 bytes. */
+/**
+ * Returns the options in the order of this voter, by ascending SHA-256. `cluster` is the id of the
+ * cluster, 16 bytes.
+ */
 export async function shuffledFor<Option extends { id: string }>(
   {
     cluster,
@@ -14,17 +18,11 @@ export async function shuffledFor<Option extends { id: string }>(
   }: { cluster: Uint8Array; poll: string; question: string; member: string },
   options: Option[],
 ): Promise<Option[]> {
-  const hashes = new Map(
-    await Promise.all(
-      options.map(
-        async (option) =>
-          [
-            option,
-            toHex(await sha256(HEAD, cluster, poll, [0], question, [0], member, [0], option.id)),
-          ] as [Option, string],
-      ),
-    ),
+  const hashed = await Promise.all(
+    options.map(async (option) => ({
+      option,
+      hash: toHex(await sha256(HEAD, cluster, poll, [0], question, [0], member, [0], option.id)),
+    })),
   );
-  const hashOf = (option: Option) => hashes.get(option) as string;
-  return [...options].sort((a, b) => (hashOf(a) < hashOf(b) ? -1 : 1));
+  return hashed.sort((a, b) => (a.hash < b.hash ? -1 : 1)).map(({ option }) => option);
 }

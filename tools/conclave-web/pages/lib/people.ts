@@ -1,6 +1,7 @@
 // Checks and texts about members that several pages share.
+import type { ClusterEvent } from './live.ts';
 import { urlOf } from './root.ts';
-import type { Event } from './live.ts';
+import type { Tone } from './tone.ts';
 
 /** Matches valid ids of members, polls and meetings, as src/common/codec/envelope.c does. */
 const ID = /^[A-Za-z0-9][\w.:+-]{0,63}$/;
@@ -23,10 +24,7 @@ export const idFrom = (text: string) =>
     .replace(/^-+|-+$/g, '')
     .slice(0, 48);
 
-export const STATUSES: Record<
-  string,
-  { tone: '' | 'good' | 'bad' | 'warn' | 'accent'; means: string }
-> = {
+export const STATUSES: Record<string, { tone: Tone; means: string }> = {
   active: { tone: 'good', means: 'votes, and takes part in everything' },
   applicant: {
     tone: 'accent',
@@ -44,7 +42,7 @@ export const labelWords = (label: string) =>
 
 /** Returns a function that tests whether an event is about this member. */
 export const aboutMember =
-  (id: string): ((event: Event) => boolean) =>
+  (id: string): ((event: ClusterEvent) => boolean) =>
   (event) =>
     event.type.startsWith('member.') && event.member === id;
 

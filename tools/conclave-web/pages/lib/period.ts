@@ -1,5 +1,5 @@
-// The periods of reports: days, weeks (ISO 8601), months and quarters of the reader's calendar. The arithmetic is in UTC, which has no
-// summer time.
+// The periods of reports: days, weeks (ISO 8601), months and quarters of the reader's calendar. The
+// arithmetic is in UTC, which has no summer time.
 
 const DAY_MS = 86_400_000;
 type Kind = 'week' | 'month' | 'quarter';
@@ -12,27 +12,31 @@ function periodOf(kind: Kind, ms: number) {
   if (kind === 'month') return `${date.getUTCFullYear()}-${two(date.getUTCMonth() + 1)}`;
   if (kind === 'quarter')
     return `${date.getUTCFullYear()}-Q${Math.floor(date.getUTCMonth() / 3) + 1}`;
-  const thursday = new Date(ms + (3 - ((date.getUTCDay() + 6) % 7)) * DAY_MS); // a week belongs to the year of its Thursday
+  // A week belongs to the year of its Thursday.
+  const thursday = new Date(ms + (3 - ((date.getUTCDay() + 6) % 7)) * DAY_MS);
   const year = thursday.getUTCFullYear();
-  return `${year}-W${two(Math.floor((thursday.getTime() - Date.UTC(year, 0, 1)) / (7 * DAY_MS)) + 1)}`;
+  const week = Math.floor((thursday.getTime() - Date.UTC(year, 0, 1)) / (7 * DAY_MS)) + 1;
+  return `${year}-W${two(week)}`;
 }
 
-/** Returns the name of the period that contains a time for the reader: "2026-W52", "2026-12" or "2026-Q4". */
+/**
+ * Returns the name of the period that contains a time for the reader: "2026-W52", "2026-12" or
+ * "2026-Q4".
+ */
 export const periodAt = (kind: Kind, ms: number) =>
   periodOf(kind, ms - new Date(ms).getTimezoneOffset() * 60_000);
 
 /** Returns the kind and the first moment of a calendar period, or null for other names. */
-function parse(name: string) {
+function parse(name: string): { kind: Kind; begins: number; year: number; number: number } | null {
   const [, year, letter, number] = /^(\d{4})-([WQ]?)(\d{1,2})$/.exec(name) ?? [];
   if (year === undefined) return null;
   const [y, n] = [Number(year), Number(number)];
   if (letter === 'Q')
-    return { kind: 'quarter' as Kind, begins: Date.UTC(y, 3 * (n - 1), 1), year: y, number: n };
-  if (letter === '')
-    return { kind: 'month' as Kind, begins: Date.UTC(y, n - 1, 1), year: y, number: n };
+    return { kind: 'quarter', begins: Date.UTC(y, 3 * (n - 1), 1), year: y, number: n };
+  if (letter === '') return { kind: 'month', begins: Date.UTC(y, n - 1, 1), year: y, number: n };
   const fourth = Date.UTC(y, 0, 4); // always in the first week
   const monday = fourth - ((new Date(fourth).getUTCDay() + 6) % 7) * DAY_MS;
-  return { kind: 'week' as Kind, begins: monday + 7 * (n - 1) * DAY_MS, year: y, number: n };
+  return { kind: 'week', begins: monday + 7 * (n - 1) * DAY_MS, year: y, number: n };
 }
 
 /** Returns the kind of a calendar period, or null. */

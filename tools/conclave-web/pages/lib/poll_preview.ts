@@ -1,25 +1,27 @@
-// Shows chairs the effects of a poll before they open it: who is on the roll, and which questions can never pass. The cluster repeats these
-// checks (docs/reference/SEMANTICS.md, "What can never work").
+// Shows chairs the effects of a poll before they open it: who is on the roll, and which questions
+// can never pass. The cluster repeats these checks (docs/reference/SEMANTICS.md, "What can never
+// work").
+import type * as Api from './answers.d.ts';
 
 /** Returns the smallest whole number that is at least this fraction of `of`. */
 const leastOf = ([numerator, denominator]: string[], of: number) =>
   Math.ceil((Number(numerator) * of) / Number(denominator));
 
-type Question = { id: string; title: string; proposal: string; policy: string };
-
 /** Returns the members on the roll: the active ones, or those with one of the classes. */
-export const rollOf = (members: any[], classes: string[]) =>
+export const rollOf = (members: Api.Member[], classes: string[]) =>
   members.filter(
     (member) =>
       member.status === 'active' &&
-      (classes.length === 0 || member.classes.some((label: string) => classes.includes(label))),
+      (classes.length === 0 || member.classes.some((label) => classes.includes(label))),
   );
 
-/** Returns the effects of a policy with this roll. `never` is true if the question can never pass. */
+/**
+ * Returns the effects of a policy with this roll. `never` is true if the question can never pass.
+ */
 export function consequences(
-  policy: any,
-  roll: any[],
-  members: any[],
+  policy: Api.PolicyMap,
+  roll: Api.Member[],
+  members: Api.Member[],
 ): { text: string; never: boolean }[] {
   const found = [];
   const { quorum, veto, experts } = policy;
@@ -36,7 +38,9 @@ export function consequences(
     const missing = count < Number(experts.approvals);
     if (missing)
       found.push({
-        text: `This can never pass: it needs ${experts.approvals} experts in ${experts.domain}, and there ${count === 1 ? 'is 1' : `are ${count}`}.`,
+        text:
+          `This can never pass: it needs ${experts.approvals} experts in ${experts.domain}, ` +
+          `and there ${count === 1 ? 'is 1' : `are ${count}`}.`,
         never: true,
       });
     else

@@ -1,4 +1,5 @@
-// Changes of a ranking. A ranking is an array of places, the best first. Each place is an array of options, because options can share a place.
+// Changes of a ranking. A ranking is an array of places, the best first. Each place is an array of
+// options, because options can share a place.
 
 /** The ids of the options at each place. */
 export type Ranking = string[][];
@@ -22,7 +23,9 @@ export function moveUp(ranking: Ranking, id: string) {
   return placeAt(ranking, id, ranking[place].length > 1 ? place : place - 1);
 }
 
-/** Moves an option down by one place. If it shares its place, it gets the place after the others. */
+/**
+ * Moves an option down by one place. If it shares its place, it gets the place after the others.
+ */
 export const moveDown = (ranking: Ranking, id: string) =>
   placeAt(ranking, id, placeOf(ranking, id) + 1);
 
@@ -32,7 +35,10 @@ export function joinAbove(ranking: Ranking, id: string): Ranking {
   return without(ranking, id).map((each, i) => (i === place ? [...each, id] : each));
 }
 
-/** Puts an option before or after another option. If the other option is not ranked, the moved one becomes unranked, too. */
+/**
+ * Puts an option before or after another option. If the other option is not ranked, the moved one
+ * becomes unranked, too.
+ */
 export function putBeside(ranking: Ranking, id: string, other: string, after: boolean): Ranking {
   const rest = without(ranking, id);
   const place = placeOf(rest, other);

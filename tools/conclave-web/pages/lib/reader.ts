@@ -1,23 +1,27 @@
 // The member whose key is in this browser, and what they may do.
 import { useAnswer } from './answer.ts';
-import { pathOf } from './api.ts';
+import type * as Api from './answers.d.ts';
 import { useIdentity } from './keys.ts';
 import { aboutMember } from './people.ts';
 
-/** Returns the member who is signed in. `id` is '' without a key, and `member` undefined until the answer to members/ID arrives. `chair` is
- * undefined until it is known. */
-export function useReader(): {
+/** The member who is signed in. */
+export type Reader = {
+  /** '' if the browser has no key. */
   id: string;
-  member: any;
+  /** Undefined until the member is loaded. */
+  member: Api.Member | undefined;
+  /** Undefined until it is known. */
   chair: boolean | undefined;
   active: boolean;
   applicant: boolean;
   labels: string[];
-} {
+};
+
+export function useReader(): Reader {
   const who = useIdentity();
   const { value, problem } = useAnswer(
-    who ? pathOf('members', who.member) : null,
-    {},
+    who ? 'members/{id}' : null,
+    { id: who?.member },
     aboutMember(who?.member ?? ''),
   );
   const active = value?.status === 'active';

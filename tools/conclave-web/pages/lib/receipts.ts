@@ -18,11 +18,14 @@ const withStore = storeAccess('conclave-receipts', 'receipts', { keyPath: 'id' }
 
 /** Returns the receipts that this browser has, the newest first. */
 export async function savedReceipts(): Promise<Receipt[]> {
-  const receipts = await withStore('readonly', (store) => store.getAll());
-  return receipts.sort((a: Receipt, b: Receipt) => Number(b.time) - Number(a.time));
+  const receipts = await withStore<Receipt[]>('readonly', (store) => store.getAll());
+  return receipts.sort((a, b) => Number(b.time) - Number(a.time));
 }
 
-/** Returns the storage key of a receipt. It has the time, because ballots of different clusters can have the same place. */
+/**
+ * Returns the storage key of a receipt. It has the time, because ballots of different clusters can
+ * have the same place.
+ */
 const idOf = ({ index, position, time }: { index: string; position: string; time: string }) =>
   `${index}-${position}-${time}`;
 
@@ -33,7 +36,10 @@ export const savedReceipt = (ballot: {
   time: string;
 }): Promise<Receipt | undefined> => withStore('readonly', (store) => store.get(idOf(ballot)));
 
-/** Fetches the receipt of a ballot, and stores it. The cluster answers when a majority of the nodes has signed a checkpoint with the ballot. */
+/**
+ * Fetches the receipt of a ballot, and stores it. The cluster answers when a majority of the nodes
+ * has signed a checkpoint with the ballot.
+ */
 export async function fetchReceipt(ballot: {
   poll: string;
   title: string;

@@ -3,17 +3,20 @@ import { options, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ROOT } from './root.ts';
 
-/** How the reader came to the present page: by loading it, by a link, or by "back" or "forward". `scroll` is the scroll position at which the
- * reader last left the page, and `from` the address of the previous page. */
+/**
+ * How the reader came to the present page: by loading it, by a link, or by "back" or "forward".
+ * `scroll` is the scroll position at which the reader last left the page, and `from` the address of
+ * the previous page.
+ */
 type Arrival = { by: 'load' | 'link' | 'history'; scroll: number; from: string };
 
-const listeners: Set<() => void> = new Set();
+const listeners = new Set<() => void>();
 const changed = () => {
   for (const listener of listeners) listener();
 };
 
 /** The scroll position at which each page of the history was left, by the number in its state. */
-const scrolls: Map<number, number> = new Map();
+const scrolls = new Map<number, number>();
 let here = 0;
 let present = location.pathname;
 let arrival: Arrival = { by: 'load', scroll: 0, from: '' };
@@ -27,8 +30,10 @@ function arrive(by: 'link' | 'history', next: number) {
   present = location.pathname;
 }
 
-/** Shows another page.
- * @param address such as "/polls/lunch" */
+/**
+ * Shows another page.
+ * @param address such as "/polls/lunch"
+ */
 export function navigate(address: string, { replace = false }: { replace?: boolean } = {}) {
   scrolls.set(here, scrollY);
   if (replace) {
@@ -62,27 +67,35 @@ export function useLocation() {
   };
 }
 
-/** Puts the root before the address of every link to this site that any page renders from now on, so no page can forget it. */
+/**
+ * Puts the root before the address of every link to this site that any page renders from now on, so
+ * no page can forget it.
+ */
 function addRootToLinks() {
   const { vnode: next } = options;
-  options.vnode = (node: VNode<any>) => {
+  options.vnode = (node: VNode<{ href?: string }>) => {
     if (node.type === 'a' && node.props.href?.startsWith('/'))
       node.props.href = ROOT + node.props.href;
     next?.(node);
   };
 }
 
-/** Paths that are no pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt is not a file. */
+/**
+ * Paths that are no pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt is
+ * not a file.
+ */
 const NO_PAGE = /^\/api\/|^\/[^/]+\.[a-z]+$/;
 
 /** Handles clicks on links to other pages of this site. */
 export function followLinks() {
   if (ROOT) addRootToLinks();
-  history.scrollRestoration = 'manual'; // otherwise the browser scrolls before the page has its contents
+  // Otherwise the browser scrolls before the page has its contents.
+  history.scrollRestoration = 'manual';
   addEventListener('pagehide', () => {
     history.scrollRestoration = 'auto';
   });
-  addEventListener('popstate', ({ state }) => {
+  addEventListener('popstate', (event) => {
+    const state = event.state as { page: number } | null;
     if (location.pathname !== present) {
       scrolls.set(here, scrollY);
       arrive('history', state?.page ?? 0);
@@ -115,7 +128,10 @@ export function followLinks() {
   });
 }
 
-/** Returns the values in a path that fits the pattern, or null: match('/polls/:id', '/polls/lunch') is {id: 'lunch'}. */
+/**
+ * Returns the values in a path that fits the pattern, or null: match('/polls/:id', '/polls/lunch')
+ * is {id: 'lunch'}.
+ */
 export function match(pattern: string, path: string): Record<string, string> | null {
   const wanted = pattern.split('/');
   const given = path.split('/');

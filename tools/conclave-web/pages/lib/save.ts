@@ -17,17 +17,19 @@ export async function saveAnswer(path: string, name: string) {
   save(name, await response.blob());
 }
 
-/** Matches cells that a spreadsheet would treat as formulas (OWASP, "CSV Injection"). The default pattern of papaparse misses texts of several
- * lines. */
+/**
+ * Matches cells that a spreadsheet would treat as formulas (OWASP, "CSV Injection"). The default
+ * pattern of papaparse misses texts of several lines.
+ */
 const FORMULA = /^[=+\-@\t\r]/;
 
 /** Returns a CSV table in which no text can become a formula. */
-export async function tableOf(fields: string[], data: any[][]) {
+export async function tableOf(fields: string[], data: unknown[][]) {
   const { default: papa } = await import('papaparse');
-  return papa.unparse({ fields, data }, { escapeFormulae: FORMULA as any });
+  return papa.unparse({ fields, data }, { escapeFormulae: FORMULA });
 }
 
 /** Saves a CSV table. */
-export async function saveTable(name: string, fields: string[], data: any[][]) {
+export async function saveTable(name: string, fields: string[], data: unknown[][]) {
   save(name, new Blob(['\ufeff', await tableOf(fields, data)], { type: 'text/csv;charset=utf-8' }));
 }

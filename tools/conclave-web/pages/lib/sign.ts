@@ -1,7 +1,13 @@
 // Signs commands as docs/reference/PROTOCOL.md describes them, and submits them.
 import { encode } from '@msgpack/msgpack';
-import { get, problemOf, Problem, request, type Answer } from './api.ts';
+import type * as Api from './answers.d.ts';
+import { get, Problem, problemOf, request } from './api.ts';
 import { identity } from './keys.ts';
+
+/** The kind of a command, such as "ballot.cast". */
+export type Kind = keyof Api.Bodies;
+/** A command of one of these kinds, before it is signed. */
+export type Command<K extends Kind = Kind> = { kind: K; body: Api.Bodies[K] };
 
 const LIFETIME_MS = 3_600_000;
 const PATIENCE_MS = 30_000;
@@ -9,7 +15,10 @@ const PATIENCE_MS = 30_000;
 export const fromHex = (text: string) =>
   Uint8Array.from(text.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 
-/** @param epoch hexadecimal; empty, or the last bytes of the nonce */
+/**
+ * Returns a random nonce that begins with the time and ends with `epoch` (hexadecimal, may be
+ * empty).
+ */
 function newNonce(now: number, epoch: string) {
   const nonce = crypto.getRandomValues(new Uint8Array(16));
   new DataView(nonce.buffer).setBigUint64(0, BigInt(now));
@@ -23,19 +32,18 @@ let known: { cluster: string; epoch: string; time: number; at: number } | undefi
 
 /** Loads the data that signatures need. Then `sign` also works after the connection is lost. */
 export async function prepare() {
-  const { cluster, epoch, time } = await get('');
+  const { cluster, epoch, time } = await get('', {});
   known = { cluster, epoch, time: Number(time), at: performance.now() };
   return known;
 }
 
-/** Signs a command with this browser's key. The same bytes may be sent again: they take effect once. */
-export async function sign(
-  kind: string,
-  body: Record<string, any>,
-): Promise<Uint8Array<ArrayBuffer>> {
+/**
+ * Signs a command with this browser's key. The same bytes may be sent again: they take effect once.
+ */
+export async function sign(kind: string, body: object): Promise<Uint8Array<ArrayBuffer>> {
   const signer = await identity();
   if (!signer) throw new Problem({ code: 'key_locked', detail: 'This browser has no key.' });
-  const { cluster, epoch, time, at } = await prepare().catch((problem) => {
+  const { cluster, epoch, time, at } = await prepare().catch((problem: unknown) => {
     if (known) return known;
     throw problem;
   });
@@ -64,41 +72,44 @@ export async function signEnvelope(
 }
 
 /** Sends a command once. Returns the reply, or throws a Problem. */
-export async function post(command: Uint8Array<ArrayBuffer>): Promise<Answer> {
+export async function post(command: Uint8Array<ArrayBuffer>): Promise<Api.Reply> {
   const response = await request('commands', {
     method: 'POST',
     body: command,
     headers: { 'Content-Type': 'application/octet-stream' },
   });
   if (!response.ok) throw await problemOf(response);
-  return response.json().catch(() => {
+  return (await response.json().catch(() => {
     throw new Problem({ code: 'unreachable', detail: 'The answer was cut off.' });
-  });
+  })) as Api.Reply;
 }
 
-/** Sends a command once, and follows up a refusal that does not settle other copies of it. */
+/** Sends a command once. After a refusal, finds out whether an earlier copy has taken effect. */
 async function attempt(command: Uint8Array<ArrayBuffer>, hasCopies: boolean) {
   try {
     return await post(command);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     if (problem.code === 'expired')
-      return (await import('./outcome.ts')).firstReply(command, problem);
+      return (await import('./first_reply.ts')).firstReply(command, problem);
     if (hasCopies && problem.isProvisional)
-      return (await import('./outcome.ts')).withdraw(command, problem);
+      return (await import('./first_reply.ts')).withdraw(command, problem);
     throw problem;
   }
 }
 
-/** Sends a signed command until the cluster has decided it. Returns the reply. Throws a Problem if a rule refused it.
- * `hasCopies`: the same bytes may have been sent by another call. Calls `onRetry` before it sends them again. */
+/**
+ * Sends a signed command until the cluster has decided it. Returns the reply. Throws a Problem if a
+ * rule refused it. `hasCopies`: the same bytes may have been sent by another call. Calls `onRetry`
+ * before it sends them again.
+ */
 export async function submitSigned(
   command: Uint8Array<ArrayBuffer>,
   {
     hasCopies = false,
     onRetry,
   }: { hasCopies?: boolean; onRetry?: (problem: Problem) => void } = {},
-): Promise<Answer> {
+): Promise<Api.Reply> {
   for (const until = Date.now() + PATIENCE_MS; ; hasCopies = true) {
     try {
       return await attempt(command, hasCopies);

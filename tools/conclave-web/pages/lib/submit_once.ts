@@ -1,14 +1,19 @@
-// Submits commands so that a command takes effect only once, even if the reader presses the button again.
+// Submits commands so that a command takes effect only once, even if the reader presses the button
+// again.
 //
-// After a lost connection, the outcome of a command is unknown. So its signed bytes are stored for this tab. If the same member then submits
-// the same contents, the same bytes are sent, and the cluster applies them only once.
-import { Problem, type Answer } from './api.ts';
+// After a lost connection, the outcome of a command is unknown. So its signed bytes are stored for
+// this tab. If the same member then submits the same contents, the same bytes are sent, and the
+// cluster applies them only once.
+import type * as Api from './answers.d.ts';
+import { isTemporary } from './api.ts';
 import { fromBase64, identity, keyText, toBase64 } from './keys.ts';
 import { storedName } from './root.ts';
-import { sign, submitSigned } from './sign.ts';
+import { sign, submitSigned, type Kind } from './sign.ts';
 
-/** A second command of these kinds with the same contents has no further effect. They are signed for each attempt, because the state may
- * have changed since the last one. */
+/**
+ * A second command of these kinds with the same contents has no further effect. They are signed for
+ * each attempt, because the state may have changed since the last one.
+ */
 const REPEATABLE = new Set([
   'comment.edit',
   'comment.hide',
@@ -22,9 +27,11 @@ const REPEATABLE = new Set([
   'task.update',
 ]);
 
-/** Signs and submits: submitOnce('comment.add', {on: 'poll/lunch', body: 'Why?'}).
- * @param body fields that are undefined are left out */
-export async function submitOnce(kind: string, body: Record<string, any>): Promise<Answer> {
+/**
+ * Signs and submits: submitOnce('comment.add', {on: 'poll/lunch', body: 'Why?'}). Fields that are
+ * undefined are left out.
+ */
+export async function submitOnce<K extends Kind>(kind: K, body: Api.Bodies[K]) {
   const given = Object.fromEntries(Object.entries(body).filter(([, value]) => value !== undefined));
   const signer = await identity();
   const name = storedName(
@@ -36,9 +43,9 @@ export async function submitOnce(kind: string, body: Record<string, any>): Promi
   try {
     const reply = await submitSigned(command, { hasCopies: kept !== null });
     sessionStorage.removeItem(name);
-    return reply;
+    return reply as Api.Reply & { result: Api.Results[K] };
   } catch (error) {
-    if (!(error instanceof Problem && error.isTemporary)) sessionStorage.removeItem(name);
+    if (!isTemporary(error)) sessionStorage.removeItem(name);
     throw error;
   }
 }

@@ -1,25 +1,32 @@
-// Loads the comments on a subject in parts. A page shows consecutive comments of the thread, and those that arrive while it is open.
+// Loads the comments on a subject in parts. A page shows consecutive comments of the thread, and
+// those that arrive while it is open.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { get, pathOf, type Answer } from './api.ts';
-import { listen, type Event } from './live.ts';
+import type * as Api from './answers.d.ts';
+import { get, type Params } from './api.ts';
+import { listen, type ClusterEvent } from './live.ts';
+import { errorOf } from './problem.ts';
 
-export type Comment = Answer;
-/** A comment with the replies to it and to its replies. `answers` is the number of the comment to which the first one replies, if that is not shown. */
-type Group = { first: Comment; replies: Comment[]; answers: string | null };
+/**
+ * A comment with the replies to it and to its replies. `answers` is the number of the comment to
+ * which the first one replies, if that is not shown.
+ */
+type Group = { first: Api.Comment; replies: Api.Comment[]; answers: string | null };
 
 export const PAGE = 50;
 const LIST_MOST = 1000;
 
-const byNumber = (a: Comment, b: Comment) => a.comment - b.comment;
+const byNumber = (a: Api.Comment, b: Api.Comment) => Number(a.comment) - Number(b.comment);
 
-/** Groups replies below the first comment of their conversation. A new reply can appear above the text that somebody reads. Browsers then keep
- * this text at its place (scroll anchoring).
- * @param comments in the order of their numbers */
-export function groupsOf(comments: Comment[]): Group[] {
-  const groups: Map<string, Group> = new Map();
+/**
+ * Groups replies below the first comment of their conversation. A new reply can appear above the
+ * text that somebody reads. Browsers then keep this text at its place (scroll anchoring).
+ * `comments` must be ordered by number.
+ */
+export function groupsOf(comments: Api.Comment[]): Group[] {
+  const groups = new Map<string, Group>();
   const ordered: Group[] = [];
   for (const comment of comments) {
-    const group = groups.get(comment.reply_to);
+    const group = comment.reply_to === null ? undefined : groups.get(comment.reply_to);
     if (group) group.replies.push(comment);
     const own = group ?? { first: comment, replies: [], answers: comment.reply_to };
     if (!group) ordered.push(own);
@@ -30,12 +37,12 @@ export function groupsOf(comments: Comment[]): Group[] {
 
 /** The displayed part of a thread. Its requests run one after the other. */
 class Part {
-  /** consecutive comments of the thread */
-  items: Comment[] = [];
-  /** the reader's own new comments, which may be outside of this part */
-  own: Map<string, Comment> = new Map();
-  /** the numbers of others' comments that arrived while the page was open */
-  late: Set<string> = new Set();
+  /** Consecutive comments of the thread. */
+  items: Api.Comment[] = [];
+  /** The reader's own new comments, which may be outside of this part. */
+  own = new Map<string, Api.Comment>();
+  /** The numbers of other members' comments that arrived while the page was open. */
+  late = new Set<string>();
   total = 0;
   /** The reader's id. The reader's own comments are never in `late`. */
   me = '';
@@ -43,10 +50,10 @@ class Part {
   problem: Error | null = null;
   last: Promise<void> = Promise.resolve();
 
-  constructor(on: string, changed: () => void) {
-    this.on = on;
-    this.changed = changed;
-  }
+  constructor(
+    readonly on: string,
+    private readonly changed: () => void,
+  ) {}
 
   run(job: () => Promise<void>) {
     this.last = this.last
@@ -55,8 +62,8 @@ class Part {
         () => {
           this.problem = null;
         },
-        (error) => {
-          this.problem = error;
+        (error: unknown) => {
+          this.problem = errorOf(error);
         },
       )
       .then(this.changed);
@@ -68,10 +75,11 @@ class Part {
   }
 
   get after() {
-    return this.items.length === 0 ? 0 : this.total - Number(this.items.at(-1).place);
+    const last = this.items.at(-1);
+    return last ? this.total - Number(last.place) : 0;
   }
 
-  async list(params: Record<string, any>) {
+  async list(params: Params) {
     return (await get('comments', { on: this.on, limit: PAGE, ...params })).items;
   }
 
@@ -102,7 +110,7 @@ class Part {
     return this.run(async () => {
       const first = this.before + 1;
       const found = await this.list({ last: this.total - first + 1 + PAGE });
-      this.items = [...found.filter(({ place }: Comment) => Number(place) < first), ...this.items];
+      this.items = [...found.filter(({ place }) => Number(place) < first), ...this.items];
     });
   }
 
@@ -115,20 +123,20 @@ class Part {
   /** Shows a new comment of the reader. */
   showOwn(number: string) {
     return this.run(async () => {
-      this.own.set(number, await get(pathOf('comments', number)));
+      this.own.set(number, await get('comments/{comment}', { comment: number }));
     });
   }
 
-  /** @param events of this thread */
-  update(events: Event[]) {
+  /** Loads the comments that these events of the thread have added or changed. */
+  update(events: ClusterEvent[]) {
     return this.run(async () => {
       const atEnd = this.after === 0;
       const changed = new Set(
-        events.filter(({ type }) => type === 'comment.changed').map(({ comment }) => comment),
+        events.filter((event) => event.type === 'comment.changed').map(({ comment }) => comment),
       );
       const known = new Map(this.shown.map((comment) => [comment.comment, comment]));
       for (const number of changed) {
-        if (known.has(number)) this.replace(await get(pathOf('comments', number)));
+        if (known.has(number)) this.replace(await get('comments/{comment}', { comment: number }));
       }
       if (!events.some(({ type }) => type === 'comment.added')) return;
       await this.count();
@@ -149,18 +157,18 @@ class Part {
       this.items = await this.list(
         this.items.length === 0
           ? { last: PAGE }
-          : { after: this.items[0].comment - 1, limit: wanted },
+          : { after: Number(this.items[0].comment) - 1, limit: wanted },
       );
     });
   }
 
-  replace(comment: Comment) {
+  replace(comment: Api.Comment) {
     this.items = this.items.map((each) => (each.comment === comment.comment ? comment : each));
     if (this.own.has(comment.comment)) this.own.set(comment.comment, comment);
   }
 
   /** Returns the displayed comments, ordered by number. */
-  get shown(): Comment[] {
+  get shown(): Api.Comment[] {
     const numbers = new Set(this.items.map(({ comment }) => comment));
     return [
       ...this.items,
@@ -169,15 +177,17 @@ class Part {
   }
 }
 
-/** Returns the displayed part of a thread: the latest comments, or those from `number` on.
- * @param me the reader, or '' */
+/**
+ * Returns the displayed part of a thread: the latest comments, or those from `number` on. `me` is
+ * the reader's id, or ''.
+ */
 export function useThread(on: string, number: string | null, me: string) {
   const [, render] = useState(0);
   const part = useRef<Part | null>(null);
   if (part.current?.on !== on) part.current = new Part(on, () => render((count) => count + 1));
-  part.current.me = me;
+  const { current } = part;
+  current.me = me;
   useEffect(() => {
-    const current = part.current as Part;
     return listen((events) => {
       const mine = events?.filter((event) => event.type.startsWith('comment.') && event.on === on);
       if (!mine) current.reload();

@@ -1,5 +1,7 @@
-// Formats times for people, in the time zone and the date format of their browser.
+// Formats times for people, in the time zone and the date format of their browser. All times are
+// milliseconds since 1970.
 import { useEffect, useState } from 'preact/hooks';
+import { counted, message } from './words.ts';
 
 const UNITS = [
   ['year', 31_557_600_000],
@@ -12,7 +14,7 @@ const UNITS = [
 const EXACT_UNITS = UNITS.slice(2);
 /** The reader's variant of English if the browser names one, because the pages are in English. */
 const LANGUAGE = navigator.languages.find((language) => language.startsWith('en-')) ?? 'en-GB';
-const relative = new Intl.RelativeTimeFormat(LANGUAGE, { numeric: 'auto' });
+
 const absolute = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
 const exact = new Intl.DateTimeFormat(LANGUAGE, {
   weekday: 'short',
@@ -26,54 +28,50 @@ const date = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium' });
 const short = new Intl.DateTimeFormat(LANGUAGE, { day: 'numeric', month: 'short' });
 const day = new Intl.DateTimeFormat(LANGUAGE, { weekday: 'long', day: 'numeric', month: 'long' });
 
-/** Formats a time relative to now: "in 2 hours", "3 days ago".
- * @param ms since 1970 */
+/** Returns "3 days". Without the catalogue, the browser words it. */
+const countOf = (count: number, unit: string) =>
+  counted(`time.${unit}s`, count) ??
+  count.toLocaleString(LANGUAGE, { style: 'unit', unit, unitDisplay: 'long' });
+
+/** Formats a time relative to now: "in 2 hours", "3 days ago". */
 export function fromNow(ms: number) {
-  const distance = ms - Date.now();
-  const [unit, size] = UNITS.find(([, each]) => Math.abs(distance) >= each) ?? ['second', 1000];
-  return relative.format(Math.round(distance / size), unit);
+  const distance = Math.abs(ms - Date.now());
+  const [unit, size] = UNITS.find(([, each]) => distance >= each) ?? ['second', 1000];
+  const count = Math.round(distance / size);
+  const id = count === 0 ? 'time.now' : ms > Date.now() ? 'time.in' : 'time.ago';
+  return message(id, { duration: countOf(count, unit) }) ?? absolute.format(ms);
 }
 
-/** Formats "22 Dec 2026, 14:30".
- * @param ms since 1970 */
+/** Formats "22 Dec 2026, 14:30". */
 export const dateTime = (ms: number) => absolute.format(ms);
 
-/** Formats "Tue 22 Dec, 14:30".
- * @param ms since 1970 */
+/** Formats "Tue 22 Dec, 14:30". */
 export const dayAndTime = (ms: number) => exact.format(ms);
 
-/** Formats "14:30".
- * @param ms since 1970 */
+/** Formats "14:30". */
 export const clockTime = (ms: number) => clock.format(ms);
 
-/** Formats "22 Dec 2026".
- * @param ms since 1970 */
+/** Formats "22 Dec 2026". */
 export const dateOf = (ms: number) => date.format(ms);
 
-/** Formats "22 Dec".
- * @param ms since 1970 */
+/** Formats "22 Dec". */
 export const dayAndMonth = (ms: number) => short.format(ms);
 
-/** Formats a day: "Today", "Tomorrow" or "Thursday 24 December".
- * @param ms since 1970 */
+/** Formats a day: "Today", "Tomorrow" or "Thursday 24 December". */
 export function dayOf(ms: number) {
   const midnight = (at: number) => new Date(at).setHours(0, 0, 0, 0);
-  const days = Math.round((midnight(ms) - midnight(Date.now())) / 86_400_000); // a day may have 23 or 25 hours
-  return days === 0
-    ? 'Today'
-    : days === 1
-      ? 'Tomorrow'
-      : days === -1
-        ? 'Yesterday'
-        : day.format(ms);
+  // A day may have 23 or 25 hours.
+  const days = Math.round((midnight(ms) - midnight(Date.now())) / 86_400_000);
+  const id = ['time.yesterday', 'time.today', 'time.tomorrow'][days + 1];
+  const name = id && message(id);
+  return name ? name[0].toUpperCase() + name.slice(1) : day.format(ms);
 }
 
-/** Formats a duration in its largest unit: "3 hours", "2 days", "< 1 second". */
+/** Formats a duration in its largest unit: "3 hours", "2 days". */
 export function lengthOf(ms: number) {
   const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each) ??
     UNITS.find(([, each]) => ms >= each) ?? ['second', 1000];
-  const count = Math.round(ms / size);
-  return ms < 1000 ? '< 1 second' : `${count} ${unit}${count === 1 ? '' : 's'}`;
+  return (ms < 1000 && message('time.under_a_second')) || countOf(Math.round(ms / size), unit);
 }
 
 /** Formats a duration without rounding: "90 days". */
@@ -82,8 +80,7 @@ export function exactLength(ms: number) {
     'second',
     1000,
   ];
-  const count = ms / size;
-  return `${count} ${unit}${count === 1 ? '' : 's'}`;
+  return countOf(ms / size, unit);
 }
 
 /** Returns a time as the value of a datetime-local input, in the reader's time zone. */
@@ -96,11 +93,14 @@ export const timeZone = () => absolute.resolvedOptions().timeZone;
 /** Returns the reader's present offset from UTC, such as "+05:30". */
 export function zoneOffset() {
   const minutes = new Date().getTimezoneOffset();
-  return `${minutes > 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`;
+  const size = new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16);
+  return `${minutes > 0 ? '-' : '+'}${size}`;
 }
 
-/** Shows a time relative to now, and the exact time as its tooltip. The text is updated while the page is open.
- * milliseconds since 1970 */
+/**
+ * Shows a time relative to now, and the exact time as its tooltip. The text is updated while the
+ * page is open.
+ */
 export function Time({ at }: { at: string | number }) {
   const ms = Number(at);
   const [, render] = useState(0);

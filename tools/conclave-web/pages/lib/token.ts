@@ -1,4 +1,5 @@
-// The bearer token with which this browser reads if reads are for members: a statement that the browser's key signs, valid for some minutes.
+// The bearer token with which this browser reads if reads are for members: a statement that the
+// browser's key signs, valid for some minutes.
 import { authoriseWith, get } from './api.ts';
 import { identity, toBase64, type Identity } from './keys.ts';
 import { fromHex } from './sign.ts';
@@ -10,7 +11,7 @@ const RENEW_MS = 60_000; // before it expires
 let token: { signer: Identity; header: Promise<string>; until: number } | null = null;
 
 async function make(signer: Identity) {
-  const { cluster, clock } = await get(''); // everybody may read this
+  const { cluster, clock } = await get('', {}); // everybody may read this
   const encoder = new TextEncoder();
   const statement = new Uint8Array([
     ...encoder.encode('conclave web v1\n'),
@@ -26,8 +27,11 @@ async function make(signer: Identity) {
   return toBase64(new Uint8Array([...statement, ...signature]));
 }
 
-/** Returns the token, or null if none is needed or this browser has no key. Requests that were refused together share the next token.
- * @param refused the token that the gateway has refused; '' if it asks for one */
+/**
+ * Returns the token, or null if none is needed or this browser has no key. Requests that were
+ * refused together share the next token.
+ * @param refused the token that the gateway has refused; '' if it asks for one
+ */
 async function bearer(refused: string | null) {
   const signer = await identity();
   if (!signer || (!token && refused === null)) return null;

@@ -1,6 +1,6 @@
-// Shows invisible characters as escapes, such as \u200b. AI agents and the terminal get the same escapes from src/common/codec/text.c, and
-// tests/web/test_hidden_text.mjs compares the two.
-import { options, type VNode } from 'preact';
+// Shows invisible characters as escapes, such as \u200b. AI agents and the terminal get the same
+// escapes from src/common/codec/text.c, and tests/web/test_hidden_text.mjs compares the two.
+import { options } from 'preact';
 
 const INVISIBLE = /[^\P{Cc}\n\t]|[\p{Default_Ignorable_Code_Point}\u2028\u2029\ufff9-\ufffc]/u
   .source;
@@ -9,12 +9,18 @@ const PICTOGRAPH = /[\u2190-\u2bff\u{1f000}-\u{1faff}]/u.source;
 const SYMBOL = `(?:${PICTOGRAPH}|[©®‼⁉™ℹ〰〽㊗㊙])`;
 const IDEOGRAPH = /[\u3400-\u9fff\uf900-\ufaff\u{20000}-\u{3ffff}]/u.source;
 const MONGOLIAN = /[\u1820-\u18aa]/u.source;
-/** Letters of the scripts that use joiners: Arabic and its neighbours, the scripts of India and South-East Asia, and Mongolian. */
+/**
+ * Letters of the scripts that use joiners: Arabic and its neighbours, the scripts of India and
+ * South-East Asia, and Mongolian.
+ */
 const JOINING =
-  /[\u0620-\u109f\u1700-\u18af\ua800-\uabff\ufb50-\ufdff\ufe70-\ufefc\u{10a00}-\u{11fff}\u{1e900}-\u{1e95f}]/u
-    .source;
+  String.raw`[\u0620-\u109f\u1700-\u18af\ua800-\uabff\ufb50-\ufdff\ufe70-\ufefc` +
+  String.raw`\u{10a00}-\u{11fff}\u{1e900}-\u{1e95f}]`;
 
-/** Variation selectors and joiners in the places where they change how a word or an emoji looks (UAX #31, UTS #37, UTS #51). */
+/**
+ * Variation selectors and joiners in the places where they change how a word or an emoji looks (UAX
+ * #31, UTS #37, UTS #51).
+ */
 const NEEDED = [
   String.raw`(?<=${SYMBOL})[\ufe0e\ufe0f]`,
   String.raw`(?<=[#*0-9])\ufe0f\u20e3`, // a keycap
@@ -24,31 +30,39 @@ const NEEDED = [
   String.raw`(?<=${PICTOGRAPH}|${SYMBOL}\ufe0f)\u200d${PICTOGRAPH}`,
 ].join('|');
 
+const tagsOf = (text: string) =>
+  String.fromCodePoint(...[...text].map((letter) => 0xe0000 + letter.charCodeAt(0)));
+
 /** The flags of England, Scotland and Wales. No other emoji has tag characters. */
-const FLAGS = ['gbeng', 'gbsct', 'gbwls'].map(
-  (name) =>
-    `🏴${String.fromCodePoint(...[...`${name}\x7f`].map((letter) => 0xe0000 + letter.charCodeAt(0)))}`,
-);
+const FLAGS = ['gbeng', 'gbsct', 'gbwls'].map((name) => `🏴${tagsOf(`${name}\x7f`)}`);
 
 const FLAG_OR_HIDDEN = new RegExp(`(${FLAGS.join('|')})|(?=${INVISIBLE})(?!${NEEDED})[^]`, 'gu');
 
 function escapeOf(character: string) {
-  const point = character.codePointAt(0) as number;
+  const point = character.codePointAt(0) ?? 0;
   return point < 0x80
     ? `\\x${point.toString(16).padStart(2, '0')}`
     : `\\u${point.toString(16).padStart(4, '0')}`;
 }
 
-/** Returns the text with escapes in place of its invisible characters. A second call changes nothing. */
+/**
+ * Returns the text with escapes in place of its invisible characters. A second call changes
+ * nothing.
+ */
 export const visible = (text: string) =>
-  text.replaceAll('\r\n', '\n').replace(FLAG_OR_HIDDEN, (found, flag) => flag ?? escapeOf(found));
+  text
+    .replaceAll('\r\n', '\n')
+    .replace(FLAG_OR_HIDDEN, (found, flag?: string) => flag ?? escapeOf(found));
 
-/** Makes every text visible that any page renders from now on, so no page can forget it. The values of input fields stay as they are, because the
- * member signs them. */
+/**
+ * Makes every text visible that any page renders from now on, so no page can forget it. The values
+ * of input fields stay as they are, because the member signs them.
+ */
 export function showInvisible() {
   const { vnode: next } = options;
-  options.vnode = (node: { type: unknown; props: unknown }) => {
-    if (node.type === null && typeof node.props === 'string') node.props = visible(node.props); // Preact's node for a text
-    next?.(node as VNode);
+  options.vnode = (node) => {
+    const text: { type: unknown; props: unknown } = node; // Preact's types omit its nodes for texts
+    if (text.type === null && typeof text.props === 'string') text.props = visible(text.props);
+    next?.(node);
   };
 }

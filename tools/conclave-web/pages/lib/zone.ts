@@ -1,14 +1,19 @@
-// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows (docs/guides/MEETINGS.md, "Time zones").
+// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows
+// (docs/guides/MEETINGS.md, "Time zones").
+import type * as Api from './answers.d.ts';
 
 const DAY_S = 86_400;
 const YEAR_S = 31_556_952;
 const YEARS = 64;
-/** Of these years, at most so many are before the next occurrence. */
+/** At most so many of these years lie before the next occurrence. */
 const YEARS_BEFORE = 10;
-/** LIMIT_ZONE_CHANGES */
+/** The cluster's limit, LIMIT_ZONE_CHANGES. */
 const CHANGES_MOST = 128;
 
-/** Returns a function from seconds since 1970 to the zone's offset in seconds. Throws a RangeError for an unknown zone. */
+/**
+ * Returns a function from seconds since 1970 to the zone's offset in seconds. Throws a RangeError
+ * for an unknown zone.
+ */
 function offsetsOf(timeZone: string) {
   const format = new Intl.DateTimeFormat('en-US', {
     timeZone,
@@ -23,8 +28,10 @@ function offsetsOf(timeZone: string) {
   };
 }
 
-/** Returns the field `zone` for a meeting whose first occurrence begins at `firstMs`.
- * @param name such as "Europe/Berlin" */
+/**
+ * Returns the field `zone` for a meeting whose first occurrence begins at `firstMs`.
+ * @param name such as "Europe/Berlin"
+ */
 export function zoneOf(name: string, firstMs: number) {
   const offsetAt = offsetsOf(name);
   const [earlier, later] = [firstMs, Date.now()]
@@ -59,7 +66,7 @@ export function isKnownZone(name: string) {
 }
 
 /** Describes the repetition of a meeting: "on Mondays at 17:00 in Europe/Berlin". */
-export function repetitionOf({ repeat, at, local = at, zone }: any) {
+export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
   const first = new Date(Number(local));
   const days =
     repeat === 'weekly'

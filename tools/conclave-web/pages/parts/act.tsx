@@ -1,30 +1,37 @@
-// A button for important commands. It first shows the effect and the command to be signed, and asks for confirmation.
+// A button for important commands. It first shows the effect and the command to be signed, and asks
+// for confirmation.
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
 import { keyText } from '../lib/keys.ts';
+import { useProblem } from '../lib/problem.ts';
+import type { Command, Kind } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime, exactLength } from '../lib/time.tsx';
 import { Failure } from './parts.tsx';
 
-function readable(name: string, value: any): any {
+const isList = (value: unknown): value is unknown[] => Array.isArray(value);
+
+/** Shows the value of the field `name` of a command. */
+function readable(name: string, value: unknown): ComponentChildren {
   if (value === null) return 'nobody';
   if (value instanceof Uint8Array)
     return <span class="id">{name === 'key' ? keyText(value) : `${value.length} bytes`}</span>;
-  if (Array.isArray(value)) {
+  if (isList(value)) {
     if (value.length === 0) return 'none';
     if (name === 'changes')
       return (
         <details>
           <summary>{value.length} changes of the clocks</summary>
-          {value.map(([at, offset]) => (
+          {value.filter(isList).map(([at, offset]) => (
             <div>
-              {dateTime(at)}: {offset}
+              {dateTime(Number(at))}: {String(offset)}
             </div>
           ))}
         </details>
       );
-    return value.some((each) => typeof each === 'object')
-      ? value.map((each) => <Signed body={each} />)
-      : value.join(', ');
+    const objects = value.filter((each) => typeof each === 'object' && each !== null);
+    return objects.length > 0 ? objects.map((each) => <Signed body={each} />) : value.join(', ');
   }
   if (typeof value === 'object') return <Signed body={value} />;
   if (name.endsWith('_ms')) return exactLength(Number(value));
@@ -32,7 +39,7 @@ function readable(name: string, value: any): any {
 }
 
 /** Shows the fields of a command. */
-export function Signed({ kind, body }: { kind?: string; body: Record<string, any> }) {
+export function Signed({ kind, body }: { kind?: string; body: object }) {
   return (
     <dl class="facts small">
       {kind && (
@@ -53,11 +60,12 @@ export function Signed({ kind, body }: { kind?: string; body: Record<string, any
   );
 }
 
-type Command = { kind: string; body: Record<string, any> };
-
-/** Shows the button. `command` returns the command to be signed, or throws an Error that names the missing input. `children` describe the effect.
- * `onDone` gets the reply after the cluster has accepted the command. */
-export function Act({
+/**
+ * Shows the button. `command` returns the command to be signed, or throws an Error that names the
+ * missing input. `children` describe the effect. `onDone` gets the body after the cluster has
+ * accepted the command.
+ */
+export function Act<K extends Kind>({
   label,
   confirm = label,
   danger = false,
@@ -70,15 +78,15 @@ export function Act({
   confirm?: string;
   danger?: boolean;
   main?: boolean;
-  command: () => Command | Promise<Command>;
-  onDone?: (reply: any, body: Record<string, any>) => void;
-  children?: any;
+  command: () => Command<K> | Promise<Command<K>>;
+  onDone?: (body: Api.Bodies[K]) => void;
+  children?: ComponentChildren;
 }) {
-  const [asked, setAsked] = useState<Command | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [asked, setAsked] = useState<Command<K> | null>(null);
+  const [problem, setProblem] = useProblem();
   const [busy, setBusy] = useState(false);
-  const panel = useRef<HTMLElement | null>(null);
-  const opener = useRef<HTMLButtonElement | null>(null);
+  const panel = useRef<HTMLDivElement>(null);
+  const opener = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {
     if (asked) panel.current?.focus();
   }, [asked]);
@@ -88,17 +96,16 @@ export function Act({
     try {
       await work();
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
     setBusy(false);
   };
   const ask = () => attempt(async () => setAsked(await command()));
-  const send = () =>
+  const send = ({ kind, body }: Command<K>) =>
     attempt(async () => {
-      const { kind, body } = asked as Command;
-      const reply = await submitOnce(kind, body);
+      await submitOnce(kind, body);
       setAsked(null);
-      onDone?.(reply, body);
+      onDone?.(body);
     });
   const close = () => {
     setAsked(null);
@@ -118,7 +125,7 @@ export function Act({
           class={`ask ${danger ? 'bad' : ''}`}
           role="group"
           aria-label={label}
-          tabindex="-1"
+          tabindex={-1}
           ref={panel}
         >
           <div class="stack">{children}</div>
@@ -127,7 +134,11 @@ export function Act({
             <Signed {...asked} />
           </details>
           <div class="row">
-            <button class={danger ? 'danger filled' : 'main'} disabled={busy} onClick={send}>
+            <button
+              class={danger ? 'danger filled' : 'main'}
+              disabled={busy}
+              onClick={() => send(asked)}
+            >
               {busy ? 'Sending …' : confirm}
             </button>
             <button disabled={busy} onClick={close}>

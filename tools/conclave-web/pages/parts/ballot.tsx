@@ -1,37 +1,51 @@
-// The member's ballot in a poll: the form, the confirmation before signing, the state of sending, and the counted ballot.
+// The member's ballot in a poll: the form, the confirmation before signing, the state of sending,
+// and the counted ballot.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
+import type { Problem } from '../lib/api.ts';
 import { cast, dismiss, useCast, type Cast } from '../lib/cast.ts';
-import { useDraft, type Entries } from '../lib/draft.ts';
+import { useDraft, type Entries, type Entry } from '../lib/draft.ts';
 import {
   answersOf,
   answerWords,
   entriesOf,
+  meansVeto,
   problemsOf,
-  type Voter,
+  type Given,
   type Problems,
 } from '../lib/entries.ts';
+import { ordinal } from '../lib/numbers.ts';
 import { own } from '../lib/own.ts';
-import { ordinal } from '../lib/rule.ts';
+import { useProblem } from '../lib/problem.ts';
 import { prepare } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
 import { Failure } from './parts.tsx';
-import { QuestionFields } from './question.tsx';
+import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
-import type { Problem } from '../lib/api.ts';
 
 /** Returns true if a ballot with these answers cannot be changed later. */
-function isFinal({ questions }: any, answers: { q: string }[]) {
+function isFinal({ questions }: Api.Poll, answers: { q: string }[]) {
   const final = questions
-    .filter(({ rule }: any) => rule.revote === 'final')
-    .map(({ question }: any) => question);
+    .filter(({ rule }) => rule.revote === 'final')
+    .map(({ question }) => question);
   return answers.some(({ q }) => final.includes(q));
 }
 
-/** Lists the answers of a ballot. */
-export function Answers({ poll, answers }: { poll: any; answers: any[] }) {
+/**
+ * Lists the answers of a ballot, with a warning for each question for which `isVeto` returns true.
+ */
+export function Answers({
+  poll,
+  answers,
+  isVeto,
+}: {
+  poll: Api.Poll;
+  answers: Given[];
+  isVeto?: (question: Api.Tally) => boolean;
+}) {
   return (
     <ul class="list answers">
-      {poll.questions.map((question: any) => {
+      {poll.questions.map((question) => {
         const answer = answers.find(({ q }) => q === question.question);
         return (
           <li>
@@ -40,6 +54,7 @@ export function Answers({ poll, answers }: { poll: any; answers: any[] }) {
               <strong>{answer ? answerWords(question, answer) : 'Not answered'}</strong>
             </p>
             {answer?.why && <div class="reason">{answer.why}</div>}
+            {isVeto?.(question) && <VetoWarning question={question} />}
           </li>
         );
       })}
@@ -50,19 +65,21 @@ export function Answers({ poll, answers }: { poll: any; answers: any[] }) {
 /** Shows the ballot before the member signs it. */
 function Check({
   poll,
-  member,
+  voter,
   entries,
   back,
 }: {
-  poll: any;
-  member: string;
+  poll: Api.Poll;
+  voter: Api.Voter;
   entries: Entries;
   back: () => void;
 }) {
-  const heading = useRef<HTMLElement | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const { member } = voter;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const [problem, setProblem] = useProblem();
   const [busy, setBusy] = useState(false);
-  useLayoutEffect(() => heading.current?.focus(), []); // at once: later it could take the focus from a button that was just chosen
+  // A later effect could take the focus from a button that the reader has just chosen.
+  useLayoutEffect(() => heading.current?.focus(), []);
   const answers = answersOf(poll.questions, entries);
   const send = async () => {
     setBusy(true);
@@ -70,16 +87,20 @@ function Check({
     try {
       await cast({ member, poll: poll.id, title: poll.title, entries }, answers);
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
       setBusy(false);
     }
   };
   return (
     <>
-      <h3 tabindex="-1" ref={heading}>
+      <h3 tabindex={-1} ref={heading}>
         This is what you sign
       </h3>
-      <Answers poll={poll} answers={answers} />
+      <Answers
+        poll={poll}
+        answers={answers}
+        isVeto={(question) => meansVeto(question, voter, entries[question.question])}
+      />
       <p>
         You sign as <strong>{member}</strong>. Everybody who can read this poll sees your answers
         and reasons.
@@ -114,11 +135,14 @@ function Check({
 
 /** Moves the focus to the first field that is wrong. */
 function focusWrong(form: HTMLElement | null) {
-  const wrong = (form?.querySelector('[aria-invalid="true"]') ??
-    form?.querySelector('.wrong')?.closest('fieldset')?.querySelector('.ranking button')) as
-    HTMLElement | null | undefined;
-  const field = (wrong?.querySelector(':checked') ?? wrong?.querySelector('input') ?? wrong) as
-    HTMLElement | null | undefined;
+  const wrong =
+    form?.querySelector<HTMLElement>('[aria-invalid="true"]') ??
+    form
+      ?.querySelector('.wrong')
+      ?.closest('fieldset')
+      ?.querySelector<HTMLElement>('.ranking button');
+  const field =
+    wrong?.querySelector<HTMLElement>(':checked') ?? wrong?.querySelector('input') ?? wrong;
   field?.focus();
 }
 
@@ -132,23 +156,23 @@ function Form({
   cancel,
   refusal,
 }: {
-  poll: any;
-  voter: Voter;
-  ballot: any;
+  poll: Api.Poll;
+  voter: Api.Voter;
+  ballot: Api.Ballot | null;
   entries: Entries;
   change: (entries: Entries) => boolean;
   done: () => void;
   cancel: () => void;
   refusal?: Problem;
 }) {
-  const form = useRef<HTMLFormElement | null>(null);
+  const form = useRef<HTMLFormElement>(null);
   const refused = refusal?.reply?.details?.question;
   const [problems, setProblems] = useState<Problems>(
     refused ? { [refused]: { a: refusal?.message } } : {},
   );
   const [isSaved, setIsSaved] = useState(true);
   const [failedChecks, setFailedChecks] = useState(0);
-  const put = (id: string, values: any) => {
+  const put = (id: string, values: Partial<Entry>) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
     const left = problemsOf(poll.questions, next);
     setProblems((shown) =>
@@ -174,7 +198,7 @@ function Form({
           You have voted <Time at={ballot.time} />. The new ballot replaces the whole old one.
         </p>
       )}
-      {poll.questions.map((question: any) => (
+      {poll.questions.map((question) => (
         <QuestionFields
           key={question.question}
           question={question}
@@ -182,7 +206,7 @@ function Form({
           isOnly={poll.questions.length === 1 && question.title === poll.title}
           entry={entries[question.question]}
           problem={own(problems, question.question)}
-          change={(values: any) => put(question.question, values)}
+          change={(values) => put(question.question, values)}
         />
       ))}
       {!isSaved && (
@@ -209,14 +233,20 @@ function Form({
 
 function stateWords(sent: Cast | undefined) {
   if (sent?.problem?.code === 'fork') {
-    return 'The cluster has lost or changed its history, so your ballot is held back until this is repaired. Keep your receipts, and tell a chair.';
+    return (
+      'The cluster has lost or changed its history, so your ballot is held back ' +
+      'until this is repaired. Keep your receipts, and tell a chair.'
+    );
   }
   switch (sent?.state) {
     case 'sending':
       return 'Your ballot is on its way. It is not counted yet.';
     case 'waiting':
-      return `The cluster has not confirmed your ballot yet, so it is not known whether it counts. The same ballot is sent again until there is an
-      answer. You can close this page: it goes on when you return.`;
+      return (
+        'The cluster has not confirmed your ballot yet, so it is not known whether it counts. ' +
+        'The same ballot is sent again until there is an answer. ' +
+        'You can close this page: it goes on when you return.'
+      );
     case 'counted':
       return 'Your vote is counted.';
     case 'refused':
@@ -226,7 +256,10 @@ function stateWords(sent: Cast | undefined) {
   }
 }
 
-/** Shows everything about the ballot of a member who is on the roll. `ballot` is the counted ballot, or null. */
+/**
+ * Shows everything about the ballot of a member who is on the roll. `ballot` is the counted ballot,
+ * or null.
+ */
 export function Ballot({
   poll,
   member,
@@ -234,10 +267,10 @@ export function Ballot({
   ballot,
   reload,
 }: {
-  poll: any;
+  poll: Api.Poll;
   member: string;
-  voter: Voter;
-  ballot: any;
+  voter: Api.Voter;
+  ballot: Api.Ballot | null;
   reload: () => void;
 }) {
   const sent = useCast(member, poll.id);
@@ -255,8 +288,9 @@ export function Ballot({
   useEffect(() => {
     prepare().catch(() => {});
   }, []); // if this fails, `sign` tries again
-  const place = useRef<HTMLElement | null>(null);
-  const stay = () => place.current?.focus(); // keeps the focus here after the focused button has disappeared
+  const place = useRef<HTMLDivElement>(null);
+  // Keeps the focus here after the focused button has disappeared.
+  const stay = () => place.current?.focus();
   useLayoutEffect(() => {
     if (sent?.state === 'sending') stay();
   }, [sent]);
@@ -278,7 +312,7 @@ export function Ballot({
     stay();
   };
   return (
-    <div class="stack ballot" role="group" aria-label="Your ballot" tabindex="-1" ref={place}>
+    <div class="stack ballot" role="group" aria-label="Your ballot" tabindex={-1} ref={place}>
       <p role="status" class={words ? `note ${tone}` : 'hidden'}>
         {words}
       </p>
@@ -288,7 +322,7 @@ export function Ballot({
           answers={answersOf(poll.questions, { ...blank, ...sent.pending.entries })}
         />
       ) : isChecking ? (
-        <Check poll={poll} member={member} entries={entries} back={goBack} />
+        <Check poll={poll} voter={voter} entries={entries} back={goBack} />
       ) : ballot && !draft ? (
         <>
           <Answers poll={poll} answers={ballot.answers} />

@@ -1,9 +1,10 @@
-// A message for pages that came by plain http from another machine, because browsers do not let them sign.
+// A message for pages that came by plain http from another machine, because browsers do not let
+// them sign.
 
 export const CannotSign = () => (
   <div class="note bad stack" role="alert">
     <p>
-      <strong>You can read here, but not sign in.</strong>Browsers sign only on pages with an https
+      <strong>You can read here, but not sign in.</strong> Browsers sign only on pages with an https
       address, or on the machine itself. This page came by plain http from{' '}
       <span class="id">{location.host}</span>.
     </p>

@@ -1,11 +1,14 @@
 // Hides functions of chairs from other readers, and tells them who the chairs are.
+import type { ComponentChildren } from 'preact';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { canSign, useIdentity } from '../lib/keys.ts';
 import { useMembers } from '../lib/members.ts';
 import { useReader } from '../lib/reader.ts';
 import { CannotSign } from './cannot_sign.tsx';
 
-const isChair = (member: any) => member?.status === 'active' && member.roles.includes('chair');
+const isChair = (member: Api.Member) =>
+  member?.status === 'active' && member.roles.includes('chair');
 
 function Others() {
   const who = useIdentity();
@@ -40,7 +43,7 @@ function Others() {
 }
 
 /** Shows its children to chairs. */
-export function ChairsOnly({ children }: { children?: any }) {
+export function ChairsOnly({ children }: { children?: ComponentChildren }) {
   const { chair: allowed } = useReader();
   if (!canSign()) return <CannotSign />;
   if (allowed === undefined)

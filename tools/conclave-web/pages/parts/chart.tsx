@@ -1,15 +1,20 @@
-// Charts. They can be read without colours, because each part also has its own pattern, and its name and value as text.
+// Charts. They can be read without colours, because each part also has its own pattern, and its
+// name and value as text.
+import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
-import { Table } from './parts.tsx';
+import { Table, type Column } from './parts.tsx';
 
-/** The colour and pattern of a part. `good` means support, `bad` opposition, and `quiet` neither. `accent` and `warn` have no fixed meaning. */
-type Tone = 'good' | 'bad' | 'quiet' | 'accent' | 'warn';
+/**
+ * The colour and pattern of a part. `good` means support, `bad` opposition, and `quiet` neither.
+ * `accent` and `warn` have no fixed meaning.
+ */
+type Pattern = 'good' | 'bad' | 'quiet' | 'accent' | 'warn';
 /** A part of a bar. `note` is shown after the value, such as "weight 3". */
-type Part = { name: string; value: number | string; tone?: Tone; note?: string };
+export type Part = { name: string; value: number | string; tone?: Pattern; note?: string };
 /** A line across the bar: {at: 5, name: 'quorum: 5 votes'}. */
 type Mark = { at: number | string; name: string };
 
-const TONES: Tone[] = ['accent', 'warn', 'quiet', 'good', 'bad'];
+const TONES: Pattern[] = ['accent', 'warn', 'quiet', 'good', 'bad'];
 const BAR_PX = 24;
 const ROW_PX = 20;
 
@@ -17,7 +22,7 @@ const percent = (value: number) => `${Math.round(value * 1e5) / 1e3}%`;
 
 /** Defines the patterns that distinguish the tones without colours. They begin at `y`. */
 export function Patterns({ id, y = 0 }: { id: string; y?: number }) {
-  const pattern = (tone: Tone, drawing: any) => (
+  const pattern = (tone: Pattern, drawing: ComponentChildren) => (
     <pattern id={`${id}-${tone}`} y={y} width="8" height="8" patternUnits="userSpaceOnUse">
       <rect class={`fill ${tone}`} width="8" height="8" />
       {drawing}
@@ -41,13 +46,15 @@ export const Swatch = ({ fill }: { fill: string }) => (
   </svg>
 );
 
-/** Shows a horizontal bar of stacked parts, with marks such as the threshold and the quorum, and a legend with all values.
+/**
+ * Shows a horizontal bar of stacked parts, with marks such as the threshold and the quorum, and a
+ * legend with all values.
  *
- * The bar begins at 0 and ends at `total`, or at the end of the last part or mark. The remaining space stays empty. `rest` is its name in the
- * legend, for example "not voted".
+ * The bar begins at 0 and ends at `total`, or at the end of the last part or mark. The remaining
+ * space stays empty. `rest` is its name in the legend, for example "not voted".
  *
- *     <Bar label="Votes" total=9 rest="not voted" parts=[{name: 'yes', value: 5, tone: 'good'}, {name: 'no', value: 1, tone: 'bad'}]
- *       marks=[{at: 5, name: 'quorum: 5 votes'}] /> */
+ * Example: parts={[{ name: 'yes', value: 5, tone: 'good' }]} marks={[{ at: 5, name: 'quorum' }]}
+ */
 export function Bar({
   parts,
   marks = [],
@@ -102,7 +109,8 @@ export function Bar({
         )}
         {marks.map(({ at, name }, i) => {
           const x = Number(at) / end;
-          const row = Math.floor(i / 2); // the names of marks have separate rows, alternately above and below the bar
+          // The names of marks have separate rows, alternately above and below the bar.
+          const row = Math.floor(i / 2);
           const [top, bottom, text] =
             i % 2 === 0
               ? [above - (row + 1) * ROW_PX + 4, above + BAR_PX, above - (row + 1) * ROW_PX + 14]
@@ -160,9 +168,9 @@ export function Chart({
   children,
 }: {
   title: string;
-  note?: any;
-  table?: { columns: any[]; rows: any[][] };
-  children?: any;
+  note?: ComponentChildren;
+  table?: { columns: Column[]; rows: ComponentChildren[][] };
+  children?: ComponentChildren;
 }) {
   return (
     <section class="chart">
@@ -179,14 +187,17 @@ export function Chart({
   );
 }
 
-/** Shows horizontal bars below each other. Their scale is from 0 to `most` (by default the largest value). */
+/**
+ * Shows horizontal bars below each other. Their scale is from 0 to `most` (by default the largest
+ * value).
+ */
 export function Rows({
   label,
   items,
   most = 0,
 }: {
   label: string;
-  items: { name: any; value: number; text: any }[];
+  items: { name: ComponentChildren; value: number; text: ComponentChildren }[];
   most?: number;
 }) {
   const end = Math.max(most, ...items.map(({ value }) => value)) || 1;
@@ -206,8 +217,10 @@ export function Rows({
   );
 }
 
-/** Shows columns from left to right. Their scale is from 0 to `most` (by default the largest value). The value null means unknown. Names are
- * shown below the columns if there is space. */
+/**
+ * Shows columns from left to right. Their scale is from 0 to `most` (by default the largest value).
+ * The value null means unknown. Names are shown below the columns if there is space.
+ */
 export function Columns({
   label,
   items,
@@ -262,7 +275,10 @@ export function Columns({
   );
 }
 
-/** Shows the latest values as a line, in a chart with space for `length` values. The scale begins at 0. The value null leaves a gap. */
+/**
+ * Shows the latest values as a line, in a chart with space for `length` values. The scale begins at
+ * 0. The value null leaves a gap.
+ */
 export function Trail({
   label,
   values,
@@ -279,19 +295,23 @@ export function Trail({
   values.forEach((value, i) => {
     if (value === null) return;
     const isGap = i === 0 || values[i - 1] === null;
-    path += `${isGap ? 'M' : 'L'}${(((first + i) / (length - 1)) * 1000).toFixed(1)} ${(HEIGHT * (1 - value / most)).toFixed(1)}${isGap ? 'h0.1' : ''}`;
+    const x = (((first + i) / (length - 1)) * 1000).toFixed(1);
+    const y = (HEIGHT * (1 - value / most)).toFixed(1);
+    path += isGap ? `M${x} ${y}h0.1` : `L${x} ${y}`;
   });
-  const latest = values.at(-1);
+  const rounded = (value: number) => Math.round(value * 10) / 10;
+  const latest = values.at(-1) ?? null;
+  const now = latest === null ? 'not known' : rounded(latest);
   return (
     <div class="trail">
-      <span class="quiet small">{Math.round(most * 10) / 10}</span>
+      <span class="quiet small">{rounded(most)}</span>
       <svg
         viewBox={`0 -2 1000 ${HEIGHT + 4}`}
         preserveAspectRatio="none"
         height={HEIGHT + 4}
         width="100%"
         role="img"
-        aria-label={`${label}: now ${latest === null || latest === undefined ? 'not known' : Math.round(latest * 10) / 10}, at most ${Math.round(most * 10) / 10}`}
+        aria-label={`${label}: now ${now}, at most ${rounded(most)}`}
       >
         <line
           class="axis"

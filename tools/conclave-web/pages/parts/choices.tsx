@@ -1,7 +1,7 @@
 // Radio buttons and checkboxes in boxes that are easy to touch.
 
 /** Shows a group of radio buttons. `isList` puts each on a line of its own. */
-export function Choices({
+export function Choices<Value extends string>({
   name,
   label,
   choices,
@@ -12,9 +12,9 @@ export function Choices({
 }: {
   name: string;
   label: string;
-  choices: [string, string][];
+  choices: [Value, string][];
   value: string;
-  choose: (value: string) => void;
+  choose: (value: Value) => void;
   wrong?: string;
   isList?: boolean;
 }) {
@@ -42,7 +42,10 @@ export function Choices({
   );
 }
 
-/** Shows a group of checkboxes, each on a line of its own. `disabled` lists those that cannot be changed. */
+/**
+ * Shows a group of checkboxes, each on a line of its own. `disabled` lists those that cannot be
+ * changed.
+ */
 export const Checkboxes = ({
   name,
   label,

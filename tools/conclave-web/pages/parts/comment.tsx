@@ -1,17 +1,17 @@
-// A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the rules.
+// A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the
+// rules.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
+import { useProblem } from '../lib/problem.ts';
+import type { Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
 import { Compose } from './compose.tsx';
 import { Markdown } from './markdown.tsx';
 import { Action, Badge, Failure } from './parts.tsx';
 import { Writing } from './writing.tsx';
-import type { Comment } from '../lib/thread.ts';
-
-/** The reader of the page. `id` is '' if the browser has no key. */
-export type Reader = { id: string; chair: boolean };
 
 const WARNS_FOR_MS = 86_400_000; // each warning is a request, so old comments have none
 const COMMENT_MOST = 16_384;
@@ -23,7 +23,7 @@ export const Member = ({ id }: { id: string }) => (
   </a>
 );
 
-function State({ comment: { kind, open, resolved } }: { comment: Comment }) {
+function State({ comment: { kind, open, resolved } }: { comment: Api.Comment }) {
   const isIssue = kind === 'question' || kind === 'concern';
   return (
     <>
@@ -50,16 +50,16 @@ function Ask({
   button: string;
   text?: string;
   most: number;
-  send: (text: string) => Promise<any>;
+  send: (text: string) => Promise<unknown>;
   close: () => void;
 }) {
   const [text, setText] = useState(begun);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [sending, setSending] = useState(false);
   const submit = async () => {
     if (sending || text.trim() === '' || text === begun) return;
     setSending(true);
-    await send(text).then(close, (error) => {
+    await send(text).then(close, (error: unknown) => {
       setProblem(error);
       setSending(false);
     });
@@ -67,7 +67,7 @@ function Ask({
   return (
     <form
       class="stack"
-      onSubmit={(event: Event) => {
+      onSubmit={(event) => {
         event.preventDefault();
         submit();
       }}
@@ -87,16 +87,16 @@ function Ask({
 }
 
 /** Shows the earlier versions of a comment. */
-function Earlier({ comment }: { comment: Comment }) {
-  const [versions, setVersions] = useState<any[] | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+function Earlier({ comment }: { comment: Api.Comment }) {
+  const [versions, setVersions] = useState<Api.CommentGetAnswer['versions'] | null>(null);
+  const [problem, setProblem] = useProblem();
   const load = () =>
-    get(pathOf('comments', comment.comment)).then(
+    get('comments/{comment}', { comment: comment.comment }).then(
       (answer) => setVersions(answer.versions.slice(0, -1).reverse()),
       setProblem,
     );
   return (
-    <details onToggle={(event: any) => event.target.open && load()}>
+    <details onToggle={(event) => event.currentTarget.open && load()}>
       <summary class="small">
         Changed <Time at={comment.edited} />
       </summary>
@@ -106,7 +106,7 @@ function Earlier({ comment }: { comment: Comment }) {
           <p class="quiet small">
             Text from <Time at={version.time} />
           </p>
-          <Markdown text={version.body} level={5} />
+          <Markdown text={version.body ?? ''} level={5} />
         </div>
       ))}
     </details>
@@ -114,9 +114,16 @@ function Earlier({ comment }: { comment: Comment }) {
 }
 
 /** Shows who has hidden a comment, and why. */
-function Hidden({ comment: { comment, hidden } }: { comment: Comment }) {
+function Hidden({
+  comment,
+  hidden,
+}: {
+  comment: string;
+  hidden: NonNullable<Api.Comment['hidden']>;
+}) {
   const [text, setText] = useState('');
-  const show = async () => setText((await get(pathOf('comments', comment), { hidden: true })).body);
+  const show = async () =>
+    setText((await get('comments/{comment}', { comment, hidden: true })).body ?? '');
   return (
     <>
       <p class="quiet">
@@ -128,14 +135,14 @@ function Hidden({ comment: { comment, hidden } }: { comment: Comment }) {
 }
 
 /** Shows the author of a new or edited comment which of its mentions reach nobody. */
-function Unreached({ comment }: { comment: Comment }) {
+function Unreached({ comment }: { comment: Api.Comment }) {
   const { comment: number, body, time, edited } = comment;
   const isNew = Date.now() - Math.max(Number(time), Number(edited)) < WARNS_FOR_MS;
   const { value } = useLoaded(
     isNew && body?.includes('@') ? `warnings of ${number} ${edited}` : null,
-    () => get(pathOf('comments', number), { warnings: true }),
+    () => get('comments/{comment}', { comment: number, warnings: true }),
   );
-  return (value?.warnings ?? []).map((warning: string) => (
+  return (value?.warnings ?? []).map((warning) => (
     <p class="note warn" role="status">
       {warning}.
     </p>
@@ -147,12 +154,13 @@ function Actions({
   reader,
   open,
 }: {
-  comment: Comment;
+  comment: Api.Comment;
   reader: Reader;
   open: (form: string) => void;
 }) {
   const { comment: number, author, kind, hidden } = comment;
-  const change = (what: string) => () => submitOnce(`comment.${what}`, { comment: Number(number) });
+  const change = (what: 'resolve' | 'reopen' | 'unhide') => () =>
+    submitOnce(`comment.${what}`, { comment: Number(number) });
   const isIssue = kind === 'question' || kind === 'concern';
   const isMine = author === reader.id;
   if (reader.id === '') return null;
@@ -185,7 +193,10 @@ function Actions({
   );
 }
 
-/** `to` is the comment to which this one replies, unless that is directly above */
+/**
+ * Shows a comment. `to` is the comment to which it replies, or its number, unless that comment is
+ * directly above.
+ */
 export function CommentItem({
   comment,
   reader,
@@ -193,10 +204,10 @@ export function CommentItem({
   to,
   sent,
 }: {
-  comment: Comment;
+  comment: Api.Comment;
   reader: Reader;
   fresh?: boolean;
-  to?: Comment | string | null;
+  to?: Api.Comment | string | null;
   sent: (comment: string) => void;
 }) {
   const [form, setForm] = useState('');
@@ -208,7 +219,7 @@ export function CommentItem({
   const hide = (reason: string) => submitOnce('comment.hide', { comment: Number(number), reason });
   const answered = typeof to === 'string' ? to : to?.comment;
   return (
-    <article class="comment" id={name} tabindex="-1" aria-label={`${comment.kind} by ${author}`}>
+    <article class="comment" id={name} tabindex={-1} aria-label={`${comment.kind} by ${author}`}>
       <p class="row about">
         <Member id={author} />
         <State comment={comment} />
@@ -234,13 +245,13 @@ export function CommentItem({
         <Ask
           label="Your text"
           button="Save"
-          text={body}
+          text={body ?? ''}
           most={COMMENT_MOST}
           send={edit}
           close={close}
         />
       ) : hidden ? (
-        <Hidden comment={comment} />
+        <Hidden comment={number} hidden={hidden} />
       ) : (
         <Markdown text={body ?? ''} level={5} />
       )}
@@ -263,7 +274,7 @@ export function CommentItem({
           label={`Your reply to ${author}`}
           focus
           cancel={close}
-          done={(reply: string) => {
+          done={(reply) => {
             close();
             sent(reply);
           }}
@@ -274,7 +285,7 @@ export function CommentItem({
 }
 
 /** Returns the beginning of a comment. */
-function excerpt({ body, hidden }: Comment) {
+function excerpt({ body, hidden }: Api.Comment) {
   const line = hidden ? 'a hidden comment' : (body ?? '').replaceAll(/\s+/g, ' ');
   return line.length > 60 ? `${line.slice(0, 57)} …` : line;
 }

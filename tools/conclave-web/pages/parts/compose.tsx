@@ -1,7 +1,9 @@
 // The form for a comment. The draft is stored in this browser until it has been sent.
 import { useState } from 'preact/hooks';
-import { canSign, useIdentity } from '../lib/keys.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { useKept } from '../lib/kept.ts';
+import { canSign, useIdentity } from '../lib/keys.ts';
+import { useProblem } from '../lib/problem.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Failure } from './parts.tsx';
 import { bytesOf, Writing } from './writing.tsx';
@@ -9,7 +11,7 @@ import { bytesOf, Writing } from './writing.tsx';
 const COMMENT_MOST = 16_384;
 
 /** The kinds of comments. */
-const KINDS: [string, string, string][] = [
+const KINDS: [Api.Comment['kind'], string, string][] = [
   ['comment', 'Comment', ''],
   ['question', 'Question', 'It stays open until you have an answer and resolve it.'],
   ['suggestion', 'Suggestion', 'Say what you would change, and how.'],
@@ -20,7 +22,7 @@ const KINDS: [string, string, string][] = [
   ],
 ];
 
-/** `voter` is the member to whose reasons in a poll the comment replies */
+/** Shows the form. `voter` is set if the comment replies to that member's reasons in a poll. */
 export function Compose({
   on,
   label = 'Write a comment',
@@ -39,11 +41,11 @@ export function Compose({
   done?: (comment: string) => void;
 }) {
   const who = useIdentity();
-  const [draft, setDraft] = useKept(`comment ${on} ${replyTo ?? ''} ${voter ?? ''}`, {
-    text: '',
-    kind: 'comment',
-  });
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [draft, setDraft] = useKept<{ text: string; kind: Api.Comment['kind'] }>(
+    `comment ${on} ${replyTo ?? ''} ${voter ?? ''}`,
+    { text: '', kind: 'comment' },
+  );
+  const [problem, setProblem] = useProblem();
   const [sending, setSending] = useState(false);
   if (who === undefined) return null;
   if (who === null || !canSign())
@@ -62,13 +64,13 @@ export function Compose({
         on,
         body: draft.text,
         kind: replyTo ? undefined : draft.kind,
-        reply_to: replyTo && Number(replyTo),
+        reply_to: replyTo ? Number(replyTo) : undefined,
         voter,
       });
       setDraft(null);
-      done?.(String(result.comment));
+      done?.(result.comment);
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
     setSending(false);
   };
@@ -76,7 +78,7 @@ export function Compose({
   return (
     <form
       class="stack compose"
-      onSubmit={(event: Event) => {
+      onSubmit={(event) => {
         event.preventDefault();
         send();
       }}
@@ -100,7 +102,7 @@ export function Compose({
       <Writing
         label={label}
         value={draft.text}
-        change={(text: string) => setDraft({ ...draft, text })}
+        change={(text) => setDraft({ ...draft, text })}
         most={COMMENT_MOST}
         help={!replyTo && !voter && kind[2]}
         focus={focus}

@@ -1,8 +1,17 @@
 // Ways to take a text to another program or device: copy it, scan it, or save it as a file.
+import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 /** Shows a text with a button that copies it. */
-export function Copy({ label, text, help }: { label: string; text: string; help?: any }) {
+export function Copy({
+  label,
+  text,
+  help,
+}: {
+  label: string;
+  text: string;
+  help?: ComponentChildren;
+}) {
   const [copied, setCopied] = useState('');
   const copy = async () => {
     try {
@@ -21,7 +30,7 @@ export function Copy({ label, text, help }: { label: string; text: string; help?
         </button>
       </div>
       {help && <p class="help">{help}</p>}
-      <p class="copied-text id" tabindex="0" role="group" aria-label={label}>
+      <p class="copied-text id" tabindex={0} role="group" aria-label={label}>
         {text}
       </p>
       <p class="small good-text" role="status">
@@ -64,7 +73,7 @@ export function SaveFile({
 }: {
   name: string;
   text: string;
-  children?: any;
+  children?: ComponentChildren;
   onSaved?: () => void;
 }) {
   const [address, setAddress] = useState('');

@@ -4,7 +4,10 @@ import { dayAndTime, Time } from '../lib/time.tsx';
 
 const MINUTE_MS = 60_000;
 
-/** Shows "closes in 2 hours". The text is updated every half minute, and every second during the last two minutes. */
+/**
+ * Shows "closes in 2 hours". The text is updated every half minute, and every second during the
+ * last two minutes.
+ */
 export function Deadline({ at, isExact = false }: { at: string; isExact?: boolean }) {
   const [, render] = useState(0);
   const left = Number(at) - Date.now();

@@ -1,19 +1,20 @@
-// Delegations: who votes for a member who does not vote, and for whom a member votes. Members change their own here.
+// Delegations: who votes for a member who does not vote, and for whom a member votes. Members
+// change their own here.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, pathOf, Problem, type Params } from '../lib/api.ts';
 import { needMember } from '../lib/member_id.ts';
+import { errorOf } from '../lib/problem.ts';
+import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 
-/** A delegation, as the API answers it. */
-type Delegation = any;
-
 const MOST = 1000;
 
-const useDelegations = (params: Record<string, any>, member: string) =>
+const useDelegations = (params: Params, member: string) =>
   useAnswer(
     'delegations',
     { ...params, limit: MOST },
@@ -35,10 +36,13 @@ const scopeWords = ({ poll, category }: { poll: string | null; category: string 
 const Member = ({ id }: { id: string }) => <a href={`/${pathOf('members', id)}`}>{id}</a>;
 
 /** Shows the end of a delegation, if it has one. */
-const Until = ({ delegation: { until } }: { delegation: Delegation }) =>
+const Until = ({ delegation: { until } }: { delegation: Api.Delegation }) =>
   until !== '0' && `, until ${dateTime(Number(until))}`;
 
-/** Shows to whom a member delegates, and who delegates to them. `isOwn` means that the reader is this member, and can end delegations. */
+/**
+ * Shows to whom a member delegates, and who delegates to them. `isOwn` means that the reader is
+ * this member, and can end delegations.
+ */
 function Lists({ member, name, isOwn = false }: { member: string; name: string; isOwn?: boolean }) {
   const given = useDelegations({ member }, member);
   const received = useDelegations({ to: member }, member);
@@ -46,14 +50,14 @@ function Lists({ member, name, isOwn = false }: { member: string; name: string; 
   return (
     <>
       <Loaded from={given}>
-        {({ items }: any) =>
+        {({ items }) =>
           items.length === 0 ? (
             <Empty>
               Nobody votes for {them} when {they} not vote.
             </Empty>
           ) : (
             <ul class="list">
-              {items.map((each: Delegation) => (
+              {items.map((each) => (
                 <li class="stack tight" key={`${each.poll} ${each.category}`}>
                   <p>
                     {each.to ? (
@@ -87,12 +91,12 @@ function Lists({ member, name, isOwn = false }: { member: string; name: string; 
         }
       </Loaded>
       <Loaded from={received}>
-        {({ items, more }: any) =>
+        {({ items, more }) =>
           items.length > 0 && (
             <>
               <h3>{isOwn ? 'You vote' : `${name} votes`} also for</h3>
               <ul class="list">
-                {items.map((each: Delegation) => (
+                {items.map((each) => (
                   <li key={`${each.member} ${each.poll} ${each.category}`}>
                     <Member id={each.member} /> {scopeWords(each)}
                     <Until delegation={each} />
@@ -111,7 +115,7 @@ function Lists({ member, name, isOwn = false }: { member: string; name: string; 
 type Draft = { to: string; scope: string; category: string; poll: string; until: string };
 
 /** Returns the command, or throws an Error that names the missing input. */
-function commandOf({ to, scope, category, poll, until }: Draft) {
+function commandOf({ to, scope, category, poll, until }: Draft): Command<'delegation.set'> {
   const end = until ? Date.parse(until) : undefined;
   if (scope === 'category' && !category.trim()) throw new Error('Enter the category first.');
   if (scope === 'poll' && !poll) throw new Error('Choose a poll first.');
@@ -121,13 +125,15 @@ function commandOf({ to, scope, category, poll, until }: Draft) {
   return { kind: 'delegation.set', body: { to: to.trim() || null, ...place, until: end } };
 }
 
-/** Returns the id of the delegate as the cluster spells it, or throws an Error if the delegate cannot vote for the member.
- * @param member who delegates */
+/**
+ * Returns the id of the delegate as the cluster spells it, or throws an Error if the delegate
+ * cannot vote for `member`.
+ */
 async function delegateOf({ to, poll }: { to: string; poll?: string }, member: string) {
   const { id, status } = await needMember(to);
   if (id === member) throw new Error('Enter somebody else: your own vote always counts.');
   if (status !== 'active') throw new Error(`“${id}” is not an active member, and cannot vote.`);
-  const roll = poll && (await get(`${pathOf('polls', poll)}/roll`, { member: id }));
+  const roll = poll && (await get('polls/{id}/roll', { id: poll, member: id }));
   if (roll && !roll.items[0]?.elector) throw new Error(`“${id}” has no vote in this poll.`);
   return id;
 }
@@ -142,18 +148,20 @@ function NewDelegation({ member }: { member: string }) {
     { state: 'open', member, limit: MOST },
     (event) => event.type.startsWith('poll.'),
   );
-  const open = (polls.value?.items ?? []).map(({ id, title }: any) => [id, title]);
+  const open = (polls.value?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   const put = (name: keyof Draft) => (value: string) =>
     setDraft((old) => ({ ...old, [name]: value }));
   const who = draft.to.trim();
   const command = async () => {
     const made = commandOf(draft);
     if (made.body.to === null) return made;
-    const to = await delegateOf({ ...made.body, to: made.body.to }, member).catch((error) => {
-      if (error instanceof Problem) throw error;
-      setWrong(error.message);
-      throw new Error('Correct the id of the member first.');
-    });
+    const to = await delegateOf({ ...made.body, to: made.body.to }, member).catch(
+      (error: unknown) => {
+        if (error instanceof Problem) throw error;
+        setWrong(errorOf(error).message);
+        throw new Error('Correct the id of the member first.');
+      },
+    );
     return { ...made, body: { ...made.body, to } };
   };
   return (
@@ -183,10 +191,14 @@ function NewDelegation({ member }: { member: string }) {
         )}
         <IdInput
           label="Who votes for you"
-          help={`The id of a member.${draft.scope === 'all' ? '' : ' Leave it empty if nobody shall vote for you here.'}`}
+          help={
+            draft.scope === 'all'
+              ? 'The id of a member.'
+              : 'The id of a member. Leave it empty if nobody shall vote for you here.'
+          }
           value={draft.to}
           wrong={wrong}
-          change={(value: string) => {
+          change={(value) => {
             setWrong('');
             put('to')(value);
           }}
@@ -211,7 +223,7 @@ function NewDelegation({ member }: { member: string }) {
               {who
                 ? `The vote of ${who} counts for you too, if you do not vote yourself.`
                 : 'Nobody votes for you in these polls.'}
-            </strong>
+            </strong>{' '}
             Your own vote always counts instead. Everybody can read this. It has an effect only in
             polls that allow it.
           </p>
@@ -222,14 +234,14 @@ function NewDelegation({ member }: { member: string }) {
 }
 
 /** Shows the delegations of a member. */
-export const Delegations = ({ member }: { member: any }) => (
+export const Delegations = ({ member }: { member: Api.Member }) => (
   <Section title="Delegations">
     <Lists member={member.id} name={member.name || member.id} />
   </Section>
 );
 
 /** Shows the reader's own delegations, with a form for a new one. */
-export const OwnDelegations = ({ member }: { member: any }) => (
+export const OwnDelegations = ({ member }: { member: Api.Member }) => (
   <Section title="When you are away">
     <p>Another member can vote for you in polls in which you do not vote.</p>
     <Lists member={member.id} name="" isOwn />
@@ -237,18 +249,20 @@ export const OwnDelegations = ({ member }: { member: any }) => (
   </Section>
 );
 
-/** Says whose vote counts for the reader in an open poll if they do not vote. Only the delegation with the narrowest scope counts. */
-export function Substitute({ poll, member }: { poll: any; member: string }) {
+/**
+ * Says whose vote counts for the reader in an open poll if they do not vote. Only the delegation
+ * with the narrowest scope counts.
+ */
+export function Substitute({ poll, member }: { poll: Api.Poll; member: string }) {
   const own = useDelegations({ member }, member);
   if (!own.value) return null;
   const { items } = own.value;
   const found =
-    items.find((each: Delegation) => each.poll === poll.id) ??
+    items.find((each) => each.poll === poll.id) ??
     items.find(
-      (each: Delegation) =>
-        each.category && each.category.toLowerCase() === poll.category?.toLowerCase(),
+      (each) => each.category && each.category.toLowerCase() === poll.category?.toLowerCase(),
     ) ??
-    items.find((each: Delegation) => !each.poll && !each.category);
+    items.find((each) => !each.poll && !each.category);
   return (
     <p class="quiet small">
       {found?.to ? (

@@ -1,4 +1,5 @@
-// Shows the changes between two texts. Colours, lines, and hidden words for screen readers mark added and removed parts.
+// Shows the changes between two texts. Colours, lines, and hidden words for screen readers mark
+// added and removed parts.
 import { useEffect, useState } from 'preact/hooks';
 
 function Same({
@@ -10,7 +11,11 @@ function Same({
   text: string;
   first: boolean;
   last: boolean;
-  shortened: (text: string, first: boolean, last: boolean) => any;
+  shortened: (
+    text: string,
+    first: boolean,
+    last: boolean,
+  ) => { begin: string; middle: string; end: string };
 }) {
   const [open, setOpen] = useState(false);
   const { begin, middle, end } = shortened(text, first, last);
@@ -43,29 +48,26 @@ export function Diff({ before, after }: { before: string; after: string }) {
   if (parts.every(({ kind }) => kind === 'same')) return <p class="quiet">The text is the same.</p>;
   return (
     <div class="diff">
-      {parts.map(({ kind, text }, i) =>
-        kind === 'same' ? (
-          <Same
-            key={i}
-            text={text}
-            first={i === 0}
-            last={i === parts.length - 1}
-            shortened={tools.shortened}
-          />
-        ) : kind === 'added' ? (
-          <ins>
+      {parts.map(({ kind, text }, i) => {
+        if (kind === 'same')
+          return (
+            <Same
+              key={i}
+              text={text}
+              first={i === 0}
+              last={i === parts.length - 1}
+              shortened={tools.shortened}
+            />
+          );
+        const Mark = kind === 'added' ? 'ins' : 'del';
+        return (
+          <Mark>
             <span class="hidden">{kind}: </span>
             {text}
             <span class="hidden"> (end)</span>
-          </ins>
-        ) : (
-          <del>
-            <span class="hidden">{kind}: </span>
-            {text}
-            <span class="hidden"> (end)</span>
-          </del>
-        ),
-      )}
+          </Mark>
+        );
+      })}
     </div>
   );
 }

@@ -1,5 +1,6 @@
-// The frame around all pages: navigation, number of waiting items, state of the connection, and the member who is signed in.
-import { Component } from 'preact';
+// The frame around all pages: navigation, number of waiting items, state of the connection, and the
+// member who is signed in.
+import { Component, type ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { reloadAll, useAnswer } from '../lib/answer.ts';
 import { useIdentity } from '../lib/keys.ts';
@@ -19,7 +20,10 @@ const PLACES = [
 ];
 /** Pages that work without reading the cluster. */
 const OPEN_PLACES = ['/keys', '/verify'];
-/** Connections are lost for a moment when a server restarts, and clusters elect a leader within a second: nobody needs to know. */
+/**
+ * Shorter outages are not shown, because a restart or the election of a leader takes about a
+ * second.
+ */
 const PATIENCE_MS = 2000;
 const FOUND_MS = 5000;
 
@@ -27,7 +31,7 @@ const isWithin = (place: string, path: string) =>
   place === '/' ? path === '/' : path === place || path.startsWith(`${place}/`);
 
 /** Shows a message in place of a page whose code has thrown an error. */
-export class Boundary extends Component {
+export class Boundary extends Component<object, { problem?: Error }> {
   static getDerivedStateFromError(problem: Error) {
     return { problem };
   }
@@ -37,7 +41,7 @@ export class Boundary extends Component {
   }
 
   render() {
-    const { problem } = this.state as { problem?: Error };
+    const { problem } = this.state;
     if (!problem) return this.props.children;
     return (
       <>
@@ -101,7 +105,7 @@ function Connection({ leaderless }: { leaderless: boolean }) {
       {halted && !lost && (
         <p class="note warn">
           You can read everything, but votes are not counted at the moment, because too few servers
-          of the cluster run.<a href="/cluster">See the cluster</a>
+          of the cluster run. <a href="/cluster">See the cluster</a>
         </p>
       )}
     </div>
@@ -121,7 +125,7 @@ const Count = ({ count, more }: { count: number; more: boolean }) =>
     </>
   );
 
-/** In place of pages that this reader may not see. */
+/** Shown in place of pages that this reader may not see. */
 const MembersOnly = () => (
   <>
     <Heading title="For members">Only members can read here.</Heading>
@@ -134,7 +138,7 @@ const MembersOnly = () => (
   </>
 );
 
-export function Frame({ path, children }: { path: string; children?: any }) {
+export function Frame({ path, children }: { path: string; children?: ComponentChildren }) {
   const { id: member, member: me, chair } = useReader();
   const isVisitor = useIdentity() === null;
   const [menu, setMenu] = useState(false);
@@ -154,7 +158,7 @@ export function Frame({ path, children }: { path: string; children?: any }) {
     { member },
     (event) => event.type !== 'ballot.in' || event.member === member,
   ).value;
-  const count = <Count count={todo?.items.length ?? 0} more={todo?.more} />;
+  const count = <Count count={todo?.items.length ?? 0} more={todo?.more ?? false} />;
   const isClosed =
     isVisitor && start?.reads === 'members' && !OPEN_PLACES.some((place) => isWithin(place, path));
   const places = chair ? [...PLACES, ['/chair', 'Chair']] : PLACES;
@@ -163,10 +167,7 @@ export function Frame({ path, children }: { path: string; children?: any }) {
       <a class="skip" href="#main">
         Skip to the content
       </a>
-      <header
-        class="top"
-        onKeyDown={({ key }: KeyboardEvent) => key === 'Escape' && setMenu(false)}
-      >
+      <header class="top" onKeyDown={({ key }) => key === 'Escape' && setMenu(false)}>
         <div>
           <a class="brand" href="/">
             {start?.name ?? 'Conclave'}
@@ -199,7 +200,7 @@ export function Frame({ path, children }: { path: string; children?: any }) {
           </a>
         </div>
       </header>
-      <main id="main" tabindex="-1">
+      <main id="main" tabindex={-1}>
         <Connection leaderless={start?.leader === '0'} />
         {isClosed ? <MembersOnly /> : children}
       </main>

@@ -1,58 +1,63 @@
 // Form fields whose value is in the state of the page.
+import type { ComponentChildren, InputHTMLAttributes } from 'preact';
 import { Field } from './parts.tsx';
 
-/** Shows a text field. Other attributes are passed to the element. */
-export const Input = ({
-  label,
-  help,
-  wrong,
-  value,
-  change,
-  as: Tag = 'input',
-  ...more
-}: {
-  label: any;
-  help?: any;
+type InputProps = {
+  label: ComponentChildren;
+  help?: ComponentChildren;
   wrong?: string | null;
   value: string;
   change: (value: string) => void;
-  as?: string;
-  [attribute: string]: any;
-}) => (
+  as?: 'textarea';
+  type?: 'number' | 'datetime-local';
+} & Pick<
+  InputHTMLAttributes,
+  'autocapitalize' | 'autocomplete' | 'max' | 'maxlength' | 'min' | 'required' | 'spellcheck'
+>;
+
+/** Shows a text field. Other attributes are passed to the element. */
+export const Input = ({ label, help, wrong, value, change, as, type, ...more }: InputProps) => (
   <Field label={label} help={help} wrong={wrong}>
-    {(attributes: any) => (
-      <Tag
-        value={value}
-        onInput={(event: any) => change(event.target.value)}
-        {...more}
-        {...attributes}
-      />
-    )}
+    {(attributes) => {
+      const onInput = (event: { currentTarget: { value: string } }) =>
+        change(event.currentTarget.value);
+      const shared = { value, onInput, ...more, ...attributes };
+      if (as === 'textarea') return <textarea {...shared} />;
+      // Preact's types need an element for each type of input.
+      if (type === 'number') return <input type="number" {...shared} />;
+      return type ? <input type={type} {...shared} /> : <input {...shared} />;
+    }}
   </Field>
 );
 
 /** Shows an input for an id, without automatic capitals and corrections. */
-export const IdInput = (props: Record<string, any>) => (
+export const IdInput = (props: InputProps) => (
   <Input autocapitalize="none" spellcheck={false} {...props} />
 );
 
 /** Shows a field in which one of several values can be selected. */
-export const Choice = ({
+export const Choice = <Value extends string>({
   label,
   help,
   value,
   change,
   options,
 }: {
-  label: any;
-  help?: any;
-  value: string;
-  change: (value: string) => void;
-  options: [string, string][];
+  label: ComponentChildren;
+  help?: ComponentChildren;
+  value: Value;
+  change: (value: Value) => void;
+  options: [Value, string][];
 }) => (
   <Field label={label} help={help}>
-    {(attributes: any) => (
-      <select onChange={(event: any) => change(event.target.value)} {...attributes}>
+    {(attributes) => (
+      <select
+        onChange={({ currentTarget }) => {
+          const chosen = options[currentTarget.selectedIndex];
+          if (chosen) change(chosen[0]);
+        }}
+        {...attributes}
+      >
         {options.map(([each, text]) => (
           <option value={each} selected={each === value}>
             {text}

@@ -1,7 +1,9 @@
-// Shows how the votes of a poll came about, and the expected turnout. It is loaded only when the reader unfolds it, because it can influence voters.
+// Shows how the votes of a poll came about, and the expected turnout. It is loaded only when the
+// reader unfolds it, because it can influence voters.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { plural } from '../lib/rule.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { plural } from '../lib/numbers.ts';
 import { dayAndTime } from '../lib/time.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 
@@ -30,26 +32,31 @@ export function quorumWords({
     : `will probably be reached between ${first} and ${last}`;
 }
 
-/** the turnout or the quorum of a forecast */
-const Check = ({ part }: { part: any }) => (
+/** Says how often the forecast of the turnout, or of the quorum, was right in the past. */
+const Check = ({ part }: { part: Api.Estimate }) => (
   <span class="quiet small">
     Such a forecast was right in {part.right} of {plural(part.checked, 'earlier poll')}.
   </span>
 );
 
-function Forecast({ forecast: { turnout, quorum, of } }: { forecast: any }) {
+function Forecast({
+  forecast: { turnout, quorum, of },
+}: {
+  forecast: NonNullable<Api.Insight['forecast']>;
+}) {
   const { from, to } = turnout.expected ?? {};
+  const range = from === to ? from : `${from} to ${to}`;
   return (
     <div class="stack tight">
       <h3>Forecast</h3>
       {turnout.expected ? (
         <p>
-          {from === to ? from : `${from} to ${to}`} of {plural(of, 'member')} will probably vote.{' '}
-          <Check part={turnout} />
+          {range} of {plural(of, 'member')} will probably vote. <Check part={turnout} />
         </p>
       ) : (
         <p class="quiet">
-          There is no forecast of the turnout, because {REASONS[turnout.reason] ?? turnout.reason}.
+          There is no forecast of the turnout, because{' '}
+          {REASONS[turnout.reason ?? ''] ?? turnout.reason}.
         </p>
       )}
       {quorum?.expected && (
@@ -65,7 +72,7 @@ function Forecast({ forecast: { turnout, quorum, of } }: { forecast: any }) {
 function Findings({
   insight: { poll, state, ballots, findings, more, independence },
 }: {
-  insight: any;
+  insight: Api.Insight;
 }) {
   if (ballots === 0)
     return (
@@ -86,10 +93,10 @@ function Findings({
               discussion below. The commands show the data.
             </p>
             <ul class="list">
-              {findings.map(({ text, show }: any) => (
+              {findings.map(({ text, show }) => (
                 <li>
                   <p>{text}</p>
-                  {show.map((command: string) => (
+                  {show.map((command) => (
                     <p class="small">
                       <code>{command}</code>
                     </p>
@@ -116,7 +123,7 @@ function Findings({
   );
 }
 
-export function Insight({ poll }: { poll: any }) {
+export function Insight({ poll }: { poll: Api.Poll }) {
   const [open, setOpen] = useState(false);
   const isOpen = poll.state === 'open';
   const answer = useAnswer(
@@ -127,13 +134,13 @@ export function Insight({ poll }: { poll: any }) {
   return (
     <Section title="How the votes came about">
       {isOpen && <p class="quiet">This can influence you. You may want to vote first.</p>}
-      <details onToggle={(event: Event) => setOpen((event.target as HTMLDetailsElement).open)}>
+      <details onToggle={(event) => setOpen(event.currentTarget.open)}>
         <summary>
           {isOpen ? 'Show the expected turnout, and what stands out' : 'Show what stands out'}
         </summary>
         {open && (
           <Loaded from={answer}>
-            {(insight: any) => (
+            {(insight) => (
               <div class="stack">
                 {insight.forecast && <Forecast forecast={insight.forecast} />}
                 <Findings insight={insight} />

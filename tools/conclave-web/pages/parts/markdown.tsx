@@ -3,7 +3,10 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 
 let loaded: typeof import('./markdown_tree.ts') | undefined;
 
-/** Shows Markdown as elements, never as HTML. Its headings begin at `level`. Without the parser, the text is shown unformatted. */
+/**
+ * Shows Markdown as elements, never as HTML. Its headings begin at `level`. Without the parser, the
+ * text is shown unformatted.
+ */
 export function Markdown({ text, level = 3 }: { text: string; level?: number }) {
   const [parser, setParser] = useState(loaded);
   useEffect(() => {

@@ -1,33 +1,42 @@
-// Converts Markdown (GitHub's, with footnotes and front matter) to elements. This module creates each element itself, for known kinds of nodes
-// only. All other content stays text, so a text cannot insert HTML, scripts or pictures from other sites.
+// Converts Markdown (GitHub's, with footnotes and front matter) to elements. This module creates
+// each element itself, for known kinds of nodes only. All other content stays text, so a text
+// cannot insert HTML, scripts or pictures from other sites.
 //
-// AI agents read the source of a text, so people must see every word of it, also those that Markdown usually hides: addresses and titles of links,
-// link definitions, the words after a code fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the x of a
-// task and <br> may turn into formatting. A block whose elements would lose anything else is shown as its source.
+// AI agents read the source of a text, so people must see every word of it, also those that
+// Markdown usually hides: addresses and titles of links, link definitions, the words after a code
+// fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the
+// x of a task and <br> may turn into formatting. A block whose elements would lose anything else is
+// shown as its source.
+import type {
+  Code,
+  FootnoteDefinition,
+  FootnoteReference,
+  Image,
+  ImageReference,
+  Link,
+  LinkReference,
+  List,
+  ListItem,
+  Nodes as Node,
+  Table,
+} from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { gfm } from 'micromark-extension-gfm';
-import { h } from 'preact';
+import { h, isValidElement, type ComponentChildren, type TargetedMouseEvent } from 'preact';
 import { visible } from '../lib/visible.ts';
-import type {
-  Nodes as Node,
-  Link,
-  Image,
-  LinkReference,
-  ImageReference,
-  Code,
-  ListItem,
-  List,
-  FootnoteReference,
-  FootnoteDefinition,
-  Table,
-} from 'mdast';
 
-/** The context of a node. `outline` has the depths of the enclosing headings, and `links` the addresses of links such as [text][name]. */
+/**
+ * The context of a node. `outline` has the depths of the enclosing headings, and `links` the
+ * addresses of links such as [text][name].
+ */
 type State = { source: string; level: number; outline: number[]; links: Map<string, string> };
 
 const HEADING_MOST = 6;
-/** More columns, or more lists and quotations inside each other, would push words off the screen of a phone. */
+/**
+ * More columns, or more lists and quotations inside each other, would push words off the screen of
+ * a phone.
+ */
 const COLUMNS_MOST = 8;
 const NESTING_MOST = 6;
 /** A table breaks longer words first. */
@@ -36,17 +45,29 @@ const WORD_MOST = 14;
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
 const LINE_BREAK = /<br ?\/?>/gi;
-/** Lines between two lines `---` at the start of a text. They begin with a field, after any comments. */
+/**
+ * Lines between two lines `---` at the start of a text. They begin with a field, after any
+ * comments.
+ */
 const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
-/** Marks from which the parser may search the rest of their block. It also searches from punctuation and entities that could end an address. */
+/**
+ * Marks from which the parser may search the rest of their block. It also searches from punctuation
+ * and entities that could end an address.
+ */
 const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
-/** The parser's time grows with the square of the number of marks in a block. Ordinary texts stay far below these limits. */
+/**
+ * The parser's time grows with the square of the number of marks in a block. Ordinary texts stay
+ * far below these limits.
+ */
 const MARKS_MOST = 1000;
 /** The limit for the searches of all blocks together. */
 const SEARCHED_MOST = 16_000_000;
 /** Pictures inside each other cost much more than other marks. */
 const PICTURES_MOST = 30;
-/** Its time also grows with the square of the number of lines, list items and quotation marks in a text. */
+/**
+ * Its time also grows with the square of the number of lines, list items and quotation marks in a
+ * text.
+ */
 const STARTS_MOST = 4000;
 /** The marks of lists, quotations and footnotes at the start of a line. */
 const PREFIX = /^(?:[ \t]*(?:>|\[\^[^\]\s]+]:|(?:[-*+]|\d{1,9}[.)])(?=\s)))+/gm;
@@ -57,7 +78,10 @@ const countOf = (pattern: RegExp, text: string) => text.match(pattern)?.length ?
 
 const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
-/** Estimates how many characters the parser searches in a block. After a "[", it also searches back from each word, but faster. */
+/**
+ * Estimates how many characters the parser searches in a block. After a "[", it also searches back
+ * from each word, but faster.
+ */
 const searchedIn = (block: string) =>
   block.length * countOf(COSTLY, block) +
   (block.includes('[') ? countOf(/\w+|[^\w\s]/g, block) ** 2 / 12 : 0);
@@ -88,7 +112,10 @@ const verbatim = (text: string) => h('p', { class: 'verbatim' }, text);
 const sourceOf = ({ position }: Node, { source }: State) =>
   source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
 
-/** Returns a link or a picture, followed by its target as the author wrote it. Without an allowed address it is only text. */
+/**
+ * Returns a link or a picture, followed by its target as the author wrote it. Without an allowed
+ * address it is only text.
+ */
 function linkOf(node: Link | Image | LinkReference | ImageReference, state: State) {
   const href = safeAddress('url' in node ? node.url : (state.links.get(node.identifier) ?? ''));
   const content =
@@ -120,7 +147,7 @@ const htmlOf = (html: string) =>
 
 /** Returns the level of a heading: one below the enclosing heading, so that no level is skipped. */
 function headingLevel(depth: number, { level, outline }: State) {
-  while (outline.length > 0 && (outline.at(-1) as number) >= depth) outline.pop();
+  while (outline.length > 0 && outline[outline.length - 1] >= depth) outline.pop();
   outline.push(depth);
   return Math.min(level + outline.length - 1, HEADING_MOST);
 }
@@ -128,7 +155,10 @@ function headingLevel(depth: number, { level, outline }: State) {
 const childrenOf = ({ children }: { children: Node[] }, state: State) =>
   children.map((child) => element(child, state));
 
-/** Returns the box of a task, or nothing for another item. `data-mark` is the word of the source that an element stands for. */
+/**
+ * Returns the box of a task, or nothing for another item. `data-mark` is the word of the source
+ * that an element stands for.
+ */
 function boxOf(item: ListItem, state: State) {
   if (typeof item.checked !== 'boolean') return null;
   const mark = /\[(.)]/s.exec(sourceOf(item, state))?.[1];
@@ -146,7 +176,10 @@ function boxOf(item: ListItem, state: State) {
   });
 }
 
-/** Returns a list. Its items have the numbers that the author wrote, and their paragraphs get elements only if the list has blank lines. */
+/**
+ * Returns a list. Its items have the numbers that the author wrote, and their paragraphs get
+ * elements only if the list has blank lines.
+ */
 function listOf({ ordered, spread, children: items }: List, state: State) {
   const contents = (item: ListItem) => {
     const blocks = item.children.map((child) =>
@@ -177,10 +210,10 @@ function listOf({ ordered, spread, children: items }: List, state: State) {
 
 /** Returns the label of a footnote as a button that leads to the note. */
 function referenceOf({ identifier, label }: FootnoteReference) {
-  const onClick = ({ currentTarget }: MouseEvent) => {
+  const onClick = ({ currentTarget }: TargetedMouseEvent<HTMLButtonElement>) => {
     const notes =
-      (currentTarget as Element).closest('.markdown')?.querySelectorAll('div[data-note]') ?? [];
-    ([...notes] as HTMLElement[]).find(({ dataset }) => dataset.note === identifier)?.focus();
+      currentTarget.closest('.markdown')?.querySelectorAll<HTMLElement>('div[data-note]') ?? [];
+    [...notes].find(({ dataset }) => dataset.note === identifier)?.focus();
   };
   return h(
     'sup',
@@ -215,15 +248,20 @@ function frontMatterOf(yaml: string) {
   );
 }
 
-/** Returns the text in elements. */
-function textOf(shown: any): string {
+/** Returns the text that elements show. */
+function textOf(shown: unknown): string {
   if (Array.isArray(shown)) return shown.map(textOf).join('');
-  return shown?.props ? (shown.props['data-mark'] ?? textOf(shown.props.children)) : shown || '';
+  if (!isValidElement(shown)) return typeof shown === 'string' ? shown : '';
+  const props: { 'data-mark'?: string; children?: unknown } = shown.props;
+  return props['data-mark'] ?? textOf(props.children);
 }
 
-/** Returns the least width of each column. Tables never scroll, so a column gets room for its longest word only if all columns can.
- * @param rows the elements of each cell */
-function widthsOf(rows: any[][]) {
+/**
+ * Returns the least width of each column. Tables never scroll, so a column gets room for its
+ * longest word only if all columns can.
+ * @param rows the elements of each cell
+ */
+function widthsOf(rows: ComponentChildren[][]) {
   const letters: number[] = [];
   for (const row of rows) {
     row.forEach((cell, i) => {
@@ -242,7 +280,7 @@ function tableOf({ align, children }: Table, state: State) {
     row.children.map((cell) => childrenOf(cell, state)),
   );
   const widths = widthsOf([head, ...rows]);
-  const row = (cells: any[], name: string) =>
+  const row = (cells: ComponentChildren[], name: string) =>
     h(
       'tr',
       null,
@@ -270,7 +308,7 @@ function tableOf({ align, children }: Table, state: State) {
   );
 }
 
-function element(node: Node, state: State): any {
+function element(node: Node, state: State): ComponentChildren {
   switch (node.type) {
     case 'text':
       return node.value;
@@ -314,14 +352,16 @@ function element(node: Node, state: State): any {
   }
 }
 
-function isTooWide(node: Node, nesting: number = 0): boolean {
+function isTooWide(node: Node, nesting = 0): boolean {
   if (nesting > NESTING_MOST || (node.type === 'tableRow' && node.children.length > COLUMNS_MOST))
     return true;
   const inner = nesting + Number(['list', 'blockquote', 'footnoteDefinition'].includes(node.type));
   return 'children' in node && node.children.some((child) => isTooWide(child, inner));
 }
 
-/** Returns the elements of a block if they show all words of `source`, or else the source itself. */
+/**
+ * Returns the elements of a block if they show all words of `source`, or else the source itself.
+ */
 function blockOf(block: Node, source: string, state: State) {
   const shown = isTooWide(block) ? null : element(block, state);
   return shown && textOf(shown).replace(MARKS, '') === source.replace(MARKS, '')
@@ -335,7 +375,7 @@ function blocksOf(source: string, level: number) {
     extensions: [gfm(), { disable: { null: ['characterReference'] } }],
     mdastExtensions: [gfmFromMarkdown()],
   });
-  const links: Map<string, string> = new Map();
+  const links = new Map<string, string>();
   const collect = (node: Node) => {
     if (node.type === 'definition' && !links.has(node.identifier))
       links.set(node.identifier, node.url);
@@ -353,7 +393,8 @@ function blocksOf(source: string, level: number) {
 
 /** Returns the elements of a text. Its headings begin at `level`. */
 export function markdownElements(text: string, level: number) {
-  const source = visible(text.replace(/^\ufeff/, '')); // editors on Windows begin a file with a byte order mark
+  // Editors on Windows begin a file with a byte order mark.
+  const source = visible(text.replace(/^\ufeff/, ''));
   const front = FRONT_MATTER.exec(source);
   return front
     ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level)]

@@ -1,26 +1,26 @@
 // Warns members of keys that were added to their account from another device.
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { seenKeys, setSeenKeys, useIdentity } from '../lib/keys.ts';
 import { aboutMember } from '../lib/people.ts';
 
-/** @returns the keys in force */
-export const keysInForce = (member: any): any[] =>
-  member.keys.filter((key: any) => key.until === null);
+/** Returns the keys with which the member can sign now. */
+export const keysInForce = (member: Api.MemberGetAnswer) =>
+  member.keys.filter((key) => key.until === null);
 
 function Watch({ member }: { member: string }) {
-  const { value } = useAnswer(pathOf('members', member), {}, aboutMember(member));
-  const [news, setNews] = useState<any[]>([]);
-  const keys = value && keysInForce(value);
-  const names = keys?.map((key: any) => key.key);
+  const { value } = useAnswer('members/{id}', { id: member }, aboutMember(member));
+  const [news, setNews] = useState<Api.MemberKey[]>([]);
+  const keys = value ? keysInForce(value) : [];
+  const names = keys.map((key) => key.key);
   useEffect(() => {
-    if (!names) return;
+    if (!value) return;
     seenKeys(member).then(async (seen) => {
       if (seen === null) await setSeenKeys(member, names);
-      else setNews(keys.filter((key: any) => !seen.includes(key.key)));
+      else setNews(keys.filter((key) => !seen.includes(key.key)));
     });
-  }, [names?.join()]);
+  }, [value && names.join()]);
   const accept = async () => {
     await setSeenKeys(member, names);
     setNews([]);

@@ -1,8 +1,9 @@
 // Lists the changes of a proposal since the reader's last visit.
 import { useEffect, useRef } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
-import { counted } from '../lib/steps.ts';
+import { plural } from '../lib/numbers.ts';
 import { Time } from '../lib/time.tsx';
 
 const COUNTED_MOST = 100;
@@ -13,17 +14,17 @@ export function News({
   member,
   compare,
 }: {
-  proposal: any;
-  reviews: any[];
+  proposal: Api.Proposal;
+  reviews: Api.Review[];
   member: string;
   compare: (revision: string) => void;
 }) {
   const { id, revision, revised } = proposal;
-  const seen = useRef(readKept(`seen-proposal ${id}`)).current;
+  const seen = useRef(readKept<{ revision: string; time: number }>(`seen-proposal ${id}`)).current;
   const on = `proposal/${id}`;
   const comments = useAnswer(seen ? 'comments' : null, {
     on,
-    since: seen?.time + 1,
+    since: seen && seen.time + 1,
     limit: COUNTED_MOST,
   });
   const last = useAnswer(
@@ -45,7 +46,7 @@ export function News({
   const newReviews = reviews.filter(
     (review) => Number(review.time) > seen.time && review.member !== member,
   );
-  const newComments = (comments.value?.items ?? []).filter(({ author }: any) => author !== member);
+  const newComments = (comments.value?.items ?? []).filter(({ author }) => author !== member);
   const newText = Number(revision) > Number(seen.revision);
   if (!newText && newReviews.length === 0 && newComments.length === 0) return null;
   return (
@@ -66,14 +67,14 @@ export function News({
         )}
         {newReviews.length > 0 && (
           <li>
-            <a href="#reviews">{counted(newReviews.length, 'review')}</a>
+            <a href="#reviews">{plural(newReviews.length, 'review')}</a>
           </li>
         )}
         {newComments.length > 0 && (
           <li>
             <a href={`#comment-${newComments[0].comment}`}>
-              {comments.value.more && 'At least '}
-              {counted(newComments.length, 'comment')}
+              {comments.value?.more && 'At least '}
+              {plural(newComments.length, 'comment')}
             </a>
           </li>
         )}

@@ -1,13 +1,16 @@
 // The reader's next action for a proposal, from the cluster's to-do list.
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { waitsFor } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
+import { todoPage } from '../lib/todo.ts';
 import { ReviewForm } from './reviews.tsx';
 
-/** Returns the reader's to-do items about the proposal, including those about its polls and comments. */
-export function useTodo(proposal: any, member: string): any[] {
-  const { id, poll } = proposal;
+/**
+ * Returns the reader's to-do items about the proposal, including those about its polls and
+ * comments.
+ */
+function useTodo({ id, poll }: Api.Proposal, member: string) {
   const todo = useAnswer(
     member ? 'todo' : null,
     { member, limit: 1000 },
@@ -18,102 +21,66 @@ export function useTodo(proposal: any, member: string): any[] {
       event.type.startsWith('poll.'),
   );
   return (todo.value?.items ?? []).filter(
-    (item: any) => item.on === `proposal/${id}` || (item.kind === 'vote' && item.id === poll),
+    (item) => item.on === `proposal/${id}` || (item.kind === 'vote' && item.id === poll),
   );
 }
 
-const button = (href: string, text: string) => (
-  <p>
-    <a class="button main" href={href}>
-      {text}
-    </a>
-  </p>
-);
+/**
+ * Returns the address at which the reader settles an item, or null if this page does not show its
+ * kind.
+ */
+function addressOf(item: Api.TodoItem) {
+  switch (item.kind) {
+    case 'vote':
+    case 'revise':
+      return todoPage(item);
+    case 'stuck':
+      return `/chair/${pathOf('proposals', item.id)}`;
+    case 'question':
+    case 'answered':
+    case 'mention':
+    case 'concern':
+      return `#comment-${item.id}`;
+    case 'task':
+    case 'plan':
+    case 'reassign':
+      return '#tasks';
+    case 'report':
+      return '#discussion';
+    default:
+      return null;
+  }
+}
 
-const ACTIONS: Record<string, (item: any, proposal: any) => any> = {
-  vote: (item) => (
-    <>
-      <p>
-        The vote is open until <Time at={item.due} />, and you have not voted yet.
-      </p>
-      {button(`/${pathOf('polls', item.id)}`, 'Vote')}
-    </>
-  ),
-  revise: (item, { id }) => (
-    <>
-      <p>Reviewers object. Read their reasons below, and revise the text.</p>
-      {button(`/${pathOf('proposals', id, 'revise')}`, 'Revise it')}
-    </>
-  ),
-  question: (item) => (
-    <p>
-      <a href={`#comment-${item.id}`}>A question {item.detail}</a> waits for your answer.
-    </p>
-  ),
-  answered: (item) => (
-    <p>
-      There is an answer to <a href={`#comment-${item.id}`}>your comment</a>. Resolve it if it is
-      settled.
-    </p>
-  ),
-  mention: (item) => (
-    <p>
-      <a href={`#comment-${item.id}`}>A comment {item.detail}</a> mentions you.
-    </p>
-  ),
-  concern: (item) => (
-    <p>
-      <a href={`#comment-${item.id}`}>A concern {item.detail}</a> is open.
-    </p>
-  ),
-  task: (item) => (
-    <p>
-      Your task: <a href="#tasks">{item.detail || item.title}</a>
-      {item.due !== '0' && (
-        <>
-          , due <Time at={item.due} />
-        </>
-      )}
-      .
-    </p>
-  ),
-  plan: () => (
-    <p>
-      It is accepted. Say who does what: <a href="#tasks">add its tasks</a>.
-    </p>
-  ),
-  report: () => (
-    <p>
-      The others want to know how far the work is. <a href="#discussion">Write a comment</a>.
-    </p>
-  ),
-  reassign: () => (
-    <p>
-      A <a href="#tasks">task</a> needs another owner.
-    </p>
-  ),
-  stuck: (item, proposal) => (
-    <>
-      <p>It cannot go on without a chair. It waits for: {waitsFor(proposal)}</p>
-      {button(`/chair/${pathOf('proposals', proposal.id)}`, 'Move it on')}
-    </>
-  ),
-};
-
-export function NextAction({ proposal, member }: { proposal: any; member: string }) {
+export function NextAction({ proposal, member }: { proposal: Api.Proposal; member: string }) {
   const items = useTodo(proposal, member);
   const review = items.some(({ kind }) => kind === 'review');
-  const others = items.filter(({ kind }) => kind in ACTIONS);
+  const others = items.filter((item) => addressOf(item) !== null);
   if (!review && others.length === 0) return null;
   return (
     <section class="card next" aria-labelledby="next">
       <h2 id="next">Your turn</h2>
       {review && <ReviewForm proposal={proposal} />}
-      {others.map((item) => (
-        <div class="stack tight" key={`${item.kind} ${item.id}`}>
-          {ACTIONS[item.kind](item, proposal)}
-        </div>
-      ))}
+      {others.map((item) => {
+        const href = addressOf(item) ?? '';
+        return (
+          <p class="row spread" key={`${item.kind} ${item.id}`}>
+            <span>
+              {item.words?.what}
+              {item.kind === 'task' && `: ${item.detail || item.title}`}
+              {item.due !== '0' && (
+                <span class="quiet">
+                  {' '}
+                  · {item.words?.due} <Time at={item.due} />
+                </span>
+              )}
+            </span>
+            <a class={href.startsWith('#') ? 'button' : 'button main'} href={href}>
+              {item.words?.action}
+            </a>
+          </p>
+        );
+      })}
     </section>
   );
 }

@@ -1,20 +1,13 @@
 // One occurrence of a meeting that repeats.
+import type * as Api from '../lib/answers.d.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Badge } from './parts.tsx';
-
-export type Occurrence = {
-  day: string;
-  status: string;
-  at: string;
-  regular: string;
-  reason: string | null;
-};
 
 /** Shows its regular time, and whether it is cancelled or moved. */
 export const OccurrenceLine = ({
   occurrence: { status, at, regular, reason },
 }: {
-  occurrence: Occurrence;
+  occurrence: Api.Occurrence;
 }) => (
   <>
     {dateTime(Number(regular))} {status === 'cancelled' && <Badge tone="bad">Cancelled</Badge>}

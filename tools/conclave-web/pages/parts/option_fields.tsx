@@ -1,28 +1,36 @@
-// The fields in which a voter answers a question with several options: boxes, scores, or a ranking; vetoes and reviews of single options.
-import { choicesOf, vetoesOf } from '../lib/option_entries.ts';
-import { NONE } from '../lib/options.ts';
+// The fields in which a voter answers a question with several options: boxes, scores, or a ranking;
+// vetoes and reviews of single options.
+import type { Chosen, Entry, Verdict } from '../lib/draft.ts';
+import { approvedIn, choicesOf, rankingIn, scoresIn, vetoesOf } from '../lib/option_entries.ts';
+import { NONE, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { Checkboxes, Choices } from './choices.tsx';
 import { Ranking } from './ranking.tsx';
-import type { Entry } from '../lib/draft.ts';
 
 /** `choose` gets the new answer. */
 type FieldProps = {
-  question: any;
+  question: OptionTally;
   name: string;
-  value: Entry['a'];
-  choose: (a: Entry['a']) => void;
+  value: Chosen;
+  choose: (a: Chosen) => void;
   wrong?: string;
 };
 
-const pairsOf = (options: { id: string; title: string }[]) =>
-  options.map(({ id, title }) => [id, title] as [string, string]);
+const pairsOf = (options: { id: string; title: string }[]): [string, string][] =>
+  options.map(({ id, title }) => [id, title]);
 
 function Approval({ question, name, value, choose, wrong }: FieldProps) {
   const { most } = question.rule;
-  const choices = [...pairsOf(choicesOf(question)), ['abstain', 'Abstain'] as [string, string]];
+  const choices = pairsOf([...choicesOf(question), { id: 'abstain', title: 'Abstain' }]);
+  const approved = approvedIn(value);
   const chosen =
-    value === '' ? [] : value === 'abstain' ? ['abstain'] : value.length === 0 ? [NONE] : value;
+    value === ''
+      ? []
+      : value === 'abstain'
+        ? ['abstain']
+        : approved.length === 0
+          ? [NONE]
+          : approved;
   const answerWith = (id: string) => (id === 'abstain' ? id : id === NONE ? [] : [id]);
   if (most === '1') {
     return (
@@ -34,17 +42,16 @@ function Approval({ question, name, value, choose, wrong }: FieldProps) {
           isList
           choices={choices}
           value={chosen[0] ?? ''}
-          choose={(id: string) => choose(answerWith(id))}
+          choose={(id) => choose(answerWith(id))}
           wrong={wrong}
         />
       </>
     );
   }
   const toggle = (id: string) => {
-    const options = Array.isArray(value) ? value : [];
     if (chosen.includes(id))
-      choose(options.length > 1 ? options.filter((each) => each !== id) : '');
-    else choose(id === 'abstain' || id === NONE ? answerWith(id) : [...options, id]);
+      choose(approved.length > 1 ? approved.filter((each) => each !== id) : '');
+    else choose(id === 'abstain' || id === NONE ? answerWith(id) : [...approved, id]);
   };
   return (
     <>
@@ -74,7 +81,7 @@ const Abstain = ({ isOn, change }: { isOn: boolean; change: (isOn: boolean) => v
 
 function Scores({ question, name, value, choose, wrong }: FieldProps) {
   const { min, max } = question.rule;
-  const scores = typeof value === 'object' ? value : {};
+  const scores = scoresIn(value);
   const put = (id: string, score: string) => {
     const next = { ...scores, [id]: score.trim() };
     choose(Object.values(next).every((each) => each === '') ? '' : next);
@@ -87,7 +94,7 @@ function Scores({ question, name, value, choose, wrong }: FieldProps) {
         Give each option a score from {min} (worst) to {max} (best).
       </p>
       <div class="scores">
-        {question.options.map(({ id, title }: { id: string; title: string }) => (
+        {question.options.map(({ id, title }) => (
           <div class="row spread" key={id}>
             <label for={`${name}${id}`}>{title}</label>
             <input
@@ -99,17 +106,14 @@ function Scores({ question, name, value, choose, wrong }: FieldProps) {
               max={max}
               step="1"
               value={own(scores, id) ?? ''}
-              onInput={(event: any) => put(id, event.target.value)}
+              onInput={(event) => put(id, event.currentTarget.value)}
               aria-invalid={Boolean(wrong) && isWrong(own(scores, id))}
               aria-describedby={wrong ? `${name}-wrong` : undefined}
             />
           </div>
         ))}
       </div>
-      <Abstain
-        isOn={value === 'abstain'}
-        change={(isOn: boolean) => choose(isOn ? 'abstain' : '')}
-      />
+      <Abstain isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')} />
     </>
   );
 }
@@ -118,21 +122,18 @@ const Ranked = ({ question, name, value, choose, wrong }: FieldProps) => (
   <>
     <Ranking
       question={question}
-      value={Array.isArray(value) ? value : []}
-      change={(ranking: string[][]) => choose(ranking.length > 0 ? ranking : '')}
+      value={rankingIn(value)}
+      change={(ranking) => choose(ranking.length > 0 ? ranking : '')}
       describedBy={wrong ? `${name}-wrong` : undefined}
     />
-    <Abstain isOn={value === 'abstain'} change={(isOn: boolean) => choose(isOn ? 'abstain' : '')} />
+    <Abstain isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')} />
   </>
 );
 
 /** Shows the fields for the answer to a question with several options. */
 export function OptionFields(props: FieldProps) {
-  const fields = { approval: Approval, score: Scores } as Record<
-    string,
-    (props: FieldProps) => any
-  >;
-  const Fields = fields[props.question.method] ?? Ranked;
+  const { method } = props.question;
+  const Fields = method === 'approval' ? Approval : method === 'score' ? Scores : Ranked;
   return <Fields {...props} />;
 }
 
@@ -142,13 +143,13 @@ export function OptionVetoes({
   entry,
   change,
 }: {
-  question: any;
+  question: OptionTally;
   entry: Entry;
   change: (values: Partial<Entry>) => void;
 }) {
   const vetoes = vetoesOf(question, entry);
-  const approved = question.method === 'approval' && Array.isArray(entry.a) ? entry.a : [];
-  const ids = question.options.map(({ id }: { id: string }) => id);
+  const approved = question.method === 'approval' ? approvedIn(entry.a) : [];
+  const ids = question.options.map(({ id }) => id);
   const toggle = (id: string) =>
     change({
       vetoes: vetoes.includes(id) ? vetoes.filter((each) => each !== id) : [...vetoes, id],
@@ -179,19 +180,19 @@ export function OptionReviews({
   entry,
   change,
 }: {
-  question: any;
+  question: OptionTally;
   entry: Entry;
   change: (values: Partial<Entry>) => void;
 }) {
   const reviews = entry.reviews ?? {};
-  const put = (id: string, review: string) => {
+  const put = (id: string, review: Verdict | '') => {
     const others = Object.entries(reviews).filter(([each]) => each !== id);
     change({ reviews: Object.fromEntries(review ? [...others, [id, review]] : others) });
   };
   return (
     <fieldset>
-      <legend>Your reviews as an expert for "{question.rule.experts.domain}"</legend>
-      {question.options.map(({ id, title }: { id: string; title: string }) => (
+      <legend>Your reviews as an expert for "{question.rule.experts?.domain}"</legend>
+      {question.options.map(({ id, title }) => (
         <div key={id}>
           <p>{title}</p>
           <Choices
@@ -203,7 +204,7 @@ export function OptionReviews({
               ['', 'No review'],
             ]}
             value={own(reviews, id) ?? ''}
-            choose={(review: string) => put(id, review)}
+            choose={(review) => put(id, review)}
           />
         </div>
       ))}

@@ -1,17 +1,26 @@
 // Small parts that pages share.
+import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
-import { Problem } from '../lib/api.ts';
-import type { Loaded } from '../lib/answer.ts';
+import type { Loading } from '../lib/answer.ts';
+import { isNotFound, Problem } from '../lib/api.ts';
+import { useProblem } from '../lib/problem.ts';
+import type { Tone } from '../lib/tone.ts';
 
-/** Renders `children(value)` when the answer has arrived. Until then it shows that the page is loading, or the error. */
-export function Loaded({ from, children }: { from: Loaded; children: (value: any) => any }) {
+/**
+ * Renders `children(value)` when the answer has arrived. Until then it shows that the page is
+ * loading, or the error.
+ */
+export function Loaded<T>({
+  from,
+  children,
+}: {
+  from: Loading<T>;
+  children: (value: T) => ComponentChildren;
+}) {
   if (from.value !== undefined) return children(from.value);
   if (from.problem)
     return (
-      <Failure
-        problem={from.problem}
-        retry={(from.problem as any).status === 404 ? undefined : from.reload}
-      />
+      <Failure problem={from.problem} retry={isNotFound(from.problem) ? undefined : from.reload} />
     );
   return (
     <p class="quiet loading" role="status">
@@ -60,29 +69,33 @@ export const Heading = ({
   children,
   actions,
 }: {
-  title: any;
-  children?: any;
-  actions?: any;
+  title: ComponentChildren;
+  children?: ComponentChildren;
+  actions?: ComponentChildren;
 }) => (
   <header class="heading">
     <div>
-      <h1 tabindex="-1">{title}</h1>
+      <h1 tabindex={-1}>{title}</h1>
       {children && <p class="lead">{children}</p>}
     </div>
     {actions && <div class="row">{actions}</div>}
   </header>
 );
 
-export const Badge = ({
-  tone = '',
-  children,
-}: {
-  tone?: '' | 'good' | 'bad' | 'warn' | 'accent';
-  children?: any;
-}) => <span class={`badge ${tone}`}>{children}</span>;
+export const Badge = ({ tone = '', children }: { tone?: Tone; children?: ComponentChildren }) => (
+  <span class={`badge ${tone}`}>{children}</span>
+);
 
 /** Shows a section of a page with a heading. */
-export function Section({ title, children, id }: { title: any; children?: any; id?: string }) {
+export function Section({
+  title,
+  children,
+  id,
+}: {
+  title: ComponentChildren;
+  children?: ComponentChildren;
+  id?: string;
+}) {
   const own = useId();
   return (
     <section class="card" aria-labelledby={id ?? own}>
@@ -93,7 +106,13 @@ export function Section({ title, children, id }: { title: any; children?: any; i
 }
 
 /** Shows a message for an empty list, with a suggested action. */
-export const Empty = ({ children, action }: { children?: any; action?: any }) => (
+export const Empty = ({
+  children,
+  action,
+}: {
+  children?: ComponentChildren;
+  action?: ComponentChildren;
+}) => (
   <div class="none">
     <p>{children}</p>
     {action && <p>{action}</p>}
@@ -101,16 +120,16 @@ export const Empty = ({ children, action }: { children?: any; action?: any }) =>
 );
 
 /** Renders `children(shown)` for the first `step` items, and a button that shows `step` more. */
-export function Shortened({
+export function Shortened<T>({
   items,
   step,
   noun,
   children,
 }: {
-  items: any[];
+  items: T[];
   step: number;
   noun: string;
-  children: (shown: any[]) => any;
+  children: (shown: T[]) => ComponentChildren;
 }) {
   const [most, setMost] = useState(step);
   return (
@@ -127,8 +146,10 @@ export function Shortened({
   );
 }
 
-/** Shows a table, whose rows become blocks on phones. Columns are names, or {name, number: true}. Cells are text or elements. The first cell is
- * the heading of its row. */
+/** The name of a table's column. Numbers are aligned to the right. */
+export type Column = string | { name: string; number?: boolean };
+
+/** Shows a table, whose rows become blocks on phones. The first cell is the heading of its row. */
 export function Table({
   caption,
   columns,
@@ -136,8 +157,8 @@ export function Table({
   showCaption = false,
 }: {
   caption: string;
-  columns: (string | { name: string; number?: boolean })[];
-  rows: any[][];
+  columns: Column[];
+  rows: ComponentChildren[][];
   showCaption?: boolean;
 }) {
   const heads = columns.map((column) =>
@@ -176,8 +197,15 @@ export function Table({
   );
 }
 
-/** Shows the main figures at the top of a page: {name: 'Turnout', value: '78 %', note: '71 % the week before'}. */
-export const Figures = ({ items }: { items: { name: string; value: any; note?: any }[] }) => (
+/**
+ * Shows the main figures at the top of a page: {name: 'Turnout', value: '78 %', note: '71 % the
+ * week before'}.
+ */
+export const Figures = ({
+  items,
+}: {
+  items: { name: string; value: ComponentChildren; note?: ComponentChildren }[];
+}) => (
   <dl class="figures">
     {items.map(({ name, value, note }) => (
       <div>
@@ -191,18 +219,20 @@ export const Figures = ({ items }: { items: { name: string; value: any; note?: a
   </dl>
 );
 
-/** Shows a form field with its label, a hint and an error message. `children` gets the attributes for the input:
- *     <Field label="Title" help="A short sentence" wrong=${problem}>${(attributes) => html`<input ...${attributes} />`}</Field> */
+/** The attributes that connect an input with its label, its hint and its error message. */
+type FieldAttributes = { id: string; 'aria-describedby'?: string; 'aria-invalid'?: 'true' };
+
+/** Shows a form field with its label, a hint and an error message. `children` renders the input. */
 export function Field({
   label,
   help,
   wrong,
   children,
 }: {
-  label: any;
-  help?: any;
-  wrong?: any;
-  children: (attributes: Record<string, any>) => any;
+  label: ComponentChildren;
+  help?: ComponentChildren;
+  wrong?: ComponentChildren;
+  children: (attributes: FieldAttributes) => ComponentChildren;
 }) {
   const id = useId();
   const described = [help && `${id}-help`, wrong && `${id}-wrong`].filter(Boolean).join(' ');
@@ -228,20 +258,23 @@ export function Field({
   );
 }
 
-/** Shows a button that runs an asynchronous function. The button is disabled while this runs, and shows the error if it fails. */
+/**
+ * Shows a button that runs an asynchronous function. The button is disabled while this runs, and
+ * shows the error if it fails.
+ */
 export function Action({
   run,
   kind = '',
   children,
   disabled = false,
 }: {
-  run: () => Promise<any>;
+  run: () => Promise<unknown>;
   kind?: '' | 'main' | 'danger';
-  children?: any;
+  children?: ComponentChildren;
   disabled?: boolean;
 }) {
   const [running, setRunning] = useState(false);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const press = async () => {
     if (running) return;
     setRunning(true);

@@ -1,7 +1,8 @@
 // A poll in a list.
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { outcomeOf } from '../lib/rule.ts';
 import { Time } from '../lib/time.tsx';
+import { outcomeTone, type Tone } from '../lib/tone.ts';
 import { Deadline } from './deadline.tsx';
 import { Badge } from './parts.tsx';
 
@@ -9,9 +10,9 @@ const OWN = {
   missing: { tone: 'warn', text: 'Your vote is missing' },
   voted: { tone: 'good', text: 'You have voted' },
   none: { tone: '', text: 'You have no vote here' },
-} as Record<string, { tone: string; text: string }>;
+} as Record<string, { tone: Tone; text: string }>;
 
-function Outcomes({ decisions }: { decisions: any[] }) {
+function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
   const passed = decisions.filter(({ outcome }) => outcome === 'passed').length;
   if (decisions.length > 1)
     return (
@@ -19,22 +20,24 @@ function Outcomes({ decisions }: { decisions: any[] }) {
         {passed} of {decisions.length} passed
       </Badge>
     );
-  return decisions.map(({ outcome }) => (
-    <Badge tone={outcomeOf(outcome).tone}>{outcomeOf(outcome).word}</Badge>
+  return decisions.map(({ outcome, words }) => (
+    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
   ));
 }
 
-/** Shows a poll in a list. `own` is the member's state in an open poll: "missing", "voted" or "none". */
+/**
+ * Shows a poll in a list. `own` is the member's state in an open poll: "missing", "voted" or
+ * "none".
+ */
 export function PollItem({
   poll,
   own,
   decisions = [],
 }: {
-  poll: any;
+  poll: Api.PollSummary;
   own?: string;
-  decisions?: any[];
+  decisions?: Api.Decision[];
 }) {
-  const isOpen = poll.state === 'open';
   return (
     <li>
       <p>
@@ -44,7 +47,7 @@ export function PollItem({
         {own && <Badge tone={OWN[own].tone}>{OWN[own].text}</Badge>}
         <Outcomes decisions={decisions} />
         <span class="quiet">
-          {isOpen ? (
+          {poll.closed_at === null ? (
             <Deadline at={poll.closes_at} />
           ) : (
             <>

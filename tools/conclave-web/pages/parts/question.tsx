@@ -1,35 +1,32 @@
 // A question of a poll: its proposal and rule, and the fields in which a voter answers it.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import {
-  hasVeto,
-  leastBytes,
-  mayReview,
-  mayVeto,
-  mostBytes,
-  takesReason,
-  type Voter,
-} from '../lib/entries.ts';
+import type { Chosen, Entry } from '../lib/draft.ts';
+import { hasVeto, leastBytes, mayReview, mayVeto, meansVeto, mostBytes } from '../lib/entries.ts';
+import { wordIn } from '../lib/option_entries.ts';
+import { hasOptions } from '../lib/options.ts';
 import { Choices } from './choices.tsx';
 import { Markdown } from './markdown.tsx';
 import { OptionFields, OptionReviews, OptionVetoes } from './option_fields.tsx';
 import { Loaded } from './parts.tsx';
 import { RuleOf } from './tally.tsx';
-import type { Entry } from '../lib/draft.ts';
 
-/** Shows the proposal of a question or an option, in the revision under vote. The text is loaded when the reader unfolds it.
- * `title` is that of the option */
+/**
+ * Shows the proposal of a question or an option, in the revision under vote. The text is loaded
+ * when the reader unfolds it. `title` is the option's title.
+ */
 function ProposalOf({ id, revision, title }: { id: string; revision: string; title?: string }) {
   const [open, setOpen] = useState(false);
-  const proposal = useAnswer(open ? pathOf('proposals', id) : null, { revision });
-  const follow = (event: Event) => setOpen((event.target as HTMLDetailsElement).open);
+  const proposal = useAnswer(open ? 'proposals/{id}' : null, { id, revision });
+
   return (
-    <details onToggle={follow}>
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>Read the proposal{title && ` “${title}”`}</summary>
       {open && (
         <Loaded from={proposal}>
-          {({ body }: any) => <Markdown text={body || 'It has no text.'} level={4} />}
+          {({ body }) => <Markdown text={body || 'It has no text.'} level={4} />}
         </Loaded>
       )}
       <p>
@@ -40,13 +37,13 @@ function ProposalOf({ id, revision, title }: { id: string; revision: string; tit
 }
 
 /** Shows the proposal and the rule of a question. */
-export function AboutQuestion({ question }: { question: any }) {
+export function AboutQuestion({ question }: { question: Api.Tally }) {
   const { proposal, options = [], supersedes, replaces } = question;
   return (
     <>
       {proposal && <ProposalOf id={proposal} revision={question.proposal_revision} />}
       {options.map(
-        (option: any) =>
+        (option) =>
           option.proposal && (
             <ProposalOf
               key={option.id}
@@ -65,7 +62,7 @@ export function AboutQuestion({ question }: { question: any }) {
       {replaces.length > 0 && (
         <p>
           If it passes, it replaces{' '}
-          {replaces.map((id: string, i: number) => (
+          {replaces.map((id, i) => (
             <>
               {i > 0 && ', '}
               <a href={`/${pathOf('proposals', id)}`}>{id}</a>
@@ -79,6 +76,11 @@ export function AboutQuestion({ question }: { question: any }) {
   );
 }
 
+/** Tells a voter that their answer is a veto. */
+export const VetoWarning = ({ question }: { question: Api.Tally }) => (
+  <p class="note warn">{question.words?.veto_warning}</p>
+);
+
 const MOST_BUTTONS = 11;
 
 /** Shows the input for a score: radio buttons, or a number field for long scales. */
@@ -90,17 +92,17 @@ function Score({
   wrong,
 }: {
   name: string;
-  rule: any;
+  rule: Api.PolicyMap;
   value: string;
   choose: (value: string) => void;
   wrong?: string;
 }) {
   const [min, max] = [Number(rule.min), Number(rule.max)];
   if (max - min < MOST_BUTTONS) {
-    const scores = Array.from(
-      { length: max - min + 1 },
-      (_, i) => [String(min + i), String(min + i)] as [string, string],
-    );
+    const scores = Array.from({ length: max - min + 1 }, (_, i): [string, string] => [
+      String(min + i),
+      String(min + i),
+    ]);
     return (
       <>
         <p class="help">
@@ -117,7 +119,7 @@ function Score({
       </>
     );
   }
-  const change = (event: Event) => choose((event.target as HTMLInputElement).value.trim());
+
   return (
     <>
       <div class="field score">
@@ -129,7 +131,7 @@ function Score({
           inputmode="numeric"
           autocomplete="off"
           value={value === 'abstain' ? '' : value}
-          onInput={change}
+          onInput={(event) => choose(event.currentTarget.value.trim())}
           aria-describedby={wrong ? `${name}-wrong` : undefined}
           aria-invalid={Boolean(wrong)}
         />
@@ -146,7 +148,7 @@ function Score({
   );
 }
 
-function reasonHelp(question: any, entry: Entry) {
+function reasonHelp(question: Api.Tally, entry: Entry) {
   const [least, most] = [leastBytes(question, entry), mostBytes(question)];
   const { mode, sections } = question.rule.rationale;
   const length =
@@ -169,8 +171,8 @@ const Gates = ({
   entry,
   change,
 }: {
-  question: any;
-  voter: Voter;
+  question: Api.Tally;
+  voter: Api.Voter;
   entry: Entry;
   change: (values: Partial<Entry>) => void;
 }) => (
@@ -188,7 +190,7 @@ const Gates = ({
     )}
     {mayReview(question, voter) && (
       <fieldset>
-        <legend>Your review as an expert for "{question.rule.experts.domain}"</legend>
+        <legend>Your review as an expert for "{question.rule.experts?.domain}"</legend>
         <Choices
           name={`review-${question.question}`}
           label="Your review"
@@ -198,14 +200,17 @@ const Gates = ({
             ['', 'No review'],
           ]}
           value={entry.review}
-          choose={(review: string) => change({ review })}
+          choose={(review) => change({ review })}
         />
       </fieldset>
     )}
   </>
 );
 
-/** Shows the fields for one question. If `isOnly` is true, the heading of the page already has the question. `change` gets the changed values. */
+/**
+ * Shows the fields for one question. If `isOnly` is true, the heading of the page already has the
+ * question. `change` gets the changed values.
+ */
 export function QuestionFields({
   question,
   isOnly,
@@ -214,27 +219,29 @@ export function QuestionFields({
   change,
   problem = {},
 }: {
-  question: any;
+  question: Api.Tally;
   isOnly: boolean;
-  voter: Voter;
+  voter: Api.Voter;
   entry: Entry;
   change: (values: Partial<Entry>) => void;
   problem?: { a?: string; why?: string };
 }) {
   const { rule } = question;
-  // Ids have no slash, so the help for question "a" cannot get the name of the field for question "a-help".
+  // Ids have no slash, so the help for question "a" cannot get the name of the field for question
+  // "a-help".
   const name = `answer-${question.question}/`;
   const reason = `reason-${question.question}/`;
   const required = rule.rationale.mode === 'required' || hasVeto(question, entry);
   const help = reasonHelp(question, entry);
-  const choose = (a: Entry['a']) => change({ a });
+  const isVeto = meansVeto(question, voter, entry);
+  const choose = (a: Chosen) => change({ a });
   return (
     <div class="question">
       <fieldset>
         <legend class={isOnly ? 'hidden' : ''}>{question.title}</legend>
         <AboutQuestion question={question} />
         {voter.elector &&
-          (question.options ? (
+          (hasOptions(question) ? (
             <OptionFields
               question={question}
               name={name}
@@ -243,7 +250,13 @@ export function QuestionFields({
               wrong={problem.a}
             />
           ) : rule.method === 'score' ? (
-            <Score name={name} rule={rule} value={entry.a} choose={choose} wrong={problem.a} />
+            <Score
+              name={name}
+              rule={rule}
+              value={wordIn(entry.a)}
+              choose={choose}
+              wrong={problem.a}
+            />
           ) : (
             <Choices
               name={name}
@@ -253,12 +266,12 @@ export function QuestionFields({
                 ['no', 'No'],
                 ['abstain', 'Abstain'],
               ]}
-              value={entry.a}
+              value={wordIn(entry.a)}
               choose={choose}
               wrong={problem.a}
             />
           ))}
-        {question.options ? (
+        {hasOptions(question) ? (
           <>
             {mayVeto(question, voter) && (
               <OptionVetoes question={question} entry={entry} change={change} />
@@ -270,12 +283,13 @@ export function QuestionFields({
         ) : (
           <Gates question={question} voter={voter} entry={entry} change={change} />
         )}
+        <div role="status">{isVeto && <VetoWarning question={question} />}</div>
         {problem.a && (
           <p class="wrong" id={`${name}-wrong`}>
             {problem.a}
           </p>
         )}
-        {takesReason(question, entry) && (
+        {(rule.rationale.mode !== 'none' || isVeto) && (
           <div class="field">
             <label for={reason}>Your reason{required ? '' : ' (optional)'}</label>
             {help && (
@@ -286,9 +300,7 @@ export function QuestionFields({
             <textarea
               id={reason}
               value={entry.why}
-              onInput={(event: Event) =>
-                change({ why: (event.target as HTMLTextAreaElement).value })
-              }
+              onInput={(event) => change({ why: event.currentTarget.value })}
               aria-describedby={
                 [help && `${reason}-help`, problem.why && `${reason}-wrong`]
                   .filter(Boolean)

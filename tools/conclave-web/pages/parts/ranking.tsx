@@ -1,6 +1,10 @@
-// A list that a voter puts in order: by buttons, by the arrow keys, or by dragging. Screen readers hear the new place of a moved option.
+// A list that a voter puts in order: by buttons, by the arrow keys, or by dragging. Screen readers
+// hear the new place of a moved option.
+import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { ordinal } from '../lib/numbers.ts';
 import { choicesOf, rankingWords } from '../lib/option_entries.ts';
+import type { OptionTally } from '../lib/options.ts';
 import {
   joinAbove,
   moveDown,
@@ -11,17 +15,19 @@ import {
   without,
   type Ranking as Ranks,
 } from '../lib/ranking.ts';
-import { ordinal } from '../lib/rule.ts';
 
 type Option = { id: string; title: string };
 /** The option that is dragged, and the one beside which it would be dropped. */
 type Drag = { id: string; other?: string; after?: boolean };
 
 /** Explains what the order means, and what happens to options without a rank. */
-function meaningOf({ method, rule, none }: any) {
+function meaningOf({ method, rule, none }: OptionTally) {
   if (method === 'stv') {
-    return `Your vote goes to your first choice. What that option does not need, or all of it if the option goes out, moves on to your next one.
-      It never goes to an option that you do not rank.`;
+    return (
+      'Your vote goes to your first choice. What that option does not need, or all of it if ' +
+      'the option goes out, moves on to your next one. ' +
+      'It never goes to an option that you do not rank.'
+    );
   }
   const others =
     rule.unranked === 'skip'
@@ -74,10 +80,13 @@ function Moves({
   );
 }
 
-/** Follows a dragged option. Returns it, and the events of the handle with which an option is dragged. */
+/**
+ * Follows a dragged option. Returns it, and the events of the handle with which an option is
+ * dragged.
+ */
 function useDrag(drop: (id: string, other: string, after: boolean) => void): {
   drag: Drag | null;
-  handle: (id: string) => any;
+  handle: (id: string) => ComponentChildren;
 } {
   const [drag, setDrag] = useState<Drag | null>(null);
   const handle = (id: string) => (
@@ -85,18 +94,18 @@ function useDrag(drop: (id: string, other: string, after: boolean) => void): {
       class="handle"
       aria-hidden="true"
       title="Drag it"
-      onPointerDown={(event: PointerEvent) => {
+      onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.preventDefault(); // otherwise the browser selects text
-        (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
+        event.currentTarget.setPointerCapture(event.pointerId);
         setDrag({ id });
       }}
-      onPointerMove={(event: PointerEvent) => {
+      onPointerMove={(event) => {
         if (!drag) return;
-        const list = (event.currentTarget as HTMLElement).closest('.ranking');
+        const list = event.currentTarget.closest('.ranking');
         const over = document
           .elementFromPoint(event.clientX, event.clientY)
-          ?.closest('[data-option]') as HTMLElement | null | undefined;
+          ?.closest<HTMLElement>('[data-option]');
         if (!over || !list?.contains(over) || over.dataset.option === id) return;
         const { top, height } = over.getBoundingClientRect();
         setDrag({ id, other: over.dataset.option, after: event.clientY > top + height / 2 });
@@ -119,32 +128,33 @@ export function Ranking({
   change,
   describedBy,
 }: {
-  question: any;
+  question: OptionTally;
   value: Ranks;
   change: (ranking: Ranks) => void;
   describedBy?: string;
 }) {
-  const root = useRef<HTMLElement | null>(null);
+  const root = useRef<HTMLDivElement>(null);
   const moved = useRef<{ id: string; button: string } | null>(null);
   const [said, setSaid] = useState('');
   const options = choicesOf(question);
+  const optionOf = (id: string) => options.find((each) => each.id === id);
   const left = options.filter(({ id }) => placeOf(ranking, id) < 0);
   const hasEqual = question.method === 'ranked';
   const put = ({ id, title }: Option, next: Ranks, button: string) => {
     const place = placeOf(next, id);
     moved.current = { id, button };
-    const isShared = next[place]?.length > 1;
+    const shared = next[place]?.length > 1 ? ', with equal ones' : '';
     setSaid(
       place < 0
         ? `${title} is not ranked.`
-        : `${title} is ${ordinal(place + 1)} of ${next.length}${isShared ? ', with equal ones' : ''}.`,
+        : `${title} is ${ordinal(place + 1)} of ${next.length}${shared}.`,
     );
     change(next);
   };
   const { drag, handle } = useDrag((id, other, after) => {
-    const option = options.find((each) => each.id === id) as Option;
+    const option = optionOf(id);
     // An option that is dropped on an unranked option becomes unranked.
-    put(option, putBeside(ranking, id, other, after), '');
+    if (option) put(option, putBeside(ranking, id, other, after), '');
   });
   useLayoutEffect(() => {
     // restores the focus, which a moved element loses
@@ -152,10 +162,10 @@ export function Ranking({
     moved.current = null;
     if (!button) return;
     const buttons = [
-      ...(root.current?.querySelectorAll('[data-option] button:enabled') ?? []),
-    ] as HTMLButtonElement[];
+      ...(root.current?.querySelectorAll<HTMLElement>('[data-option] button:enabled') ?? []),
+    ];
     const own = buttons.filter(
-      (each) => (each.closest('[data-option]') as HTMLElement).dataset.option === id,
+      (each) => each.closest<HTMLElement>('[data-option]')?.dataset.option === id,
     );
     // After "rank", the same button of the next unranked option gets the focus.
     const next = (button === 'rank' ? buttons : own).find((each) => each.dataset.move === button);
@@ -165,11 +175,15 @@ export function Ranking({
     const next = { ArrowUp: moveUp, ArrowDown: moveDown }[event.key];
     if (!next) return;
     event.preventDefault(); // otherwise the page scrolls
-    put(option, next(ranking, option.id), (event.target as HTMLElement).dataset.move ?? '');
+    const button = event.target instanceof HTMLElement ? event.target.dataset.move : undefined;
+    put(option, next(ranking, option.id), button ?? '');
   };
-  const look = (id: string) =>
-    `${drag?.id === id ? 'dragged' : ''} ${drag?.other === id ? (drag.after ? 'drop-after' : 'drop-before') : ''}`;
-  const optionOf = (id: string) => options.find((each) => each.id === id) as Option;
+  const look = (id: string) => {
+    if (drag?.id === id) return 'dragged';
+    if (drag?.other !== id) return '';
+    return drag.after ? 'drop-after' : 'drop-before';
+  };
+
   return (
     <div
       class="ranking"
@@ -184,13 +198,13 @@ export function Ranking({
           {ranking.flatMap((place, i) =>
             place
               .map(optionOf)
-              .filter(Boolean)
+              .filter((option) => option !== undefined)
               .map((option) => (
                 <li
                   key={option.id}
                   data-option={option.id}
                   class={look(option.id)}
-                  onKeyDown={(event: KeyboardEvent) => pressed(event, option)}
+                  onKeyDown={(event) => pressed(event, option)}
                 >
                   <span class="what">
                     {handle(option.id)}
@@ -204,7 +218,7 @@ export function Ranking({
                     option={option}
                     ranking={ranking}
                     hasEqual={hasEqual}
-                    move={(next: Ranks, button: string) => put(option, next, button)}
+                    move={(next, button) => put(option, next, button)}
                   />
                 </li>
               )),

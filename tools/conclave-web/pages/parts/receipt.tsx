@@ -1,5 +1,8 @@
-// The receipt of a ballot. It is fetched once and stored in this browser, and the reader can save it as a file.
+// The receipt of a ballot. It is fetched once and stored in this browser, and the reader can save
+// it as a file.
 import { useEffect, useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
+import { useProblem } from '../lib/problem.ts';
 import {
   download,
   fetchReceipt,
@@ -8,9 +11,15 @@ import {
   type Receipt,
 } from '../lib/receipts.ts';
 
-export function ReceiptOf({ poll, ballot }: { poll: { id: string; title: string }; ballot: any }) {
+export function ReceiptOf({
+  poll,
+  ballot,
+}: {
+  poll: { id: string; title: string };
+  ballot: Api.Ballot;
+}) {
   const [receipt, setReceipt] = useState<Receipt | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const { member, index, position, time } = ballot;
   const load = async () => {
     setProblem(null);
@@ -18,7 +27,7 @@ export function ReceiptOf({ poll, ballot }: { poll: { id: string; title: string 
       const place = { poll: poll.id, title: poll.title, member, index, position, time };
       setReceipt((await savedReceipt(ballot)) ?? (await fetchReceipt(place)));
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
   };
   useEffect(() => {

@@ -1,73 +1,75 @@
-// The figures of a question with several options: bars for approval and score, a table of pairs for ranked, and a table of stages for stv.
-import { titleOf, NONE, openTieOf } from '../lib/options.ts';
+// The figures of a question with several options: bars for approval and score, a table of pairs for
+// ranked, and a table of stages for stv.
+import type * as Api from '../lib/answers.d.ts';
+import { NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
-import {
-  beats,
-  moveOf,
-  preferring,
-  reasonsOf,
-  stageWords,
-  votesOf,
-} from '../lib/result_reasons.ts';
-import { neededWords } from '../lib/rule.ts';
+import { passingShare } from '../lib/tally.ts';
+import { outcomeTone } from '../lib/tone.ts';
+import { message } from '../lib/words.ts';
 import { Badge } from './parts.tsx';
 import { Bar } from './tally_bar.tsx';
 
-/** A question with several options and its result, as the API answers it. */
-type Tally = any;
+/** An stv count has votes in these parts of a vote. */
+const UNITS = 100_000;
+
+/** Returns votes that are given in units: "5.33331". */
+const votesOf = (units: string | number) => String(Number(units) / UNITS);
+
+/** Returns how many voters prefer the first option to the second. */
+const preferring = ({ result }: OptionTally, first: string, second: string) =>
+  Number(result.pairs?.[first][second]);
+
+const beats = (tally: OptionTally, first: string, second: string) =>
+  preferring(tally, first, second) > preferring(tally, second, first);
+
+/** Returns the option whose votes a stage transfers, and why. */
+function moveOf({ what }: Api.Stage) {
+  const [, kind = 'first', id = ''] = /^(surplus|exclusion) of (.*)$/.exec(what) ?? [];
+  return { kind, id };
+}
 
 /** Returns the options that an stv count excluded, in the order of the stages. */
-const outOf = (stages: any[]): string[] =>
+const outOf = (stages: Api.Stage[]): string[] =>
   stages
     .map(moveOf)
     .filter(({ kind }) => kind === 'exclusion')
     .map(({ id }) => id);
 
 /** Returns the ids of all options, the best first. */
-function byResult({ options, result }: Tally): string[] {
+function byResult({ options, result }: OptionTally): string[] {
   const { leading, order = [], stages = [], approvals, sums, first } = result;
   const figures = approvals ?? sums ?? first ?? {};
   const out = outOf(stages); // the first one is the worst
   const listed = options
-    .map(({ id }: { id: string }) => id)
+    .map(({ id }) => id)
     .sort(
-      (a: string, b: string) =>
+      (a, b) =>
         out.indexOf(a) - out.indexOf(b) || Number(figures[b] ?? 0) - Number(figures[a] ?? 0),
     );
   return [
     ...new Set([
       ...leading,
       ...order.flat(),
-      ...listed.filter((id: string) => !out.includes(id)),
+      ...listed.filter((id) => !out.includes(id)),
       ...out.toReversed(),
     ]),
   ];
 }
 
-/** The marks of the leading options in a closed poll, by outcome. */
-const MARKS: Record<string, [string, '' | 'good' | 'warn' | 'bad']> = {
-  passed: ['won', 'good'],
-  tied: ['has a seat', 'good'],
-  no_quorum: ['first', ''],
-  rejected_by_veto: ['vetoed', 'bad'],
-  to_revision: ['vetoed', 'bad'],
-  experts_missing: ['lacks experts', 'warn'],
-};
-
 /** Shows what an option has achieved: "won", "leads", "tied". */
-function Mark({ tally, id, open }: { tally: Tally; id: string; open: boolean }) {
-  if (openTieOf(tally)?.options.includes(id))
+function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boolean }) {
+  const unresolved = tally.result.ties.find(({ by }) => by === 'nobody');
+  if (unresolved?.options.includes(id))
     return (
       <>
         {' '}
         <Badge tone="warn">tied</Badge>
       </>
     );
-  const [word, tone] = !tally.result.leading.includes(id)
-    ? []
-    : open
-      ? ['leads', 'accent']
-      : (MARKS[tally.verdict.outcome] ?? []);
+  if (!tally.result.leading.includes(id)) return null;
+  const { outcome } = tally.verdict;
+  const word = open ? 'leads' : message(`result.mark.${outcome}`);
+  const tone = open ? 'accent' : outcomeTone(outcome);
   return (
     word && (
       <>
@@ -79,7 +81,7 @@ function Mark({ tally, id, open }: { tally: Tally; id: string; open: boolean }) 
 }
 
 /** Shows a bar for each option. */
-function Bars({ tally, open }: { tally: Tally; open: boolean }) {
+function Bars({ tally, open }: { tally: OptionTally; open: boolean }) {
   const {
     method,
     rule,
@@ -90,20 +92,21 @@ function Bars({ tally, open }: { tally: Tally; open: boolean }) {
     open && first
       ? Object.values(first).reduce((sum, votes) => sum + Number(votes), 0)
       : Number(of ?? valid);
-  const share = rule.pass ? Number(rule.pass[0]) / Number(rule.pass[1]) : 0;
+  const share = passingShare(rule);
+  const figures = approvals ?? sums ?? first ?? {};
   const textOf = (id: string) => {
-    if (method !== 'score') return `${(approvals ?? first)[id]} of ${total}`;
-    return total === 0
-      ? 'no score yet'
-      : `average ${Math.round((100 * Number(rule.max) * Number(sums[id])) / total) / 100} of ${rule.max}`;
+    if (method !== 'score') return `${figures[id]} of ${total}`;
+    if (total === 0) return 'no score yet';
+    const average = Math.round((100 * Number(rule.max) * Number(figures[id])) / total) / 100;
+    return `average ${average} of ${rule.max}`;
   };
   const carriedOf = (id: string) => Number(own(carried?.votes, id) ?? 0);
   return (
     <>
-      {rule.pass && <p class="quiet small needed">{neededWords(rule)}</p>}
+      {tally.words?.needed && <p class="quiet small needed">{tally.words?.needed}</p>}
       <ul class="option-bars">
         {byResult(tally).map((id) => {
-          const all = Number((approvals ?? sums ?? first)[id]);
+          const all = Number(figures[id]);
           return (
             <li key={id}>
               <p class="tally-line">
@@ -132,12 +135,12 @@ function Bars({ tally, open }: { tally: Tally; open: boolean }) {
 }
 
 /** Shows for each pair of options how many voters prefer which one. */
-function Pairs({ tally, open }: { tally: Tally; open: boolean }) {
+function Pairs({ tally, open }: { tally: OptionTally; open: boolean }) {
   const ids = [...byResult(tally), ...(tally.none ? [NONE] : [])];
   const nameOf = (id: string) => (id === NONE ? '0' : String(ids.indexOf(id) + 1));
   return (
     <>
-      <div class="scroll" tabindex="0" role="region" aria-label="Comparisons">
+      <div class="scroll" tabindex={0} role="region" aria-label="Comparisons">
         <table class="matrix">
           <caption>How many prefer the option on the left to the one above</caption>
           <thead>
@@ -181,9 +184,9 @@ function Pairs({ tally, open }: { tally: Tally; open: boolean }) {
 }
 
 /** Shows the votes of each option after each stage. */
-function Stages({ tally }: { tally: Tally }) {
-  const { stages, quota, valid } = tally.result;
-  const headOf = (stage: any) => {
+function Stages({ tally }: { tally: OptionTally }) {
+  const { stages = [], quota, valid } = tally.result;
+  const headOf = (stage: Api.Stage) => {
     const { kind, id } = moveOf(stage);
     return {
       first: 'First choices',
@@ -192,25 +195,22 @@ function Stages({ tally }: { tally: Tally }) {
     }[kind];
   };
   const isOver = (id: string, i: number) => outOf(stages.slice(0, i)).includes(id);
-  const [spent, lost] = ['spent', 'lost'].map((name) =>
-    stages.map((stage: any) => Number(stage[name])),
-  );
-  const rest = [
-    ['Nobody', spent],
-    ['Rounded off', lost],
-  ] as [string, number[]][];
+  const rest: [string, number[]][] = [
+    ['Nobody', stages.map(({ spent }) => Number(spent))],
+    ['Rounded off', stages.map(({ lost }) => Number(lost))],
+  ];
   return (
     <>
       <p>
         The quota is {quota} of {valid} votes: an option that reaches it has a seat.
       </p>
-      <div class="scroll" tabindex="0" role="region" aria-label="Stages of the count">
+      <div class="scroll" tabindex={0} role="region" aria-label="Stages of the count">
         <table class="matrix">
           <caption>Votes after each stage</caption>
           <thead>
             <tr>
               <td />
-              {stages.map((stage: any, i: number) => (
+              {stages.map((stage, i) => (
                 <th scope="col" class="number">
                   {i + 1}. {headOf(stage)}
                 </th>
@@ -224,7 +224,7 @@ function Stages({ tally }: { tally: Tally }) {
                   {titleOf(tally, id)}
                   <Mark tally={tally} id={id} open={false} />
                 </th>
-                {stages.map(({ votes, elected }: any, i: number) => (
+                {stages.map(({ votes, elected }, i) => (
                   <td class={`number ${elected.includes(id) ? 'more' : ''}`}>
                     {isOver(id, i) || own(votes, id) === undefined ? (
                       ''
@@ -255,8 +255,8 @@ function Stages({ tally }: { tally: Tally }) {
       <details>
         <summary>What happened at each stage</summary>
         <ol>
-          {stages.map((_: any, i: number) => (
-            <li>{stageWords(tally, i)}</li>
+          {tally.words?.stages.map((sentence) => (
+            <li>{sentence}</li>
           ))}
         </ol>
       </details>
@@ -264,13 +264,16 @@ function Stages({ tally }: { tally: Tally }) {
   );
 }
 
-/** Shows why a question with several options ended as it did, and the figures by which a reader can count again. */
-export function OptionFigures({ tally, open }: { tally: Tally; open: boolean }) {
+/**
+ * Shows why a question with several options ended as it did, and the figures by which a reader can
+ * count again.
+ */
+export function OptionFigures({ tally, open }: { tally: OptionTally; open: boolean }) {
   const { method, result } = tally;
-  const hasStages = method === 'stv' && !open && result.stages.length > 0;
+  const hasStages = method === 'stv' && !open && Boolean(result.stages?.length);
   return (
     <>
-      {reasonsOf(tally).map((text) => (
+      {tally.words?.explanation.map((text) => (
         <p key={text}>{text}</p>
       ))}
       {method === 'ranked' ? (

@@ -1,6 +1,9 @@
 // Reviews of a proposal, and the form for one.
 import { useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
+import type { Verdict } from '../lib/draft.ts';
 import { useKept } from '../lib/kept.ts';
+import { useProblem } from '../lib/problem.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
@@ -11,21 +14,21 @@ import { bytesOf, Writing } from './writing.tsx';
 
 const REASON_MOST = 4096;
 
-/** `former` is the reader's review in this step */
+/** Shows the form for a review. `former` is the reader's earlier review in this step. */
 export function ReviewForm({
   proposal,
   former,
   close,
 }: {
-  proposal: any;
-  former?: any;
+  proposal: Api.Proposal;
+  former?: Api.Review;
   close?: () => void;
 }) {
-  const [draft, setDraft] = useKept(`review ${proposal.id}`, {
-    verdict: former?.verdict ?? '',
-    reason: former?.reason ?? '',
-  });
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [draft, setDraft] = useKept<{ verdict: Verdict | ''; reason: string }>(
+    `review ${proposal.id}`,
+    { verdict: former?.verdict ?? '', reason: former?.reason ?? '' },
+  );
+  const [problem, setProblem] = useProblem();
   const [wrong, setWrong] = useState('');
   const [sending, setSending] = useState(false);
   const send = async (event: Event) => {
@@ -45,11 +48,11 @@ export function ReviewForm({
       setDraft(null);
       close?.();
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
     setSending(false);
   };
-  const choice = (verdict: string, text: string) => (
+  const choice = (verdict: Verdict, text: string) => (
     <label class="choice">
       <input
         type="radio"
@@ -72,7 +75,7 @@ export function ReviewForm({
       <Writing
         label={draft.verdict === 'object' ? 'Your reason' : 'Your reason (optional)'}
         value={draft.reason}
-        change={(reason: string) => setDraft({ ...draft, reason })}
+        change={(reason) => setDraft({ ...draft, reason })}
         most={REASON_MOST}
         rows={3}
         wrong={wrong}
@@ -92,12 +95,12 @@ export function ReviewForm({
   );
 }
 
-/** `compare` shows the changes since a revision */
+/** Lists the reviews, the latest first. `compare` shows the changes since a revision. */
 export const Reviews = ({
   reviews,
   compare,
 }: {
-  reviews: any[];
+  reviews: Api.Review[];
   compare: (revision: string) => void;
 }) => (
   <ul class="list">

@@ -1,96 +1,80 @@
 // The tally of a question: bars with marks for threshold and quorum, and the same numbers as text.
-import {
-  averageOf,
-  conditionsOf,
-  neededWords,
-  outcomeOf,
-  plural,
-  quorumOf,
-  reasonWords,
-  ruleWords,
-  withCarried,
-} from '../lib/rule.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { plural } from '../lib/numbers.ts';
+import { hasOptions } from '../lib/options.ts';
+import { baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';
+import { outcomeTone } from '../lib/tone.ts';
 import { Badge } from './parts.tsx';
 import { OptionFigures } from './result.tsx';
-import { Bar, type Piece } from './tally_bar.tsx';
+import { Bar } from './tally_bar.tsx';
 
-function supportBar({ rule, roll, yes, no, abstain, verdict }: any): {
-  pieces: Piece[];
-  total: number;
-  mark: number;
-} {
-  const share = Number(rule.pass[0]) / Number(rule.pass[1]);
+/** Shows the support for a question without options, with a mark at the threshold. */
+function Support({ tally }: { tally: Api.Tally }) {
+  const { rule, verdict } = tally;
+  const share = passingShare(rule);
   if (rule.method === 'score') {
     const [sum, most] = verdict.support.map(Number);
-    return { pieces: [{ size: sum, tone: 'yes' }], total: most, mark: share * most };
+    return <Bar pieces={[{ size: sum, tone: 'yes' }]} total={most} mark={share * most} />;
   }
-  const [for_, against, abstained] = [yes, no, abstain].map(([, weight]) => Number(weight));
-  const total = {
-    decisive: for_ + against,
-    cast: for_ + against + abstained,
-    eligible: Number(roll.weight),
-  }[rule.base as 'cast'];
+  const { yes, no, abstain } = votesOn(tally);
   const pieces = [
-    { size: for_, tone: 'yes' },
-    ...(rule.base === 'decisive' ? [] : [{ size: abstained, tone: 'abstain' }]),
-    { size: against, tone: 'no' },
+    { size: yes.weight, tone: 'yes' },
+    ...(rule.base === 'decisive' ? [] : [{ size: abstain.weight, tone: 'abstain' }]),
+    { size: no.weight, tone: 'no' },
   ];
-  return { pieces, total, mark: share * total };
+  const total = baseOf(tally);
+  return <Bar pieces={pieces} total={total} mark={share * total} />;
 }
 
-function counts({ rule, yes, no, abstain, scored, ...tally }: any) {
-  const abstained = abstain[0] === '0' ? '' : `, ${abstain[0]} abstained`;
-  if (rule.method === 'score') {
-    const average = averageOf({ scored, ...tally });
-    return average === null
-      ? `No score yet${abstained}`
-      : `Average ${average} of ${rule.max}, from ${plural(scored[0], 'score')}${abstained}`;
-  }
-  return `${yes[0]} yes, ${no[0]} no${abstained}`;
+/** Returns the label of the bar: "4 yes, 2 no, 1 abstained". */
+function counts(tally: Api.Tally) {
+  const { yes, no, abstain, scored, scoreSum } = votesOn(tally);
+  const abstained = abstain.heads === 0 ? '' : `, ${abstain.heads} abstained`;
+  if (tally.rule.method !== 'score') return `${yes.heads} yes, ${no.heads} no${abstained}`;
+  if (scored.weight === 0) return `No score yet${abstained}`;
+  const average = Math.round((scoreSum / scored.weight) * 100) / 100;
+  const scores = plural(scored.heads, 'score');
+  return `Average ${average} of ${tally.rule.max}, from ${scores}${abstained}`;
 }
 
 /** Returns which part of the votes delegates carried: " (1 yes, 2 no by delegates)". */
-function carriedWords({ carried }: any) {
-  const parts = Object.entries({
-    yes: 'yes',
-    no: 'no',
-    abstain: 'abstained',
-    scored: 'scored',
-  }).filter(([name]) => carried && carried[name][0] !== '0');
-  return parts.length > 0
-    ? ` (${parts.map(([name, word]) => `${carried[name][0]} ${word}`).join(', ')} by delegates)`
-    : '';
+function carriedCounts({ carried }: Api.Tally) {
+  if (!carried) return '';
+  const { yes, no, abstain: abstained, scored } = carried;
+  const parts = Object.entries({ yes, no, abstained, scored })
+    .filter(([, [heads]]) => heads !== '0')
+    .map(([word, [heads]]) => `${heads} ${word}`);
+  return parts.length > 0 ? ` (${parts.join(', ')} by delegates)` : '';
 }
 
 /** Shows the outcome of a question so far, with its votes, threshold and quorum. */
-export function TallyOf({ tally: given, open }: { tally: any; open: boolean }) {
-  const tally = given.options ? given : withCarried(given);
-  const { rule, verdict, roll } = tally;
+export function TallyOf({ tally, open }: { tally: Api.Tally; open: boolean }) {
+  const { rule, verdict, roll, words } = tally;
   const quorum = quorumOf(tally);
   const byWeight = rule.quorum?.[2] === 'weight';
   const [answered, of] = rule.quorum
     ? verdict.quorum.map(Number)
     : [Number(tally.answers), Number(roll.heads)];
-  const outcome = outcomeOf(verdict.outcome);
+
   const missing = quorum - answered;
   return (
     <div class="tally">
       <p>
-        <Badge tone={outcome.tone}>{open ? outcome.soFar : outcome.word}</Badge>
-        {(!open || tally.options) && ` ${reasonWords(tally, open)}`}
+        <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>
+        {(!open || tally.options) && ` ${words?.reason}`}
       </p>
-      {tally.options ? (
+      {hasOptions(tally) ? (
         <OptionFigures tally={tally} open={open} />
       ) : (
         <div>
           <p class="tally-line">
             <span>
               {counts(tally)}
-              {carriedWords(given)}
+              {carriedCounts(tally)}
             </span>
-            <span class="quiet">{neededWords(rule)}</span>
+            <span class="quiet">{words?.needed}</span>
           </p>
-          <Bar {...supportBar(tally)} />
+          <Support tally={tally} />
         </div>
       )}
       <div>
@@ -106,32 +90,13 @@ export function TallyOf({ tally: given, open }: { tally: any; open: boolean }) {
         </p>
         <Bar pieces={[{ size: answered, tone: 'turnout' }]} total={of} mark={quorum || undefined} />
       </div>
-      {rule.experts && (
-        <p>
-          {verdict.approvals} of {plural(rule.experts.approvals, 'approval')} by experts,{' '}
-          {plural(verdict.objections, 'objection')}
-        </p>
-      )}
-      {rule.veto && (
-        <p>
-          {verdict.veto[0]} of {plural(verdict.veto[1], 'member')} with a veto used it
-          {tally.options && ' against the leading option'}
-        </p>
-      )}
+      {words?.experts && <p>{words?.experts}</p>}
+      {words?.vetoes && <p>{words?.vetoes}</p>}
     </div>
   );
 }
 
 /** Shows the rule of a question. */
-export function RuleOf({ tally }: { tally: any }) {
-  const { mode, sections } = tally.rule.rationale;
-  const sentences = [
-    ruleWords(tally),
-    ...conditionsOf(tally.rule),
-    tally.none && `Voters who want no option choose “${tally.none}”.`,
-    mode !== 'none' &&
-      sections.length > 0 &&
-      `A reason has the headings “${sections.join('”, “')}”.`,
-  ];
-  return <p class="quiet small">{sentences.filter(Boolean).join(' ')}</p>;
-}
+export const RuleOf = ({ tally }: { tally: Api.Tally }) => (
+  <p class="quiet small">{tally.words?.rule.join(' ')}</p>
+);

@@ -7,7 +7,10 @@ export type Piece = { size: number; tone: string };
 /** The patterns of pieces, which distinguish them without colours. */
 const PATTERNS: Record<string, string> = { no: 'bad', abstain: 'quiet' };
 
-/** Shows a bar from 0 to `total` with its pieces from left to right, and a mark at `mark`. The text beside the bar has the numbers. */
+/**
+ * Shows a bar from 0 to `total` with its pieces from left to right, and a mark at `mark`. The text
+ * beside the bar has the numbers.
+ */
 export function Bar({ pieces, total, mark }: { pieces: Piece[]; total: number; mark?: number }) {
   const id = useId();
   let at = 0;

@@ -1,34 +1,30 @@
 // A list of tasks, and the forms to finish and to add a task. docs/guides/TASKS.md has the rules.
+import type { ComponentChildren, TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf, type Answer as Task } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { needMember } from '../lib/member_id.ts';
+import { useProblem } from '../lib/problem.ts';
+import type { Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime, Time } from '../lib/time.tsx';
-import { Member, type Reader } from './comment.tsx';
+import { pageOf } from '../lib/todo.ts';
+import type { Tone } from '../lib/tone.ts';
+import { Member } from './comment.tsx';
 import { Badge, Empty, Failure, Field, Loaded } from './parts.tsx';
 
-export const TASK_STATES: Record<
-  string,
-  { tone: '' | 'good' | 'bad' | 'warn' | 'accent'; name: string }
-> = {
+export const TASK_STATES: Record<string, { tone: Tone; name: string }> = {
   open: { tone: '', name: 'open' },
   doing: { tone: 'accent', name: 'in progress' },
   done: { tone: 'good', name: 'done' },
   dropped: { tone: '', name: 'dropped' },
 };
 
-export const isUnfinished = ({ status }: Task) => status === 'open' || status === 'doing';
-export const isOverdue = (task: Task) =>
-  isUnfinished(task) && task.due !== '0' && Number(task.due) < Date.now();
+const STATUS_ORDER = ['open', 'doing', 'done', 'dropped'] as const;
 
-/** Returns the page of a task's subject. */
-export const pageOf = (on: string) =>
-  `/${on
-    .replace(/^(proposal|decision|meeting|poll)\//, '$1s/')
-    .split('/')
-    .map(encodeURIComponent)
-    .join('/')}`;
+export const isUnfinished = ({ status }: Api.Task) => status === 'open' || status === 'doing';
+export const isOverdue = (task: Api.Task) =>
+  isUnfinished(task) && task.due !== '0' && Number(task.due) < Date.now();
 
 /** Shows a form that submits a command. */
 function Form({
@@ -40,11 +36,11 @@ function Form({
 }: {
   button: string;
   close?: () => void;
-  send: () => Promise<any>;
+  send: () => Promise<unknown>;
   ready?: boolean;
-  children?: any;
+  children?: ComponentChildren;
 }) {
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [sending, setSending] = useState(false);
   const submit = async (event: Event) => {
     event.preventDefault();
@@ -72,8 +68,8 @@ function Form({
   );
 }
 
-function Change({ task, close }: { task: Task; close: () => void }) {
-  const [status, setStatus] = useState(isUnfinished(task) ? 'done' : 'open');
+function Change({ task, close }: { task: Api.Task; close: () => void }) {
+  const [status, setStatus] = useState<Api.Task['status']>(isUnfinished(task) ? 'done' : 'open');
   const [note, setNote] = useState('');
   const send = () =>
     submitOnce('task.update', {
@@ -91,7 +87,7 @@ function Change({ task, close }: { task: Task; close: () => void }) {
       <fieldset>
         <legend>{task.title} is</legend>
         <div class="row">
-          {Object.entries(TASK_STATES).map(([value, { name }]) => (
+          {STATUS_ORDER.map((value) => (
             <label class="choice">
               <input
                 type="radio"
@@ -99,17 +95,17 @@ function Change({ task, close }: { task: Task; close: () => void }) {
                 checked={status === value}
                 onChange={() => setStatus(value)}
               />
-              {name}
+              {TASK_STATES[value].name}
             </label>
           ))}
         </div>
       </fieldset>
       <Field label="Note" help="Optional: what came out of it, or why it waits">
-        {(attributes: any) => (
+        {(attributes) => (
           <input
             {...attributes}
             value={note}
-            onInput={(event: any) => setNote(event.target.value)}
+            onInput={(event) => setNote(event.currentTarget.value)}
           />
         )}
       </Field>
@@ -118,17 +114,17 @@ function Change({ task, close }: { task: Task; close: () => void }) {
 }
 
 /** Shows the notes of a task. */
-function History({ task }: { task: Task }) {
+function History({ task }: { task: Api.Task }) {
   const answer = useAnswer(
-    pathOf('tasks', task.task, 'history'),
-    { limit: 1000 },
+    'tasks/{task}/history',
+    { task: task.task, limit: 1000 },
     (event) => event.type === 'task.changed' && event.task === task.task,
   );
   return (
     <Loaded from={answer}>
-      {({ items }: any) => (
+      {({ items }) => (
         <ul class="notes small">
-          {items.map((change: any) => (
+          {items.map((change) => (
             <li>
               <span class="quiet">
                 {change.author}, <Time at={change.time} />:
@@ -148,7 +144,7 @@ function Item({
   mayChange,
   showSubject,
 }: {
-  task: Task;
+  task: Api.Task;
   mayChange: boolean;
   showSubject: boolean;
 }) {
@@ -203,14 +199,14 @@ function Item({
   );
 }
 
-/** `manages` is true if the reader may change all of them */
+/** Lists tasks. `manages` is true if the reader may change all of them. */
 export const TaskList = ({
   tasks,
   reader,
   manages = false,
   showSubject = false,
 }: {
-  tasks: Task[];
+  tasks: Api.Task[];
   reader: Reader;
   manages?: boolean;
   showSubject?: boolean;
@@ -239,7 +235,8 @@ function Add({
   close: () => void;
 }) {
   const [task, setTask] = useState({ title: '', owner: reader.id, due: '' });
-  const set = (name: string) => (event: any) => setTask({ ...task, [name]: event.target.value });
+  const set = (name: string) => (event: TargetedEvent<HTMLInputElement>) =>
+    setTask({ ...task, [name]: event.currentTarget.value });
   const past = task.due !== '' && new Date(task.due).getTime() <= Date.now();
   const ownerId = async () =>
     task.owner.trim() === reader.id ? reader.id : (await needMember(task.owner.trim())).id;
@@ -258,13 +255,13 @@ function Add({
       ready={task.title.trim() !== '' && task.owner.trim() !== '' && !past}
     >
       <Field label="What is to be done?">
-        {(attributes: any) => (
-          <input {...attributes} value={task.title} onInput={set('title')} maxlength="250" />
+        {(attributes) => (
+          <input {...attributes} value={task.title} onInput={set('title')} maxlength={250} />
         )}
       </Field>
       {manages && (
         <Field label="Who does it?" help="The id of a member">
-          {(attributes: any) => <input {...attributes} value={task.owner} onInput={set('owner')} />}
+          {(attributes) => <input {...attributes} value={task.owner} onInput={set('owner')} />}
         </Field>
       )}
       <Field
@@ -272,7 +269,7 @@ function Add({
         help="Optional"
         wrong={past && `${dateTime(new Date(task.due).getTime())} is over.`}
       >
-        {(attributes: any) => (
+        {(attributes) => (
           <input {...attributes} type="datetime-local" value={task.due} onInput={set('due')} />
         )}
       </Field>
@@ -290,7 +287,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
   );
   return (
     <Loaded from={answer}>
-      {({ items }: any) => (
+      {({ items }) => (
         <>
           {items.length === 0 && !adding && <Empty>There are no tasks yet.</Empty>}
           <TaskList tasks={items} reader={reader} manages={manages} />
@@ -298,7 +295,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
             <Add
               on={on}
               reader={reader}
-              manages={manages || reader.chair}
+              manages={manages || reader.chair === true}
               close={() => setAdding(false)}
             />
           ) : (

@@ -1,6 +1,7 @@
-// The discussion of a subject: Thread({on: 'proposal/H-001'}).
+// The discussion of a subject.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
 import { useReader } from '../lib/reader.ts';
 import { groupsOf, PAGE, useThread } from '../lib/thread.ts';
@@ -21,12 +22,15 @@ function useCommentInAddress() {
   return number;
 }
 
-/** Returns the number of the latest comment at the reader's last visit, and stores `latest` for the next one. */
+/**
+ * Returns the number of the latest comment at the reader's last visit, and stores `latest` for the
+ * next one.
+ */
 function useSeen(on: string, latest: string | undefined) {
-  const seen = useRef({ on: '', number: null });
-  if (seen.current.on !== on) seen.current = { on, number: readKept(`seen-comment ${on}`) };
+  const seen = useRef<{ on: string; number: string | null }>({ on: '', number: null });
+  if (seen.current.on !== on) seen.current = { on, number: readKept<string>(`seen-comment ${on}`) };
   useEffect(() => {
-    if (latest && Number(latest) > Number(readKept(`seen-comment ${on}`) ?? 0))
+    if (latest && Number(latest) > Number(readKept<string>(`seen-comment ${on}`) ?? 0))
       keep(`seen-comment ${on}`, latest);
   }, [on, latest]);
   return seen.current.number;
@@ -46,7 +50,7 @@ function Open({ on }: { on: string }) {
         <b>Still open{answer.value.more ? ', among others' : ''}:</b>
       </p>
       <ul>
-        {answer.value.items.map(({ comment, author, kind, body }: any) => (
+        {answer.value.items.map(({ comment, author, kind, body }) => (
           <li>
             <a href={`#comment-${comment}`}>
               {kind} by {author}
@@ -60,7 +64,7 @@ function Open({ on }: { on: string }) {
   );
 }
 
-/** a subject such as proposal/H-001, poll/lunch, decision/POLL/QUESTION or meeting/weekly */
+/** Shows the thread `on`: proposal/H-001, poll/lunch, decision/POLL/QUESTION or meeting/weekly. */
 export function Thread({ on, title = 'Discussion' }: { on: string; title?: string }) {
   const reader = useReader();
   const wanted = useCommentInAddress();
@@ -74,10 +78,10 @@ export function Thread({ on, title = 'Discussion' }: { on: string; title?: strin
     target?.focus({ preventScroll: true });
   }, [wanted, thread.loaded]);
   const known = new Map(comments.map((comment) => [comment.comment, comment]));
-  const isFresh = ({ comment, author }: any) =>
+  const isFresh = ({ comment, author }: Api.Comment) =>
     author !== reader.id &&
     (thread.late.has(comment) || (seen !== null && Number(comment) > Number(seen)));
-  const show = (comment: any, above: any) => (
+  const show = (comment: Api.Comment, above: string | null) => (
     <CommentItem
       key={comment.comment}
       comment={comment}
@@ -88,7 +92,7 @@ export function Thread({ on, title = 'Discussion' }: { on: string; title?: strin
           ? (known.get(comment.reply_to) ?? comment.reply_to)
           : null
       }
-      sent={(number: string) => thread.showOwn(number)}
+      sent={(number) => thread.showOwn(number)}
     />
   );
   return (
@@ -146,7 +150,7 @@ export function Thread({ on, title = 'Discussion' }: { on: string; title?: strin
           </>
         )}
       </p>
-      <Compose on={on} done={(number: string) => thread.showOwn(number)} />
+      <Compose on={on} done={(number) => thread.showOwn(number)} />
     </Section>
   );
 }

@@ -1,10 +1,13 @@
 // Lists of the ballots with their reasons, and of the members who have not voted.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import { list, pathOf } from '../lib/api.ts';
-import { answerWords } from '../lib/entries.ts';
-import { plural } from '../lib/rule.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { pathOf } from '../lib/api.ts';
+import { answerWords, type Given } from '../lib/entries.ts';
+import { plural } from '../lib/numbers.ts';
+import { readList } from '../lib/pages.ts';
 import { Time } from '../lib/time.tsx';
+import { answerTone } from '../lib/tone.ts';
 import { Badge, Empty, Loaded, Section } from './parts.tsx';
 
 const PAGE = 200; // ballots that are loaded before the reader asks for more
@@ -13,7 +16,7 @@ const SHOWN = 10;
 const Member = ({ id }: { id: string }) => <a href={`/${pathOf('members', id)}`}>{id}</a>;
 
 /** Shows who cast a ballot, with the model that it names. */
-const Voter = ({ ballot: { member, by } }: { ballot: any }) => (
+const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
   <>
     <Member id={member} />
     {by && (
@@ -28,39 +31,36 @@ const Voter = ({ ballot: { member, by } }: { ballot: any }) => (
   </>
 );
 
-/** Returns the beginning of a list, and `showMore`, which loads more of it. */
-function useList(path: string, cursor: string, poll: any, wanted: boolean = true) {
+/**
+ * Returns the beginning of a poll's list, and `showMore`, which loads more of it. Loads nothing if
+ * `name` is null.
+ */
+function useList<T>(name: string | null, poll: Api.Poll, load: (most: number) => Promise<T>) {
   const [most, setMost] = useState(PAGE);
-  const load = async () => {
-    const items = await list(path, { limit: Math.min(most + 1, 1000) }, cursor, most + 1);
-    return { items: items.slice(0, most), more: items.length > most };
-  };
   const loaded = useLoaded(
-    wanted ? `${path} ${most}` : null,
-    load,
+    name && `${name} ${poll.id} ${most}`,
+    () => load(most),
     (event) => event.poll === poll.id,
   );
   return { loaded, showMore: () => setMost(most * 5) };
 }
 
-const questionOf = ({ questions }: any, { q }: { q: string }) =>
-  questions.find(({ question }: any) => question === q);
+const questionOf = ({ questions }: Api.Poll, { q }: { q: string }) =>
+  questions.find(({ question }) => question === q);
+
+/** Returns the title of each question that a ballot answers, with the answer in words. */
+const wordsOf = (poll: Api.Poll, { answers }: Api.Ballot) =>
+  answers.map((given) => {
+    const question = questionOf(poll, given);
+    return [question?.title ?? given.q, answerWords(question, given)];
+  });
 
 /** Shows the ballots without reasons, grouped by answer to save space. */
-function Silent({ poll, ballots }: { poll: any; ballots: any[] }) {
-  const groups: Map<string, any[]> = new Map();
-  for (const ballot of ballots) {
-    const answer = JSON.stringify(
-      ballot.answers.map((given: any) => {
-        const question = questionOf(poll, given);
-        return [question.title, answerWords(question, given)];
-      }),
-    );
-    groups.set(answer, [...(groups.get(answer) ?? []), ballot]);
-  }
-  return [...groups].map(([answers, members]) => (
+function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
+  const groups = Map.groupBy(ballots, (ballot) => JSON.stringify(wordsOf(poll, ballot)));
+  return [...groups.values()].map((members) => (
     <p>
-      {JSON.parse(answers).map(([title, words]: string[], i: number) => (
+      {wordsOf(poll, members[0]).map(([title, words], i) => (
         <>
           {i > 0 && '; '}
           {poll.questions.length > 1 && `${title}${title.endsWith('?') ? '' : ':'} `}
@@ -77,13 +77,11 @@ function Silent({ poll, ballots }: { poll: any; ballots: any[] }) {
   ));
 }
 
-const Answer = ({ question, answer }: { question: any; answer: any }) => (
-  <Badge tone={{ yes: 'good', no: 'bad' }[answer.a as 'yes'] ?? ''}>
-    {answerWords(question, answer)}
-  </Badge>
+const Answer = ({ question, answer }: { question?: Api.Tally; answer: Given }) => (
+  <Badge tone={answerTone(answer.a)}>{answerWords(question, answer)}</Badge>
 );
 
-function Reasons({ poll, ballot }: { poll: any; ballot: any }) {
+function Reasons({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) {
   const isSingle = poll.questions.length === 1;
   return (
     <li>
@@ -99,21 +97,19 @@ function Reasons({ poll, ballot }: { poll: any; ballot: any }) {
         </span>
         <span class="quiet small">
           <Time at={ballot.time} /> ·{' '}
-          <a
-            href={`/verify?poll=${encodeURIComponent(poll.id)}&member=${encodeURIComponent(ballot.member)}`}
-          >
+          <a href={`/verify?${new URLSearchParams({ poll: poll.id, member: ballot.member })}`}>
             Receipt<span class="hidden"> of {ballot.member}</span>
           </a>
         </span>
       </p>
-      {ballot.answers.map((answer: any) => {
+      {ballot.answers.map((answer) => {
         const question = questionOf(poll, answer);
         return (
           <div key={answer.q}>
             {!isSingle && (
               <>
-                <p class="quiet clipped" title={question.title}>
-                  {question.title}
+                <p class="quiet clipped" title={question?.title}>
+                  {question?.title}
                 </p>
                 <Answer question={question} answer={answer} />
               </>
@@ -127,16 +123,16 @@ function Reasons({ poll, ballot }: { poll: any; ballot: any }) {
 }
 
 /** Returns the ballots without their answers to questions that `poll` does not list. */
-function ballotsOn({ questions }: any, ballots: any[]) {
-  const ids = new Set(questions.map(({ question }: any) => question));
+function ballotsOn({ questions }: Api.Poll, ballots: Api.Ballot[]) {
+  const ids = new Set(questions.map(({ question }) => question));
   return ballots
-    .map((ballot) => ({ ...ballot, answers: ballot.answers.filter(({ q }: any) => ids.has(q)) }))
+    .map((ballot) => ({ ...ballot, answers: ballot.answers.filter(({ q }) => ids.has(q)) }))
     .filter(({ answers }) => answers.length > 0);
 }
 
-const hasReason = (ballot: any) => ballot.answers.some(({ why }: any) => why);
+const hasReason = (ballot: Api.Ballot) => ballot.answers.some(({ why }) => why);
 
-function WithReasons({ poll, ballots }: { poll: any; ballots: any[] }) {
+function WithReasons({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
   const [most, setMost] = useState(SHOWN);
   return (
     ballots.length > 0 && (
@@ -157,12 +153,14 @@ function WithReasons({ poll, ballots }: { poll: any; ballots: any[] }) {
 }
 
 /** Shows the ballots of a poll, or of some of its questions. Ballots with reasons come first. */
-export function Ballots({ poll }: { poll: any }) {
-  const { loaded, showMore } = useList(pathOf('polls', poll.id, 'ballots'), 'member', poll);
+export function Ballots({ poll }: { poll: Api.Poll }) {
+  const { loaded, showMore } = useList('ballots', poll, (most) =>
+    readList('polls/{poll}/ballots', { poll: poll.id }, 'member', most),
+  );
   return (
     <Section title="Votes and reasons">
       <Loaded from={loaded}>
-        {({ items, more }: any) => {
+        {({ items, more }) => {
           const ballots = ballotsOn(poll, items);
           return (
             <>
@@ -185,14 +183,16 @@ export function Ballots({ poll }: { poll: any }) {
 }
 
 /** Lists the members who have not voted. The roll is loaded when the reader unfolds the list. */
-export function Missing({ poll }: { poll: any }) {
+export function Missing({ poll }: { poll: Api.Poll }) {
   const [open, setOpen] = useState(false);
-  const { loaded, showMore } = useList(pathOf('polls', poll.id, 'roll'), 'member', poll, open);
+  const { loaded, showMore } = useList(open ? 'roll' : null, poll, (most) =>
+    readList('polls/{id}/roll', { id: poll.id }, 'member', most),
+  );
   const count = Number(poll.roll.heads) - Number(poll.voted);
   const who = poll.state === 'open' ? 'not voted yet' : 'did not vote';
   if (count === 0) return <p>Everybody has voted.</p>;
   return (
-    <details onToggle={(event: Event) => setOpen((event.target as HTMLDetailsElement).open)}>
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         {poll.state === 'open'
           ? `${plural(count, 'member has', 'members have')}`
@@ -201,12 +201,12 @@ export function Missing({ poll }: { poll: any }) {
       </summary>
       {open && (
         <Loaded from={loaded}>
-          {({ items, more }: any) => (
+          {({ items, more }) => (
             <>
               <p>
                 {items
-                  .filter(({ elector, voted }: any) => elector && !voted)
-                  .map(({ member, carried_by: by }: any, i: number) => (
+                  .filter(({ elector, voted }) => elector && !voted)
+                  .map(({ member, carried_by: by }, i) => (
                     <>
                       {i > 0 && ', '}
                       <Member id={member} />

@@ -1,8 +1,7 @@
 // The steps of a proposal on its track: past, present and future ones.
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf } from '../lib/api.ts';
-import { stepText } from '../lib/policy_text.ts';
-import { nameWords, phaseOf, waitsFor } from '../lib/steps.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { nameWords, phaseOf } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Loaded } from './parts.tsx';
 
@@ -18,8 +17,8 @@ const ENDS: Record<string, string> = {
   withdrawn: 'withdrawn',
 };
 
-/** the present step */
-const Deadline = ({ step }: { step: any }) =>
+/** Shows when the present step ends. */
+const Deadline = ({ step }: { step: Api.Step }) =>
   step.due !== '0' && (
     <p class="small">
       {step.late ? (
@@ -34,37 +33,40 @@ const Deadline = ({ step }: { step: any }) =>
     </p>
   );
 
-/** `step` is one of the track's */
+/** Shows step `number` of the proposal's track. `text` describes it. */
 function Step({
   proposal,
   number,
-  step,
+  name,
+  text,
   ended,
 }: {
-  proposal: any;
+  proposal: Api.Proposal;
   number: number;
-  step: any;
+  name: string;
+  text?: string;
   ended: boolean;
 }) {
-  const at = Number(proposal.step.number);
+  const { step } = proposal;
+  const at = Number(step?.number);
   const present = !ended && number === at;
-  const past = number < at || (ended && number === at && proposal.step.state === 'done');
+  const past = number < at || (ended && number === at && step?.state === 'done');
   return (
     <li
       class={present ? 'present' : past ? 'past' : ''}
       aria-current={present ? 'step' : undefined}
     >
       <p>
-        <b>{nameWords(step.name)}</b>
+        <b>{nameWords(name)}</b>
         <span class="hidden">{past ? ', done' : present ? ', now' : ', later'}</span>
       </p>
       {present ? (
         <>
-          <p class="small">{waitsFor(proposal)}</p>
-          <Deadline step={proposal.step} />
+          <p class="small">{proposal.words?.waits_for}</p>
+          {step && <Deadline step={step} />}
         </>
       ) : (
-        !past && !ended && <p class="quiet small">{stepText(step)}</p>
+        !past && !ended && <p class="quiet small">{text}</p>
       )}
     </li>
   );
@@ -73,15 +75,15 @@ function Step({
 /** Lists the past steps in order, with the reasons that chairs gave. */
 function History({ id }: { id: string }) {
   const answer = useAnswer(
-    pathOf('proposals', id, 'steps'),
-    { limit: 1000 },
+    'proposals/{id}/steps',
+    { id, limit: 1000 },
     (event) => event.type === 'proposal.step' && event.proposal === id,
   );
   return (
     <Loaded from={answer}>
-      {({ items }: any) => (
+      {({ items }) => (
         <ol class="notes small">
-          {items.map((step: any) => (
+          {items.map((step) => (
             <li>
               <b>{nameWords(step.step)}</b>, <Time at={step.since} />
               {step.end && (
@@ -98,19 +100,26 @@ function History({ id }: { id: string }) {
   );
 }
 
-export function Way({ proposal }: { proposal: any }) {
+export function Way({ proposal }: { proposal: Api.Proposal }) {
   const { id, track, step } = proposal;
-  const definition = useAnswer(step ? pathOf('tracks', track) : null, { version: step?.version });
+  const definition = useAnswer(step ? 'tracks/{id}' : null, { id: track, version: step?.version });
   const ended = phaseOf(proposal) === 'ended';
   if (!step)
     return <p>{ended ? 'It waits for nothing any more.' : 'A chair opens a poll about it.'}</p>;
   return (
     <>
       <Loaded from={definition}>
-        {({ track: { steps } }: any) => (
+        {({ track: { steps }, words }) => (
           <ol class="way">
-            {steps.map((each: any, i: number) => (
-              <Step key={each.name} proposal={proposal} number={i + 1} step={each} ended={ended} />
+            {steps.map((each, i) => (
+              <Step
+                key={each.name}
+                proposal={proposal}
+                number={i + 1}
+                name={each.name}
+                text={words?.steps[i]}
+                ended={ended}
+              />
             ))}
           </ol>
         )}

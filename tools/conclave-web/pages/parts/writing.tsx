@@ -1,14 +1,16 @@
 // A text field for Markdown with a preview, which completes the ids of members after "@".
+import type { ComponentChildren, RefObject } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
 import { findMembers, startedMention } from '../lib/mention.ts';
+import { plural } from '../lib/numbers.ts';
 import { Markdown } from './markdown.tsx';
-import type { RefObject } from 'preact';
 
 export const bytesOf = (text: string) => new TextEncoder().encode(text).length;
 
 /** Completes mentions in a text field. */
-function useMentions(field: RefObject<HTMLTextAreaElement>, change: (text: string) => void) {
-  const [found, setFound] = useState<any[]>([]);
+function useMentions(field: RefObject<HTMLTextAreaElement | null>, change: (text: string) => void) {
+  const [found, setFound] = useState<Api.Member[]>([]);
   const [active, setActive] = useState(0);
   const asked = useRef(0);
   const look = async () => {
@@ -24,7 +26,7 @@ function useMentions(field: RefObject<HTMLTextAreaElement>, change: (text: strin
     asked.current += 1;
     setFound([]);
   };
-  const take = (id: string) => {
+  const insert = (id: string) => {
     const area = field.current;
     if (!area) return;
     const from =
@@ -38,15 +40,15 @@ function useMentions(field: RefObject<HTMLTextAreaElement>, change: (text: strin
     if (found.length === 0) return;
     const step = { ArrowDown: 1, ArrowUp: found.length - 1 }[event.key];
     if (step) setActive((active + step) % found.length);
-    else if (event.key === 'Enter' || event.key === 'Tab') take(found[active].id);
+    else if (event.key === 'Enter' || event.key === 'Tab') insert(found[active].id);
     else if (event.key === 'Escape') close();
     else return;
     event.preventDefault();
   };
-  return { found, active, look, take, press, close };
+  return { found, active, look, insert, press, close };
 }
 
-/** `most` is the limit in bytes; `submit` runs on Ctrl+Enter */
+/** Shows the field. `most` is its limit in bytes, and `submit` runs on Ctrl+Enter. */
 export function Writing({
   label,
   value,
@@ -58,28 +60,25 @@ export function Writing({
   rows = 4,
   submit,
 }: {
-  label: any;
+  label: ComponentChildren;
   value: string;
   change: (text: string) => void;
   most: number;
-  help?: any;
-  wrong?: any;
+  help?: ComponentChildren;
+  wrong?: ComponentChildren;
   focus?: boolean;
   rows?: number;
   submit?: () => void;
 }) {
   const id = useId();
-  const field = useRef<any>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
   const [preview, setPreview] = useState(false);
-  const { found, active, look, take, press, close } = useMentions(field, change);
+  const { found, active, look, insert, press, close } = useMentions(field, change);
   useLayoutEffect(() => {
     if (focus) field.current?.focus();
   }, []);
   const tooLong = bytesOf(value) - most;
-  const problem =
-    wrong ||
-    (tooLong > 0 &&
-      `This is too long by ${tooLong.toLocaleString('en')} ${tooLong === 1 ? 'character' : 'characters'}.`);
+  const problem = wrong || (tooLong > 0 && `This is too long by ${plural(tooLong, 'character')}.`);
   const keyDown = (event: KeyboardEvent) => {
     if (submit && event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit();
     else press(event);
@@ -112,8 +111,8 @@ export function Writing({
           ref={field}
           rows={rows}
           value={value}
-          onInput={(event: any) => {
-            change(event.target.value);
+          onInput={(event) => {
+            change(event.currentTarget.value);
             look();
           }}
           onKeyDown={keyDown}
@@ -132,9 +131,9 @@ export function Writing({
                 id={`${id}-${i}`}
                 role="option"
                 aria-selected={i === active}
-                onMouseDown={(event: Event) => {
+                onMouseDown={(event) => {
                   event.preventDefault();
-                  take(member.id);
+                  insert(member.id);
                 }}
               >
                 <b>{member.id}</b>
@@ -150,7 +149,7 @@ export function Writing({
         )}
         <span class="hidden" role="status">
           {found.length > 0 &&
-            `${found.length} ${found.length === 1 ? 'member' : 'members'}: choose with the arrow keys and Enter`}
+            `${plural(found.length, 'member')}: choose with the arrow keys and Enter`}
         </span>
       </div>
       {problem && (

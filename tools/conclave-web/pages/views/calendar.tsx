@@ -1,8 +1,10 @@
 // Meetings and deadlines by day, with the address for calendar programs.
+import type { TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
-import { useLoaded, useAnswer } from '../lib/answer.ts';
-import { get, list, pathOf } from '../lib/api.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { list } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { navigate } from '../lib/router.ts';
@@ -33,32 +35,38 @@ export function pageOf(uid: string) {
   const [, kind, rest] = /^([a-z]+)-(.*)@/.exec(uid) ?? [];
   if (kind === 'task') return '/tasks';
   const id = kind === 'step' || kind === 'report' ? rest.replace(/-\d+$/, '') : rest;
-  return kind in PLACES ? `/${pathOf(PLACES[kind], id)}` : null;
+  return kind in PLACES ? `/${pathOf(PLACES[kind], id)}` : undefined;
 }
 
-/** Lists the next occurrences of meetings, and the deadlines of all members or of one member, the earliest first. */
-async function loadEvents(member: string | undefined) {
+/** A meeting or a deadline. */
+type Dated = {
+  uid: string;
+  title: string;
+  at: string;
+  place?: string | null;
+  repeat?: string | null;
+};
+
+/**
+ * Lists the next occurrences of meetings, and the deadlines of all members or of one member, the
+ * earliest first.
+ */
+async function loadEvents(member: string | undefined): Promise<Dated[]> {
   const [calendar, meetings] = await Promise.all([
     get('calendar', { format: 'json', member }),
     list('meetings', { coming: true }, 'id'),
   ]);
-  const coming = meetings
-    .filter(({ next }) => next)
-    .map(({ id, title, next, repeat, place }) => ({
-      uid: `meeting-${id}@`,
-      title,
-      at: next,
-      place,
-      repeat,
-    }));
+  const coming = meetings.flatMap(({ id, title, next, repeat, place }) =>
+    next ? { uid: `meeting-${id}@`, title, at: next, place, repeat } : [],
+  );
   const deadlines = calendar.items.filter(
-    ({ uid, cancelled }: any) => !uid.startsWith('meeting-') && !cancelled,
+    ({ uid, cancelled }) => !uid.startsWith('meeting-') && !cancelled,
   );
   return [...coming, ...deadlines].sort((a, b) => Number(a.at) - Number(b.at));
 }
 
-function Days({ items }: { items: any[] }) {
-  const days: Map<string, any[]> = new Map();
+function Days({ items }: { items: Dated[] }) {
+  const days = new Map<string, Dated[]>();
   const now = Date.now();
   for (const item of items) {
     const day = Number(item.at) < now && !item.repeat ? 'Overdue' : dayOf(Number(item.at));
@@ -103,7 +111,7 @@ function Days({ items }: { items: any[] }) {
 
 function Subscribe({ member }: { member: string | undefined }) {
   const [copied, setCopied] = useState(false);
-  const start = useAnswer('').value;
+  const start = useAnswer('', {}).value;
   const address = urlOf(`/api/v1/calendar${member ? `?member=${encodeURIComponent(member)}` : ''}`);
   const copy = async () => {
     await navigator.clipboard.writeText(address);
@@ -123,12 +131,12 @@ function Subscribe({ member }: { member: string | undefined }) {
             up to date by itself.
           </p>
           <Field label="Address">
-            {(attributes: any) => (
+            {(attributes) => (
               <input
                 {...attributes}
                 readonly
                 value={address}
-                onFocus={(event: any) => event.target.select()}
+                onFocus={(event) => event.currentTarget.select()}
               />
             )}
           </Field>
@@ -157,14 +165,15 @@ export function Calendar({ search }: { search: URLSearchParams }) {
   const { id, chair } = useReader();
   const own = id !== '' && search.get('show') !== 'all';
   const member = own ? id : undefined;
-  const isKnown = useIdentity() !== undefined; // until then, the page would load the calendar of all members
+  // Until then, the page would load the calendar of all members.
+  const isKnown = useIdentity() !== undefined;
   const events = useLoaded(
     isKnown ? `calendar of ${member}` : null,
     () => loadEvents(member),
     (event) => !event.type.startsWith('ballot.') && !event.type.startsWith('comment.'),
   );
-  const show = (event: any) =>
-    navigate(event.target.checked ? '/calendar' : '/calendar?show=all', { replace: true });
+  const show = (event: TargetedEvent<HTMLInputElement>) =>
+    navigate(event.currentTarget.checked ? '/calendar' : '/calendar?show=all', { replace: true });
   return (
     <>
       <Heading
@@ -188,9 +197,9 @@ export function Calendar({ search }: { search: URLSearchParams }) {
       <div class="columns">
         <div class="stack">
           <Loaded from={events}>
-            {(items: any[]) => (
+            {(items) => (
               <Shortened items={items} step={EVENTS_STEP} noun="events">
-                {(shown: any[]) => <Days items={shown} />}
+                {(shown) => <Days items={shown} />}
               </Shortened>
             )}
           </Loaded>

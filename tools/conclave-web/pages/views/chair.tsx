@@ -1,22 +1,22 @@
 // The start page of chairs: their to-do items, and links to all functions that only chairs have.
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { list, pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { list } from '../lib/pages.ts';
 import { Time } from '../lib/time.tsx';
+import { todoPage } from '../lib/todo.ts';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
-import { Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
+import { Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
 
 const APPLICANTS_STEP = 20;
 
-/** The to-do items that only chairs have, and the page on which a chair settles each of them. docs/guides/MEMBERS.md lists the kinds. */
-const KINDS: Record<string, [string, (item: any) => string]> = {
-  quorum: ['too few have answered', (item) => `/chair/${pathOf('polls', item.id)}`],
-  stuck: ['cannot go on', (item) => `/chair/${pathOf('proposals', item.id)}`],
-  applicant: ['applicant', (item) => `/${pathOf('members', item.id)}`],
-  reassign: [
-    'needs an owner',
-    (item) => `/${item.on.split('/').map(encodeURIComponent).join('/')}`,
-  ],
+/** The kinds of to-do items that only chairs have, and the page on which a chair settles each. */
+const PAGES: Record<string, (item: Api.TodoItem) => string> = {
+  quorum: ({ id }) => `/chair/${pathOf('polls', id)}`,
+  stuck: ({ id }) => `/chair/${pathOf('proposals', id)}`,
+  applicant: todoPage,
+  reassign: todoPage,
 };
 
 function Waiting() {
@@ -25,28 +25,25 @@ function Waiting() {
   return (
     <Section title="Waits for a chair">
       <Loaded from={todo}>
-        {({ items }: any) => {
-          const own = items.filter((item: any) => item.kind in KINDS);
+        {({ items }) => {
+          const own = items.filter((item) => item.kind in PAGES);
           return own.length === 0 ? (
             <Empty>Nothing waits for a chair.</Empty>
           ) : (
             <ul class="list">
-              {own.map((item: any) => {
-                const [word, place] = KINDS[item.kind];
-                return (
-                  <li class="row spread">
-                    <a href={place(item)}>{item.title || item.id}</a>
-                    <span class="row tight">
-                      <Badge tone="warn">{word}</Badge>
-                      {item.due !== '0' && (
-                        <span class="quiet small">
-                          <Time at={item.due} />
-                        </span>
-                      )}
-                    </span>
-                  </li>
-                );
-              })}
+              {own.map((item) => (
+                <li class="row spread">
+                  <a href={PAGES[item.kind](item)}>{item.title || item.id}</a>
+                  <span class="row tight">
+                    <span class="small">{item.words?.what}</span>
+                    {item.due !== '0' && (
+                      <span class="quiet small">
+                        <Time at={item.due} />
+                      </span>
+                    )}
+                  </span>
+                </li>
+              ))}
             </ul>
           );
         }}
@@ -64,12 +61,12 @@ function OpenPolls() {
   return (
     <Section title="Open polls">
       <Loaded from={polls}>
-        {({ items }: any) =>
+        {({ items }) =>
           items.length === 0 ? (
             <Empty>No poll is open.</Empty>
           ) : (
             <ul class="list">
-              {items.map((poll: any) => (
+              {items.map((poll) => (
                 <li class="row spread">
                   <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
                   <span class="row tight">
@@ -97,12 +94,11 @@ function OpenPolls() {
 function Applicants() {
   const listed = useLoaded(
     'applicants',
-    () => list('members', { applicants: true, limit: 1000 }, 'id'),
+    () => list('members', { applicants: true }, 'id'),
     (event) => event.type.startsWith('member.'),
   );
-  const applicants: any[] = (listed.value ?? []).filter(
-    ({ status }: any) => status === 'applicant',
-  ); // earlier releases ignore the filter
+  // Earlier releases ignore the filter.
+  const applicants = (listed.value ?? []).filter(({ status }) => status === 'applicant');
   return (
     <Section title="Members">
       <p>People who are new here send you a link. Open it to admit them.</p>
@@ -110,7 +106,7 @@ function Applicants() {
         <>
           <h3>Applicants</h3>
           <Shortened items={applicants} step={APPLICANTS_STEP} noun="applicants">
-            {(shown: any[]) => (
+            {(shown) => (
               <ul class="list">
                 {shown.map((member) => (
                   <li>
@@ -133,7 +129,7 @@ function Applicants() {
 export function Chair() {
   return (
     <>
-      <h1 tabindex="-1">For chairs</h1>
+      <h1 tabindex={-1}>For chairs</h1>
       <ChairsOnly>
         <p class="row">
           <a class="button main" href="/chair/open-poll">

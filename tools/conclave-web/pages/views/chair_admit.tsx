@@ -1,6 +1,7 @@
 // Admits a member. A new member sends a chair the link to this page.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { fromBase64, keyText } from '../lib/keys.ts';
 import { findMember } from '../lib/member_id.ts';
@@ -21,8 +22,8 @@ function Form({
   publicKey: Uint8Array;
 }) {
   const [name, setName] = useState(proposed);
-  const [status, setStatus] = useState('active');
-  const [kind, setKind] = useState('person');
+  const [status, setStatus] = useState<'active' | 'applicant'>('active');
+  const [kind, setKind] = useState<Api.Member['kind']>('person');
   const [classes, setClasses] = useState('');
   const votes = status === 'active';
   const labels = labelsOf(classes);
@@ -47,7 +48,7 @@ function Form({
           Did you get this link from {proposed || id} in person, or by a way that you trust? Whoever
           has made the link gets the membership.
         </p>
-        <Input label="Name" value={name} change={setName} maxlength="60" />
+        <Input label="Name" value={name} change={setName} maxlength={60} />
         <Choice
           label="As"
           value={status}
@@ -98,7 +99,7 @@ function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
     `member to admit ${props.id}`,
     async () => ({ member: await findMember(props.id) }),
     (event) =>
-      event.type.startsWith('member.') && event.member.toLowerCase() === props.id.toLowerCase(),
+      event.type.startsWith('member.') && event.member?.toLowerCase() === props.id.toLowerCase(),
   );
   const value = found?.member;
   if (value?.id === props.id && keyText(fromHex(value.key)) === keyText(props.publicKey)) {
@@ -138,7 +139,7 @@ export function AdmitMember({ search }: { search: URLSearchParams }) {
   const isWhole = key && !wrongId(id);
   return (
     <>
-      <h1 tabindex="-1">Admit a member</h1>
+      <h1 tabindex={-1}>Admit a member</h1>
       <ChairsOnly>
         {isWhole ? (
           <Admit

@@ -1,18 +1,20 @@
 // Closes or cancels a poll, and explains the effects of both.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { outcomeOf, reasonWords } from '../lib/rule.ts';
 import { Time } from '../lib/time.tsx';
+import { outcomeTone } from '../lib/tone.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Input } from '../parts/input.tsx';
 import { Badge, Loaded, Section } from '../parts/parts.tsx';
 
-function Ending({ poll }: { poll: any }) {
+function Ending({ poll }: { poll: Api.Poll }) {
   const [reason, setReason] = useState('');
   const missing = Number(poll.roll.heads) - Number(poll.voted);
-  const isProposal = poll.questions.some((question: any) => question.proposal);
+  const absent = missing === 1 ? 'One member who has' : `${missing} members who have`;
+  const isProposal = poll.questions.some((question) => question.proposal);
   return (
     <div class="narrow stack wide">
       <Section title="Close it now">
@@ -22,18 +24,17 @@ function Ending({ poll }: { poll: any }) {
         </p>
         <p>If it closed now:</p>
         <ul class="list">
-          {poll.questions.map((question: any) => {
-            const { soFar, tone } = outcomeOf(question.verdict.outcome);
-            return (
-              <li>
-                <p class="row spread">
-                  <span>{question.title}</span>
-                  <Badge tone={tone}>{soFar}</Badge>
-                </p>
-                <p class="quiet small">{reasonWords(question, true)}</p>
-              </li>
-            );
-          })}
+          {poll.questions.map((question) => (
+            <li>
+              <p class="row spread">
+                <span>{question.title}</span>
+                <Badge tone={outcomeTone(question.verdict.outcome)}>
+                  {question.words?.outcome}
+                </Badge>
+              </p>
+              <p class="quiet small">{question.words?.reason}</p>
+            </li>
+          ))}
         </ul>
         <Act
           label="Close the poll now"
@@ -42,10 +43,8 @@ function Ending({ poll }: { poll: any }) {
         >
           <p>
             <strong>
-              {missing > 0
-                ? `${missing === 1 ? 'One member who has' : `${missing} members who have`} not voted can no longer do so.`
-                : 'Everybody has voted.'}
-            </strong>
+              {missing > 0 ? `${absent} not voted can no longer do so.` : 'Everybody has voted.'}
+            </strong>{' '}
             The result is final, and the record shows that you closed it early.
           </p>
         </Act>
@@ -81,10 +80,10 @@ function Ending({ poll }: { poll: any }) {
 }
 
 export function EndPoll({ id }: { id: string }) {
-  const answer = useAnswer(pathOf('polls', id), {}, (event) => event.poll === id);
+  const answer = useAnswer('polls/{id}', { id }, (event) => event.poll === id);
   return (
     <>
-      <h1 tabindex="-1">
+      <h1 tabindex={-1}>
         {answer.value ? `Close or cancel: ${answer.value.title}` : 'Close or cancel a poll'}
       </h1>
       <p>
@@ -92,7 +91,7 @@ export function EndPoll({ id }: { id: string }) {
       </p>
       <ChairsOnly>
         <Loaded from={answer}>
-          {(poll: any) =>
+          {(poll) =>
             poll.state === 'open' ? (
               <Ending poll={poll} />
             ) : (

@@ -1,9 +1,11 @@
 // Calling, changing and cancelling a meeting.
 import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, orNull, pathOf } from '../lib/api.ts';
 import { idFrom } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
+import type { Command } from '../lib/sign.ts';
 import { timeZone, toLocalInput } from '../lib/time.tsx';
 import { zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
@@ -15,27 +17,33 @@ import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.tsx';
 const MINUTE_MS = 60_000;
 /** The first state machine version with time zones and single occurrences. */
 const ZONES_FROM = 5;
-const REPETITIONS: [string, string][] = [
+type Repetition = 'never' | 'weekly' | 'monthly';
+const REPETITIONS: [Repetition, string][] = [
   ['never', 'never'],
   ['weekly', 'every week'],
   ['monthly', 'every month'],
 ];
 
-const hasZones = (cluster: any) => Number(cluster?.rules) >= ZONES_FROM;
+const hasZones = (cluster?: Api.Paths['cluster']) => Number(cluster?.rules) >= ZONES_FROM;
 const useCluster = () =>
   useAnswer('cluster', {}, (event) => event.type === 'cluster.upgraded').value;
 
-/** What the form has: texts, as they are typed. */
+/** The values of the form, as they are typed. */
 type Draft = {
   title: string;
   at: string;
   minutes: string;
-  repeat: string;
+  repeat: Repetition;
   place: string;
   agenda: string;
 };
 
-/** The form changes all occurrences, so it shows the regular time of one that is moved. */
+const DRAFT_FIELDS = ['title', 'at', 'minutes', 'repeat', 'place', 'agenda'] as const;
+
+/**
+ * Returns the form's values for a meeting. The form changes all occurrences, so it shows the
+ * regular time even if the next occurrence is moved.
+ */
 const draftOf = ({
   title,
   at,
@@ -45,13 +53,11 @@ const draftOf = ({
   place,
   agenda,
   exceptions = [],
-}: any): Draft => ({
+}: Api.Meeting): Draft => ({
   title,
   at: toLocalInput(
     Number(
-      exceptions.find((each: any) => each.status === 'moved' && each.at === next)?.regular ??
-        next ??
-        at,
+      exceptions.find((each) => each.status === 'moved' && each.at === next)?.regular ?? next ?? at,
     ),
   ),
   minutes: String(Number(length) / MINUTE_MS),
@@ -61,7 +67,7 @@ const draftOf = ({
 });
 
 /** Returns the fields of the command, or throws an Error that says what is missing. */
-function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt: boolean = true) {
+function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt = true) {
   const begins = Date.parse(at);
   if (!title.trim()) throw new Error('Enter a title first.');
   if (sendsAt && !(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
@@ -80,12 +86,15 @@ function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt:
   };
 }
 
-/** Returns the fields that give a meeting the browser's time zone, or renew it. A meeting in another zone keeps that one.
- * @param at the value of the input
- * @param present the meeting's zone */
-async function zoneFields(at: string, present?: any) {
+/**
+ * Returns the fields that give a meeting the browser's time zone, or renew it. A meeting in another
+ * zone keeps that one.
+ * @param at the beginning, as typed
+ * @param present the meeting's zone
+ */
+async function zoneFields(at: string, present?: Api.Meeting['zone']) {
   const name = timeZone();
-  if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster')))
+  if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster', {})))
     return {};
   const isSkipped = toLocalInput(Date.parse(at)) !== at; // clocks go forward at this time
   return {
@@ -94,23 +103,20 @@ async function zoneFields(at: string, present?: any) {
   };
 }
 
-/** Returns an id made of the title and the day. There may be another such meeting, perhaps a cancelled one. */
+/**
+ * Returns an id made of the title and the day. A number is appended if a meeting, perhaps a
+ * cancelled one, has that id already.
+ */
 async function freeId(title: string, at: number) {
-  const id = `${idFrom(title).slice(0, 40) || 'meeting'}-${new Date(at).toISOString().slice(0, 10)}`;
+  const day = new Date(at).toISOString().slice(0, 10);
+  const id = `${idFrom(title).slice(0, 40) || 'meeting'}-${day}`;
   for (let number = 1; ; number++) {
     const name = number === 1 ? id : `${id}-${number}`;
-    const isFree = await get(pathOf('meetings', name)).then(
-      () => false,
-      (error) => {
-        if (error instanceof Problem && error.status === 404) return true;
-        throw error;
-      },
-    );
-    if (isFree) return name;
+    if (!(await orNull(get('meetings/{id}', { id: name })))) return name;
   }
 }
 
-/** `zone` is that by which it will repeat */
+/** Shows the fields of a meeting. `zone` is the time zone in which it will repeat. */
 function Fields({
   draft,
   change,
@@ -123,14 +129,15 @@ function Fields({
   const cluster = useCluster();
   const repeats = hasZones(cluster)
     ? `It keeps its day and time in ${zone}.`
-    : 'It keeps its day and time in UTC, until this cluster is upgraded and a chair gives it a time zone.';
+    : 'It keeps its day and time in UTC, until this cluster is upgraded ' +
+      'and a chair gives it a time zone.';
   const field = (name: keyof Draft) => ({
     value: draft[name],
     change: (value: string) => change({ [name]: value }),
   });
   return (
     <>
-      <Input label="Title" maxlength="200" {...field('title')} />
+      <Input label="Title" maxlength={200} {...field('title')} />
       <Input
         type="datetime-local"
         label="Begins"
@@ -142,12 +149,13 @@ function Fields({
         label="Repeat"
         help={cluster && draft.repeat !== 'never' && repeats}
         options={REPETITIONS}
-        {...field('repeat')}
+        value={draft.repeat}
+        change={(repeat) => change({ repeat })}
       />
       <Input
         label="Place"
         help="An address or a link. Can stay empty."
-        maxlength="200"
+        maxlength={200}
         {...field('place')}
       />
       <Input
@@ -161,13 +169,13 @@ function Fields({
 }
 
 function useEdits(): [Partial<Draft>, (more: Partial<Draft>) => void] {
-  const [edits, setEdits] = useState({});
+  const [edits, setEdits] = useState<Partial<Draft>>({});
   return [edits, (more) => setEdits((old) => ({ ...old, ...more }))];
 }
 
 function Call() {
   const [edits, change] = useEdits();
-  const draft = {
+  const draft: Draft = {
     title: '',
     at: '',
     minutes: '60',
@@ -176,7 +184,7 @@ function Call() {
     agenda: '',
     ...edits,
   };
-  const command = async () => {
+  const command = async (): Promise<Command<'meeting.call'>> => {
     const fields = fieldsOf(draft);
     const id = await freeId(fields.title, fields.at);
     return {
@@ -193,7 +201,7 @@ function Call() {
           label="Call the meeting"
           main
           command={command}
-          onDone={(_: any, body: any) => navigate(`/${pathOf('meetings', body.id)}`)}
+          onDone={(body) => navigate(`/${pathOf('meetings', body.id)}`)}
         >
           <p>
             <strong>Everybody sees it in the calendar.</strong> You can change or cancel it later.
@@ -204,7 +212,7 @@ function Call() {
   );
 }
 
-function Change({ meeting }: { meeting: any }) {
+function Change({ meeting }: { meeting: Api.Meeting }) {
   const [edits, change] = useEdits();
   const atFirstEdit = useRef(meeting);
   if (Object.keys(edits).length === 0) atFirstEdit.current = meeting;
@@ -214,19 +222,18 @@ function Change({ meeting }: { meeting: any }) {
   const { id, repeat, sequence } = meeting;
   const toMeeting = () => navigate(`/${pathOf('meetings', id)}`);
   const isSeries = hasZones(useCluster()) && repeat;
-  const command = async () => {
+  const command = async (): Promise<Command<'meeting.update'>> => {
     if (sequence !== before.sequence)
       throw new Error(
-        'Another chair has changed this meeting in the meantime. Load the page again to see how it is now.',
+        'Another chair has changed this meeting in the meantime. ' +
+          'Load the page again to see how it is now.',
       );
-    const names = (Object.keys(draft) as (keyof Draft)[]).filter(
-      (name) => draft[name] !== draftOf(before)[name],
-    );
+    const names = DRAFT_FIELDS.filter((name) => draft[name] !== draftOf(before)[name]);
     if (names.length === 0) throw new Error('You have not changed anything yet.');
-    const fields = fieldsOf(draft, names.includes('at')) as Record<string, any>;
+    const fields = fieldsOf(draft, names.includes('at'));
     const changed = names
       .map((name) => (name === 'minutes' ? 'for_ms' : name))
-      .map((name) => [name, fields[name]]);
+      .map((name): [string, unknown] => [name, fields[name]]);
     return {
       kind: 'meeting.update',
       body: {
@@ -254,8 +261,9 @@ function Change({ meeting }: { meeting: any }) {
           <p>
             <strong>Calendars that subscribe to this one change too.</strong>
             {repeat && ' All later repetitions follow.'}
-            {meeting.exceptions?.length > 0 &&
-              ' Occurrences stay cancelled or moved only if the meeting is still on their days. Otherwise, first cancel those that are moved.'}
+            {Boolean(meeting.exceptions?.length) &&
+              ' Occurrences stay cancelled or moved only if the meeting is still on their days. ' +
+                'Otherwise, first cancel those that are moved.'}
           </p>
         </Act>
       </Section>
@@ -269,7 +277,7 @@ function Change({ meeting }: { meeting: any }) {
         <Input
           label="Reason"
           help="Everybody can read it. Can stay empty."
-          maxlength="200"
+          maxlength={200}
           value={reason}
           change={setReason}
         />
@@ -299,7 +307,7 @@ function Change({ meeting }: { meeting: any }) {
 
 export const NewMeeting = () => (
   <>
-    <h1 tabindex="-1">Call a meeting</h1>
+    <h1 tabindex={-1}>Call a meeting</h1>
     <ChairsOnly>
       <Call />
     </ChairsOnly>
@@ -308,13 +316,13 @@ export const NewMeeting = () => (
 
 export function ChangeMeeting({ id }: { id: string }) {
   const answer = useAnswer(
-    pathOf('meetings', id),
-    {},
+    'meetings/{id}',
+    { id },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
   return (
     <>
-      <h1 tabindex="-1">
+      <h1 tabindex={-1}>
         {answer.value ? `Change or cancel: ${answer.value.title}` : 'Change or cancel a meeting'}
       </h1>
       <p>
@@ -322,7 +330,7 @@ export function ChangeMeeting({ id }: { id: string }) {
       </p>
       <ChairsOnly>
         <Loaded from={answer}>
-          {(meeting: any) =>
+          {(meeting) =>
             meeting.next ? (
               <Change meeting={meeting} />
             ) : (

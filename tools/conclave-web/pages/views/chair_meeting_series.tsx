@@ -1,20 +1,24 @@
 // What a chair can change about a meeting that repeats: one occurrence, and the time zone.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone } from '../lib/time.tsx';
 import { isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
 import { Choice, Input } from '../parts/input.tsx';
 import { Loaded, Section } from '../parts/parts.tsx';
-import type { Occurrence } from '../parts/occurrence.tsx';
 
 const OFFERED = 60;
 
-const optionOf = ({ day, status, at, regular }: Occurrence): [string, string] => [
-  day,
-  `${dateTime(Number(regular))}${status === 'moved' ? ` (moved to ${dateTime(Number(at))})` : status === 'cancelled' ? ' (cancelled)' : ''}`,
-];
+function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string] {
+  const notes = {
+    regular: '',
+    moved: ` (moved to ${dateTime(Number(at))})`,
+    cancelled: ' (cancelled)',
+  };
+  return [day, dateTime(Number(regular)) + notes[status]];
+}
 
 function OccurrenceForm({
   id,
@@ -22,7 +26,7 @@ function OccurrenceForm({
   onDone,
 }: {
   id: string;
-  occurrences: Occurrence[];
+  occurrences: Api.Occurrence[];
   onDone: () => void;
 }) {
   const [chosen, choose] = useState(occurrences[0].day);
@@ -30,7 +34,9 @@ function OccurrenceForm({
   const [reason, setReason] = useState('');
   const { day, status, regular } =
     occurrences.find((each) => each.day === chosen) ?? occurrences[0];
-  const commandOf = (fields: Record<string, any>) => ({
+  const commandOf = (
+    fields: Omit<Api.MeetingSetOccurrenceBody, 'id' | 'day'>,
+  ): Command<'meeting.set-occurrence'> => ({
     kind: 'meeting.set-occurrence',
     body: { id, day, ...fields },
   });
@@ -46,7 +52,7 @@ function OccurrenceForm({
       <Input
         label="Why"
         help="Everybody can read it. Can stay empty."
-        maxlength="200"
+        maxlength={200}
         value={reason}
         change={setReason}
       />
@@ -96,18 +102,18 @@ export function ChangeOccurrence({
   meeting: { id },
   onDone,
 }: {
-  meeting: any;
+  meeting: Api.Meeting;
   onDone: () => void;
 }) {
   const answer = useAnswer(
-    pathOf('meetings', id, 'occurrences'),
-    { limit: OFFERED },
+    'meetings/{id}/occurrences',
+    { id, limit: OFFERED },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
   return (
     <Section title="Cancel or move one occurrence">
       <Loaded from={answer}>
-        {({ items }: any) =>
+        {({ items }) =>
           items.length > 0 && <OccurrenceForm id={id} occurrences={items} onDone={onDone} />
         }
       </Loaded>
@@ -115,14 +121,14 @@ export function ChangeOccurrence({
   );
 }
 
-export function ChangeZone({ meeting, onDone }: { meeting: any; onDone: () => void }) {
+export function ChangeZone({ meeting, onDone }: { meeting: Api.Meeting; onDone: () => void }) {
   const present = meeting.zone?.name;
   const first = present && isKnownZone(present) ? present : timeZone();
   const [name, setName] = useState(first);
   const options = [...new Set([first, 'UTC', ...Intl.supportedValuesOf('timeZone')])]
     .sort()
-    .map((each) => [each, each]);
-  const command = () => ({
+    .map((each): [string, string] => [each, each]);
+  const command = (): Command<'meeting.update'> => ({
     kind: 'meeting.update',
     body: { id: meeting.id, zone: zoneOf(name, Number(meeting.at)) },
   });
@@ -149,8 +155,8 @@ export function ChangeZone({ meeting, onDone }: { meeting: any; onDone: () => vo
           </p>
         ) : (
           <p>
-            <strong>The next occurrence keeps its time.</strong> Later ones follow the clocks in{' '}
-            {name}. Cancelled and moved occurrences stay so.
+            <strong>The next occurrence keeps its time.</strong>{' '}
+            {`Later ones follow the clocks in ${name}.`} Cancelled and moved occurrences stay so.
           </p>
         )}
       </Act>

@@ -1,12 +1,14 @@
 // Opens a poll. The form has the questions, the rules and the end, and a preview of the effects.
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get, list, pathOf, Problem } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, orNull, pathOf } from '../lib/api.ts';
 import { useMembers } from '../lib/members.ts';
+import { list } from '../lib/pages.ts';
 import { idFrom, wrongId } from '../lib/people.ts';
 import { consequences, rollOf } from '../lib/poll_preview.ts';
 import { navigate } from '../lib/router.ts';
-import { policyText } from '../lib/policy_text.ts';
+import type { Command } from '../lib/sign.ts';
 import { dateTime, fromNow, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
@@ -26,7 +28,10 @@ const NAMES_MOST = 12;
 
 type Question = Options & { title: string; proposal: string; policy: string };
 
-/** Returns ids for the questions: the proposal's id, or a word from the text. A number makes equal ids unique. */
+/**
+ * Returns ids for the questions: the proposal's id, or a word from the text. A number makes equal
+ * ids unique.
+ */
 function questionIds(questions: Question[]) {
   const ids: string[] = [];
   for (const [i, question] of questions.entries()) {
@@ -51,20 +56,20 @@ function Asked({
   question: Question;
   change: (more: Partial<Question>) => void;
   remove?: () => void;
-  policies: any[];
-  proposals: any[];
+  policies: Api.Policy[];
+  proposals: Api.Proposal[];
 }) {
-  const policy = policies.find((each) => each.id === question.policy)?.policy;
+  const { policy, words } = policies.find((each) => each.id === question.policy) ?? {};
   const choosePolicy = (id: string) => {
     // if the new policy needs options, the proposal becomes the first option
     const isTurned =
       question.proposal && needsOptions(policies.find((each) => each.id === id)?.policy);
     change({ policy: id, ...(isTurned && { proposal: '', options: question.proposal }) });
   };
-  const options = [
+  const options: [string, string][] = [
     ['', 'a question of its own'],
-    ...proposals.map((each) => [each.id, `${each.id}: ${each.title}`]),
-  ] as [string, string][];
+    ...proposals.map((each): [string, string] => [each.id, `${each.id}: ${each.title}`]),
+  ];
   return (
     <fieldset class="question">
       <legend>Question {number}</legend>
@@ -72,7 +77,7 @@ function Asked({
         <Choice
           label="About"
           value={question.proposal}
-          change={(proposal: string) => change({ proposal })}
+          change={(proposal) => change({ proposal })}
           options={options}
         />
       )}
@@ -81,8 +86,8 @@ function Asked({
           label="Text"
           help={policy?.method === 'yesno' ? 'So that yes and no are clear answers.' : undefined}
           value={question.title}
-          change={(title: string) => change({ title })}
-          maxlength="200"
+          change={(title) => change({ title })}
+          maxlength={200}
         />
       )}
       <Choice
@@ -91,7 +96,7 @@ function Asked({
         change={choosePolicy}
         options={policies.map((each) => [each.id, each.policy.title || each.id])}
       />
-      {policy && <p class="help">{policyText(policy).join(' ')}</p>}
+      {words && <p class="help">{words?.rule.join(' ')}</p>}
       {policy && policy.method !== 'yesno' && !question.proposal && (
         <OptionsForm proposals={proposals} entered={question} change={change} policy={policy} />
       )}
@@ -150,9 +155,9 @@ function Preview({
   proposals,
 }: {
   draft: Draft;
-  members: any[];
-  policies: any[];
-  proposals: any[];
+  members: Api.Member[];
+  policies: Api.Policy[];
+  proposals: Api.Proposal[];
 }) {
   const roll = rollOf(members, draft.classes);
   const weight = roll.reduce((sum, member) => sum + Number(member.weight), 0);
@@ -217,7 +222,11 @@ type Draft = {
 };
 
 /** Returns the command, or throws an Error that names the missing input. */
-async function commandOf(draft: Draft, policies: any[], proposals: any[]) {
+async function commandOf(
+  draft: Draft,
+  policies: Api.Policy[],
+  proposals: Api.Proposal[],
+): Promise<Command<'poll.open'>> {
   const id = draft.id ?? idFrom(draft.title);
   const closes = Date.parse(draft.closes);
   if (!draft.title.trim()) throw new Error('Enter a title first.');
@@ -236,10 +245,7 @@ async function commandOf(draft: Draft, policies: any[], proposals: any[]) {
       ...optionFields(question, policies.find((each) => each.id === policy)?.policy, proposals),
     };
   });
-  const taken = await get(pathOf('polls', id)).catch((error) => {
-    if (error instanceof Problem && error.status === 404) return null;
-    throw error;
-  });
+  const taken = await orNull(get('polls/{id}', { id }));
   if (taken) throw new Error(`There is already a poll ${id}. Choose another id.`);
   const classes = draft.classes.length > 0 ? draft.classes : undefined;
   const delegates = draft.hasDelegates
@@ -256,8 +262,8 @@ function Form({
   proposals,
   proposal,
 }: {
-  policies: any[];
-  proposals: any[];
+  policies: Api.Policy[];
+  proposals: Api.Proposal[];
   proposal: string;
 }) {
   const { members: byId } = useMembers();
@@ -269,7 +275,7 @@ function Form({
     proposal: '',
     policy: policies.find((each) => each.id === 'simple-majority')?.id ?? policies[0]?.id ?? '',
   };
-  const [draft, setDraft] = useState<() => Draft>(() => ({
+  const [draft, setDraft] = useState<Draft>(() => ({
     title: about?.title ?? '',
     id: null,
     closes: toLocalInput(Date.now() + WEEK_MS),
@@ -287,14 +293,14 @@ function Form({
         <Input
           label="Title"
           value={draft.title}
-          change={(title: string) => change({ title })}
-          maxlength="200"
+          change={(title) => change({ title })}
+          maxlength={200}
         />
         <IdInput
           label="Id"
           help="It stands in the address of the poll."
           value={id}
-          change={(next: string) => change({ id: next })}
+          change={(next) => change({ id: next })}
         />
         {draft.questions.map((question, i) => (
           <Asked
@@ -303,7 +309,7 @@ function Form({
             question={question}
             policies={policies}
             proposals={proposals}
-            change={(more: Partial<Question>) =>
+            change={(more) =>
               setDraft((old) => ({
                 ...old,
                 questions: old.questions.map((each, j) => (i === j ? { ...each, ...more } : each)),
@@ -327,13 +333,13 @@ function Form({
           help={`Your time: ${timeZone()}`}
           value={draft.closes}
           min={toLocalInput(Date.now())}
-          change={(closes: string) => change({ closes })}
+          change={(closes) => change({ closes })}
         />
         {classes.length > 0 && (
           <Classes
             classes={classes}
             chosen={draft.classes}
-            change={(chosen: string[]) => change({ classes: chosen })}
+            change={(chosen) => change({ classes: chosen })}
           />
         )}
         <label class="choice">
@@ -349,7 +355,7 @@ function Form({
             label="Category (optional)"
             help="Members can choose another delegate for each category, such as technical."
             value={draft.category}
-            change={(category: string) => change({ category })}
+            change={(category) => change({ category })}
           />
         )}
       </Section>
@@ -360,7 +366,7 @@ function Form({
           label="Open the poll"
           main
           command={() => commandOf(draft, policies, proposals)}
-          onDone={(_: any, body: any) => navigate(`/${pathOf('polls', body.id)}`)}
+          onDone={(body) => navigate(`/${pathOf('polls', body.id)}`)}
         >
           <p>
             <strong>The poll opens at once, and everybody on the roll is told.</strong> Its
@@ -383,19 +389,19 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
   const proposals = useLoaded(
     'proposals for polls',
     async () =>
-      (await list('proposals', { underway: true, limit: 1000 }, 'id')).filter(
+      (await list('proposals', { underway: true }, 'id')).filter(
         ({ stage, step }) => step === null && (stage === 'submitted' || stage === 'revision'),
       ),
     (event) => event.type.startsWith('proposal.'),
   );
   return (
     <>
-      <h1 tabindex="-1">Open a poll</h1>
+      <h1 tabindex={-1}>Open a poll</h1>
       <ChairsOnly>
         <Loaded from={policies}>
-          {(known: any) => (
+          {(known) => (
             <Loaded from={proposals}>
-              {(open: any[]) => (
+              {(open) => (
                 <Form
                   policies={known.items}
                   proposals={open}

@@ -1,4 +1,5 @@
 // The part of the form for a poll in which a chair enters the options of a question.
+import type * as Api from '../lib/answers.d.ts';
 import { idFrom } from '../lib/people.ts';
 import { Input } from '../parts/input.tsx';
 
@@ -10,16 +11,20 @@ export const NO_OPTIONS: Options = { options: '', winners: '1', none: '', isFixe
 const RESERVED = ['none', 'abstain'];
 
 /** Returns true if a question with this policy needs options. With scores, it may have some. */
-export const needsOptions = (policy: any) => ['approval', 'ranked', 'stv'].includes(policy?.method);
+export const needsOptions = (policy?: Api.PolicyMap) =>
+  ['approval', 'ranked', 'stv'].includes(policy?.method ?? '');
 
 /** Returns true if voters can prefer none of the options. */
-const hasNone = ({ method, none }: any) =>
+const hasNone = ({ method, none }: Api.PolicyMap) =>
   method === 'approval' || method === 'score' || (method === 'ranked' && none);
 
-/** Parses the options, one a line. A line with the id of an open proposal becomes an option about it. Equal ids get a number. */
+/**
+ * Parses the options, one a line. A line with the id of an open proposal becomes an option about
+ * it. Equal ids get a number.
+ */
 export function optionsOf(
   text: string,
-  proposals: any[],
+  proposals: Api.Proposal[],
 ): { id: string; title?: string; proposal?: string }[] {
   const options: { id: string; title?: string; proposal?: string }[] = [];
   for (const line of text
@@ -40,12 +45,15 @@ export function optionsOf(
   return options;
 }
 
-/** Returns the fields of a question in poll.open, or throws an Error that names the missing input. */
+/**
+ * Returns the fields of a question in poll.open, or throws an Error that names the missing input.
+ */
 export function optionFields(
   { options: text, winners, none, isFixed }: Options,
-  policy: any,
-  proposals: any[],
-) {
+  policy: Api.PolicyMap | undefined,
+  proposals: Api.Proposal[],
+): Partial<Api.QuestionInput> {
+  if (!policy) return {};
   const options = policy.method === 'yesno' ? [] : optionsOf(text, proposals);
   if (options.length === 0 && !needsOptions(policy)) return {};
   const titles = options.map(({ id, title }) => title ?? id);
@@ -66,9 +74,9 @@ export function optionFields(
 }
 
 /** Returns a title that two options have, apart from capitals and spaces, or undefined. */
-function sharedTitle(text: string, proposals: any[]) {
+function sharedTitle(text: string, proposals: Api.Proposal[]) {
   const titles = optionsOf(text, proposals).map(
-    ({ title, proposal }) => title ?? proposals.find(({ id }) => id === proposal).title,
+    ({ title, proposal }) => title ?? proposals.find(({ id }) => id === proposal)?.title ?? '',
   );
   const folded = titles.map((title) =>
     title
@@ -87,8 +95,8 @@ export function OptionsForm({
 }: {
   entered: Options;
   change: (more: Partial<Options>) => void;
-  policy: any;
-  proposals: any[];
+  policy: Api.PolicyMap;
+  proposals: Api.Proposal[];
 }) {
   const shared = sharedTitle(entered.options, proposals);
   const put = (name: keyof Options) => (value: string) => change({ [name]: value });
@@ -100,7 +108,10 @@ export function OptionsForm({
         label={isOptional ? 'Options (optional)' : 'Options'}
         value={entered.options}
         change={put('options')}
-        help={`One a line. The id of a proposal puts this proposal to the vote.${isOptional ? ' Without options, the question itself gets a score.' : ''}`}
+        help={
+          'One a line. The id of a proposal puts this proposal to the vote.' +
+          (isOptional ? ' Without options, the question itself gets a score.' : '')
+        }
       />
       {shared && (
         <p class="note warn" role="status">
@@ -125,7 +136,7 @@ export function OptionsForm({
               help="Such as: Keep things as they are"
               value={entered.none}
               change={put('none')}
-              maxlength="200"
+              maxlength={200}
             />
           )}
           <label class="choice">

@@ -1,6 +1,8 @@
-// The state of the cluster for its operators: warnings with the commands that help, and all nodes, updated live.
+// The state of the cluster for its operators: warnings with the commands that help, and all nodes,
+// updated live.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { dateOf, lengthOf } from '../lib/time.tsx';
 import { Chart, Trail } from '../parts/chart.tsx';
@@ -14,7 +16,7 @@ const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 
 type Sample = { at: number; ballots: number | null; lag: number | null };
 
-function sentenceOf({ health, up, of }: any): [string, 'good' | 'warn' | 'bad'] {
+function sentenceOf({ health, up, of }: Api.Health): [string, 'good' | 'warn' | 'bad'] {
   if (health === 'healthy') return [`Healthy: all ${of} nodes are up`, 'good'];
   if (health === 'degraded')
     return [
@@ -48,8 +50,8 @@ function Command({ command }: { command: string }) {
   );
 }
 
-function Warnings({ warnings }: { warnings: any[] }) {
-  const tones = { critical: 'bad', warning: 'warn', note: '' } as Record<string, string>;
+function Warnings({ warnings }: { warnings: Api.Health['warnings'] }) {
+  const tones: Record<string, string> = { critical: 'bad', warning: 'warn', note: '' };
   return (
     <ul class="warnings" aria-label="Warnings">
       {warnings.map(({ level, text, command, where }) => (
@@ -65,16 +67,16 @@ function Warnings({ warnings }: { warnings: any[] }) {
   );
 }
 
-/** "1.5 GB", "120 GB". */
+/** Formats a size: "1.5 GB", "120 GB". */
 function sizeOf(bytes: number) {
   const power = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), BYTE_UNITS.length - 1);
   const value = bytes / 1000 ** power;
   return `${value < 10 ? Math.floor(value * 10) / 10 : Math.floor(value)} ${BYTE_UNITS[power]}`;
 }
 
-/** The free space of the node's disk. Nodes of older releases report only a full disk. */
-function Disk({ node: { up, why, status } }: { node: any }) {
-  if (!up) return '–';
+/** Shows the free space of the node's disk. Nodes of older releases report only a full disk. */
+function Disk({ node: { up, why, status } }: { node: Api.NodeHealth }) {
+  if (!up || !status) return '–';
   const { free, size } = status.disk ?? {};
   if (`${why ?? ''} ${status.why}`.includes('disk: '))
     return <Badge tone="bad">{free ? `only ${sizeOf(Number(free))} free` : 'full'}</Badge>;
@@ -99,14 +101,15 @@ function clockOf(offset: string | null) {
   return Math.abs(ms) < 500 ? 'right' : `${lengthOf(Math.abs(ms))} ${ms < 0 ? 'behind' : 'ahead'}`;
 }
 
-function Nodes({ nodes }: { nodes: any[] }) {
+function Nodes({ nodes }: { nodes: Api.NodeHealth[] }) {
   const rows = nodes.map((node) => {
     const { node: id, address, up, lag, status, clock_offset_ms: offset } = node;
-    const role = !up ? (
-      <Badge tone="bad">down</Badge>
-    ) : (
-      <Badge tone={status.state === 'leader' ? 'accent' : ''}>{status.state}</Badge>
-    );
+    const role =
+      !up || !status ? (
+        <Badge tone="bad">down</Badge>
+      ) : (
+        <Badge tone={status.state === 'leader' ? 'accent' : ''}>{status.state}</Badge>
+      );
     return [
       `Node ${id}`,
       role,
@@ -114,9 +117,9 @@ function Nodes({ nodes }: { nodes: any[] }) {
       lag ?? '–',
       <Disk node={node} />,
       clockOf(offset),
-      up ? <Expiry ms={status.tls?.certificate_ends} /> : '–',
+      up && status ? <Expiry ms={status.tls?.certificate_ends} /> : '–',
       status?.version ?? '–',
-      up ? lengthOf(Number(status.uptime_ms)) : '–',
+      up && status ? lengthOf(Number(status.uptime_ms)) : '–',
     ];
   });
   return (
@@ -142,9 +145,9 @@ function Nodes({ nodes }: { nodes: any[] }) {
 }
 
 /** Adds the figures of a new answer to the samples, and returns all samples. */
-function useSamples(health: any) {
+function useSamples(health?: Api.Health) {
   const samples = useRef<Sample[]>([]);
-  const counted = useRef<{ answer: any; at: number; ballots: number | null }>({
+  const counted = useRef<{ answer?: Api.Health; at: number; ballots: number | null }>({
     answer: undefined,
     at: 0,
     ballots: null,
@@ -157,9 +160,7 @@ function useSamples(health: any) {
       ballots === null || before === null || ballots < before
         ? null
         : ((ballots - before) * 1000) / (now - at);
-    const lags = health.nodes
-      .filter(({ lag }: any) => lag !== null)
-      .map(({ lag }: any) => Number(lag));
+    const lags = health.nodes.filter(({ lag }) => lag !== null).map(({ lag }) => Number(lag));
     samples.current = [
       ...samples.current,
       { at: now, ballots: rate, lag: lags.length === 0 ? null : Math.max(...lags) },
@@ -177,7 +178,7 @@ const rateText = (rate: number | null | undefined) =>
       : Math.round(rate).toLocaleString('en');
 
 export function Cluster() {
-  const health = useLoaded('health', () => get('health'));
+  const health = useLoaded('health', () => get('health', {}));
   useEffect(() => {
     const timer = setInterval(() => {
       if (!document.hidden) health.reload();
@@ -190,10 +191,10 @@ export function Cluster() {
     <>
       <Heading title="Cluster">
         {health.value &&
-          `${health.value.name ?? 'No node answers'}${health.value.cluster ? `, ${health.value.cluster}` : ''}`}
+          [health.value.name ?? 'No node answers', health.value.cluster].filter(Boolean).join(', ')}
       </Heading>
       <Loaded from={health}>
-        {(value: any) => {
+        {(value) => {
           const [sentence, tone] = sentenceOf(value);
           return (
             <>

@@ -1,7 +1,9 @@
 // A decision: its outcome with the arithmetic, whether it is still in force, and all votes.
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { isInForce, plural } from '../lib/rule.ts';
+import { plural } from '../lib/numbers.ts';
+import { isInForce } from '../lib/tally.ts';
 import { Time } from '../lib/time.tsx';
 import { useTitle } from '../lib/title.ts';
 import { Carried } from '../parts/carried.tsx';
@@ -16,7 +18,7 @@ const DecisionLink = ({ id }: { id: string }) => (
 );
 
 /** Shows whether the decision is in force, or why it is not. */
-function Standing({ decision }: { decision: any }) {
+function Standing({ decision }: { decision: Api.Decision }) {
   const { superseded_by: later, replaced_by: replaced, upheld_by: upheld, outcome } = decision;
   return (
     <>
@@ -40,7 +42,7 @@ function Standing({ decision }: { decision: any }) {
       {upheld.length > 0 && (
         <p>
           It was upheld: {plural(upheld.length, 'later vote')} failed to change it (
-          {upheld.map((id: string, i: number) => (
+          {upheld.map((id, i) => (
             <>
               {i > 0 && ', '}
               <DecisionLink id={id} />
@@ -56,15 +58,15 @@ function Standing({ decision }: { decision: any }) {
   );
 }
 
-const CHANGES = {
+const CHANGES: Record<string, string> = {
   weight: 'got another weight',
   classes: 'got other classes',
   roles: 'got other roles',
   revoked: 'lost the key',
   active: 'became active',
-} as Record<string, string>;
+};
 
-const RollChanges = ({ changes }: { changes: any[] }) =>
+const RollChanges = ({ changes }: { changes: Api.Decision['roll_changes'] }) =>
   changes.length > 0 && (
     <Section title="Changes during the vote">
       <p>
@@ -83,19 +85,19 @@ const RollChanges = ({ changes }: { changes: any[] }) =>
 
 export function Decision({ poll, question }: { poll: string; question: string }) {
   const answer = useAnswer(
-    pathOf('decisions', poll, question),
-    {},
+    'decisions/{poll}/{question}',
+    { poll, question },
     (event) => event.type === 'poll.closed',
   );
-  const whole = useAnswer(pathOf('polls', poll));
+  const whole = useAnswer('polls/{id}', { id: poll });
   const title = answer.value?.tally.title ?? `Decision ${poll}/${question}`;
   useTitle(title);
   return (
     <>
-      <h1 tabindex="-1">{title}</h1>
+      <h1 tabindex={-1}>{title}</h1>
       <Loaded from={answer}>
-        {(decision: any) => {
-          const { outcome, tally, time, reason, closed_early: early } = decision;
+        {(decision) => {
+          const { outcome, tally, time, reason, words } = decision;
           return (
             <>
               <p class="row">
@@ -108,17 +110,16 @@ export function Decision({ poll, question }: { poll: string; question: string })
                 <div class="stack">
                   <Section title="Result">
                     <TallyOf
-                      tally={{ ...tally, verdict: { ...tally.verdict, outcome } }}
+                      tally={{
+                        ...tally,
+                        verdict: { ...tally.verdict, outcome },
+                        words: tally.words && { ...tally.words, ...words },
+                      }}
                       open={false}
                     />
                     {reason && <p>Reason of the chair: {reason}</p>}
-                    {early && (
-                      <p>
-                        The chair <a href={`/${pathOf('members', early.by)}`}>{early.by}</a> ended
-                        the poll before its time.
-                      </p>
-                    )}
-                    <Carried poll={{ ...decision, state: 'closed', roll: tally.roll }} />
+                    {words?.closed_early && <p>{words?.closed_early}</p>}
+                    <Carried from={decision} />
                     <Standing decision={decision} />
                   </Section>
                   {whole.value && (
@@ -126,7 +127,7 @@ export function Decision({ poll, question }: { poll: string; question: string })
                       poll={{
                         ...whole.value,
                         questions: whole.value.questions.filter(
-                          ({ question: id }: any) => id === question,
+                          ({ question: id }) => id === question,
                         ),
                       }}
                     />

@@ -1,17 +1,21 @@
-// The list of decisions: those in force, or all of them, the newest first. Readers can search for words.
+// The list of decisions: those in force, or all of them, the newest first. Readers can search for
+// words.
+import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { navigate } from '../lib/router.ts';
-import { isInForce, outcomeOf, reasonWords } from '../lib/rule.ts';
+import { isInForce } from '../lib/tally.ts';
 import { Time } from '../lib/time.tsx';
+import { outcomeTone } from '../lib/tone.ts';
 import { Badge, Empty, Heading, Loaded } from '../parts/parts.tsx';
 
 const PAGE = 25;
 
 /** Returns true if a decision has all words in its title or ids. */
-const matches = ({ id, tally }: any, words: string[]) =>
+const matches = ({ id, tally }: Api.Decision, words: string[]) =>
   words.every((word) =>
     `${id} ${tally.title} ${tally.proposal ?? ''}`.toLowerCase().includes(word),
   );
@@ -25,7 +29,7 @@ async function loadLatest(after?: string) {
   } = await get('polls', { state: 'closed', newest: true, after, limit: PAGE });
   return {
     items: (await decisionsOf(polls)).flat(),
-    next: more ? (next ?? polls.at(-1).id) : undefined,
+    next: more ? (next ?? polls.at(-1)?.id) : undefined,
   };
 }
 
@@ -39,24 +43,23 @@ async function load({ all, words, after }: { all: boolean; words: string[]; afte
       after: cursor,
       limit: words.length > 0 ? 300 : PAGE,
     });
-    const found = page.items.filter((decision: any) => matches(decision, words));
+    const found = page.items.filter((decision) => matches(decision, words));
     items.push(...found);
     cursor = page.next ?? page.items.at(-1)?.id;
     if (!page.more || items.length >= PAGE) return { items, next: page.more ? cursor : undefined };
   }
 }
 
-function Decision({ decision }: { decision: any }) {
-  const { poll, question, outcome, tally, time } = decision;
-  const { word, tone } = outcomeOf(outcome);
+function Decision({ decision }: { decision: Api.Decision }) {
+  const { poll, question, outcome, tally, time, words } = decision;
   return (
     <li>
       <p>
         <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
       </p>
-      <p class="small">{reasonWords({ ...tally, verdict: { ...tally.verdict, outcome } })}</p>
+      <p class="small">{words?.reason}</p>
       <p class="row small">
-        <Badge tone={tone}>{word}</Badge>
+        <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
         {outcome === 'passed' && !isInForce(decision) && <Badge>Superseded</Badge>}
         <span class="quiet">
           <Time at={time} />
@@ -75,7 +78,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
   const [goesOn, setGoesOn] = useState(false);
   return (
     <Loaded from={page}>
-      {({ items, next }: any) => (
+      {({ items, next }) => (
         <>
           {items.length === 0 && !after && (
             <Empty>
@@ -85,7 +88,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
             </Empty>
           )}
           <ul class="list">
-            {items.map((decision: any) => (
+            {items.map((decision) => (
               <Decision key={decision.id} decision={decision} />
             ))}
           </ul>
@@ -113,9 +116,9 @@ export function Decisions({ search }: { search: URLSearchParams }) {
     }).toString();
     return `/decisions${query && `?${query}`}`;
   };
-  const submit = (event: SubmitEvent) => {
+  const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    navigate(addressOf(all, String(new FormData(event.target as HTMLFormElement).get('q')).trim()));
+    navigate(addressOf(all, String(new FormData(event.currentTarget).get('q')).trim()));
   };
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   return (

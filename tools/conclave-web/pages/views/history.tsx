@@ -1,6 +1,7 @@
 // The events of the cluster's log by day, the latest first.
 import { useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { wordsOf } from '../lib/event_words.tsx';
 import { clockTime, dayOf } from '../lib/time.tsx';
@@ -10,10 +11,12 @@ import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 const PART = 200;
 const PAGE = 1000;
 
-/** Combines consecutive ballots of the same poll into one item.
- * @param events the latest first */
-function joined(events: any[]) {
-  const rows: { event: any; count: number }[] = [];
+/**
+ * Combines consecutive ballots of the same poll into one item.
+ * @param events the latest first
+ */
+function joined(events: Api.Event[]) {
+  const rows: { event: Api.Event; count: number }[] = [];
   for (const event of events) {
     const last = rows.at(-1);
     if (
@@ -29,7 +32,7 @@ function joined(events: any[]) {
 
 /** Loads the events of the latest `count` entries, the latest first. */
 async function loadLatest(count: number) {
-  const last = Number((await get('cluster')).index);
+  const last = Number((await get('cluster', {})).index);
   const first = Math.max(1, last - count + 1);
   const events = [];
   for (let [from, position] = [first, 0]; ;) {
@@ -40,7 +43,7 @@ async function loadLatest(count: number) {
   }
 }
 
-function Days({ events }: { events: any[] }) {
+function Days({ events }: { events: Api.Event[] }) {
   const days = Map.groupBy(joined(events), ({ event }) => dayOf(Number(event.time)));
   if (days.size === 0) return <Empty>Nothing has happened yet.</Empty>;
   return [...days].map(([day, rows]) => (
@@ -52,7 +55,7 @@ function Days({ events }: { events: any[] }) {
               {clockTime(Number(event.time))}
             </time>
             <span>
-              {count > 1 ? (
+              {count > 1 && event.type === 'ballot.in' ? (
                 <>
                   {count} ballots in <a href={`/${pathOf('polls', event.poll)}`}>{event.poll}</a>
                 </>
@@ -75,7 +78,7 @@ export function History() {
     () => loadLatest(count),
     () => true,
   );
-  const before = useRef<any>(undefined); // stays on the page while more entries are loading
+  const before = useRef(latest.value); // stays on the page while more entries are loading
   if (latest.value || latest.problem) before.current = latest.value;
   return (
     <>
@@ -83,7 +86,7 @@ export function History() {
         What the cluster has decided and written down, the latest first. Nobody can change it later.
       </Heading>
       <Loaded from={{ ...latest, value: before.current }}>
-        {({ first, events }: any) => (
+        {({ first, events }) => (
           <>
             <Days events={events} />
             {first > 1 && (

@@ -1,21 +1,22 @@
 // The home page: the member's to-do list, open polls, and recent decisions.
 import { useEffect } from 'preact/hooks';
-import { useAnswer, useLoaded, type Loaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded, type Loading } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { allPending } from '../lib/draft.ts';
 import { useIdentity, useWaiting } from '../lib/keys.ts';
 import { useReader } from '../lib/reader.ts';
-import { outcomeOf, reasonWords } from '../lib/rule.ts';
 import { Time } from '../lib/time.tsx';
-import { todoOf, type Item } from '../lib/todo.ts';
+import { todoPage } from '../lib/todo.ts';
+import { outcomeTone } from '../lib/tone.ts';
 import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
 import { PollItem } from '../parts/poll_item.tsx';
 
 const SHOWN = 6;
 
-function Waiting({ item }: { item: Item }) {
-  const { what, action, due, page } = todoOf(item);
+function Waiting({ item }: { item: Api.TodoItem }) {
+  const { what, action, due } = item.words ?? {};
   const isLate = item.due !== '0' && Number(item.due) < Date.now();
   return (
     <li class="row spread todo">
@@ -36,7 +37,7 @@ function Waiting({ item }: { item: Item }) {
           )}
         </p>
       </div>
-      <a class={item.kind === 'vote' ? 'button main' : 'button'} href={page}>
+      <a class={item.kind === 'vote' ? 'button main' : 'button'} href={todoPage(item)}>
         {action}
         <span class="hidden">: {item.title}</span>
       </a>
@@ -76,7 +77,7 @@ function Idle({ member, status }: { member: string; status: string }) {
   );
 }
 
-function Todo({ member, todo }: { member: string; todo: Loaded }) {
+function Todo({ member, todo }: { member: string; todo: Loading<Api.Paths['todo']> }) {
   const { member: me } = useReader();
   return (
     <Section title="Waits for you">
@@ -86,13 +87,13 @@ function Todo({ member, todo }: { member: string; todo: Loaded }) {
         </p>
       )}
       <Loaded from={todo}>
-        {({ items, more }: any) =>
+        {({ items, more }) =>
           items.length === 0 ? (
             me && <Idle member={member} status={me.status} />
           ) : (
             <>
               <ul class="list">
-                {items.map((item: any) => (
+                {items.map((item) => (
                   <Waiting key={`${item.kind} ${item.id} ${item.on}`} item={item} />
                 ))}
               </ul>
@@ -105,15 +106,18 @@ function Todo({ member, todo }: { member: string; todo: Loaded }) {
   );
 }
 
-/** Returns the open polls. For a member, returns only polls with their ballot, because the to-do list on the same page has the others. */
+/**
+ * Returns the open polls. For a member, returns only polls with their ballot, because the to-do
+ * list on the same page has the others.
+ */
 async function loadOpen(member: string | undefined) {
   if (!member) return (await get('polls', { state: 'open' })).items;
   const [own, waiting] = await Promise.all([
     get('polls', { state: 'open', member, limit: 1000 }),
     get('polls/waiting', { member, limit: 1000 }),
   ]);
-  const waits = new Set(waiting.items.map(({ id }: any) => id));
-  return own.items.filter(({ id }: any) => !waits.has(id));
+  const waits = new Set(waiting.items.map(({ id }) => id));
+  return own.items.filter(({ id }) => !waits.has(id));
 }
 
 function OpenPolls({ member }: { member?: string }) {
@@ -126,8 +130,8 @@ function OpenPolls({ member }: { member?: string }) {
   return (
     <Section title={member ? 'You have voted' : 'Open votes'}>
       <Loaded from={polls}>
-        {(items: any[]) => {
-          const soonest = [...items].sort((a, b) => a.closes_at - b.closes_at);
+        {(items) => {
+          const soonest = [...items].sort((a, b) => Number(a.closes_at) - Number(b.closes_at));
           return (
             <>
               {items.length === 0 && <Empty>No vote is open.</Empty>}
@@ -150,7 +154,7 @@ function OpenPolls({ member }: { member?: string }) {
 /** Returns the decisions of the most recently closed polls. */
 async function loadDecisions() {
   const { items } = await get('polls', { newest: true, state: 'closed', limit: 4 * SHOWN });
-  const latest = items.sort((a: any, b: any) => b.closed_at - a.closed_at).slice(0, SHOWN);
+  const latest = items.sort((a, b) => Number(b.closed_at) - Number(a.closed_at)).slice(0, SHOWN);
   return { items: (await decisionsOf(latest)).flat().slice(0, SHOWN) };
 }
 
@@ -163,18 +167,18 @@ function Decided() {
   return (
     <Section title="Decided lately">
       <Loaded from={decisions}>
-        {({ items }: any) => (
+        {({ items }) => (
           <>
             {items.length === 0 && <Empty>Nothing was decided yet.</Empty>}
             <ul class="list">
-              {items.map(({ poll, question, outcome, time, tally }: any) => (
+              {items.map(({ poll, question, outcome, time, tally, words }) => (
                 <li key={`${poll}/${question}`}>
                   <p>
                     <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
                   </p>
-                  <p class="small">{reasonWords(tally)}</p>
+                  <p class="small">{words?.reason}</p>
                   <p class="row small">
-                    <Badge tone={outcomeOf(outcome).tone}>{outcomeOf(outcome).word}</Badge>
+                    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
                     <span class="quiet">
                       <Time at={time} />
                     </span>
@@ -262,7 +266,7 @@ export function Home() {
   const who = useIdentity();
   return (
     <>
-      <h1 tabindex="-1">{who === null ? 'Decide together' : 'Home'}</h1>
+      <h1 tabindex={-1}>{who === null ? 'Decide together' : 'Home'}</h1>
       {who !== undefined && <Start key={who?.member} member={who?.member} />}
     </>
   );

@@ -1,4 +1,6 @@
-// The page for signing in. It offers three ways to get a key into this browser, or shows the keys of the member who is signed in.
+// The page for signing in. It offers three ways to get a key into this browser, or shows the keys
+// of the member who is signed in.
+import type { ComponentChildren } from 'preact';
 import { canSign, useIdentity, useWaiting } from '../lib/keys.ts';
 import { CannotSign } from '../parts/cannot_sign.tsx';
 import { ImportKey } from './keys_import.tsx';
@@ -7,7 +9,15 @@ import { OwnKeys } from './keys_own.tsx';
 import { WaitingKey } from './keys_waiting.tsx';
 
 /** Shows one of the ways, whose form appears when it is chosen. */
-const Way = ({ title, help, children }: { title: string; help: string; children?: any }) => (
+const Way = ({
+  title,
+  help,
+  children,
+}: {
+  title: string;
+  help: string;
+  children?: ComponentChildren;
+}) => (
   <details class="card way" name="way">
     <summary>
       <h2>{title}</h2>
@@ -23,16 +33,16 @@ export function Keys() {
   if (!canSign())
     return (
       <>
-        <h1 tabindex="-1">Sign in</h1>
+        <h1 tabindex={-1}>Sign in</h1>
         <CannotSign />
       </>
     );
-  if (who === undefined) return <h1 tabindex="-1">Sign in</h1>;
+  if (who === undefined) return <h1 tabindex={-1}>Sign in</h1>;
   if (who) return <OwnKeys who={who} />;
   if (waiting) return <WaitingKey waiting={waiting} />;
   return (
     <>
-      <h1 tabindex="-1">Sign in</h1>
+      <h1 tabindex={-1}>Sign in</h1>
       <p>
         There are no passwords here. Your browser signs your votes with a key that only you have.
       </p>

@@ -1,12 +1,17 @@
-// Adds the key of a member's new device. The link or QR code of the new device opens this page on a device that is signed in.
+// Adds the key of a member's new device. The link or QR code of the new device opens this page on a
+// device that is signed in.
 import { useState } from 'preact/hooks';
 import { checkCode, readRequest, type DeviceRequest } from '../lib/device.ts';
 import { canSign, seenKeys, setSeenKeys, useIdentity } from '../lib/keys.ts';
+import { errorOf } from '../lib/problem.ts';
 import { Act } from '../parts/act.tsx';
 import { CannotSign } from '../parts/cannot_sign.tsx';
 import { Failure, Section } from '../parts/parts.tsx';
 
-/** Limits the name of the key, because the sender of the link chose it. It is also shown in quotes, so that it cannot look like text of this page. */
+/**
+ * Limits the name of the key, because the sender of the link chose it. It is also shown in quotes,
+ * so that it cannot look like text of this page.
+ */
 const NAME_MOST = 60;
 
 /** Stores that this browser knows the key, so that it does not warn about a new key. */
@@ -95,14 +100,14 @@ export function AddKey({ search }: { search: URLSearchParams }) {
   }
   return (
     <>
-      <h1 tabindex="-1">Add a device</h1>
+      <h1 tabindex={-1}>Add a device</h1>
       {!canSign() ? (
         <CannotSign />
       ) : request ? (
         <Confirm request={request} />
       ) : (
         <>
-          <Failure problem={problem} />
+          <Failure problem={errorOf(problem)} />
           <p>
             <a href="/keys">Your keys</a>
           </p>

@@ -1,24 +1,28 @@
 // Signs in with a key file.
+import type { TargetedEvent, TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { readKeyFile, useSeed } from '../lib/key_seed.ts';
+import { useProblem } from '../lib/problem.ts';
 import { Failure } from '../parts/parts.tsx';
 
-/** Key files are shorter than this. Larger files, such as a video chosen by mistake, are not read. */
+/**
+ * Key files are shorter than this. Larger files, such as a video chosen by mistake, are not read.
+ */
 const FILE_BYTES = 512;
 
 function Unlock({ member, text }: { member: string; text: string }) {
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [busy, setBusy] = useState(false);
-  const unlock = async (event: SubmitEvent) => {
+  const unlock = async (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const passphrase = String(new FormData(event.target as HTMLFormElement).get('passphrase'));
+    const passphrase = String(new FormData(event.currentTarget).get('passphrase'));
     setBusy(true);
     setProblem(null);
     try {
       const { unlockKeyFile } = await import('../lib/locked_key.ts');
       await useSeed(member, await unlockKeyFile(text, passphrase));
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
       setBusy(false);
     }
   };
@@ -36,7 +40,7 @@ function Unlock({ member, text }: { member: string; text: string }) {
           autocomplete="current-password"
           required
           aria-describedby="passphrase-help"
-          ref={(input: HTMLElement | null) => {
+          ref={(input) => {
             if (input && !busy && !problem) input.focus();
           }}
         />
@@ -52,10 +56,10 @@ function Unlock({ member, text }: { member: string; text: string }) {
 }
 
 export function ImportKey() {
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [locked, setLocked] = useState<{ member: string; text: string } | null>(null);
-  const read = async (event: Event) => {
-    const [file] = (event.target as HTMLInputElement).files ?? [];
+  const read = async (event: TargetedEvent<HTMLInputElement>) => {
+    const [file] = event.currentTarget.files ?? [];
     setProblem(null);
     setLocked(null);
     if (!file) return;
@@ -65,7 +69,7 @@ export function ImportKey() {
       if (seed) await useSeed(member, seed);
       else setLocked({ member, text });
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
   };
   return (

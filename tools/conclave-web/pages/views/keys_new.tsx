@@ -1,4 +1,5 @@
-// Makes a new key: for a new member, who must save the key file first, or for another device of a member.
+// Makes a new key: for a new member, who must save the key file first, or for another device of a
+// member.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Problem } from '../lib/api.ts';
 import { deviceName, writeRequest } from '../lib/device.ts';
@@ -6,11 +7,15 @@ import { keyFile, newSeed, waitWithSeed } from '../lib/key_seed.ts';
 import { keyText } from '../lib/keys.ts';
 import { findMember } from '../lib/member_id.ts';
 import { admitLink, idFrom, wrongId } from '../lib/people.ts';
+import { useProblem } from '../lib/problem.ts';
 import { SaveFile } from '../parts/copy.tsx';
 import { IdInput, Input } from '../parts/input.tsx';
 import { Failure } from '../parts/parts.tsx';
 
-/** Returns the member, null if there is none, or undefined if the reader may not know, because reads are for members only. */
+/**
+ * Returns the member, null if there is none, or undefined if the reader may not know, because reads
+ * are for members only.
+ */
 async function lookUp(id: string) {
   try {
     return await findMember(id);
@@ -32,8 +37,8 @@ function SaveFirst({
   back: () => void;
 }) {
   const [saved, setSaved] = useState(false);
-  const [problem, setProblem] = useState<Error | null>(null);
-  const heading = useRef<HTMLElement | null>(null);
+  const [problem, setProblem] = useProblem();
+  const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => heading.current?.focus(), []);
   const go = () =>
     waitWithSeed({ way: 'join', member, name, seed }, (made) =>
@@ -41,7 +46,7 @@ function SaveFirst({
     ).catch(setProblem);
   return (
     <>
-      <h3 tabindex="-1" ref={heading}>
+      <h3 tabindex={-1} ref={heading}>
         Save your key file first
       </h3>
       <p>
@@ -77,7 +82,7 @@ export function Join() {
   const [name, setName] = useState('');
   const [id, setId] = useState<string | null>(null);
   const [wrong, setWrong] = useState<string | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [made, setMade] = useState<{ member: string; name: string; seed: Uint8Array } | null>(null);
   const member = id ?? idFrom(name);
   const make = async (event: SubmitEvent) => {
@@ -89,11 +94,12 @@ export function Join() {
       const found = await lookUp(member);
       if (found)
         setWrong(
-          `There is already a member ${found.id}. Choose another id, or sign in with your key file.`,
+          `There is already a member ${found.id}. ` +
+            'Choose another id, or sign in with your key file.',
         );
       else setMade({ member, name: name.trim() || member, seed: newSeed() });
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
   };
   if (made) return <SaveFirst {...made} back={() => setMade(null)} />;
@@ -104,7 +110,7 @@ export function Join() {
         value={name}
         change={setName}
         required
-        maxlength="60"
+        maxlength={60}
         autocomplete="name"
       />
       <IdInput
@@ -128,7 +134,7 @@ export function NewDevice() {
   const [member, setMember] = useState('');
   const [name, setName] = useState(deviceName);
   const [wrong, setWrong] = useState<string | null>(null);
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const make = async (event: SubmitEvent) => {
     event.preventDefault();
     setProblem(null);
@@ -146,7 +152,7 @@ export function NewDevice() {
           (identity) => writeRequest(identity, name),
         );
     } catch (error) {
-      setProblem(error as Error);
+      setProblem(error);
     }
   };
   return (
@@ -155,7 +161,7 @@ export function NewDevice() {
         label="Your id"
         help="It stands at the top right of the other device."
         value={member}
-        change={(value: string) => setMember(value.trim())}
+        change={(value) => setMember(value.trim())}
         wrong={wrong}
         required
         autocomplete="username"
@@ -166,7 +172,7 @@ export function NewDevice() {
         value={name}
         change={setName}
         required
-        maxlength="60"
+        maxlength={60}
       />
       <div>
         <button class="main">Ask my other device</button>

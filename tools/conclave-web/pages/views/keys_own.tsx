@@ -1,7 +1,8 @@
 // The keys and the delegations of the member who is signed in.
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, isNotFound, pathOf } from '../lib/api.ts';
 import { forget, keyText, type Identity } from '../lib/keys.ts';
 import { aboutMember } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
@@ -26,14 +27,17 @@ export function Since({ index }: { index: string }) {
   );
 }
 
-/** `first` is the key with which the member was admitted. */
+/**
+ * Shows a key. `first` is true if the member was admitted with it, and `last` if it is their only
+ * one.
+ */
 function Key({
   entry,
   own,
   first,
   last,
 }: {
-  entry: any;
+  entry: Api.MemberKey;
   own: boolean;
   first: boolean;
   last: boolean;
@@ -64,7 +68,7 @@ function Key({
               {own
                 ? 'This browser will be signed out for good.'
                 : `“${name}” can no longer sign as you.`}
-            </strong>
+            </strong>{' '}
             The key and its file never work again. Votes that it has signed stay valid.
           </p>
         </Act>
@@ -113,7 +117,8 @@ function SignOut({ only }: { only: boolean }) {
                 : 'Another device, or your key file, can bring you back.'}
             </strong>
             {only &&
-              ' Without the file you can never sign as yourself again: the browser cannot hand out the key later.'}
+              ' Without the file you can never sign as yourself again: ' +
+                'the browser cannot hand out the key later.'}
           </p>
           <div class="row">
             <button class="danger filled" onClick={forget}>
@@ -134,7 +139,7 @@ function SignOut({ only }: { only: boolean }) {
 }
 
 /** Shows a warning if the member cannot vote with this browser's key. */
-function Trouble({ member, known }: { member: any; known: boolean }) {
+function Trouble({ member, known }: { member: Api.Member; known: boolean }) {
   if (!known)
     return (
       <p class="note bad" role="alert">
@@ -152,18 +157,19 @@ function Trouble({ member, known }: { member: any; known: boolean }) {
 }
 
 export function OwnKeys({ who }: { who: Identity }) {
-  const answer = useAnswer(pathOf('members', who.member), {}, aboutMember(who.member));
+  const answer = useAnswer('members/{id}', { id: who.member }, aboutMember(who.member));
   const own = keyText(who.publicKey);
-  const isUnknown = answer.problem instanceof Problem && answer.problem.status === 404;
+  const isUnknown = isNotFound(answer.problem);
   return (
     <>
-      <h1 tabindex="-1">Signed in as {who.member}</h1>
+      <h1 tabindex={-1}>Signed in as {who.member}</h1>
       {isUnknown ? (
         <>
           <Failure
             problem={
               new Error(
-                `This cluster has no member ${who.member}. Ask a chair to admit you, or sign in with another key file.`,
+                `This cluster has no member ${who.member}. ` +
+                  'Ask a chair to admit you, or sign in with another key file.',
               )
             }
           />
@@ -171,9 +177,9 @@ export function OwnKeys({ who }: { who: Identity }) {
         </>
       ) : (
         <Loaded from={answer}>
-          {(member: any) => {
+          {(member) => {
             const keys = keysInForce(member);
-            const isOwn = (entry: any) => keyText(fromHex(entry.key)) === own;
+            const isOwn = (entry: Api.MemberKey) => keyText(fromHex(entry.key)) === own;
             return (
               <>
                 <Trouble member={member} known={keys.some(isOwn)} />

@@ -1,7 +1,8 @@
-// Shown while the cluster does not know the key of this browser yet: the link to send, and to whom. The page continues when the key is known.
+// Shown while the cluster does not know the key of this browser yet: the link to send, and to whom.
+// The page continues when the key is known.
 import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf, Problem } from '../lib/api.ts';
+import { Problem } from '../lib/api.ts';
 import { checkCode, requestLink } from '../lib/device.ts';
 import { forgetWaiting, keyText, signWith, type Waiting } from '../lib/keys.ts';
 import { aboutMember, shellWord } from '../lib/people.ts';
@@ -21,7 +22,10 @@ const ForChair = ({ waiting }: { waiting: Waiting }) => (
       <summary>The chair prefers the command line</summary>
       <Copy
         label="Command for the chair"
-        text={`conclave member admit ${waiting.member} --name ${shellWord(waiting.name)} --public-key ${keyText(waiting.publicKey)}`}
+        text={
+          `conclave member admit ${waiting.member} --name ${shellWord(waiting.name)} ` +
+          `--public-key ${keyText(waiting.publicKey)}`
+        }
       />
     </details>
   </Section>
@@ -47,11 +51,11 @@ const ForDevice = ({ waiting }: { waiting: Waiting }) => (
 
 export function WaitingKey({ waiting }: { waiting: Waiting }) {
   const { value, problem } = useAnswer(
-    pathOf('members', waiting.member),
-    {},
+    'members/{id}',
+    { id: waiting.member },
     aboutMember(waiting.member),
   );
-  const keys = value ? keysInForce(value).map((key: any) => keyText(fromHex(key.key))) : [];
+  const keys = value ? keysInForce(value).map((key) => keyText(fromHex(key.key))) : [];
   const known = keys.includes(keyText(waiting.publicKey));
   useEffect(() => {
     if (known) signWith(waiting);
@@ -60,7 +64,7 @@ export function WaitingKey({ waiting }: { waiting: Waiting }) {
   const unreadable = problem instanceof Problem && problem.status === 403;
   return (
     <>
-      <h1 tabindex="-1">
+      <h1 tabindex={-1}>
         {waiting.way === 'join' ? `Almost there, ${waiting.name}` : 'Almost there'}
       </h1>
       {taken ? (

@@ -1,6 +1,7 @@
 // A meeting: its time, place and agenda.
-import { useAnswer } from '../lib/answer.ts';
-import { pathOf } from '../lib/api.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { useReader } from '../lib/reader.ts';
 import { dateTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
@@ -15,15 +16,27 @@ const PLACES: Record<string, string> = {
   meeting: 'meetings',
 };
 
-/** Shows a topic of the agenda: a text, or for a subject such as "proposal/H-003" a link with its title. */
+/** Loads the title of a subject whose kind is in PLACES. */
+async function titleOf(kind: string, [id, question]: string[]) {
+  if (kind === 'decision')
+    return (await get('decisions/{poll}/{question}', { poll: id, question })).tally.title;
+  const route =
+    kind === 'proposal' ? 'proposals/{id}' : kind === 'poll' ? 'polls/{id}' : 'meetings/{id}';
+  return (await get(route, { id })).title;
+}
+
+/**
+ * Shows a topic of the agenda: a text, or for a subject such as "proposal/H-003" a link with its
+ * title.
+ */
 function Topic({ topic }: { topic: string }) {
   const [kind, ...ids] = topic.split('/');
   const place = ids.length === 0 ? undefined : PLACES[kind];
-  const about = useAnswer(place ? pathOf(place, ...ids) : null).value;
+  const { value: title } = useLoaded(place ? `title of ${topic}` : null, () => titleOf(kind, ids));
   if (!place) return topic;
   return (
     <>
-      <a href={`/${pathOf(place, ...ids)}`}>{about?.title ?? about?.tally?.title ?? topic}</a>{' '}
+      <a href={`/${pathOf(place, ...ids)}`}>{title ?? topic}</a>{' '}
       <span class="quiet small">{kind}</span>
     </>
   );
@@ -40,7 +53,7 @@ function Place({ place }: { place: string }) {
   );
 }
 
-function About({ meeting }: { meeting: any }) {
+function About({ meeting }: { meeting: Api.Meeting }) {
   const { chair } = useReader();
   const {
     id,
@@ -57,7 +70,7 @@ function About({ meeting }: { meeting: any }) {
     exceptions = [],
   } = meeting;
   const coming = next
-    ? exceptions.filter((each: any) => Number(each.at) + Number(length) > Date.now())
+    ? exceptions.filter((each) => Number(each.at) + Number(length) > Date.now())
     : [];
   const shown = next ?? at;
   return (
@@ -114,7 +127,7 @@ function About({ meeting }: { meeting: any }) {
       {coming.length > 0 && (
         <Section title="Exceptions">
           <ul class="list">
-            {coming.map((each: any) => (
+            {coming.map((each) => (
               <li key={each.day}>
                 <OccurrenceLine occurrence={each} />
               </li>
@@ -127,7 +140,7 @@ function About({ meeting }: { meeting: any }) {
           <Empty>There is no agenda yet.</Empty>
         ) : (
           <ol class="topics">
-            {agenda.map((topic: string) => (
+            {agenda.map((topic) => (
               <li>
                 <Topic topic={topic} />
               </li>
@@ -142,9 +155,9 @@ function About({ meeting }: { meeting: any }) {
 
 export function Meeting({ id }: { id: string }) {
   const meeting = useAnswer(
-    pathOf('meetings', id),
-    {},
+    'meetings/{id}',
+    { id },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
-  return <Loaded from={meeting}>{(value: any) => <About meeting={value} />}</Loaded>;
+  return <Loaded from={meeting}>{(value) => <About meeting={value} />}</Loaded>;
 }

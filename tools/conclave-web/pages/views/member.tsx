@@ -1,8 +1,9 @@
 // A member: their votes with reasons, proposals, tasks and keys.
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
-import { answerWords } from '../lib/entries.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, isNotFound, orNull, pathOf } from '../lib/api.ts';
+import { answerWords, type Given } from '../lib/entries.ts';
 import { keyText } from '../lib/keys.ts';
 import { membersSpelled } from '../lib/member_id.ts';
 import { readList, readPages } from '../lib/pages.ts';
@@ -12,41 +13,46 @@ import { navigate } from '../lib/router.ts';
 import { fromHex } from '../lib/sign.ts';
 import { STAGES } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
+import { answerTone } from '../lib/tone.ts';
 import { Delegations } from '../parts/delegations.tsx';
 import { keysInForce } from '../parts/new_keys.tsx';
 import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
 import { TASK_STATES } from '../parts/tasks.tsx';
-import { ManageMember } from './member_manage.tsx';
 import { Since } from './keys_own.tsx';
+import { ManageMember } from './member_manage.tsx';
 
 const PAGE = 10;
-const TONES = { yes: 'good', no: 'bad' } as Record<string, 'good' | 'bad' | ''>;
 
 /** Adds the member's ballot to a poll, and the questions if it has several. */
-async function withBallot(poll: any, member: string) {
-  const ballot = await get(pathOf('polls', poll.id, 'ballots', member)).catch((error) => {
-    if (error instanceof Problem && error.status === 404) return null;
-    throw error;
-  });
+async function withBallot(poll: Api.PollSummary, member: string) {
+  const ballot = await orNull(get('polls/{poll}/ballots/{member}', { poll: poll.id, member }));
+  const answers = ballot?.answers ?? [];
   const needsQuestions =
-    ballot?.answers.length > 1 ||
-    typeof ballot?.answers[0]?.a === 'object' ||
-    Array.isArray(ballot?.answers[0]?.veto);
-  const questions = needsQuestions ? (await get(pathOf('polls', poll.id))).questions : [];
+    answers.length > 1 || typeof answers[0]?.a === 'object' || Array.isArray(answers[0]?.veto);
+  const questions = needsQuestions ? (await get('polls/{id}', { id: poll.id })).questions : [];
   return { poll, ballot, questions };
 }
 
 /** Returns the latest polls with the member on their roll. */
 async function recordOf(member: string, pages: number) {
-  const { items, more } = await readPages('polls', { member, newest: true, limit: PAGE }, pages);
+  const { items, more } = await readPages(
+    'polls',
+    { member, newest: true, limit: PAGE },
+    'id',
+    pages,
+  );
   return { items: await Promise.all(items.map((poll) => withBallot(poll, member))), more };
 }
 
-/** Returns the member's latest proposals, the undecided ones first. The cluster's search also finds other fields than the author. */
+/**
+ * Returns the member's latest proposals, the undecided ones first. The cluster's search also finds
+ * other fields than the author.
+ */
 async function proposalsOf(member: string, pages: number) {
   const { items, more } = await readPages(
     'proposals',
     { search: member, recent: true, limit: PAGE },
+    'id',
     pages,
   );
   return { items: items.filter(({ author }) => author === member), more };
@@ -57,8 +63,8 @@ const Answer = ({
   answer: { a, review, veto, why },
   question,
 }: {
-  answer: any;
-  question?: any;
+  answer: Given;
+  question?: Api.Tally;
 }) => (
   <div class="vote">
     <p>
@@ -73,7 +79,7 @@ const Answer = ({
         <>
           {a !== null && a !== undefined && (
             <>
-              <Badge tone={TONES[a] ?? ''}>{a}</Badge>{' '}
+              <Badge tone={answerTone(a)}>{a}</Badge>{' '}
             </>
           )}
           {veto && (
@@ -93,7 +99,11 @@ const Answer = ({
   </div>
 );
 
-const Vote = ({ item: { poll, ballot, questions } }: { item: any }) => (
+const Vote = ({
+  item: { poll, ballot, questions },
+}: {
+  item: Awaited<ReturnType<typeof withBallot>>;
+}) => (
   <li class="stack tight">
     <div class="row spread">
       <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
@@ -102,11 +112,8 @@ const Vote = ({ item: { poll, ballot, questions } }: { item: any }) => (
       </span>
     </div>
     {ballot ? (
-      ballot.answers.map((answer: any) => (
-        <Answer
-          answer={answer}
-          question={questions.find((each: any) => each.question === answer.q)}
-        />
+      ballot.answers.map((answer) => (
+        <Answer answer={answer} question={questions.find((each) => each.question === answer.q)} />
       ))
     ) : (
       <p class="quiet small">{poll.state === 'open' ? 'has not voted yet' : 'did not vote'}</p>
@@ -125,7 +132,7 @@ function Votes({ member }: { member: string }) {
   return (
     <Section title="Votes">
       <Loaded from={record}>
-        {({ items, more }: any) => (
+        {({ items, more }) => (
           <>
             {items.length === 0 ? (
               <Empty>
@@ -135,7 +142,7 @@ function Votes({ member }: { member: string }) {
               </Empty>
             ) : (
               <ul class="list">
-                {items.map((item: any) => (
+                {items.map((item) => (
                   <Vote key={item.poll.id} item={item} />
                 ))}
               </ul>
@@ -162,13 +169,13 @@ function Proposals({ member }: { member: string }) {
   return (
     <Section title="Proposals">
       <Loaded from={found}>
-        {({ items, more }: any) => (
+        {({ items, more }) => (
           <>
             {items.length === 0 ? (
               <Empty>{more ? 'None of the latest proposals.' : 'None yet.'}</Empty>
             ) : (
               <ul class="list">
-                {items.map((proposal: any) => (
+                {items.map((proposal) => (
                   <li class="row spread">
                     <a href={`/${pathOf('proposals', proposal.id)}`}>{proposal.title}</a>
                     <Badge tone={STAGES[proposal.stage].tone}>{STAGES[proposal.stage].name}</Badge>
@@ -198,13 +205,13 @@ function Tasks({ member }: { member: string }) {
   return (
     <Section title="Tasks">
       <Loaded from={tasks}>
-        {({ items, more }: any) =>
+        {({ items, more }) =>
           items.length === 0 ? (
             <Empty>None.</Empty>
           ) : (
             <>
               <ul class="list">
-                {items.map((task: any) => (
+                {items.map((task) => (
                   <li class="row spread">
                     <span>{task.title}</span>
                     <span class="quiet small">
@@ -231,13 +238,13 @@ function Tasks({ member }: { member: string }) {
   );
 }
 
-function Keys({ member }: { member: any }) {
+function Keys({ member }: { member: Api.MemberGetAnswer }) {
   const valid = keysInForce(member);
   const former = member.keys.length - valid.length;
   return (
     <Section title="Keys">
       <ul class="list">
-        {valid.map((entry: any) => (
+        {valid.map((entry) => (
           <li>
             <p class="row spread">
               <span>{entry.name || 'Key'}</span>
@@ -258,7 +265,7 @@ function Keys({ member }: { member: any }) {
   );
 }
 
-const Facts = ({ member }: { member: any }) => (
+const Facts = ({ member }: { member: Api.MemberGetAnswer }) => (
   <>
     <p class="row tight">
       <Badge tone={STATUSES[member.status]?.tone}>{member.status}</Badge>
@@ -281,9 +288,9 @@ const Facts = ({ member }: { member: any }) => (
 );
 
 export function Member({ id }: { id: string }) {
-  const answer = useAnswer(pathOf('members', id), {}, aboutMember(id));
+  const answer = useAnswer('members/{id}', { id }, aboutMember(id));
   const { chair } = useReader();
-  const isUnknown = answer.problem instanceof Problem && answer.problem.status === 404;
+  const isUnknown = isNotFound(answer.problem);
   const others =
     useLoaded(isUnknown ? `spellings of ${id}` : null, async () => ({
       items: await membersSpelled(id),
@@ -294,9 +301,9 @@ export function Member({ id }: { id: string }) {
   }, [meant]);
   return (
     <>
-      <h1 tabindex="-1">{answer.value?.name || id}</h1>
+      <h1 tabindex={-1}>{answer.value?.name || id}</h1>
       <Loaded from={answer}>
-        {(member: any) => (
+        {(member) => (
           <>
             <Facts member={member} />
             <div class="columns">

@@ -1,5 +1,6 @@
 // The forms with which chairs change a member.
 import { useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
 import { keyText } from '../lib/keys.ts';
 import { labelsOf } from '../lib/people.ts';
 import { fromHex } from '../lib/sign.ts';
@@ -8,20 +9,23 @@ import { Choice, IdInput, Input } from '../parts/input.tsx';
 import { keysInForce } from '../parts/new_keys.tsx';
 import { Section } from '../parts/parts.tsx';
 
+/** The statuses that a chair can give, in the order in which the form offers them. */
+const OFFERED = ['active', 'applicant', 'suspended', 'retired'] as const;
+
 const EFFECTS: Record<string, string> = {
   active: 'will be on the roll of polls that open from now on.',
   applicant: 'can comment and submit proposals, but is not on the roll of later polls.',
   suspended:
-    'cannot comment or submit anything, and is not on the roll of later polls. You can end this at any time.',
+    'cannot comment or submit anything, and is not on the roll of later polls. ' +
+    'You can end this at any time.',
   retired:
-    'cannot comment or submit anything, and is not on the roll of later polls. A chair can undo this.',
+    'cannot comment or submit anything, and is not on the roll of later polls. ' +
+    'A chair can undo this.',
 };
 
-function Status({ member, name }: { member: any; name: string }) {
+function Status({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
   const [status, setStatus] = useState(member.status);
-  const options = Object.keys(EFFECTS).includes(member.status)
-    ? Object.keys(EFFECTS)
-    : [member.status, ...Object.keys(EFFECTS)];
+  const options = member.status in EFFECTS ? OFFERED : [member.status, ...OFFERED];
   return (
     <>
       <Choice
@@ -30,7 +34,7 @@ function Status({ member, name }: { member: any; name: string }) {
         change={setStatus}
         options={options.map((each) => [each, each])}
       />
-      {status !== member.status && (
+      {status !== member.status && status !== 'revoked' && (
         <Act
           key={status}
           label={`Make ${name} ${status}`}
@@ -59,7 +63,7 @@ function changes(name: string, before: string[], after: string[]) {
   };
 }
 
-function Labels({ member, name }: { member: any; name: string }) {
+function Labels({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
   const [roles, setRoles] = useState(member.roles.join(' '));
   const [classes, setClasses] = useState(member.classes.join(' '));
   const change = {
@@ -103,7 +107,7 @@ function Labels({ member, name }: { member: any; name: string }) {
   );
 }
 
-function LostKeys({ member, name }: { member: any; name: string }) {
+function LostKeys({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
   const [reason, setReason] = useState('');
   const keys = keysInForce(member);
   if (keys.length === 0) return null;
@@ -117,10 +121,10 @@ function LostKeys({ member, name }: { member: any; name: string }) {
           help="Everybody can read it."
           value={reason}
           change={setReason}
-          maxlength="120"
+          maxlength={120}
         />
         {keys.length > 1 &&
-          keys.map((entry: any) => {
+          keys.map((entry) => {
             const key = fromHex(entry.key);
             return (
               <Act
@@ -156,7 +160,7 @@ function LostKeys({ member, name }: { member: any; name: string }) {
   );
 }
 
-export function ManageMember({ member }: { member: any }) {
+export function ManageMember({ member }: { member: Api.MemberGetAnswer }) {
   const name = member.name || member.id;
   const version = [member.status, ...member.roles, '', ...member.classes].join(' ');
   if (member.status === 'revoked') return null;

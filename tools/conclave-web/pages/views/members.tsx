@@ -1,20 +1,21 @@
 // The list of members, with a search that is fast for thousands of members.
 import { useMemo, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
+import type { ClusterEvent } from '../lib/live.ts';
 import { useMembers } from '../lib/members.ts';
 import { labelWords, STATUSES } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
 import { Badge, Empty, Failure } from '../parts/parts.tsx';
-import type { Event } from '../lib/live.ts';
 
 const PAGE = 100;
 const FILTERS = ['status', 'kind', 'label'] as const;
 
-export const labels = (member: any) => [...member.roles, ...member.classes];
+export const labels = (member: Api.Member) => [...member.roles, ...member.classes];
 
 /** Shows the name and id of a member as a link. */
-export const MemberLink = ({ member }: { member: any }) => (
+export const MemberLink = ({ member }: { member: Api.Member }) => (
   <>
     <a href={`/${pathOf('members', member.id)}`}>{member.name || member.id}</a>
     {member.name && member.name !== member.id && (
@@ -26,7 +27,7 @@ export const MemberLink = ({ member }: { member: any }) => (
   </>
 );
 
-function find(members: any[], search: URLSearchParams) {
+function find(members: Api.Member[], search: URLSearchParams) {
   const words = (search.get('q') ?? '').toLowerCase().split(/\s+/).filter(Boolean);
   const [status, kind, label] = FILTERS.map((name) => search.get(name));
   return members.filter((member) => {
@@ -58,7 +59,7 @@ const Filter = ({
     <select
       id={`filter-${name}`}
       value={search.get(name) ?? ''}
-      onChange={(event: any) => change(name, event.target.value)}
+      onChange={(event) => change(name, event.currentTarget.value)}
     >
       <option value="">all</option>
       {values.map(([value, count]) => (
@@ -71,14 +72,14 @@ const Filter = ({
 );
 
 /** Counts how often each value occurs among the members. The most frequent value comes first. */
-function countValues(members: any[], valuesOf: (member: any) => string[]) {
-  const counts: Map<string, number> = new Map();
+function countValues(members: Api.Member[], valuesOf: (member: Api.Member) => string[]) {
+  const counts = new Map<string, number>();
   for (const member of members)
     for (const value of valuesOf(member)) counts.set(value, (counts.get(value) ?? 0) + 1);
   return [...counts].sort((a, b) => b[1] - a[1] || a[0].localeCompare(b[0]));
 }
 
-const Row = ({ member }: { member: any }) => (
+const Row = ({ member }: { member: Api.Member }) => (
   <li class="row spread">
     <span>
       <MemberLink member={member} />
@@ -96,14 +97,17 @@ const Row = ({ member }: { member: any }) => (
   </li>
 );
 
-/** Returns the first PAGE members and the number of all members. If `needsAll` is true, loads the others too. */
+/**
+ * Returns the first PAGE members and the number of all members. If `needsAll` is true, loads the
+ * others too.
+ */
 function useListed(needsAll: boolean) {
-  const concerns = (event: Event) => event.type.startsWith('member.');
+  const concerns = (event: ClusterEvent) => event.type.startsWith('member.');
   const first = useAnswer('members', { limit: PAGE }, concerns);
   const isLarge = first.value?.more === true;
   const cluster = useAnswer(isLarge ? 'cluster' : null, {}, concerns);
   const { members, complete, problem } = useMembers(needsAll && isLarge);
-  const all: any[] = useMemo(
+  const all = useMemo(
     () => (members.size > 0 ? [...members.values()] : (first.value?.items ?? [])),
     [members, first.value],
   );
@@ -119,7 +123,8 @@ function useListed(needsAll: boolean) {
 
 export function Members({ search }: { search: URLSearchParams }) {
   const [most, setMost] = useState(PAGE);
-  const [isUsed, setUsed] = useState(false); // the reader has begun to search, to filter, or to read on
+  // The reader has begun to search, to filter, or to read on.
+  const [isUsed, setUsed] = useState(false);
   const needsAll = isUsed || search.size > 0;
   const { all, total, complete, problem } = useListed(needsAll);
   const values = useMemo(
@@ -142,7 +147,7 @@ export function Members({ search }: { search: URLSearchParams }) {
   const count = needsAll ? found.length : total;
   return (
     <>
-      <h1 tabindex="-1">Members</h1>
+      <h1 tabindex={-1}>Members</h1>
       {problem && <Failure problem={problem} />}
       <section class="card" aria-label="All members">
         <div class="filters">
@@ -154,7 +159,7 @@ export function Members({ search }: { search: URLSearchParams }) {
               value={search.get('q') ?? ''}
               placeholder="name or id"
               onFocus={() => setUsed(true)}
-              onInput={(event: any) => change('q', event.target.value)}
+              onInput={(event) => change('q', event.currentTarget.value)}
             />
           </div>
         </div>

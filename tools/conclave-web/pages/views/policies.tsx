@@ -1,10 +1,10 @@
 // Policies and tracks, described in plain sentences.
 import { useAnswer } from '../lib/answer.ts';
-import { policyText, stepText } from '../lib/policy_text.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { nameWords } from '../lib/steps.ts';
 import { Loaded } from '../parts/parts.tsx';
 
-const Policy = ({ policy: { id, version, policy } }: { policy: any }) => (
+const Policy = ({ policy: { id, version, policy, words } }: { policy: Api.Policy }) => (
   <section class="card" aria-labelledby={`policy-${id}`}>
     <div class="row spread">
       <h3 id={`policy-${id}`}>{policy.title || id}</h3>
@@ -14,14 +14,14 @@ const Policy = ({ policy: { id, version, policy } }: { policy: any }) => (
     </div>
     {policy.for && <p class="quiet">For {policy.for}.</p>}
     <ul>
-      {policyText(policy).map((sentence) => (
+      {words?.rule.map((sentence) => (
         <li>{sentence}</li>
       ))}
     </ul>
   </section>
 );
 
-const Track = ({ track: { id, version, track } }: { track: any }) => (
+const Track = ({ track: { id, version, track, words } }: { track: Api.Track }) => (
   <section class="card" aria-labelledby={`track-${id}`}>
     <div class="row spread">
       <h3 id={`track-${id}`}>{track.title || id}</h3>
@@ -33,9 +33,9 @@ const Track = ({ track: { id, version, track } }: { track: any }) => (
     {track.admits && <p>Applicants who pass its vote become members.</p>}
     {track.steps.length > 0 ? (
       <ol>
-        {track.steps.map((step: any) => (
+        {track.steps.map((step, i) => (
           <li>
-            <strong>{nameWords(step.name)}</strong>: {stepText(step)}
+            <strong>{nameWords(step.name)}</strong>: {words?.steps[i]}
           </li>
         ))}
       </ol>
@@ -54,20 +54,18 @@ export function Policies() {
   const tracks = useAnswer('tracks', { limit: 1000 }, (event) => event.type === 'track.changed');
   return (
     <>
-      <h1 tabindex="-1">Rules and tracks</h1>
+      <h1 tabindex={-1}>Rules and tracks</h1>
       <p>A rule says when a question passes. A track is the way of a proposal, step by step.</p>
       <h2>Rules</h2>
       <div class="cards">
         <Loaded from={policies}>
-          {({ items }: any) =>
-            items.map((policy: any) => <Policy key={policy.id} policy={policy} />)
-          }
+          {({ items }) => items.map((policy) => <Policy key={policy.id} policy={policy} />)}
         </Loaded>
       </div>
       <h2>Tracks</h2>
       <div class="cards">
         <Loaded from={tracks}>
-          {({ items }: any) => items.map((track: any) => <Track key={track.id} track={track} />)}
+          {({ items }) => items.map((track) => <Track key={track.id} track={track} />)}
         </Loaded>
       </div>
       <p class="quiet small">

@@ -1,13 +1,14 @@
 // A poll: the member's ballot, the tally, and all votes with their reasons.
 import { useEffect } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get, pathOf, Problem } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get, isNotFound, pathOf, Problem } from '../lib/api.ts';
 import { resume } from '../lib/cast.ts';
 import { readDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { plural } from '../lib/numbers.ts';
 import { shuffledFor } from '../lib/option_order.ts';
-import { plural } from '../lib/rule.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
 import { useTitle } from '../lib/title.ts';
@@ -24,8 +25,8 @@ import { Thread } from '../parts/thread.tsx';
 import { Ballots, Missing } from '../parts/voters.tsx';
 
 /** Shows the questions to readers who cannot vote. */
-const Questions = ({ poll }: { poll: any }) =>
-  poll.questions.map((question: any) => (
+const Questions = ({ poll }: { poll: Api.Poll }) =>
+  poll.questions.map((question) => (
     <div class="question" key={question.question}>
       <h3>{question.title}</h3>
       <AboutQuestion question={question} />
@@ -33,8 +34,8 @@ const Questions = ({ poll }: { poll: any }) =>
   ));
 
 /** Explains why a member is not on the roll. */
-function NotOnRoll({ poll, member }: { poll: any; member: any }) {
-  const classes = poll.electorate.map((label: string) => `"${label}"`).join(' or ');
+function NotOnRoll({ poll, member }: { poll: Api.Poll; member: Api.Member }) {
+  const classes = poll.electorate.map((label) => `"${label}"`).join(' or ');
   const why =
     Number(member.time) > Number(poll.opened_at)
       ? 'the poll opened before you became a member'
@@ -47,12 +48,11 @@ function NotOnRoll({ poll, member }: { poll: any; member: any }) {
 }
 
 /** Returns the questions with their options in the order of this voter. */
-async function questionsFor({ id, questions }: any, member: string): Promise<any[]> {
-  if (!questions.some(({ options, order }: any) => options && order === 'shuffled'))
-    return questions;
-  const cluster = fromHex((await get('')).cluster);
+async function questionsFor({ id, questions }: Api.Poll, member: string): Promise<Api.Tally[]> {
+  if (!questions.some(({ options, order }) => options && order === 'shuffled')) return questions;
+  const cluster = fromHex((await get('', {})).cluster);
   return Promise.all(
-    questions.map(async (question: any) =>
+    questions.map(async (question) =>
       question.options && question.order === 'shuffled'
         ? {
             ...question,
@@ -66,8 +66,11 @@ async function questionsFor({ id, questions }: any, member: string): Promise<any
   );
 }
 
-/** Loads the member's entry in the roll, their ballot or null, and the questions as they see them. For members who are not on the roll, loads the member. */
-async function loadOwn(poll: any, member: string) {
+/**
+ * Loads the member's entry in the roll, their ballot or null, and the questions as they see them.
+ * For members who are not on the roll, loads the member.
+ */
+async function loadOwn(poll: Api.Poll, member: string) {
   const [
     {
       items: [voter],
@@ -75,18 +78,31 @@ async function loadOwn(poll: any, member: string) {
     questions,
     ballot,
   ] = await Promise.all([
-    get(pathOf('polls', poll.id, 'roll'), { member }),
+    get('polls/{id}/roll', { id: poll.id, member }),
     questionsFor(poll, member),
-    get(pathOf('polls', poll.id, 'ballots', member)).catch((problem) => {
+    get('polls/{poll}/ballots/{member}', { poll: poll.id, member }).catch((problem: unknown) => {
       if (problem instanceof Problem && problem.code === 'not_found') return null;
       throw problem;
     }),
   ]);
-  return { voter, ballot, questions, member: voter ? null : await get(pathOf('members', member)) };
+  return {
+    voter,
+    ballot,
+    questions,
+    member: voter ? null : await get('members/{id}', { id: member }),
+  };
 }
 
 /** Shows the ballot of a member, or why they cannot vote. `reload` loads the poll again. */
-function OwnBallot({ poll, member, reload }: { poll: any; member: string; reload: () => void }) {
+function OwnBallot({
+  poll,
+  member,
+  reload,
+}: {
+  poll: Api.Poll;
+  member: string;
+  reload: () => void;
+}) {
   const own = useLoaded(
     `own ballot ${poll.id} ${member}`,
     () => loadOwn(poll, member),
@@ -94,7 +110,7 @@ function OwnBallot({ poll, member, reload }: { poll: any; member: string; reload
   );
   return (
     <Loaded from={own}>
-      {({ voter, ballot, questions, member: record }: any) =>
+      {({ voter, ballot, questions, member: record }) =>
         voter ? (
           <>
             {poll.delegation && !ballot && <Substitute poll={poll} member={member} />}
@@ -112,7 +128,7 @@ function OwnBallot({ poll, member, reload }: { poll: any; member: string; reload
           </>
         ) : (
           <>
-            <NotOnRoll poll={poll} member={record} />
+            {record && <NotOnRoll poll={poll} member={record} />}
             <Questions poll={poll} />
           </>
         )
@@ -121,7 +137,7 @@ function OwnBallot({ poll, member, reload }: { poll: any; member: string; reload
   );
 }
 
-function YourVote({ poll, reload }: { poll: any; reload: () => void }) {
+function YourVote({ poll, reload }: { poll: Api.Poll; reload: () => void }) {
   const who = useIdentity();
   if (poll.imported)
     return (
@@ -150,11 +166,11 @@ function YourVote({ poll, reload }: { poll: any; reload: () => void }) {
   );
 }
 
-function Results({ poll }: { poll: any }) {
+function Results({ poll }: { poll: Api.Poll }) {
   const isOpen = poll.state === 'open';
   return (
     <Section title={isOpen ? 'Result so far' : 'Result'}>
-      {poll.questions.map((question: any) => (
+      {poll.questions.map((question) => (
         <div class="question" key={question.question}>
           {(poll.questions.length > 1 || question.title !== poll.title) && (
             <h3>{question.title}</h3>
@@ -172,30 +188,30 @@ function Results({ poll }: { poll: any }) {
           )}
         </div>
       ))}
-      <Carried poll={poll} />
+      <Carried from={poll} />
       <Missing poll={poll} />
     </Section>
   );
 }
 
-const CLOSED_BY = {
+const CLOSED_BY: Record<string, string> = {
   deadline: 'at its deadline',
   settled: 'because no further vote could change the result',
   chair: 'by a chair',
   cancelled: 'without a decision',
-} as Record<string, string>;
+};
 
-function About({ poll }: { poll: any }) {
+function About({ poll }: { poll: Api.Poll }) {
   return (
     <p class="row quiet">
-      {poll.state === 'open' ? (
+      {poll.closed_at === null ? (
         <>
           <Badge tone="accent">Open</Badge>
           <Deadline at={poll.closes_at} isExact />
         </>
       ) : (
         <span>
-          Closed <Time at={poll.closed_at} /> {CLOSED_BY[poll.closed_by]}
+          Closed <Time at={poll.closed_at} /> {poll.closed_by && CLOSED_BY[poll.closed_by]}
         </span>
       )}
       <span>
@@ -206,7 +222,7 @@ function About({ poll }: { poll: any }) {
 }
 
 /** Shows the draft that the member did not send before the poll ended. */
-function Unsent({ poll, member }: { poll: any; member: string }) {
+function Unsent({ poll, member }: { poll: Api.Poll; member: string }) {
   const draft = readDraft(member, poll.id);
   return (
     draft && (
@@ -222,13 +238,14 @@ function Unsent({ poll, member }: { poll: any; member: string }) {
 }
 
 /** Shows the member's ballot in a poll that has ended. */
-function PastBallot({ poll, member }: { poll: any; member: string }) {
+function PastBallot({ poll, member }: { poll: Api.Poll; member: string }) {
   const own = useLoaded(`own ballot ${poll.id} ${member}`, () => loadOwn(poll, member));
-  useEffect(() => resume(member), [member]); // the outcome of a ballot may be unknown that was sent just before the end
+  // A ballot that was sent just before the end may still lack its reply.
+  useEffect(() => resume(member), [member]);
   return (
     <Section title="Your vote">
       <Loaded from={own}>
-        {({ voter, ballot }: any) =>
+        {({ voter, ballot }) =>
           ballot ? (
             <>
               <Answers poll={poll} answers={ballot.answers} />
@@ -252,7 +269,7 @@ function PastBallot({ poll, member }: { poll: any; member: string }) {
   );
 }
 
-function Open({ poll, reload }: { poll: any; reload: () => void }) {
+function Open({ poll, reload }: { poll: Api.Poll; reload: () => void }) {
   return (
     <div class="columns poll">
       <YourVote poll={poll} reload={reload} />
@@ -262,7 +279,7 @@ function Open({ poll, reload }: { poll: any; reload: () => void }) {
   );
 }
 
-function Closed({ poll }: { poll: any }) {
+function Closed({ poll }: { poll: Api.Poll }) {
   const who = useIdentity();
   return (
     <div class="columns">
@@ -276,27 +293,27 @@ function Closed({ poll }: { poll: any }) {
 }
 
 export function Poll({ id }: { id: string }) {
-  const answer = useAnswer(pathOf('polls', id), {}, (event) => event.poll === id);
+  const answer = useAnswer('polls/{id}', { id }, (event) => event.poll === id);
   const title = answer.value?.title ?? `Poll ${id}`;
   useTitle(title);
   return (
     <>
       <div class="stack">
-        <h1 tabindex="-1">{title}</h1>
+        <h1 tabindex={-1}>{title}</h1>
         {answer.value && <About poll={answer.value} />}
       </div>
-      {answer.problem instanceof Problem && answer.problem.status === 404 && (
+      {isNotFound(answer.problem) && (
         <p>
           <a href="/polls">All polls</a>
         </p>
       )}
       <Loaded from={answer}>
-        {(poll: any) => (
+        {(poll) => (
           <>
             {poll.state === 'open' ? (
               <Open poll={poll} reload={answer.reload} />
             ) : (
-              <Closed poll={poll} reload={answer.reload} />
+              <Closed poll={poll} />
             )}
             <Insight key={id} poll={poll} />
             <Thread on={`poll/${id}`} />

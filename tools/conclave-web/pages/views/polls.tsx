@@ -1,9 +1,12 @@
-// The list of polls. Open polls come first, beginning with those that wait for the member's vote. Then come ended polls, the newest first.
+// The list of polls. Open polls come first, beginning with those that wait for the member's vote.
+// Then come ended polls, the newest first.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import { get, list } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { list } from '../lib/pages.ts';
 import { Empty, Loaded, Section } from '../parts/parts.tsx';
 import { PollItem } from '../parts/poll_item.tsx';
 
@@ -13,16 +16,18 @@ const ORDER = ['missing', undefined, 'voted', 'none'];
 /** Loads the open polls, each with the member's state: "missing", "voted" or "none". */
 async function loadOpen(member: string | undefined) {
   const [polls, waiting, own] = await Promise.all([
-    list('polls', { state: 'open', limit: 1000 }, 'id'),
-    member ? list('polls/waiting', { member, limit: 1000 }, 'id') : [],
-    member ? list('polls', { state: 'open', member, limit: 1000 }, 'id') : [],
+    list('polls', { state: 'open' }, 'id'),
+    member ? list('polls/waiting', { member }, 'id') : [],
+    member ? list('polls', { state: 'open', member }, 'id') : [],
   ]);
   const [waits, mine] = [waiting, own].map((items) => new Set(items.map(({ id }) => id)));
-  const ownOf = ({ id, imported }: any) =>
+  const ownOf = ({ id, imported }: Api.PollSummary) =>
     !member || imported ? undefined : waits.has(id) ? 'missing' : mine.has(id) ? 'voted' : 'none';
   const items = polls.map((poll) => ({ poll, own: ownOf(poll) }));
   return items.sort(
-    (a, b) => ORDER.indexOf(a.own) - ORDER.indexOf(b.own) || a.poll.closes_at - b.poll.closes_at,
+    (a, b) =>
+      ORDER.indexOf(a.own) - ORDER.indexOf(b.own) ||
+      Number(a.poll.closes_at) - Number(b.poll.closes_at),
   );
 }
 
@@ -36,7 +41,7 @@ function OpenPolls({ member }: { member?: string }) {
   return (
     <Section title="Open">
       <Loaded from={open}>
-        {(items: any[]) => (
+        {(items) => (
           <>
             {items.length === 0 && <Empty>No poll is open.</Empty>}
             <ul class="list">
@@ -61,7 +66,7 @@ async function loadEnded(after?: string) {
   const items = [];
   for (let cursor = after; ;) {
     const page = await get('polls', { newest: true, after: cursor, limit: PAGE });
-    items.push(...page.items.filter(({ state }: any) => state !== 'open'));
+    items.push(...page.items.filter(({ state }) => state !== 'open'));
     cursor = page.next ?? page.items.at(-1)?.id;
     if (!page.more || items.length >= PAGE) {
       const decisions = await decisionsOf(items);
@@ -83,11 +88,11 @@ function Ended({ after }: { after?: string }) {
   const [goesOn, setGoesOn] = useState(false);
   return (
     <Loaded from={page}>
-      {({ items, next }: any) => (
+      {({ items, next }) => (
         <>
           {items.length === 0 && !after && <Empty>No poll has ended yet.</Empty>}
           <ul class="list">
-            {items.map(({ poll, decisions }: any) => (
+            {items.map(({ poll, decisions }) => (
               <PollItem key={poll.id} poll={poll} decisions={decisions} />
             ))}
           </ul>
@@ -109,7 +114,7 @@ export function Polls() {
   const who = useIdentity();
   return (
     <>
-      <h1 tabindex="-1">Polls</h1>
+      <h1 tabindex={-1}>Polls</h1>
       {who !== undefined && <OpenPolls key={who?.member} member={who?.member} />}
       <Section title="Ended">
         <Ended />

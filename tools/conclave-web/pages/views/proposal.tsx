@@ -1,23 +1,29 @@
 // A proposal: its text, its steps, reviews, tasks and discussion.
 import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { useReader } from '../lib/reader.ts';
+import type { ClusterEvent } from '../lib/live.ts';
+import { useReader, type Reader } from '../lib/reader.ts';
+import { phaseOf, STAGES } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
-import { phaseOf, STAGES, waitsFor } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Member } from '../parts/comment.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { Markdown } from '../parts/markdown.tsx';
-import { NextAction } from '../parts/next_action.tsx';
 import { News } from '../parts/news.tsx';
+import { NextAction } from '../parts/next_action.tsx';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { ReviewForm, Reviews } from '../parts/reviews.tsx';
 import { Tasks } from '../parts/tasks.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Way } from '../parts/way.tsx';
 
-function Standing({ proposal: { standing, replaces, poll, stage } }: { proposal: any }) {
+function Standing({
+  proposal: { standing, replaces, poll, stage },
+}: {
+  proposal: Api.ProposalGetAnswer;
+}) {
   const link = (id: string) => <a href={`/${pathOf('proposals', id)}`}>{id}</a>;
   const lines = [
     standing?.superseded_by && (
@@ -39,7 +45,7 @@ function Standing({ proposal: { standing, replaces, poll, stage } }: { proposal:
     replaces.length > 0 && (
       <p>
         {stage === 'accepted' ? 'It has replaced' : 'If it is accepted, it replaces'}{' '}
-        {replaces.map((id: string, i: number) => (
+        {replaces.map((id, i) => (
           <>
             {i > 0 && ', '}
             {link(id)}
@@ -60,31 +66,31 @@ function Standing({ proposal: { standing, replaces, poll, stage } }: { proposal:
 }
 
 /** Shows the changes from an earlier revision to the present one. */
-function Changes({ proposal, from }: { proposal: any; from: string }) {
-  const earlier = useAnswer(pathOf('proposals', proposal.id), { revision: from });
+function Changes({ proposal, from }: { proposal: Api.ProposalGetAnswer; from: string }) {
+  const earlier = useAnswer('proposals/{id}', { id: proposal.id, revision: from });
   return (
     <Loaded from={earlier}>
-      {({ title, body }: any) => (
+      {({ title, body }) => (
         <>
           {title !== proposal.title && (
             <p>
               Title: <del>{title}</del> <ins>{proposal.title}</ins>
             </p>
           )}
-          <Diff before={body} after={proposal.body} />
+          <Diff before={body ?? ''} after={proposal.body ?? ''} />
         </>
       )}
     </Loaded>
   );
 }
 
-/** `from` is the revision to compare with, or '' */
+/** Shows the text, or its changes since the revision `from` unless that is ''. */
 const Text = ({
   proposal,
   from,
   compare,
 }: {
-  proposal: any;
+  proposal: Api.ProposalGetAnswer;
   from: string;
   compare: (revision: string) => void;
 }) => (
@@ -92,14 +98,14 @@ const Text = ({
     {proposal.history.length > 1 && (
       <div class="row small">
         <label for="compare">Show</label>
-        <select id="compare" class="short" onChange={(event: any) => compare(event.target.value)}>
+        <select id="compare" class="short" onChange={(event) => compare(event.currentTarget.value)}>
           <option value="" selected={from === ''}>
             the present text
           </option>
           {proposal.history
             .slice(0, -1)
             .reverse()
-            .map((each: any) => (
+            .map((each) => (
               <option value={each.revision} selected={each.revision === from}>
                 what changed since revision {each.revision}
               </option>
@@ -123,15 +129,15 @@ function ReviewSection({
   reader,
   compare,
 }: {
-  proposal: any;
-  reviews: any[];
-  reader: any;
+  proposal: Api.ProposalGetAnswer;
+  reviews: Api.Review[];
+  reader: Reader;
   compare: (revision: string) => void;
 }) {
   const [changing, setChanging] = useState(false);
   const mine = reviews.findLast((review) => review.member === reader.id);
   const mayChange =
-    mine && phaseOf(proposal) === 'review' && mine.step === proposal.step.name && !mine.outdated;
+    mine && phaseOf(proposal) === 'review' && mine.step === proposal.step?.name && !mine.outdated;
   if (reviews.length === 0) return null;
   return (
     <Section title="Reviews" id="reviews">
@@ -150,8 +156,17 @@ function ReviewSection({
   );
 }
 
-/** Shows the buttons with which the author and chairs revise or withdraw a proposal that is not under vote. */
-function Manage({ proposal: { id, stage, author }, reader }: { proposal: any; reader: any }) {
+/**
+ * Shows the buttons with which the author and chairs revise or withdraw a proposal that is not
+ * under vote.
+ */
+function Manage({
+  proposal: { id, stage, author },
+  reader,
+}: {
+  proposal: Api.ProposalGetAnswer;
+  reader: Reader;
+}) {
   const [sure, setSure] = useState(false);
   if ((author !== reader.id && !reader.chair) || (stage !== 'submitted' && stage !== 'revision'))
     return null;
@@ -178,27 +193,28 @@ function Manage({ proposal: { id, stage, author }, reader }: { proposal: any; re
   );
 }
 
-function Page({ proposal, reviews }: { proposal: any; reviews: any[] }) {
+function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews: Api.Review[] }) {
   const reader = useReader();
   const [from, setFrom] = useState('');
-  const top = useRef<HTMLElement | null>(null);
+  const top = useRef<HTMLDivElement>(null);
   const compare = (revision: string) => {
     setFrom(revision);
     top.current?.scrollIntoView();
   };
   const { id, author, category, time, stage, revision } = proposal;
+  const badge = STAGES[stage];
   return (
     <>
       <Heading title={proposal.title} actions={<Manage proposal={proposal} reader={reader} />}>
-        <Badge tone={STAGES[stage].tone}>{STAGES[stage].name}</Badge> <span class="id">{id}</span>{' '}
-        by <Member id={author} />, <Time at={time} />
+        <Badge tone={badge.tone}>{badge.name}</Badge> <span class="id">{id}</span> by{' '}
+        <Member id={author} />, <Time at={time} />
         {category && `, about ${category}`}
         {revision !== '1' && `, revision ${revision}`}
       </Heading>
       <p class="row">
-        {waitsFor(proposal) && (
+        {proposal.words?.waits_for && (
           <span>
-            <b>Waits for:</b> {waitsFor(proposal)}
+            <b>Waits for:</b> {proposal.words?.waits_for}
           </span>
         )}
         <a href="#discussion">Go to the discussion</a>
@@ -230,9 +246,9 @@ function Page({ proposal, reviews }: { proposal: any; reviews: any[] }) {
 }
 
 export function Proposal({ id }: { id: string }) {
-  const mine = (event: any) => event.proposal === id || event.on === `proposal/${id}`;
-  const proposal = useAnswer(pathOf('proposals', id), {}, mine);
-  const reviews = useAnswer(pathOf('proposals', id, 'reviews'), { limit: 1000 }, mine);
+  const mine = (event: ClusterEvent) => event.proposal === id || event.on === `proposal/${id}`;
+  const proposal = useAnswer('proposals/{id}', { id }, mine);
+  const reviews = useAnswer('proposals/{id}/reviews', { id, limit: 1000 }, mine);
   if (proposal.problem && !proposal.value)
     return (
       <>

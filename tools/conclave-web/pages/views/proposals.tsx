@@ -1,17 +1,18 @@
 // The list of proposals, grouped by the phase that they have reached.
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
-import { pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { pathOf, type Params } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { readList, usePages } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
-import { nameWords, PHASES, phaseOf, STAGES, waitsFor } from '../lib/steps.ts';
+import { nameWords, phaseOf, PHASES, STAGES } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 
 /** The selections that the page offers, with the parameters of their queries. */
-const SHOWN: [string, string, Record<string, any>][] = [
+const SHOWN: [string, string, Params][] = [
   ['', 'Underway', { underway: true }],
   ['accepted', 'Accepted', { stage: 'accepted', recent: true }],
   ['rejected', 'Rejected', { stage: 'rejected', recent: true }],
@@ -49,15 +50,15 @@ function Search({ show, search }: { show: string; search: string }) {
         id="search"
         type="search"
         value={text}
-        onInput={(event: any) => setText(event.target.value)}
+        onInput={(event) => setText(event.currentTarget.value)}
         placeholder="Title, id, author or category"
-        maxlength="200"
+        maxlength={200}
       />
     </div>
   );
 }
 
-const Row = ({ proposal, mine }: { proposal: any; mine: boolean }) => (
+const Row = ({ proposal, mine }: { proposal: Api.Proposal; mine: boolean }) => (
   <li class="stack tight">
     <p class="row spread">
       <span>
@@ -73,9 +74,9 @@ const Row = ({ proposal, mine }: { proposal: any; mine: boolean }) => (
       )}
     </p>
     <p class="quiet small">
-      {waitsFor(proposal) && (
+      {proposal.words?.waits_for && (
         <>
-          <b>{nameWords(proposal.step?.name ?? 'poll')}</b>: {waitsFor(proposal)}{' '}
+          <b>{nameWords(proposal.step?.name ?? 'poll')}</b>: {proposal.words?.waits_for}{' '}
         </>
       )}
       {proposal.step?.state === 'active' && proposal.step.due !== '0' && (
@@ -94,7 +95,7 @@ function useMine(member: string | undefined) {
     /^(proposal|poll|ballot|comment|task)\./.test(event.type),
   );
   const items = todo.value?.items ?? [];
-  return new Set(items.flatMap(({ id, on }: any) => [id, on.replace(/^proposal\//, '')]));
+  return new Set(items.flatMap(({ id, on }) => [id, on.replace(/^proposal\//, '')]));
 }
 
 export function Proposals({ search }: { search: URLSearchParams }) {
@@ -131,7 +132,7 @@ export function Proposals({ search }: { search: URLSearchParams }) {
         each.stage,
         each.track,
         each.step?.name ?? '',
-        waitsFor(each),
+        each.words?.waits_for,
         new Date(Number(each.time)).toISOString(),
         Number(each.revision),
       ]),
@@ -160,7 +161,7 @@ export function Proposals({ search }: { search: URLSearchParams }) {
         <Search show={show} search={text} />
       </div>
       <Loaded from={loaded}>
-        {({ items, more }: any) => (
+        {({ items, more }) => (
           <>
             {items.length === 0 && (
               <Section title="Nothing found">
@@ -171,20 +172,21 @@ export function Proposals({ search }: { search: URLSearchParams }) {
                 </Empty>
               </Section>
             )}
-            {PHASES.map(([phase, title]) => [
+            {PHASES.map(([phase, title]) => ({
               title,
-              items.filter((each: any) => phaseOf(each) === phase),
-            ])
-              .filter(([, found]) => found.length > 0)
-              .map(([title, found]) => (
+              found: items.filter((each) => phaseOf(each) === phase),
+            }))
+              .filter(({ found }) => found.length > 0)
+              .map(({ title, found }) => (
                 <Section key={title} title={title}>
                   <ul class="list">
-                    {found.map((each: any) => (
+                    {found.map((each) => (
                       <Row
                         key={each.id}
                         proposal={each}
                         mine={
-                          phaseOf(each) !== 'ended' && (mine.has(each.id) || mine.has(each.poll))
+                          phaseOf(each) !== 'ended' &&
+                          (mine.has(each.id) || mine.has(each.poll ?? each.id))
                         }
                       />
                     ))}

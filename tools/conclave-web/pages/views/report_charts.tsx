@@ -1,42 +1,53 @@
 // The charts of a report. All scales begin at 0, and each chart shows the number of its cases.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
-import { get, pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { plural } from '../lib/numbers.ts';
 import { clockTime, dayAndMonth } from '../lib/time.tsx';
 import { Chart, Columns, Rows } from '../parts/chart.tsx';
 import { Field, Loaded } from '../parts/parts.tsx';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-const LENGTHS = [
+const LENGTHS: [number, string][] = [
   [HOUR_MS, 'up to an hour'],
   [DAY_MS, 'up to a day'],
   [3 * DAY_MS, 'up to 3 days'],
   [7 * DAY_MS, 'up to a week'],
   [30 * DAY_MS, 'up to 30 days'],
   [Infinity, 'longer'],
-] as [number, string][];
+];
 const AGREEMENT_POLLS = 30;
 const AGREEMENT_MEMBERS = 15;
 
-/** @param widthMs of a part of the period: about an hour, or most of a day or more */
+/**
+ * Returns the label of a column that begins at `ms`: its time if columns are about an hour wide, or
+ * else its day.
+ */
 const nameOf = (ms: number, widthMs: number) =>
   widthMs < 2 * HOUR_MS ? clockTime(ms) : dayAndMonth(ms);
-/** Returns the mean width, because the first part may be the rest of a day, and summer time makes a day shorter. */
-const widthOf = (activity: any[]) =>
+/**
+ * Returns the mean width of the columns. Widths differ, because the first part may be the rest of a
+ * day, and summer time makes a day shorter.
+ */
+const widthOf = (activity: Api.Report['activity']) =>
   activity.length > 1
     ? (activity[activity.length - 1].since - activity[0].since) / (activity.length - 1)
     : DAY_MS;
 
-/** Shows the turnout of votes over time. Each column has the votes that ended in its part of the period. */
+/**
+ * Shows the turnout of votes over time. Each column has the votes that ended in its part of the
+ * period.
+ */
 export function TurnoutChart({
   votes,
   activity,
   until,
 }: {
-  votes: any[];
-  activity: any[];
+  votes: Api.ReportDecision[];
+  activity: Api.Report['activity'];
   until: number;
 }) {
   const items = activity.map(({ since }, i) => {
@@ -60,7 +71,10 @@ export function TurnoutChart({
   return (
     <Chart
       title="Turnout"
-      note={`Of all who could vote, in ${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}, by the day on which they ended`}
+      note={
+        `Of all who could vote, in ${plural(votes.length, 'vote')}, ` +
+        'by the day on which they ended'
+      }
       table={{
         columns: ['From', 'Votes that ended', 'Ballots', 'Turnout'],
         rows: items.map(({ name, count, voted, of, text }) => [
@@ -77,7 +91,7 @@ export function TurnoutChart({
 }
 
 /** Shows how long votes were open. */
-export function DurationChart({ votes }: { votes: any[] }) {
+export function DurationChart({ votes }: { votes: Api.ReportDecision[] }) {
   const counts = LENGTHS.map(([most, name], i) => {
     const value = votes.filter(
       ({ opened, closed }) =>
@@ -88,7 +102,7 @@ export function DurationChart({ votes }: { votes: any[] }) {
   return (
     <Chart
       title="How long votes took"
-      note={`From the opening to the result, in ${votes.length} ${votes.length === 1 ? 'vote' : 'votes'}`}
+      note={`From the opening to the result, in ${plural(votes.length, 'vote')}`}
       table={{ columns: ['Time', 'Votes'], rows: counts.map(({ name, text }) => [name, text]) }}
     >
       <Rows label="Votes by their length" items={counts} />
@@ -96,8 +110,11 @@ export function DurationChart({ votes }: { votes: any[] }) {
   );
 }
 
-/** Shows how many ballots, comments, proposals and decisions there were over time. Each kind has its own scale. */
-export function ActivityChart({ activity }: { activity: any[] }) {
+/**
+ * Shows how many ballots, comments, proposals and decisions there were over time. Each kind has its
+ * own scale.
+ */
+export function ActivityChart({ activity }: { activity: Api.Report['activity'] }) {
   const kinds = [
     ['ballots', 'Ballots'],
     ['comments', 'Comments'],
@@ -118,7 +135,7 @@ export function ActivityChart({ activity }: { activity: any[] }) {
       }}
     >
       {kinds
-        .filter(([kind]) => activity.some((part) => part[kind] > 0))
+        .filter(([kind]) => activity.some((part) => part[kind]))
         .map(([kind, name]) => (
           <div>
             <p class="small">{name}</p>
@@ -138,12 +155,12 @@ export function ActivityChart({ activity }: { activity: any[] }) {
 }
 
 /** Counts for each other member how often they gave the same answer to a question as `member`. */
-export function agreementOf(ballots: any[], member: string) {
+export function agreementOf(ballots: Api.Ballot[], member: string) {
   const own = ballots.filter((ballot) => ballot.member === member);
   const answers = new Map(
-    own.flatMap((ballot) => ballot.answers.map(({ q, a }: any) => [`${ballot.poll}/${q}`, a])),
+    own.flatMap((ballot) => ballot.answers.map(({ q, a }) => [`${ballot.poll}/${q}`, a])),
   );
-  const others: Map<string, { same: number; of: number }> = new Map();
+  const others = new Map<string, { same: number; of: number }>();
   for (const { member: other, poll, answers: theirs } of ballots) {
     if (other === member) continue;
     const count = others.get(other) ?? { same: 0, of: 0 };
@@ -163,7 +180,13 @@ export function agreementOf(ballots: any[], member: string) {
 }
 
 /** Shows how often other members gave the same answers as a selected one. */
-export function AgreementChart({ votes, people }: { votes: any[]; people: any[] }) {
+export function AgreementChart({
+  votes,
+  people,
+}: {
+  votes: Api.ReportDecision[];
+  people: Api.ReportPerson[];
+}) {
   const who = useIdentity();
   const voters = people.filter(({ ballots }) => ballots > 0);
   const [chosen, choose] = useState('');
@@ -173,7 +196,7 @@ export function AgreementChart({ votes, people }: { votes: any[]; people: any[] 
   const ballots = useLoaded(
     member && polls.length > 0 ? `agreement ${polls.join(' ')}` : null,
     async () =>
-      (await Promise.all(polls.map((poll) => get(pathOf('polls', poll, 'ballots'))))).flatMap(
+      (await Promise.all(polls.map((poll) => get('polls/{poll}/ballots', { poll })))).flatMap(
         ({ items }) => items,
       ),
   );
@@ -181,7 +204,7 @@ export function AgreementChart({ votes, people }: { votes: any[]; people: any[] 
   const nameOfMember = (id: string) => people.find((person) => person.id === id)?.name || id;
   return (
     <Loaded from={ballots}>
-      {(items: any[]) => {
+      {(items) => {
         const others = agreementOf(items, member);
         const rows = others
           .slice(0, AGREEMENT_MEMBERS)
@@ -193,18 +216,21 @@ export function AgreementChart({ votes, people }: { votes: any[]; people: any[] 
         return (
           <Chart
             title="Who answers alike"
-            note={`How often others gave the same answer as ${nameOfMember(member)}, of the questions that both answered, in ${polls.length} ${polls.length === 1 ? 'vote' : 'votes'}`}
+            note={
+              `How often others gave the same answer as ${nameOfMember(member)}, ` +
+              `of the questions that both answered, in ${plural(polls.length, 'vote')}`
+            }
             table={{
               columns: ['Member', 'Same answer', 'Questions of both'],
               rows: others.map(({ id, same, of }) => [nameOfMember(id), same, of]),
             }}
           >
             <Field label="Compared with">
-              {(attributes: any) => (
+              {(attributes) => (
                 <select
                   {...attributes}
                   value={member}
-                  onChange={(event: any) => choose(event.target.value)}
+                  onChange={(event) => choose(event.currentTarget.value)}
                 >
                   {voters.map(({ id, name }) => (
                     <option value={id}>{name || id}</option>

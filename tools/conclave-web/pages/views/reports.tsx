@@ -1,6 +1,8 @@
 // The report of a period: decisions, participation, and a comparison with the previous period.
+import type { TargetedSubmitEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf, Problem } from '../lib/api.ts';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.ts';
 import { navigate } from '../lib/router.ts';
@@ -43,9 +45,9 @@ function Periods({ period, now }: { period: string; now: number }) {
   const [wrong, setWrong] = useState('');
   const kind = kindOf(period);
   const [before, after] = [periodBeside(period, -1), periodBeside(period, 1)];
-  const choose = (event: SubmitEvent) => {
+  const choose = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const { from, to } = Object.fromEntries(new FormData(event.target as HTMLFormElement));
+    const { from, to } = Object.fromEntries(new FormData(event.currentTarget));
     const problem =
       !from || !to ? 'Choose both days.' : from > to ? 'The first day is after the last one.' : '';
     setWrong(problem);
@@ -64,20 +66,20 @@ function Periods({ period, now }: { period: string; now: number }) {
           </a>
         ))}
       </div>
-      {before && after && (
+      {kind && before && after && (
         <div class="row">
           <a href={addressOf(before)}>← {titleOf(before)}</a>
-          {after <= periodAt(kind as any, now) && <a href={addressOf(after)}>{titleOf(after)} →</a>}
+          {after <= periodAt(kind, now) && <a href={addressOf(after)}>{titleOf(after)} →</a>}
         </div>
       )}
       <details>
         <summary>Other days</summary>
         <form class="row days" onSubmit={choose} noValidate>
           <Field label="First day">
-            {(attributes: any) => <input type="date" name="from" {...attributes} />}
+            {(attributes) => <input type="date" name="from" {...attributes} />}
           </Field>
           <Field label="Last day" wrong={wrong}>
-            {(attributes: any) => <input type="date" name="to" {...attributes} />}
+            {(attributes) => <input type="date" name="to" {...attributes} />}
           </Field>
           <button>Show</button>
         </form>
@@ -88,18 +90,16 @@ function Periods({ period, now }: { period: string; now: number }) {
 
 const iso = (ms: number) => new Date(ms).toISOString();
 
-function Downloads({ report, period }: { report: any; period: string }) {
+function Downloads({ report, period }: { report: Api.Report; period: string }) {
+  const { zone = 'UTC' } = report.period;
   const name = `report-${period}`;
   const file = (format: string, end: string) => () =>
-    saveAnswer(
-      `reports?period=${encodeURIComponent(period)}&format=${format}&zone=${encodeURIComponent(report.period.zone)}`,
-      `${name}.${end}`,
-    );
+    saveAnswer(`reports?${new URLSearchParams({ period, format, zone })}`, `${name}.${end}`);
   const decisions = () =>
     saveTable(
       `${name}-decisions.csv`,
       ['decision', 'title', 'proposal', 'outcome', 'opened', 'closed', 'voted', 'of', 'arithmetic'],
-      report.decided.map((d: any) => [
+      report.decided.map((d) => [
         d.id,
         d.title,
         d.proposal,
@@ -115,7 +115,7 @@ function Downloads({ report, period }: { report: any; period: string }) {
     saveTable(
       `${name}-people.csv`,
       ['member', 'name', 'ballots', 'of', 'reasons', 'comments', 'reviews', 'proposals', 'tasks'],
-      report.people.map((p: any) => [
+      report.people.map((p) => [
         p.id,
         p.name,
         p.ballots,
@@ -145,23 +145,24 @@ function Downloads({ report, period }: { report: any; period: string }) {
 }
 
 /** Returns how many members will probably vote, or '' if there is no forecast. */
-function expectedWords({ expected }: any) {
+function expectedWords({ expected }: Api.ReportPoll) {
   if (!expected) return '';
-  return `, ${expected.from === expected.to ? expected.to : `${expected.from} to ${expected.to}`} expected`;
+  const { from, to } = expected;
+  return `, ${from === to ? to : `${from} to ${to}`} expected`;
 }
 
 /** Lists the open polls and proposals, and late items. */
-function Open({ open, late }: { open: any; late: any[] }) {
+function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['tasks']['items'] }) {
   const items = [
-    ...open.polls.map((poll: any) => ({
+    ...open.polls.map((poll) => ({
       href: `/${pathOf('polls', poll.id)}`,
       title: poll.title,
       due: poll.closes,
       text: `${poll.voted} of ${poll.of} voted${expectedWords(poll)}`,
     })),
     ...open.proposals
-      .filter(({ stage }: any) => stage !== 'voting')
-      .map((proposal: any) => ({
+      .filter(({ stage }) => stage !== 'voting')
+      .map((proposal) => ({
         href: `/${pathOf('proposals', proposal.id)}`,
         title: proposal.title,
         due: proposal.due,
@@ -199,8 +200,8 @@ function Open({ open, late }: { open: any; late: any[] }) {
   );
 }
 
-function People({ people }: { people: any[] }) {
-  const contributions = (person: any) =>
+function People({ people }: { people: Api.ReportPerson[] }) {
+  const contributions = (person: Api.ReportPerson) =>
     person.ballots +
     person.open +
     person.comments +
@@ -249,12 +250,12 @@ function People({ people }: { people: any[] }) {
   );
 }
 
-function Report({ report, period }: { report: any; period: string }) {
+function Report({ report, period }: { report: Api.Report; period: string }) {
   const { measures, alerts, summary, decided, activity, people, open, tasks } = report;
-  const votes = decided.filter((decision: any) => !decision.imported);
+  const votes = decided.filter((decision) => !decision.imported);
   return (
     <>
-      {alerts.map((alert: any) => (
+      {alerts.map((alert) => (
         <p class={`note ${alert.level === 'critical' ? 'bad' : 'warn'}`}>
           <span>
             <b>{alert.level === 'critical' ? 'Urgent' : 'Look at this'}:</b> {alert.text}
@@ -263,13 +264,13 @@ function Report({ report, period }: { report: any; period: string }) {
       ))}
       <Section title="In short">
         <ul class="sentences">
-          {summary.map((sentence: string) => (
+          {summary.map((sentence) => (
             <li>{sentence}</li>
           ))}
         </ul>
       </Section>
       <Figures
-        items={measures.map(({ name, unit, now, before }: any) => ({
+        items={measures.map(({ name, unit, now, before }) => ({
           name: MEASURES[name] ?? name,
           value: measured(now, unit),
           note: before === null ? undefined : `before: ${measured(before, unit)}`,
@@ -297,9 +298,12 @@ function Report({ report, period }: { report: any; period: string }) {
   );
 }
 
-/** Loads the report in the reader's time zone. If the gateway does not know the zone's name, uses its present offset. */
+/**
+ * Loads the report in the reader's time zone. If the gateway does not know the zone's name, uses
+ * its present offset.
+ */
 const load = (period: string) =>
-  get('reports', { period, zone: timeZone() }).catch((error) => {
+  get('reports', { period, zone: timeZone() }).catch((error: unknown) => {
     if (error instanceof Problem && error.code === 'bad_request')
       return get('reports', { period, zone: zoneOffset() });
     throw error;
@@ -318,7 +322,7 @@ export function Reports({ search }: { search: URLSearchParams }) {
     <>
       <Heading title={`Report: ${title}`}>{since && since !== title ? since : ''}</Heading>
       <Periods key={period} period={period} now={Date.now()} />
-      <Loaded from={report}>{(value: any) => <Report report={value} period={period} />}</Loaded>
+      <Loaded from={report}>{(value) => <Report report={value} period={period} />}</Loaded>
     </>
   );
 }

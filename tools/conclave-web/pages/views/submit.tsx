@@ -1,13 +1,16 @@
-// The forms that submit and revise a proposal. Drafts are stored in this browser until they have been sent.
+// The forms that submit and revise a proposal. Drafts are stored in this browser until they have
+// been sent.
+import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
 import { pathOf, Problem } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { nextId } from '../lib/next_id.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
+import { useProblem } from '../lib/problem.ts';
 import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
-import { stepText } from '../lib/policy_text.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Diff } from '../parts/diff.tsx';
@@ -51,10 +54,10 @@ function faultsIn({ code, message }: Problem): Faults {
 }
 
 /** Returns the track of a new proposal: the chosen one, or that of its category. */
-function trackOf(tracks: any[], { track, category }: Draft) {
+function trackOf(tracks: Api.Track[], { track, category }: Draft) {
   const wanted = category.trim().toLowerCase();
-  const lists = (each: any) =>
-    each.track.categories.some((name: string) => name.toLowerCase() === wanted);
+  const lists = (each: Api.Track) =>
+    each.track.categories.some((name) => name.toLowerCase() === wanted);
   return (
     tracks.find(({ id }) => id === track) ??
     tracks.find(lists) ??
@@ -62,7 +65,7 @@ function trackOf(tracks: any[], { track, category }: Draft) {
   );
 }
 
-const TrackSteps = ({ track: { id, track } }: { track: any }) => (
+const TrackSteps = ({ track: { id, track, words } }: { track: Api.Track }) => (
   <div class="note">
     <p>
       <b>What happens then</b> (track “{track.title || nameWords(id)}”)
@@ -71,9 +74,9 @@ const TrackSteps = ({ track: { id, track } }: { track: any }) => (
       <p class="small">A chair opens a poll about it.</p>
     ) : (
       <ol class="small">
-        {track.steps.map((step: any) => (
+        {track.steps.map((step, i) => (
           <li>
-            <b>{nameWords(step.name)}</b>: {stepText(step)}
+            <b>{nameWords(step.name)}</b>: {words?.steps[i]}
           </li>
         ))}
       </ol>
@@ -81,7 +84,9 @@ const TrackSteps = ({ track: { id, track } }: { track: any }) => (
   </div>
 );
 
-/** Shows the fields that both forms have. `children` are additional fields, which few people need. */
+/**
+ * Shows the fields that both forms have. `children` are additional fields, which few people need.
+ */
 const Fields = ({
   draft,
   set,
@@ -93,23 +98,23 @@ const Fields = ({
   set: (change: Partial<Draft>) => void;
   faults: Faults;
   categories: string[];
-  children?: any;
+  children?: ComponentChildren;
 }) => (
   <>
     <Field label="Title" wrong={faults.title}>
-      {(attributes: any) => (
+      {(attributes) => (
         <input
           {...attributes}
           name="title"
           value={draft.title}
-          onInput={(event: any) => set({ title: event.target.value })}
+          onInput={(event) => set({ title: event.currentTarget.value })}
         />
       )}
     </Field>
     <Writing
       label="What do you propose, and why?"
       value={draft.body}
-      change={(body: string) => set({ body })}
+      change={(body) => set({ body })}
       most={BODY_MOST}
       rows={12}
       help="Markdown: # Heading, **bold**, - list"
@@ -120,14 +125,14 @@ const Fields = ({
       help="Optional. It can decide which steps the proposal takes."
       wrong={faults.category}
     >
-      {(attributes: any) => (
+      {(attributes) => (
         <>
           <input
             {...attributes}
             name="category"
             list="categories"
             value={draft.category}
-            onInput={(event: any) => set({ category: event.target.value })}
+            onInput={(event) => set({ category: event.currentTarget.value })}
           />
           <datalist id="categories">
             {categories.map((each) => (
@@ -145,12 +150,12 @@ const Fields = ({
           help="The ids of accepted proposals that end if this one is accepted"
           wrong={faults.replaces}
         >
-          {(attributes: any) => (
+          {(attributes) => (
             <input
               {...attributes}
               name="replaces"
               value={draft.replaces}
-              onInput={(event: any) => set({ replaces: event.target.value })}
+              onInput={(event) => set({ replaces: event.currentTarget.value })}
             />
           )}
         </Field>
@@ -161,11 +166,11 @@ const Fields = ({
 );
 
 /** Returns the categories that tracks use. */
-const categoriesOf = (tracks: any[]): string[] => [
+const categoriesOf = (tracks: Api.Track[]): string[] => [
   ...new Set(
     tracks.flatMap(({ track: { categories, steps } }) => [
       ...categories,
-      ...steps.flatMap((step: any) => Object.keys(step.policies ?? {})),
+      ...steps.flatMap((step) => (step.kind === 'vote' ? Object.keys(step.policies) : [])),
     ]),
   ),
 ];
@@ -173,11 +178,14 @@ const categoriesOf = (tracks: any[]): string[] => [
 /** Returns the submit handler of a form, and the error messages by field. */
 function useForm(check: () => Faults, send: () => Promise<void>) {
   const [faults, setFaults] = useState<Faults>({});
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const [sending, setSending] = useState(false);
-  const form = useRef<any>(null);
-  useLayoutEffect(() => form.current?.querySelector('[aria-invalid="true"]')?.focus(), [faults]);
-  const submit = async (event: any) => {
+  const form = useRef<HTMLFormElement>(null);
+  useLayoutEffect(
+    () => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
+    [faults],
+  );
+  const submit = async (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     form.current = event.currentTarget;
     const found = check();
@@ -190,14 +198,14 @@ function useForm(check: () => Faults, send: () => Promise<void>) {
     } catch (error) {
       const named = error instanceof Problem ? faultsIn(error) : {};
       setFaults(named);
-      if (Object.keys(named).length === 0) setProblem(error as Error);
+      if (Object.keys(named).length === 0) setProblem(error);
     }
     setSending(false);
   };
   return { faults, problem, sending, submit };
 }
 
-function SubmitForm({ tracks, suggested }: { tracks: any[]; suggested: string }) {
+function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: string }) {
   const empty = { id: '', title: '', category: '', track: '', replaces: '', body: '' };
   const [draft, setDraft] = useKept('proposal', empty);
   const reader = useReader();
@@ -225,11 +233,11 @@ function SubmitForm({ tracks, suggested }: { tracks: any[]; suggested: string })
     <form class="stack wide" onSubmit={submit} novalidate>
       <Fields draft={filled} set={set} faults={faults} categories={categoriesOf(possible)}>
         <Field label="Track" help="The steps that the proposal takes" wrong={faults.track}>
-          {(attributes: any) => (
+          {(attributes) => (
             <select
               {...attributes}
               name="track"
-              onChange={(event: any) => set({ track: event.target.value })}
+              onChange={(event) => set({ track: event.currentTarget.value })}
             >
               <option value="" selected={draft.track === ''}>
                 That of the category
@@ -247,13 +255,13 @@ function SubmitForm({ tracks, suggested }: { tracks: any[]; suggested: string })
           help="The short name of the proposal. It cannot be changed."
           wrong={faults.id}
         >
-          {(attributes: any) => (
+          {(attributes) => (
             <input
               {...attributes}
               name="id"
               class="short"
               value={filled.id}
-              onInput={(event: any) => set({ id: event.target.value.trim() })}
+              onInput={(event) => set({ id: event.currentTarget.value.trim() })}
             />
           )}
         </Field>
@@ -290,9 +298,9 @@ export function Submit() {
       ) : (
         <Section title="Your proposal">
           <Loaded from={tracks}>
-            {({ items }: any) => (
+            {({ items }) => (
               <Loaded from={suggested}>
-                {(id: string) => <SubmitForm tracks={items} suggested={id} />}
+                {(id) => <SubmitForm tracks={items} suggested={id} />}
               </Loaded>
             )}
           </Loaded>
@@ -302,7 +310,13 @@ export function Submit() {
   );
 }
 
-function ReviseForm({ proposal, tracks }: { proposal: any; tracks: any[] }) {
+function ReviseForm({
+  proposal,
+  tracks,
+}: {
+  proposal: Api.ProposalGetAnswer;
+  tracks: Api.Track[];
+}) {
   const { id, title, category, replaces } = proposal;
   const now = {
     id,
@@ -315,9 +329,8 @@ function ReviseForm({ proposal, tracks }: { proposal: any; tracks: any[] }) {
   const [draft, setDraft] = useKept(`revision ${proposal.id} ${proposal.revision}`, now);
   const [showChanges, setShowChanges] = useState(false);
   const changed = (name: keyof Draft) => draft[name].trim() !== now[name].trim();
-  const any = ['title', 'category', 'replaces', 'body'].some((name) =>
-    changed(name as keyof Draft),
-  );
+  const hasChanges =
+    changed('title') || changed('category') || changed('replaces') || changed('body');
   const { faults, problem, sending, submit } = useForm(
     () => faultsOf(draft),
     async () => {
@@ -336,13 +349,13 @@ function ReviseForm({ proposal, tracks }: { proposal: any; tracks: any[] }) {
     <form class="stack wide" onSubmit={submit} novalidate>
       <Fields
         draft={draft}
-        set={(change: Partial<Draft>) => setDraft({ ...draft, ...change })}
+        set={(change) => setDraft({ ...draft, ...change })}
         faults={faults}
         categories={categoriesOf(tracks)}
       />
       {problem && <Failure problem={problem} />}
       <div class="row">
-        <button class="main" aria-busy={sending} disabled={!any}>
+        <button class="main" aria-busy={sending} disabled={!hasChanges}>
           {sending ? 'Sending …' : 'Save the revision'}
         </button>
         {changed('body') && (
@@ -354,7 +367,7 @@ function ReviseForm({ proposal, tracks }: { proposal: any; tracks: any[] }) {
             Show my changes
           </button>
         )}
-        {any && (
+        {hasChanges && (
           <button type="button" onClick={() => setDraft(null)}>
             Discard them
           </button>
@@ -368,7 +381,7 @@ function ReviseForm({ proposal, tracks }: { proposal: any; tracks: any[] }) {
 
 export function Revise({ id }: { id: string }) {
   const reader = useReader();
-  const proposal = useAnswer(pathOf('proposals', id), {}, (event) => event.proposal === id);
+  const proposal = useAnswer('proposals/{id}', { id }, (event) => event.proposal === id);
   const tracks = useAnswer('tracks', { limit: 1000 });
   return (
     <>
@@ -380,11 +393,9 @@ export function Revise({ id }: { id: string }) {
       ) : (
         <Section title="The new text">
           <Loaded from={proposal}>
-            {(found: any) => (
+            {(found) => (
               <Loaded from={tracks}>
-                {({ items }: any) => (
-                  <ReviseForm key={found.revision} proposal={found} tracks={items} />
-                )}
+                {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
               </Loaded>
             )}
           </Loaded>

@@ -1,4 +1,6 @@
 // The list of tasks: the reader's own, overdue ones, or all.
+import type * as Api from '../lib/answers.d.ts';
+import type { Params } from '../lib/api.ts';
 import { readList, usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';
 import { saveTable } from '../lib/save.ts';
@@ -10,7 +12,7 @@ const EXPORT_MOST = 100_000;
 export function AllTasks({ search }: { search: URLSearchParams }) {
   const reader = useReader();
   const show = search.get('show') ?? (reader.id ? 'mine' : 'open');
-  const shown: [string, string, Record<string, any>][] = [
+  const shown: [string, string, Params][] = [
     ['mine', 'Mine', { owner: reader.id || undefined }],
     ['open', 'Unfinished', { unfinished: true }],
     ['all', 'All', {}],
@@ -37,12 +39,12 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
       ]),
     );
   };
-  const groups = (items: any[]) =>
+  const groups = (items: Api.Task[]) =>
     [
-      ['Overdue', items.filter(isOverdue)],
-      ['To do', items.filter((each) => isUnfinished(each) && !isOverdue(each))],
-      ['Finished', items.filter((each) => !isUnfinished(each))],
-    ].filter(([, found]) => found.length > 0);
+      { title: 'Overdue', found: items.filter(isOverdue) },
+      { title: 'To do', found: items.filter((each) => isUnfinished(each) && !isOverdue(each)) },
+      { title: 'Finished', found: items.filter((each) => !isUnfinished(each)) },
+    ].filter(({ found }) => found.length > 0);
   return (
     <>
       <Heading title="Tasks">Who does what until when, to carry out what was decided.</Heading>
@@ -56,7 +58,7 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
           ))}
       </nav>
       <Loaded from={loaded}>
-        {({ items, more }: any) => (
+        {({ items, more }) => (
           <>
             {items.length === 0 && (
               <Section title="Nothing to do">
@@ -66,7 +68,7 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
                 </Empty>
               </Section>
             )}
-            {groups(items).map(([title, found]) => (
+            {groups(items).map(({ title, found }) => (
               <Section key={title} title={title}>
                 <TaskList tasks={found} reader={reader} showSubject />
               </Section>

@@ -1,25 +1,39 @@
-// Verifies a receipt in the browser. The receipt can be a stored one, that of a ballot in the cluster, a file, or a pasted text.
+// Verifies a receipt in the browser. The receipt can be a stored one, that of a ballot in the
+// cluster, a file, or a pasted text.
+import type { TargetedEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
-import { get, pathOf } from '../lib/api.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get } from '../lib/api.ts';
+import type { Given } from '../lib/entries.ts';
 import { canSign, useIdentity, type Identity } from '../lib/keys.ts';
 import { signedWords } from '../lib/option_entries.ts';
-import { receiptFile, savedReceipts, type Receipt } from '../lib/receipts.ts';
+import { useProblem } from '../lib/problem.ts';
+import { receiptFile, savedReceipts } from '../lib/receipts.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
 import { isSignedBy, verifyReceipt, type Proof } from '../lib/verify/receipt.ts';
 import { Failure, Loaded, Section } from '../parts/parts.tsx';
 
-/** Finds the key that signed the command. Returns "own" for the key in this browser, "cluster" for a key that the cluster knows, or "unknown". */
+/**
+ * Finds the key that signed the command. Returns "own" for the key in this browser, "cluster" for a
+ * key that the cluster knows, or "unknown".
+ */
 async function signerOf({ command }: Proof, who: Identity | null | undefined) {
   if (!command) return 'unknown';
   if (who?.member === command.author && (await isSignedBy(command, who.publicKey))) return 'own';
-  const { keys } = await get(pathOf('members', command.author)).catch(() => ({ keys: [] }));
+  const { keys } = await get('members/{id}', { id: command.author }).catch(() => ({ keys: [] }));
   for (const { key } of keys) if (await isSignedBy(command, fromHex(key))) return 'cluster';
   return 'unknown';
 }
 
-const Ballot = ({ answers }: { answers: any[] }) => (
+/** Returns the body of a ballot, or null for another command. */
+function ballotIn({ kind, body }: NonNullable<Proof['command']>) {
+  if (kind !== 'ballot.cast') return null;
+  return body as Api.BallotCastBody;
+}
+
+const Ballot = ({ answers }: { answers: Given[] }) => (
   <ul class="list answers">
     {answers.map(({ q, why, ...answer }) => (
       <li>
@@ -35,21 +49,21 @@ const Ballot = ({ answers }: { answers: any[] }) => (
 
 function Proven({ proof, signer }: { proof: Proof; signer: string }) {
   const { command, code, index, time, size, nodes, of, signedAt, cluster } = proof;
-  const here = useAnswer('');
+  const here = useAnswer('', {});
   const isHere = here.value?.cluster === cluster;
-  const what =
-    command?.kind === 'ballot.cast'
-      ? `the ballot of ${command.author} in the poll "${command.body.poll}"`
-      : command
-        ? `the command ${command.kind} of ${command.author}`
-        : 'a command, of which the receipt has only the hash';
+  const ballot = command && ballotIn(command);
+  const what = ballot
+    ? `the ballot of ${command.author} in the poll "${ballot.poll}"`
+    : command
+      ? `the command ${command.kind} of ${command.author}`
+      : 'a command, of which the receipt has only the hash';
   return (
     <>
       <p class="note good">
         <strong>Proven.</strong> The log has {what}, exactly as it was signed, and it was{' '}
         {code === 'ok' ? 'accepted' : `refused (${code})`}.
       </p>
-      {command?.kind === 'ballot.cast' && <Ballot answers={command.body.answers} />}
+      {ballot && <Ballot answers={ballot.answers} />}
       <dl class="facts">
         <dt>Decided</dt>
         <dd>
@@ -71,7 +85,9 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
           {
             {
               own: 'The ballot was signed with the key in this browser.',
-              cluster: `The signature is by a key that this cluster names as that of ${command?.author}.`,
+              cluster:
+                `The signature is by a key that this cluster names ` +
+                `as that of ${command?.author}.`,
               unknown: 'Whose key signed it is not known here.',
             }[signer]
           }
@@ -117,7 +133,7 @@ function Result({ text }: { text: string }) {
           </p>
         ) : (
           <Loaded from={checked}>
-            {({ proof, signer }: any) => <Proven proof={proof} signer={signer} />}
+            {({ proof, signer }) => <Proven proof={proof} signer={signer} />}
           </Loaded>
         )}
       </div>
@@ -130,7 +146,7 @@ function Saved({ choose }: { choose: (text: string) => void }) {
   const saved = useLoaded('saved receipts', savedReceipts);
   return (
     <Loaded from={saved}>
-      {(receipts: Receipt[]) =>
+      {(receipts) =>
         receipts.length > 0 && (
           <Section title="Receipts in this browser">
             <ul class="list">
@@ -165,7 +181,7 @@ async function named(search: URLSearchParams): Promise<string> {
 export function Verify({ search }: { search: URLSearchParams }) {
   const [text, setText] = useState('');
   const [pasted, setPasted] = useState('');
-  const [problem, setProblem] = useState<Error | null>(null);
+  const [problem, setProblem] = useProblem();
   const address = search.toString();
   useEffect(() => {
     named(search).then(setText, setProblem);
@@ -173,19 +189,19 @@ export function Verify({ search }: { search: URLSearchParams }) {
   if (!canSign())
     return (
       <>
-        <h1 tabindex="-1">Check a receipt</h1>
+        <h1 tabindex={-1}>Check a receipt</h1>
         <p class="note bad">
           Browsers check signatures only on pages from an https address, or from this machine.
         </p>
       </>
     );
-  const readFile = async (event: Event) => {
-    const [file] = (event.target as HTMLInputElement).files ?? [];
+  const readFile = async (event: TargetedEvent<HTMLInputElement>) => {
+    const [file] = event.currentTarget.files ?? [];
     if (file) setText(await file.text());
   };
   return (
     <>
-      <h1 tabindex="-1">Check a receipt</h1>
+      <h1 tabindex={-1}>Check a receipt</h1>
       <p>
         A receipt proves that a vote is in the log. It is checked here, in your browser, without
         asking the cluster.
@@ -205,7 +221,7 @@ export function Verify({ search }: { search: URLSearchParams }) {
             class="id"
             spellcheck={false}
             value={pasted}
-            onInput={(event: Event) => setPasted((event.target as HTMLTextAreaElement).value)}
+            onInput={(event) => setPasted(event.currentTarget.value)}
           />
         </div>
         <p>

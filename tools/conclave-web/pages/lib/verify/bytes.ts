@@ -44,7 +44,7 @@ export function fromBase64(text: string, what: string): Bytes {
   throw new NotProven(`${what} is not base64`);
 }
 
-export function unpack(bytes: Uint8Array, what: string): any {
+export function unpack(bytes: Uint8Array, what: string): unknown {
   try {
     return decode(bytes);
   } catch {
@@ -53,7 +53,7 @@ export function unpack(bytes: Uint8Array, what: string): any {
 }
 
 /** Reads a MessagePack value. Accepts only the shortest encoding. */
-export function unpackShortest(bytes: Uint8Array, what: string): any {
+export function unpackShortest(bytes: Uint8Array, what: string): unknown {
   const value = unpack(bytes, what);
   check(isEqual(encode(value), bytes), `${what} is not in its shortest encoding`);
   return value;

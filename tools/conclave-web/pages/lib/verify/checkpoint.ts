@@ -1,4 +1,5 @@
-// Signed notes with the size and the root of the log's Merkle tree (docs/reference/RECORD.md, "Checkpoints"), and inclusion proofs.
+// Signed notes with the size and the root of the log's Merkle tree (docs/reference/RECORD.md,
+// "Checkpoints"), and inclusion proofs.
 import { check, fromBase64, isEqual, isSigned, join, sha256 } from './bytes.ts';
 import type { Signers } from './signers.ts';
 
@@ -10,7 +11,10 @@ const TIME_BYTES = 8;
 const keyId = async (name: string, type: number, key: Uint8Array) =>
   (await sha256(name, '\n', [type], key)).slice(0, KEY_ID_BYTES);
 
-/** Checks a note, and returns its tree. `nodes` are the cosigners, and `time` is that of the last signature (seconds since 1970). */
+/**
+ * Checks a note, and returns its tree. `nodes` are the cosigners, and `time` is that of the last
+ * signature (seconds since 1970).
+ */
 export async function openCheckpoint(
   note: string,
   signers: Signers,
@@ -25,28 +29,27 @@ export async function openCheckpoint(
   );
   check(/^(0|[1-9]\d*)$/.test(lines[1]) && note.endsWith('\n'), 'the checkpoint has another form');
   let isIssued = false;
-  const times = new Map();
+  const times = new Map<number, number>();
   for (const line of note.slice(end + 2, -1).split('\n')) {
     const [, name, base64] = /^— (\S+) (\S+)$/.exec(line) ?? [];
     check(name, 'a line of the checkpoint is no signature');
     const bytes = fromBase64(base64, 'a signature of the checkpoint');
     const issuer = name === origin && (await findIssuer(origin, bytes, signers));
     const node = name.startsWith(`${origin}/`) ? Number(name.slice(origin.length + 1)) : undefined;
+    const nodeKey = node === undefined ? undefined : signers.keys.get(node);
     if (issuer) {
       check(
         await isSigned(issuer, bytes.slice(KEY_ID_BYTES), join(text)),
         "the log's signature of the checkpoint is wrong",
       );
       isIssued = true;
-    } else if (node !== undefined && signers.keys.has(node)) {
-      times.set(
-        node,
-        await checkCosignature(name, signers.keys.get(node) as Uint8Array, bytes, text),
-      );
+    } else if (node !== undefined && nodeKey) {
+      times.set(node, await checkCosignature(name, nodeKey, bytes, text));
     } else {
       check(
         name !== origin && node === undefined,
-        'the checkpoint has a signature in the name of this log by a key that is not in its signer set',
+        'the checkpoint has a signature in the name of this log ' +
+          'by a key that is not in its signer set',
       );
     }
   }

@@ -11,8 +11,12 @@ import {
 } from './bytes.ts';
 import { isIncluded, openCheckpoint } from './checkpoint.ts';
 import { firstSigners, nextSigners } from './signers.ts';
+import { asBytes, asList, asMap, asNumber, asText, UNKNOWN_FORM } from './values.ts';
 
-/** The facts that a valid receipt proves. `command` is null if the receipt has only the command's hash. */
+/**
+ * The facts that a valid receipt proves. `command` is null if the receipt has only the command's
+ * hash.
+ */
 export type Proof = {
   cluster: string;
   kind: 'command' | 'copy' | 'closing' | 'internal';
@@ -23,7 +27,7 @@ export type Proof = {
   command: {
     author: string;
     kind: string;
-    body: any;
+    body: unknown;
     envelope: Uint8Array;
     signature: Uint8Array;
   } | null;
@@ -45,13 +49,12 @@ function read(text: string) {
     extra?.startsWith('extra ') && /^index (0|[1-9]\d*)$/.test(index),
     'this is no receipt of Conclave',
   );
-  const [version, leaf, genesis, command, reply, links = []] = unpackShortest(
-    fromBase64(extra.slice(6), 'the second line'),
-    'the second line',
+  const [version, leaf, genesis, command, reply, links = []] = asList(
+    unpackShortest(fromBase64(extra.slice(6), 'the second line'), 'the second line'),
   );
   check(
     version === 1 || version === 2,
-    `the receipt has version ${version}, which this page does not know`,
+    `the receipt has version ${String(version)}, which this page does not know`,
   );
   check(
     [command, reply].every((part) => part === null || part instanceof Uint8Array),
@@ -63,47 +66,71 @@ function read(text: string) {
     'a hash of the proof has another length',
   );
   return {
-    leaf,
-    genesis,
-    command,
-    reply,
-    links,
+    leaf: asBytes(leaf),
+    genesis: asBytes(genesis),
+    command: command === null ? null : asBytes(command),
+    reply: reply === null ? null : asBytes(reply),
+    links: asList(links).map(asBytes),
     index: BigInt(index.slice(6)),
     path,
     checkpoint: text.slice(blank + 2),
   };
 }
 
-function readLeaf(bytes: Uint8Array) {
-  const [version, type, index, ...more] = unpackShortest(bytes, 'the leaf');
-  const kind = KINDS[type - 1];
+/**
+ * A leaf of the log. Only leaves of commands have a signature, and the hashes of the envelope and
+ * the reply.
+ */
+type Leaf = Pick<Proof, 'kind' | 'index' | 'position' | 'time' | 'code'> & {
+  envelope?: unknown;
+  signature?: unknown;
+  reply?: unknown;
+};
+
+function readLeaf(bytes: Uint8Array): Leaf {
+  const [version, type, entry, ...more] = asList(unpackShortest(bytes, 'the leaf'));
+  const kind = KINDS[asNumber(type) - 1];
   check(version === 1 && kind, 'the leaf has an unknown form');
+  const index = asNumber(entry);
   if (kind === 'closing' || kind === 'internal')
-    return { kind, index, position: 0, time: more[0], code: 'ok' };
+    return { kind, index, position: 0, time: asNumber(more[0]), code: 'ok' };
   const [position, time, code, envelope, signature, reply] = more;
   check(more.length === 6, 'the leaf has an unknown form');
-  return { kind, index, position, time, code, envelope, signature, reply };
+  return {
+    kind,
+    index,
+    position: asNumber(position),
+    time: asNumber(time),
+    code: asText(code),
+    envelope,
+    signature,
+    reply,
+  };
 }
 
 /** Checks that the command belongs to the leaf, and to the cluster if it was accepted. */
-async function readCommand(bytes: Uint8Array, leaf: any, cluster: Uint8Array) {
-  const [envelope, signature] = unpack(bytes, 'the command');
+async function readCommand(bytes: Uint8Array, leaf: Leaf, cluster: Uint8Array) {
+  const [envelope, signature] = asList(unpack(bytes, 'the command')).map(asBytes);
   check(
-    isEqual(await sha256(envelope), leaf.envelope) && isEqual(signature, leaf.signature),
+    isEqual(await sha256(envelope), asBytes(leaf.envelope)) &&
+      isEqual(signature, asBytes(leaf.signature)),
     'the command is not the one in the log',
   );
-  const [, to, author, , , kind, body] = unpack(envelope, "the command's envelope");
+  const [, to, author, , , kind, body] = asList(unpack(envelope, "the command's envelope"));
   const isFirst = kind === 'genesis' || kind === 'cluster.restore';
   check(
-    leaf.code !== 'ok' || isFirst || isEqual(to, cluster),
+    leaf.code !== 'ok' || isFirst || isEqual(asBytes(to), cluster),
     'the command is for another cluster',
   );
-  return { author, kind, body, envelope, signature };
+  return { author: asText(author), kind: asText(kind), body, envelope, signature };
 }
 
-async function checkReply(bytes: Uint8Array, leaf: any) {
-  check(isEqual(await sha256(bytes), leaf.reply), "the cluster's answer is not the one in the log");
-  const { code, index, position } = unpack(bytes, 'the answer');
+async function checkReply(bytes: Uint8Array, leaf: Leaf) {
+  check(
+    isEqual(await sha256(bytes), asBytes(leaf.reply)),
+    "the cluster's answer is not the one in the log",
+  );
+  const { code, index, position } = asMap(unpack(bytes, 'the answer'));
   const isInPlace = leaf.kind === 'copy' || (index === leaf.index && position === leaf.position);
   check(code === leaf.code && isInPlace, "the cluster's answer does not fit its place in the log");
 }
@@ -139,7 +166,7 @@ export async function verifyReceipt(text: string): Promise<Proof> {
     };
   } catch (error) {
     if (error instanceof NotProven) throw error;
-    throw new NotProven('its data has an unknown form');
+    throw new NotProven(UNKNOWN_FORM);
   }
 }
 

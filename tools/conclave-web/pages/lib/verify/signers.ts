@@ -1,6 +1,8 @@
-// Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links put in force (docs/reference/RECORD.md, "Signers").
+// Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links
+// put in force (docs/reference/RECORD.md, "Signers").
 import { encode } from '@msgpack/msgpack';
 import { check, isEqual, isSigned, join, sha256, toHex, unpack, unpackShortest } from './bytes.ts';
+import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /** `keys` are the public keys by node id. `byChair` is true if a chair put a set in force. */
 export type Signers = {
@@ -15,7 +17,11 @@ export type Signers = {
 const KIND = 5;
 const BODY = 6;
 
-function keysOf(nodes: [number, Uint8Array][]) {
+/** Reads a list of [node id, key]. */
+function keysOf(list: unknown) {
+  const nodes = asList(list)
+    .map(asList)
+    .map(([id, key]): [number, Uint8Array] => [asNumber(id), asBytes(key)]);
   const keys = new Map(nodes);
   check(
     nodes.every(([id], i) => i === 0 || id > nodes[i - 1][0]),
@@ -30,48 +36,56 @@ function keysOf(nodes: [number, Uint8Array][]) {
 
 /** Reads the genesis command, whose hash is the cluster's id. */
 export async function firstSigners(genesis: Uint8Array): Promise<Signers> {
-  const [envelope, signature] = unpack(genesis, 'the genesis command');
-  const parts = unpack(envelope, 'the envelope of the genesis command');
-  const { nodes, chair } = parts[BODY];
+  const [envelope, signature] = asList(unpack(genesis, 'the genesis command')).map(asBytes);
+  const parts = asList(unpack(envelope, 'the envelope of the genesis command'));
+  const { nodes, chair } = asMap(parts[BODY]);
   check(
-    ['genesis', 'cluster.restore'].includes(parts[KIND]),
+    ['genesis', 'cluster.restore'].includes(asText(parts[KIND])),
     'the receipt does not begin with a genesis command',
   );
+  const chairKey = asBytes(asMap(chair).key);
   check(
-    await isSigned(chair.key, signature, envelope),
+    await isSigned(chairKey, signature, envelope),
     'the genesis command is not signed by its chair',
   );
   const cluster = (await sha256(envelope)).slice(0, 16);
   const keys = new Map(
-    nodes.filter((node: any[]) => node[3]).map((node: any[]) => [node[0], node[3]]),
+    asList(nodes)
+      .map(asList)
+      .filter(([, , , key]) => key)
+      .map(([id, , , key]) => [asNumber(id), asBytes(key)]),
   );
-  return { cluster, id: toHex(cluster), number: 0, keys, chair: chair.key, byChair: false };
+  return { cluster, id: toHex(cluster), number: 0, keys, chair: chairKey, byChair: false };
 }
 
 /** Applies a command with which a chair put the next set in force. */
-async function followChair(signers: Signers, [envelope, signature]: Uint8Array[]) {
-  const parts = unpack(envelope, 'a link to the signers');
+async function followChair(signers: Signers, link: unknown[]) {
+  const [envelope, signature] = link.map(asBytes);
+  const parts = asList(unpack(envelope, 'a link to the signers'));
   check(
-    parts[KIND] === 'cluster.signers' && isEqual(parts[1], signers.cluster),
+    parts[KIND] === 'cluster.signers' && isEqual(asBytes(parts[1]), signers.cluster),
     'a link to the signers is another command',
   );
   check(
     await isSigned(signers.chair, signature, envelope),
-    'the signers were put in force by another chair than the first, whose key is not in the receipt',
+    'the signers were put in force by another chair than the first, ' +
+      'whose key is not in the receipt',
   );
-  return { ...parts[BODY], byChair: true };
+  const { number, nodes } = asMap(parts[BODY]);
+  return { number, nodes, byChair: true };
 }
 
 /** Applies a link that a majority of the present set has signed. */
-async function followMajority(signers: Signers, [type, set, endorsements]: any[]) {
+async function followMajority(signers: Signers, [type, set, endorsements]: unknown[]) {
   check(type === 4 && Array.isArray(endorsements), 'a link to the signers has an unknown form');
   const message = join('conclave signers v1\n', signers.cluster, encode(set));
-  const valid = new Set();
-  for (const [id, signature] of endorsements) {
+  const valid = new Set<number>();
+  for (const [node, signature] of endorsements.map(asList)) {
+    const id = asNumber(node);
     const key = signers.keys.get(id);
     if (!key) continue;
     check(
-      await isSigned(key, signature, message),
+      await isSigned(key, asBytes(signature), message),
       `the signature of node ${id} under the next signers is wrong`,
     );
     valid.add(id);
@@ -80,15 +94,19 @@ async function followMajority(signers: Signers, [type, set, endorsements]: any[]
     2 * valid.size > signers.keys.size,
     'the signers are not endorsed by a majority of those before them',
   );
-  return { number: set[0], nodes: set[1], byChair: signers.byChair };
+  const [number, nodes] = asList(set);
+  return { number, nodes, byChair: signers.byChair };
 }
 
 /** Returns the signers to which a link leads. */
 export async function nextSigners(signers: Signers, bytes: Uint8Array): Promise<Signers> {
-  const link = unpackShortest(bytes, 'a link to the signers');
+  const link = asList(unpackShortest(bytes, 'a link to the signers'));
   const { number, nodes, byChair } = await (link[0] instanceof Uint8Array
     ? followChair(signers, link)
     : followMajority(signers, link));
-  check(number > signers.number, 'a signer set has a lower number than the one before it');
-  return { ...signers, number, keys: keysOf(nodes), byChair };
+  check(
+    asNumber(number) > signers.number,
+    'a signer set has a lower number than the one before it',
+  );
+  return { ...signers, number: asNumber(number), keys: keysOf(nodes), byChair };
 }

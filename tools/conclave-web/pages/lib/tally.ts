@@ -1,0 +1,44 @@
+// The figures of a tally that bars and tables show. The gateway words rules and outcomes, in the
+// field `words` of its answers.
+import type * as Api from './answers.d.ts';
+
+/** Returns the quorum as a number of answers or as a weight. */
+export function quorumOf({ rule, roll }: Api.Tally) {
+  if (!rule.quorum) return 0;
+  const of = BigInt(rule.quorum[2] === 'weight' ? roll.weight : roll.heads);
+  const [numerator, denominator] = [BigInt(rule.quorum[0]), BigInt(rule.quorum[1])];
+  return Number((of * numerator + denominator - 1n) / denominator);
+}
+
+/** Returns the share of the votes that the rule demands, from 0 to 1. */
+export const passingShare = ({ pass }: Api.PolicyMap) =>
+  pass ? Number(pass[0]) / Number(pass[1]) : 0;
+
+/** Returns the votes on a question without options, including those that delegates carried. */
+export function votesOn(tally: Api.Tally) {
+  const sum = (name: 'yes' | 'no' | 'abstain' | 'scored') => {
+    const [heads, weight] = [0, 1].map(
+      (i) => Number(tally[name][i]) + Number(tally.carried?.[name][i] ?? 0),
+    );
+    return { heads, weight };
+  };
+  const scoreSum = Number(tally.score_sum) + Number(tally.carried?.score_sum ?? 0);
+  return {
+    yes: sum('yes'),
+    no: sum('no'),
+    abstain: sum('abstain'),
+    scored: sum('scored'),
+    scoreSum,
+  };
+}
+
+/** Returns the weight of which a yes/no question needs its share. */
+export function baseOf(tally: Api.Tally) {
+  if (tally.rule.base === 'eligible') return Number(tally.roll.weight);
+  const { yes, no, abstain } = votesOn(tally);
+  return yes.weight + no.weight + (tally.rule.base === 'cast' ? abstain.weight : 0);
+}
+
+/** Returns true if a decision is in force. */
+export const isInForce = ({ outcome, superseded_by: later, replaced_by: replaced }: Api.Decision) =>
+  outcome === 'passed' && !later && !replaced;
