@@ -1,6 +1,9 @@
 // The eslint rules for all JavaScript in this repository. .ci/javascript/run applies them.
 import js from '@eslint/js';
 import globals from 'globals';
+import typescript from 'typescript-eslint';
+
+const pages = 'tools/conclave-web/pages';
 
 export default [
   js.configs.recommended,
@@ -27,14 +30,30 @@ export default [
   },
   // Pages run in browsers. Text that members write must never become HTML or script.
   {
-    files: ['tools/conclave-web/pages/**/*.js'],
-    languageOptions: { globals: globals.browser },
+    files: [`${pages}/**/*.{ts,tsx}`],
+    languageOptions: { parser: typescript.parser, parserOptions: { project: true } },
+    plugins: { '@typescript-eslint': typescript.plugin },
     rules: {
-      'max-len': ['error', { code: 160, ignoreUrls: true, ignoreTemplateLiterals: true }],
+      ...typescript.configs.eslintRecommended.rules, // turns off what tsc checks
+      'no-unused-vars': 'off',
+      // Prettier does not wrap comments and strings.
+      'max-len': ['error', { code: 100 }],
+      // No value has the type `any`, and nothing silences the type checker.
+      ...Object.fromEntries(['ban-ts-comment', 'no-explicit-any', 'no-non-null-assertion', 'no-unsafe-argument', 'no-unsafe-assignment',
+        'no-unsafe-call', 'no-unsafe-function-type', 'no-unsafe-member-access', 'no-unsafe-return', 'no-wrapper-object-types',
+        'use-unknown-in-catch-callback-variable'].map((rule) => [`@typescript-eslint/${rule}`, 'error'])),
+      'no-restricted-syntax': ['error', {
+        selector: ':not(VariableDeclarator, ReturnStatement) > TSAsExpression[typeAnnotation.typeName.name!="const"]',
+        message: 'Cast only a whole variable or return value, where data enters the pages.',
+      }, {
+        selector: 'JSXAttribute[name.name=/^(innerHTML|outerHTML|dangerouslySetInnerHTML)$/]',
+        message: 'Text would become HTML: use JSX.',
+      }],
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML', 'dangerouslySetInnerHTML']
-        .map((property) => ({ property, message: 'Text would become HTML: use a template (lib/html.js).' }))],
+        .map((property) => ({ property, message: 'Text would become HTML: use JSX.' }))],
     },
   },
+  { files: [`${pages}/lib/answers.d.ts`], rules: { 'max-len': 'off' } }, // generated
   // Tests run in Node.js, but pass some functions to a browser, which runs them.
   { files: ['tests/web/**'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];
