@@ -4,6 +4,14 @@
  *
  * fuzz: -max_len=300
  */
+#include "client/words/delegation.h"
+#include "client/words/figures.h"
+#include "client/words/formula.h"
+#include "client/words/outcome.h"
+#include "client/words/result.h"
+#include "client/words/rule.h"
+#include "client/words/step.h"
+#include "client/words/todo.h"
 #include "common/json/convert.h"
 
 #include <conclave/limits.h>
@@ -11,8 +19,6 @@
 
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
-#include "client/report/conditions.h"
-#include "tools/conclave/proposals/rule.h"
 
 static struct buffer packed;
 
@@ -50,6 +56,30 @@ static void pack_again(const json_t *value)
     json_decref(again);
 }
 
+/* Words the value as each kind of object, because a node can send anything. */
+static void describe(const json_t *json)
+{
+    struct scope scope = {0};
+    struct answer value = answer_borrow(&scope, json);
+    struct words_question question = words_question(value, true);
+    struct condition conditions[CONDITIONS_MAX];
+    const char *const texts[] = {
+        words_formula(value), words_needed(value),       words_reason(question),
+        words_answers(value), words_closed_early(value), words_todo_detailed(value),
+        words_step(value, 1), words_waits_for(value),    words_track_step(value)};
+    const struct answer lists[] = {words_policy_topics(value), words_rule(question),
+                                   words_arithmetic(question), words_stages(question),
+                                   words_delegation(value, true)};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        ASSERT(texts[i] != NULL);
+    }
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        ASSERT(lists[i].json != NULL || scope.failed);
+    }
+    ASSERT(words_conditions(value, conditions) <= CONDITIONS_MAX);
+    scope_clear(&scope);
+}
+
 void fuzz_run(struct slice input)
 {
     struct codec_tree tree;
@@ -64,9 +94,7 @@ void fuzz_run(struct slice input)
     }
     read_again(value);
     pack_again(value);
-    char text[RULE_TEXT_BYTES];
-    rule_summary(value, text);
-    ASSERT(strlen(text) < sizeof text && conditions_measure(value) != NULL);
+    describe(value);
     static const char *const text_keys[] = {"title", "method", NULL};
     convert_restore_integers(value, text_keys);
     read_again(value);

@@ -3,6 +3,7 @@
 
 #include "client/answer/phrase.h"
 #include "client/words/count.h"
+#include "client/words/result.h"
 
 #define FIGURES_SHOWN 10u
 
@@ -144,4 +145,19 @@ const char *words_figures(struct words_question question)
                       : words_count(tally.scope, "figures.quota", answer_u64(tally, "seats"),
                                     "quota", words_number(tally, "result.quota"), "votes",
                                     words_count(tally.scope, "figures.votes", valid));
+}
+
+struct answer words_arithmetic(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct answer list = words_list(tally.scope);
+    words_add(list, words_turnout(tally));
+    words_add(list, words_vetoes(tally));
+    words_add(list, result_has_options(tally) ? "" : words_support(tally));
+    words_add(list, words_experts(tally));
+    if (result_has_options(tally)) {
+        words_add_all(list, words_result(question));
+        words_add(list, words_figures(question));
+    }
+    return list;
 }

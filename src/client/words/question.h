@@ -17,6 +17,12 @@ struct words_question {
     enum words_names names;
 };
 
+/* Returns a question as the terminal and reports word it. */
+static inline struct words_question words_question(struct answer tally, bool is_final)
+{
+    return (struct words_question){tally, is_final, WORDS_IDS_AND_TITLES};
+}
+
 /* Returns the name of an option, or of "none of these". */
 const char *words_option(struct words_question question, const char *id);
 

@@ -141,8 +141,9 @@ static const char *veto_thresholds(struct answer veto, const char *class)
 {
     const char *id = answer_is(veto, "share_of", "roll") ? "rule.veto_rejects_roll"
                                                          : "rule.veto_rejects_answered";
-    const char *text =
-        words_say(veto.scope, id, "share", words_share(answer_at(veto, "reject")), "class", class);
+    struct answer reject = answer_at(veto, "reject");
+    const char *share = is_all(reject) ? words_say(veto.scope, "share.all") : words_share(reject);
+    const char *text = words_say(veto.scope, id, "share", share, "class", class);
     bool is_same = answer_u64(veto, "reject.0") * answer_u64(veto, "revise.1") ==
                    answer_u64(veto, "revise.0") * answer_u64(veto, "reject.1");
     return is_same ? text

@@ -41,6 +41,13 @@ const char *words_length_short(struct scope *scope, uint64_t duration_ms)
     return zero == NULL ? text : scope_copy(scope, slice_of(text, (size_t)(zero - text)));
 }
 
+const char *words_time_left(struct scope *scope, uint64_t due_ms, uint64_t now_ms)
+{
+    return due_ms < now_ms + SECOND_MS
+               ? words_say(scope, "time.now")
+               : words_say(scope, "time.in", "duration", phrase_duration(scope, due_ms - now_ms));
+}
+
 const char *words_ago(struct scope *scope, uint64_t time_ms, uint64_t now_ms)
 {
     uint64_t past_ms = now_ms > time_ms ? now_ms - time_ms : 0;

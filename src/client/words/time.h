@@ -16,6 +16,9 @@ const char *words_length_short(struct scope *scope, uint64_t duration_ms);
  * "12 January 17:00", "2 h late (15:00)". Returns "-" for 0. */
 const char *words_deadline(struct scope *scope, uint64_t due_ms, uint64_t now_ms);
 
+/* Returns the time that is left until a deadline: "in 1 d 3 h". Returns "now" after it. */
+const char *words_time_left(struct scope *scope, uint64_t due_ms, uint64_t now_ms);
+
 /* Returns how long ago something happened: "just now", "3 h ago", and later "on 2026-12-01". */
 const char *words_ago(struct scope *scope, uint64_t time_ms, uint64_t now_ms);
 

@@ -119,6 +119,13 @@ void words_add(struct answer list, const char *text)
     }
 }
 
+void words_add_all(struct answer list, struct answer texts)
+{
+    if (json_array_extend(list.json, texts.json) != 0) {
+        scope_fail(list.scope);
+    }
+}
+
 static const char *join_first(struct answer list, size_t count, const char *separator)
 {
     struct builder text = builder_begin(list.scope);

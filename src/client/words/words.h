@@ -62,6 +62,7 @@ struct answer words_list(struct scope *scope);
 
 /* Adds a text, unless it is "". */
 void words_add(struct answer list, const char *text);
+void words_add_all(struct answer list, struct answer texts);
 
 const char *words_list_join(struct answer list, const char *separator);
 

@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "client/words/outcome.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
 #include "discussion/discussion.h"
@@ -182,7 +183,7 @@ static const char *remark(const struct agenda *agenda, enum section_number secti
                             answer_u64(item, "due") < agenda->now_ms ? "" : "due ",
                             due_text(agenda, item, "due"));
     default:
-        return answer_text(item, "outcome");
+        return words_outcome(item.scope, answer_text(item, "outcome"));
     }
 }
 

@@ -1,6 +1,8 @@
 /* conclave policy: creates and shows policies. */
 #include <stdio.h>
 
+#include "client/words/formula.h"
+#include "client/words/rule.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
@@ -8,7 +10,6 @@
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "people/member_search.h"
-#include "proposals/rule.h"
 #include "proposals/version_list.h"
 
 /* Fields of a policy that stay text, even if the value looks like a number. */
@@ -74,20 +75,13 @@ static int run_put(struct cli *cli)
                                  answer_text(reply, "result.version")));
 }
 
-static const char *describe(struct answer policy)
-{
-    char text[RULE_TEXT_BYTES];
-    rule_summary(policy.json, text);
-    return scope_copy(policy.scope, slice_of_text(text));
-}
-
 static int run_list(struct cli *cli)
 {
     static const struct version_list list = {.method = "policy.list",
                                              .items = "policies",
                                              .item = "policy",
                                              .column = "RULE",
-                                             .describe = describe};
+                                             .describe = words_formula};
     return version_list_run(cli, &list);
 }
 
@@ -103,7 +97,15 @@ static int run_show(struct cli *cli)
     output_field(output, "title", answer_text(version, "policy.title"));
     output_field(output, "for", answer_text(version, "policy.for"));
     output_field(output, "changed", version_origin(version));
-    rule_print(output, answer_at(version, "policy").json);
+    struct answer policy = answer_at(version, "policy");
+    struct answer topics = words_policy_topics(policy);
+    const char *topic;
+    json_t *text;
+    output_field(output, "method", answer_text(policy, "method"));
+    json_object_foreach(topics.json, topic, text)
+    {
+        output_field(output, topic, json_string_value(text));
+    }
     return 0;
 }
 

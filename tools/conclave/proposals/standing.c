@@ -4,7 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "client/report/result/result.h"
+#include "client/words/outcome.h"
+#include "client/words/result.h"
 #include "voting/count.h"
 
 #define WINNERS_SHOWN 3u
@@ -74,8 +75,8 @@ const char *standing_of_decision(struct answer decision)
     struct builder text = builder_begin(decision.scope);
     struct answer upheld_by = answer_at(decision, "upheld_by");
     size_t upheld = answer_count(upheld_by, "");
-    const char *tie = result_tie_note(answer_at(decision, "tally").json);
-    builder_add(&text, answer_text(decision, "outcome"));
+    const char *tie = words_tie_note(answer_at(decision, "tally"));
+    builder_add(&text, words_outcome(decision.scope, answer_text(decision, "outcome")));
     add_winners(&text, answer_at(decision, "tally.result.winners"));
     if (tie[0] != '\0') {
         builder_format(&text, " (%s)", tie);

@@ -4,11 +4,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/count.h"
+#include "client/words/delegation.h"
+#include "client/words/formula.h"
+#include "client/words/outcome.h"
+#include "client/words/result.h"
 #include "terminal/text.h"
-#include "proposals/rule.h"
-#include "client/report/conditions.h"
-#include "client/report/result/result.h"
-#include "client/report/result/words.h"
 #include "voting/count_draw.h"
 
 #define BAR_LEAST 10u
@@ -94,14 +95,14 @@ static void print_answers(const struct output *output, struct answer tally)
 static void print_conditions(const struct output *output, struct answer tally)
 {
     struct condition conditions[CONDITIONS_MAX];
-    size_t count = conditions_read(tally.json, conditions);
+    size_t count = words_conditions(tally, conditions);
     for (size_t i = 0; i < count; i++) {
         const struct condition *condition = &conditions[i];
         size_t column = COUNT_TEXT;
         count_name(output, condition->name);
         for (size_t j = 0; j < condition->part_count; j++) {
             const struct condition_part *part = &condition->parts[j];
-            column += strlen(part->text) + strlen(part->holds ? "; : yes" : "; : no");
+            column += text_width(part->text) + strlen(part->holds ? "; : yes" : "; : no");
             output_print(output, OUTPUT_PLAIN, "%s%s: ", j == 0 ? "" : "; ", part->text);
             output_print(output, part->good ? OUTPUT_GOOD : OUTPUT_BAD, "%s",
                          part->holds ? "yes" : "no");
@@ -129,33 +130,26 @@ static void print_row(const struct output *output, const char *name, const char 
 /* Prints the outcome, and the calculation behind it. */
 static void print_outcome(const struct output *output, struct answer tally, bool final)
 {
-    struct answer verdict = answer_at(tally, "verdict");
-    const char *outcome = answer_text(verdict, "outcome");
-    const char *reason = answer_text(verdict, "text");
-    bool is_counted = final || !result_has_options(tally.json) || !result_is(tally.json, "stv");
+    const char *outcome = answer_text(tally, "verdict.outcome");
+    bool is_counted = final || !result_has_options(tally) || !result_is(tally, "stv");
     count_name(output, final ? "outcome" : "as of now");
     output_safe(output, is_counted ? count_outcome_style(outcome) : OUTPUT_DIM,
-                is_counted ? outcome : "not counted yet");
-    if (result_has_options(tally.json)) {
-        output_print(output, OUTPUT_PLAIN, "\n");
-        count_texts(output, "why", answer_own(tally.scope, words_result(tally.json, final)));
-        return;
-    }
-    if (reason[0] != '\0') {
-        output_print(output, OUTPUT_PLAIN, " (");
-        output_safe(output, OUTPUT_PLAIN, reason);
-        output_print(output, OUTPUT_PLAIN, ")");
-    }
+                is_counted ? words_outcome(tally.scope, outcome) : "not counted yet");
     output_print(output, OUTPUT_PLAIN, "\n");
+    if (result_has_options(tally)) {
+        count_texts(output, "why", words_result(words_question(tally, final)));
+    } else {
+        count_name(output, "why");
+        output_words(output, COUNT_TEXT, words_reason(words_question(tally, final)));
+    }
 }
 
 void count_print(const struct output *output, struct answer tally, bool final)
 {
     ASSERT(output != NULL);
-    char rule[RULE_TEXT_BYTES];
     struct scope texts = {.parent = tally.scope};
     tally.scope = &texts;
-    rule_summary(answer_at(tally, "rule").json, rule);
+    const char *rule = words_formula(answer_at(tally, "rule"));
     output_safe(output, OUTPUT_BOLD, answer_text(tally, "question"));
     output_print(output, OUTPUT_PLAIN, "  ");
     output_words(output, text_width(answer_text(tally, "question")) + 2,
@@ -167,7 +161,7 @@ void count_print(const struct output *output, struct answer tally, bool final)
     output_words(output, COUNT_TEXT,
                  scope_join(&texts, ": ",
                             answer_format(tally, "[{policy} version {policy_version|0}]"), rule));
-    if (result_has_options(tally.json)) {
+    if (result_has_options(tally)) {
         count_options(output, tally, final);
     } else {
         print_answers(output, tally);
@@ -183,7 +177,6 @@ void count_delegation(const struct output *output, struct answer object, bool fi
     struct answer delegation = answer_at(object, "delegation");
     if (answer_has(delegation, "")) {
         output_print(output, OUTPUT_PLAIN, "\n");
-        count_texts(output, "delegations",
-                    answer_own(delegation.scope, words_delegation(delegation.json, final)));
+        count_texts(output, "delegations", words_delegation(delegation, final));
     }
 }

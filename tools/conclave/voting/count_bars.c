@@ -6,9 +6,10 @@
  */
 #include <string.h>
 
+#include "client/words/count.h"
+#include "client/words/result.h"
 #include "terminal/text.h"
 #include "client/answer/phrase.h"
-#include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
 #define BAR_LEAST   10u
@@ -30,8 +31,8 @@ struct bars {
 static const char *number_of(const struct bars *bars, const char *id)
 {
     struct scope *scope = bars->tally.scope;
-    const char *votes = phrase_number(scope, result_votes(bars->tally.json, id));
-    uint64_t carried = result_carried(bars->tally.json, id);
+    const char *votes = phrase_number(scope, result_votes(bars->tally, id));
+    uint64_t carried = result_carried(bars->tally, id);
     return carried == 0
                ? votes
                : scope_format(scope, "%s (%s by delegates)", votes, phrase_number(scope, carried));
@@ -54,7 +55,8 @@ static void measure(struct bars *bars)
         id = greater(id, strlen(option));
         title = greater(title, text_width(count_title(bars->tally, option)));
         number = greater(number, strlen(number_of(bars, option)));
-        mark = greater(mark, strlen(result_mark(bars->tally.json, option, bars->final)));
+        mark =
+            greater(mark, text_width(words_mark(words_question(bars->tally, bars->final), option)));
     }
     size_t used = COUNT_INDENT + id + GAP + 1 + GAP + number + GAP + mark;
     size_t width = count_width(bars->output);
@@ -111,13 +113,14 @@ static void put_bar(const struct bars *bars, struct count_line *line, uint64_t v
 static void print_option(const struct bars *bars, const char *id)
 {
     struct count_line line = {.output = bars->output};
-    const char *mark = result_mark(bars->tally.json, id, bars->final);
-    enum output_style style = mark[0] == '\0' ? OUTPUT_PLAIN : count_mark_style(mark);
+    const char *mark = words_mark(words_question(bars->tally, bars->final), id);
+    enum output_style style = mark[0] == '\0' ? OUTPUT_PLAIN
+                                              : count_mark_style(bars->tally, id, bars->final);
     count_put(&line, COUNT_INDENT, mark[0] == '\0' ? OUTPUT_PLAIN : OUTPUT_BOLD, id);
     count_put_cut(&line, bars->title, bars->title_width, count_title(bars->tally, id));
     output_print(bars->output, OUTPUT_PLAIN, "%*s", (int)(bars->bar - line.column), "");
     line.column = bars->bar;
-    put_bar(bars, &line, result_votes(bars->tally.json, id), style);
+    put_bar(bars, &line, result_votes(bars->tally, id), style);
     count_put(&line, bars->number, OUTPUT_PLAIN, number_of(bars, id));
     count_put(&line, bars->mark, style, mark);
     count_end(&line);
@@ -130,7 +133,7 @@ static void print_line(const struct bars *bars)
     struct scope *scope = bars->tally.scope;
     const char *text = scope_format(scope, "%s of %s%s needed", phrase_number(scope, bars->needed),
                                     phrase_number(scope, bars->of),
-                                    result_is(bars->tally.json, "score") ? " points" : "");
+                                    result_is(bars->tally, "score") ? " points" : "");
     size_t column = bars->bar + columns_of(bars, bars->needed);
     bool fits = column + 2 + strlen(text) <= count_width(bars->output);
     if (!fits) {
@@ -145,12 +148,11 @@ static void print_line(const struct bars *bars)
 
 void count_bars(const struct output *output, struct answer tally, bool final)
 {
-    bool has_line =
-        !result_is(tally.json, "stv"); /* an open stv count has only first preferences */
+    bool has_line = !result_is(tally, "stv"); /* an open stv count has only first preferences */
     struct bars bars = {.output = output, .tally = tally, .final = final};
     bars.of = has_line ? answer_u64(tally, "result.of") : answer_u64(tally, "scored.1");
-    bars.needed = has_line && bars.of > 0 ? result_needed(tally.json) : 0;
-    result_order(tally.json, &bars.ids);
+    bars.needed = has_line && bars.of > 0 ? result_needed(tally) : 0;
+    result_order(tally, &bars.ids);
     measure(&bars);
     for (size_t i = 0; i < bars.ids.count; i++) {
         print_option(&bars, bars.ids.ids[i]);

@@ -20,8 +20,8 @@ void count_name(const struct output *output, const char *name);
 /* Prints the texts of an array, one below the other, with the name before the first one. */
 void count_texts(const struct output *output, const char *name, struct answer texts);
 
-/* Returns the output style for what an option has achieved (result_mark). */
-enum output_style count_mark_style(const char *mark);
+/* Returns the output style for what an option has achieved (words_mark). */
+enum output_style count_mark_style(struct answer tally, const char *id, bool final);
 
 /* Returns the title of an option, or "" if it only repeats the id. */
 const char *count_title(struct answer tally, const char *id);

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "client/answer/phrase.h"
+#include "client/words/count.h"
 #include "common/base/memory.h"
 #include "terminal/text.h"
-#include "client/report/result/result.h"
 #include "voting/count_draw.h"
 
 #define WIDTH       80u
@@ -29,17 +29,19 @@ void count_texts(const struct output *output, const char *name, struct answer te
     }
 }
 
-enum output_style count_mark_style(const char *mark)
+enum output_style count_mark_style(struct answer tally, const char *id, bool final)
 {
-    return strcmp(mark, "won") == 0     ? OUTPUT_GOOD
-           : strcmp(mark, "leads") == 0 ? OUTPUT_ACCENT
-           : strcmp(mark, "tied") == 0  ? OUTPUT_NOTICE
-                                        : OUTPUT_BAD;
+    if (answer_contains(result_open_tie(tally), "options", id)) {
+        return OUTPUT_NOTICE;
+    }
+    return !final                                          ? OUTPUT_ACCENT
+           : answer_is(tally, "verdict.outcome", "passed") ? OUTPUT_GOOD
+                                                           : OUTPUT_BAD;
 }
 
 const char *count_title(struct answer tally, const char *id)
 {
-    const char *title = result_title(tally.json, id);
+    const char *title = result_title(tally, id);
     return strcmp(title, id) == 0 ? "" : title;
 }
 
@@ -137,11 +139,11 @@ void count_wording(const struct output *output, struct answer tally)
 
 void count_options(const struct output *output, struct answer tally, bool final)
 {
-    ASSERT(output != NULL && result_has_options(tally.json));
+    ASSERT(output != NULL && result_has_options(tally));
     print_turnout(output, tally);
-    if (result_is(tally.json, "ranked")) {
+    if (result_is(tally, "ranked")) {
         count_pairs(output, tally, final);
-    } else if (result_is(tally.json, "stv") && final) {
+    } else if (result_is(tally, "stv") && final) {
         count_stages(output, tally);
     } else {
         count_bars(output, tally, final);

@@ -11,7 +11,9 @@
 #include <conclave/limits.h>
 #include <string.h>
 
-#include "client/report/result/result.h"
+#include "client/words/count.h"
+#include "client/words/result.h"
+#include "terminal/text.h"
 #include "voting/count_draw.h"
 
 #define PLACE_WIDTH 4u /* "10. ", and "out "; one more from the place 100 on */
@@ -63,12 +65,13 @@ static void print_order(const struct pairs *pairs)
     size_t id_width = widest_id(&pairs->ids);
     size_t mark_width = 0;
     for (size_t i = 0; i < pairs->ids.count; i++) {
-        size_t size = strlen(result_mark(pairs->tally.json, pairs->ids.ids[i], pairs->final));
+        size_t size =
+            text_width(words_mark(words_question(pairs->tally, pairs->final), pairs->ids.ids[i]));
         mark_width = size > mark_width ? size : mark_width;
     }
     for (size_t i = 0; i < pairs->ids.count; i++) {
         const char *id = pairs->ids.ids[i];
-        const char *mark = result_mark(pairs->tally.json, id, pairs->final);
+        const char *mark = words_mark(words_question(pairs->tally, pairs->final), id);
         size_t place = place_of(pairs->tally, id);
         size_t column = COUNT_INDENT + PLACE_WIDTH + (pairs->ids.count >= 100 ? 1 : 0);
         struct count_line line = {.output = pairs->output};
@@ -82,7 +85,7 @@ static void print_order(const struct pairs *pairs)
         count_put(&line, COUNT_INDENT, OUTPUT_PLAIN, text);
         count_put(&line, column, mark[0] == '\0' ? OUTPUT_PLAIN : OUTPUT_BOLD, id);
         column += id_width + GAP;
-        count_put(&line, column, count_mark_style(mark), mark);
+        count_put(&line, column, count_mark_style(pairs->tally, id, pairs->final), mark);
         column += mark_width == 0 ? 0 : mark_width + GAP;
         count_put_cut(&line, column, count_width(pairs->output) - column,
                       count_title(pairs->tally, id));
@@ -99,7 +102,7 @@ static void measure(struct pairs *pairs)
     size_t id_width = widest_id(&pairs->ids);
     for (size_t i = 0; i < pairs->ids.count; i++) {
         for (size_t j = 0; j < pairs->ids.count; j++) {
-            uint64_t votes = result_pair(pairs->tally.json, pairs->ids.ids[i], pairs->ids.ids[j]);
+            uint64_t votes = result_pair(pairs->tally, pairs->ids.ids[i], pairs->ids.ids[j]);
             most = votes > most ? votes : most;
         }
     }
@@ -123,8 +126,8 @@ static size_t end_of(const struct pairs *pairs, size_t i)
 
 static void put_cell(const struct pairs *pairs, struct count_line *line, size_t row, size_t column)
 {
-    uint64_t votes = result_pair(pairs->tally.json, pairs->ids.ids[row], pairs->ids.ids[column]);
-    uint64_t against = result_pair(pairs->tally.json, pairs->ids.ids[column], pairs->ids.ids[row]);
+    uint64_t votes = result_pair(pairs->tally, pairs->ids.ids[row], pairs->ids.ids[column]);
+    uint64_t against = result_pair(pairs->tally, pairs->ids.ids[column], pairs->ids.ids[row]);
     enum output_style style = votes > against ? OUTPUT_GOOD : OUTPUT_PLAIN;
     const char *number = scope_number(pairs->tally.scope, votes);
     if (row == column) {
@@ -179,7 +182,7 @@ static void print_table(const struct pairs *pairs)
 void count_pairs(const struct output *output, struct answer tally, bool final)
 {
     struct pairs pairs = {.output = output, .tally = tally, .final = final};
-    result_order(tally.json, &pairs.ids);
+    result_order(tally, &pairs.ids);
     if (answer_has(tally, "result.pairs.none") && pairs.ids.count < RESULT_IDS_MAX) {
         pairs.ids.ids[pairs.ids.count++] = RESULT_NONE;
     }

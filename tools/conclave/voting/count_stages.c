@@ -11,8 +11,9 @@
 #include <string.h>
 
 #include "client/answer/phrase.h"
-#include "client/report/result/result.h"
-#include "client/report/result/words.h"
+#include "client/words/count.h"
+#include "client/words/figures.h"
+#include "client/words/result.h"
 #include "voting/count_draw.h"
 
 #define GAP         2u
@@ -133,7 +134,7 @@ static void print_block(const struct stages *stages, const struct column *column
         if (stages->skipped > 0 && is_out(stages, id, columns[0].stage)) {
             continue;
         }
-        bool won = result_mark(stages->tally.json, id, true)[0] != '\0';
+        bool won = words_mark(words_question(stages->tally, true), id)[0] != '\0';
         struct count_line line = {.output = stages->output};
         count_put(&line, COUNT_INDENT, won ? OUTPUT_BOLD : OUTPUT_PLAIN, id);
         for (size_t j = 0; j < count && !is_out(stages, id, columns[j].stage); j++) {
@@ -179,12 +180,14 @@ void count_stages(const struct output *output, struct answer tally)
                             .tally = tally,
                             .stages = answer_at(tally, "result.stages"),
                             .name_width = strlen("rounded off")};
-    result_order(tally.json, &stages.ids);
+    result_order(tally, &stages.ids);
     for (size_t i = 0; i < stages.ids.count; i++) {
         size_t size = strlen(stages.ids.ids[i]);
         stages.name_width = size > stages.name_width ? size : stages.name_width;
     }
-    count_texts(output, "quota", answer_own(tally.scope, words_figures(tally.json)));
+    struct answer quota = words_list(tally.scope);
+    words_add(quota, words_figures(words_question(tally, true)));
+    count_texts(output, "quota", quota);
     size_t count = answer_count(stages.stages, "");
     if (stages.ids.count > LIMIT_OPTIONS && count > LAST_STAGES + 2) {
         stages.skipped = count - 1 - LAST_STAGES;
@@ -193,5 +196,5 @@ void count_stages(const struct output *output, struct answer tally)
                      stages.skipped + 1);
     }
     print_table(&stages);
-    count_texts(output, "stages", answer_own(tally.scope, words_stages(tally.json)));
+    count_texts(output, "stages", words_stages(words_question(tally, true)));
 }

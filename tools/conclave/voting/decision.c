@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/outcome.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/session.h"
@@ -9,7 +10,6 @@
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
-#include "voting/closing.h"
 #include "voting/count.h"
 #include "voting/record.h"
 
@@ -76,11 +76,10 @@ static void print_decision(struct cli *cli, struct answer decision)
 {
     const struct output *output = &cli->output;
     const char *outcome = answer_text(decision, "outcome");
-    char early[CLOSING_TEXT_BYTES];
-    closing_early_text(decision.json, early);
+    const char *early = words_closed_early(decision);
     output_field(output, "decision", answer_text(decision, "id"));
     output_print(output, OUTPUT_DIM, "%-14s", "outcome");
-    output_safe(output, count_outcome_style(outcome), outcome);
+    output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
     output_print(output, OUTPUT_PLAIN, "\n");
     output_field(output, "arithmetic", answer_text(decision, "text"));
     output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));

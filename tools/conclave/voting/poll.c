@@ -1,5 +1,7 @@
 /* conclave poll: opens, closes, cancels and shows polls. */
 
+#include "client/words/outcome.h"
+#include "client/words/time.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/own_clock.h"
@@ -31,7 +33,7 @@ static void print_closed(struct cli *cli, const char *poll, struct answer reply)
     answer_foreach (closed, reply, "result.decisions") {
         const char *question = answer_text(closed, "0");
         const char *outcome = answer_text(closed, "1");
-        const char *text = outcome;
+        const char *text = words_outcome(closed.scope, outcome);
         answer_foreach (decision, decisions, "items") {
             text = answer_is(decision, "question", question) ? standing_of_decision(decision)
                                                              : text;
@@ -107,17 +109,14 @@ static void print_poll(struct cli *cli, struct answer poll)
     output_field(output, "opened",
                  answer_format(poll, "{opened_at:time} by {author|the track} (log {index})"));
     if (answer_has(poll, "closed_at")) {
-        char early[CLOSING_TEXT_BYTES];
-        closing_early_text(poll.json, early);
+        const char *early = words_closed_early(poll);
         output_field(output, "closed",
                      scope_format(poll.scope, "%s (%s)", end_of(poll, NULL),
                                   early[0] == '\0' ? answer_text(poll, "closed_by") : early));
     } else {
-        uint64_t closes_ms = answer_u64(poll, "closes_at");
-        uint64_t now_ms = own_clock_cluster_ms(cli);
-        const char *left = scope_duration(poll.scope, closes_ms > now_ms ? closes_ms - now_ms : 0);
-        output_field(output, "closes",
-                     scope_format(poll.scope, "%s (%s left)", end_of(poll, NULL), left));
+        const char *left =
+            words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));
+        output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
     }
     output_field(
         output, "ballots",

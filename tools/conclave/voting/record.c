@@ -4,11 +4,11 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "client/words/count.h"
+#include "client/words/formula.h"
+#include "client/words/outcome.h"
 #include "common/codec/utf8.h"
-#include "proposals/rule.h"
 #include "client/report/layout/escape.h"
-#include "client/report/result/result.h"
-#include "voting/closing.h"
 #include "voting/option_answer.h"
 #include "voting/record_blocks.h"
 
@@ -154,11 +154,9 @@ static void add_outcome(cmark_node *document, struct answer decision)
 {
     struct answer tally = answer_at(decision, "tally");
     const char *outcome = answer_text(decision, "outcome");
-    char rule[RULE_TEXT_BYTES];
-    char early[CLOSING_TEXT_BYTES];
     block_heading(document, 2, "Decision Outcome");
     cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
-    if (result_has_options(tally.json)) {
+    if (result_has_options(tally)) {
         record_add_winners(line, tally);
     } else if (strcmp(outcome, "passed") == 0) {
         block_text(line, "Chosen option: \"Yes\", because ");
@@ -169,17 +167,17 @@ static void add_outcome(cmark_node *document, struct answer decision)
     }
     const char *reason = answer_text(decision, "reason");
     block_line(line, "%s.", reason[0] == '\0' ? answer_text(decision, "text") : reason);
-    rule_summary(answer_at(tally, "rule").json, rule);
+    const char *rule = words_formula(answer_at(tally, "rule"));
     line = block_add(document, CMARK_NODE_PARAGRAPH);
     block_line(line, "Rule: %s version %s: %s.", answer_text(tally, "policy"),
                answer_text(tally, "policy_version"), rule);
     if (answer_u64(tally, "abstain.0") > 0) {
         block_line(line, " Abstained: %s.", answer_text(tally, "abstain.0"));
     }
-    if (result_has_options(tally.json)) {
+    if (result_has_options(tally)) {
         record_add_count(document, tally);
     }
-    closing_early_text(decision.json, early);
+    const char *early = words_closed_early(decision);
     if (early[0] != '\0') {
         block_line(block_add(document, CMARK_NODE_PARAGRAPH), "The poll was %s.", early);
     }
@@ -276,7 +274,7 @@ static void add_reason(cmark_node *item, const char *why)
 static void add_reasons(cmark_node *document, const struct record *record)
 {
     const char *question = answer_text(record->decision, "question");
-    bool has_options = result_has_options(answer_at(record->decision, "tally").json);
+    bool has_options = result_has_options(answer_at(record->decision, "tally"));
     bool more = answer_has(record->ballots, "more");
     cmark_node *list = NULL;
     size_t count = 0;

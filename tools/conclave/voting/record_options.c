@@ -1,8 +1,9 @@
 /* Writes the options of a decision record, and which of them was chosen. See record.h. */
 #include <inttypes.h>
 
-#include "client/report/result/result.h"
-#include "client/report/result/words.h"
+#include "client/words/count.h"
+#include "client/words/figures.h"
+#include "client/words/result.h"
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 
@@ -22,12 +23,11 @@ static void add_option(cmark_node *list, const char *name, struct answer votes)
 static void add_results(cmark_node *list, struct answer tally)
 {
     struct result_ids ids;
-    result_order(tally.json, &ids);
+    result_order(tally, &ids);
     for (size_t i = 0; i < ids.count; i++) {
-        const char *mark = result_mark(tally.json, ids.ids[i], true);
-        block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i],
-                   result_title(tally.json, ids.ids[i]), mark[0] == '\0' ? "" : " (", mark,
-                   mark[0] == '\0' ? "" : ")");
+        const char *mark = words_mark(words_question(tally, true), ids.ids[i]);
+        block_line(block_item(list), "%s: %s%s%s%s", ids.ids[i], result_title(tally, ids.ids[i]),
+                   mark[0] == '\0' ? "" : " (", mark, mark[0] == '\0' ? "" : ")");
     }
 }
 
@@ -35,7 +35,7 @@ void record_add_options(cmark_node *document, struct answer tally)
 {
     block_heading(document, 2, "Considered Options");
     cmark_node *list = block_list(document);
-    if (result_has_options(tally.json)) {
+    if (result_has_options(tally)) {
         add_results(list, tally);
     } else if (answer_is(tally, "method", "score")) {
         add_option(list, "Scored", answer_at(tally, "scored"));
@@ -57,12 +57,12 @@ void record_add_winners(cmark_node *line, struct answer tally)
 
 void record_add_count(cmark_node *document, struct answer tally)
 {
-    json_t *parts[] = {words_result(tally.json, true), words_figures(tally.json),
-                       words_stages(tally.json)};
+    struct words_question question = words_question(tally, true);
+    struct answer texts = words_result(question);
+    words_add(texts, words_figures(question));
+    words_add_all(texts, words_stages(question));
     cmark_node *list = block_list(document);
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        answer_foreach (text, answer_own(tally.scope, parts[i]), "") {
-            block_text(block_item(list), answer_text(text, ""));
-        }
+    answer_foreach (text, texts, "") {
+        block_text(block_item(list), answer_text(text, ""));
     }
 }

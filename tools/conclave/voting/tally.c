@@ -2,9 +2,9 @@
 
 #include <inttypes.h>
 
+#include "client/words/outcome.h"
 #include "frame/commands.h"
 #include "frame/session.h"
-#include "voting/closing.h"
 #include "voting/count.h"
 
 /* Prints how many votes delegates carried. For an open poll, prints that delegated votes will count
@@ -36,8 +36,7 @@ static int run_tally(struct cli *cli)
     output_print(output, OUTPUT_PLAIN, ", ");
     output_safe(output, final ? OUTPUT_PLAIN : OUTPUT_ACCENT, answer_text(tally, "state"));
     output_print(output, OUTPUT_DIM, " (log %" PRIu64 ")\n", answer_u64(tally, "index"));
-    char early[CLOSING_TEXT_BYTES];
-    closing_early_text(tally.json, early);
+    const char *early = words_closed_early(tally);
     if (early[0] != '\0') {
         output_safe(output, OUTPUT_PLAIN, early);
         output_print(output, OUTPUT_PLAIN, "\n");

@@ -4,10 +4,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/words/rule.h"
 #include "common/base/decimal.h"
 #include "terminal/editor.h"
 #include "terminal/prompt.h"
-#include "proposals/rule.h"
 #include "voting/rationale.h"
 #include "voting/vote_ask_options.h"
 #include "voting/vote_summary.h"
@@ -86,13 +86,7 @@ static bool say_score_veto(const struct output *output, struct answer question, 
         !answer_contains(voter, "classes", answer_text(veto, "class"))) {
         return false;
     }
-    if (answer_u64(veto, "justification") == 0) {
-        output_print(output, OUTPUT_DIM, "  this score is a veto\n");
-    } else {
-        output_print(output, OUTPUT_DIM,
-                     "  this score is a veto if your justification has %s bytes or more\n",
-                     answer_text(veto, "justification"));
-    }
+    output_print(output, OUTPUT_DIM, "  %s\n", words_veto_warning(answer_at(question, "rule")));
     return true;
 }
 
@@ -262,10 +256,9 @@ static bool ask_veto(struct prompt *prompt, struct answer question, struct draft
 
 static void introduce(const struct output *output, struct answer question, size_t i, size_t count)
 {
-    char rule[RULE_TEXT_BYTES];
-    rule_summary(answer_at(question, "rule").json, rule);
+    const char *rule = words_list_join(words_rule(words_question(question, false)), " ");
     const char *about =
-        scope_join(question.scope, "; ", answer_format(question, "[proposal {proposal}]"), rule);
+        scope_join(question.scope, " ", answer_format(question, "[Proposal {proposal}.]"), rule);
     output_print(output, OUTPUT_PLAIN, "\n");
     output_print(output, OUTPUT_DIM, "%zu of %zu  ", i + 1, count);
     output_safe(output, OUTPUT_BOLD, answer_text(question, "question"));

@@ -12,11 +12,11 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/words/formula.h"
+#include "client/words/outcome.h"
 #include "tools/conclave/frame/cli.h"
 #include "tools/conclave/terminal/output.h"
 #include "tools/conclave/terminal/text.h"
-#include "tools/conclave/proposals/rule.h"
-#include "tools/conclave/voting/closing.h"
 #include "tools/conclave/voting/count.h"
 #include "tools/conclave/voting/vote_ask.h"
 
@@ -314,7 +314,8 @@ static void counts_show_their_arithmetic(void **state)
         "10 of 10 ballots answer this question; 0 leave it out; 10 members are on the roll\n"));
     assert_non_null(strstr(text, "1/8 >= 80/100 rejects: no; 1/8 >= 50/100 to revision: no"));
     assert_non_null(strstr(text, "57/100 >= 60/100: no"));
-    assert_non_null(strstr(text, "outcome     failed (57/100 >= 60/100: no)\n"));
+    assert_non_null(
+        strstr(text, "outcome     failed\n    why         57 of 100 points, 60 needed\n"));
     assert_non_null(strstr(text, "P-031, revision 2"));
     release(&captured);
     json_decref(tally);
@@ -344,11 +345,10 @@ static void a_policy_is_described_in_one_line(void **state)
          "single transferable vote (Scottish rule), ties by the listed order, quorum 1/2 of heads"},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char text[RULE_TEXT_BYTES];
-        json_t *policy = json_loads(cases[i].policy, 0, NULL);
-        rule_summary(policy, text);
-        assert_string_equal(text, cases[i].text);
-        json_decref(policy);
+        struct scope texts = {0};
+        assert_string_equal(words_formula(answer_own(&texts, json_loads(cases[i].policy, 0, NULL))),
+                            cases[i].text);
+        scope_clear(&texts);
     }
 }
 
@@ -502,11 +502,11 @@ static void an_early_end_of_a_poll_is_shown(void **state)
         {"{\"state\":\"closed\"}", ""}, /* from a release without this field */
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char text[CLOSING_TEXT_BYTES];
-        json_t *object = json_loads(cases[i].object, 0, NULL);
-        closing_early_text(object, text);
-        assert_string_equal(text, cases[i].text);
-        json_decref(object);
+        struct scope texts = {0};
+        assert_string_equal(
+            words_closed_early(answer_own(&texts, json_loads(cases[i].object, 0, NULL))),
+            cases[i].text);
+        scope_clear(&texts);
     }
 }
 

@@ -253,7 +253,7 @@ static void options_behind_none_are_out(void **state)
            "    outcome     passed\n"
            "    why         b won\n"
            "                a is out: 7 prefer it to \"Keep it\", and 5 the reverse (at least\n"
-           "                3/4 needed)\n");
+           "                three quarters needed)\n");
     expect(&election, 40,
            "q  Which?\n"
            "    rule        rule version 1: ranked\n"

@@ -2,8 +2,8 @@
  * (docs/reference/PROTOCOL.md), so that it is shown in the same way. */
 #include <inttypes.h>
 
+#include "client/words/count.h"
 #include "import/election/recount.h"
-#include "client/report/result/result.h"
 
 _Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candidate");
 

@@ -7,20 +7,22 @@
 
 #include <cmocka.h>
 
-#include "client/report/result/words.h"
+#include "client/words/delegation.h"
+#include "client/words/result.h"
 #include "unit/support/model_json.h"
 
-static void expect(json_t *found, const char *texts)
+static struct scope scope;
+
+/* Expects a list of texts, and releases it. */
+static void expect(struct answer found, const char *texts)
 {
-    model_expect(found, "%s", texts);
-    json_decref(found);
+    model_expect(found.json, "%s", texts);
+    scope_clear(&scope);
 }
 
 static void expect_result(const char *tally, bool final, const char *texts)
 {
-    json_t *value = model_json("%s", tally);
-    expect(words_result(value, final), texts);
-    json_decref(value);
+    expect(words_result(words_question(answer_own(&scope, model_json("%s", tally)), final)), texts);
 }
 
 #define OPTIONS "'options': [{'id': 'a'}, {'id': 'b'}, {'id': 'c'}], "
@@ -155,11 +157,11 @@ static void delegations_that_did_not_count_have_reasons(void **state)
                    "'lost': {'no_ballot': 1, 'not_on_roll': 0, 'circle': 2, 'too_far': 0, "
                    "'revoked': 0}, 'carriers': [{'member': 'bob', 'heads': 2, 'weight': 4}, "
                    "{'member': 'ada', 'heads': 1, 'weight': 1}]}");
-    expect(words_delegation(delegation, true),
+    expect(words_delegation(answer_borrow(&scope, delegation), true),
            "['delegates voted for 3 absent members (weight 5): bob for 2 (weight 4), ada for 1', "
            "'3 delegations did not count: 1 because the delegate did not vote, 2 because the "
            "delegations form a circle']");
-    expect(words_delegation(NULL, true), "[]");
+    expect(words_delegation(answer_borrow(&scope, NULL), true), "[]");
     json_decref(delegation);
 }
 
@@ -174,7 +176,7 @@ static void stages_name_their_ties(void **state)
         "'spent': 0, 'lost': 0, 'elected': []}, "
         "{'what': 'exclusion of c', 'votes': {'a': 250000, 'b': 100000, 'c': 0}, "
         "'spent': 50000, 'lost': 0, 'elected': []}]}}");
-    expect(words_stages(tally),
+    expect(words_stages(words_question(answer_borrow(&scope, tally), true)),
            "['stage 1: first preferences: nobody has the quota', "
            "'stage 2: c goes out with the fewest votes (1, like b, but it is listed last), which "
            "move on (a +0.5, 0.5 to nobody)']");

@@ -7,17 +7,16 @@
 
 #include <cmocka.h>
 
-#include "client/report/arithmetic.h"
+#include "client/words/figures.h"
 #include "unit/support/model_json.h"
 
 /* Expects these sentences for a tally. */
 static void expect(const char *tally, const char *texts)
 {
-    json_t *value = model_json("%s", tally);
-    json_t *found = arithmetic_make(value);
-    model_expect(found, "%s", texts);
-    json_decref(found);
-    json_decref(value);
+    struct scope scope = {0};
+    struct answer value = answer_own(&scope, model_json("%s", tally));
+    model_expect(words_arithmetic(words_question(value, true)).json, "%s", texts);
+    scope_clear(&scope);
 }
 
 /* 3 yes, 1 no, 2 abstain, 2 did not vote. */
@@ -82,15 +81,15 @@ static void quorums_by_heads_and_weight(void **state)
 static void vetoes_and_experts(void **state)
 {
     (void)state;
-    expect(
-        "{'method': 'score', 'scored': [10, 10], 'roll': {'heads': 10, 'weight': 10}, "
-        "'rule': {'pass': [60, 100, '>='], 'veto': {'class': 'general', 'reject': [80, 100], "
-        "'revise': [50, 100]}, 'experts': {'domain': 'law', 'approvals': 2, 'objections': 0}}, "
-        "'verdict': {'support': [64, 100], 'passes': true, 'veto': [5, 10], 'approvals': 1, "
-        "'objections': 1}}",
-        "['10 of 10 voted (100 %)', '5 of 10 of class general vetoed, 5 return it, 8 reject it', "
-        "'64 of 100 points, 60 needed', "
-        "'1 approval by experts in law, 2 needed, and 1 objection, 0 allowed']");
+    expect("{'method': 'score', 'scored': [10, 10], 'roll': {'heads': 10, 'weight': 10}, "
+           "'rule': {'pass': [60, 100, '>='], 'veto': {'class': 'general', 'reject': [80, 100], "
+           "'revise': [50, 100]}, 'experts': {'domain': 'law', 'approvals': 2, 'objections': 0}}, "
+           "'verdict': {'support': [64, 100], 'passes': true, 'veto': [5, 10], 'approvals': 1, "
+           "'objections': 1}}",
+           "['10 of 10 voted (100 %)', '5 of 10 in the class general vetoed, 5 needed to return it "
+           "and 8 to reject it', "
+           "'64 of 100 points, 60 needed', "
+           "'1 approval by experts in law, 2 needed, and 1 objection, 0 allowed']");
     expect("{'method': 'yesno', 'yes': [1, 1], 'roll': {'heads': 1, 'weight': 1}, "
            "'rule': {'pass': [1, 2, '>'], 'veto': {'class': 'board', 'reject': [1, 2], "
            "'revise': [1, 2]}}, 'verdict': {'support': [1, 1], 'passes': true, 'veto': [0, 0]}}",
