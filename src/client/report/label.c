@@ -180,27 +180,6 @@ const char *label_change(struct answer measure)
                       now > before ? more : less);
 }
 
-/* Returns the words for a name, from a list of pairs, or `name` itself if it is unknown. */
-static const char *find(const char *const (*pairs)[2], size_t count, const char *name)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(name, pairs[i][0]) == 0) {
-            return pairs[i][1];
-        }
-    }
-    return name;
-}
-
-const char *label_state(const char *name)
-{
-    static const char *const states[][2] = {{"no_quorum", "no quorum"},
-                                            {"rejected_by_veto", "vetoed"},
-                                            {"to_revision", "returned"},
-                                            {"experts_missing", "experts missing"},
-                                            {"doing", "in progress"}};
-    return find(states, sizeof states / sizeof states[0], name);
-}
-
 const char *label_measure_name(const char *name)
 {
     static const char *const names[][2] = {{"decisions", "Decisions"},
@@ -211,5 +190,10 @@ const char *label_measure_name(const char *name)
                                            {"comments", "Comments"},
                                            {"participants", "People who took part"},
                                            {"reasons", "Ballots with a reason"}};
-    return find(names, sizeof names / sizeof names[0], name);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (strcmp(name, names[i][0]) == 0) {
+            return names[i][1];
+        }
+    }
+    return name;
 }

@@ -36,9 +36,7 @@ const char *label_measure(struct answer measure, const char *path) MUST_USE;
  * "2 h shorter". Returns "" if one of them is not known. */
 const char *label_change(struct answer measure) MUST_USE;
 
-/* Return words for the outcome of a decision or the status of a task, and for the name of a
- * measure. Return `name` itself if it is unknown. */
-const char *label_state(const char *name);
+/* Returns words for the name of a measure, or `name` itself if it is unknown. */
 const char *label_measure_name(const char *name);
 
 #endif

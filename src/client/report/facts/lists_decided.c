@@ -1,11 +1,12 @@
 /* The decisions of a period, and those that lost their force in it. See lists.h. */
 #include <string.h>
 
-#include "client/report/arithmetic.h"
 #include "client/report/facts/lists.h"
-#include "client/report/result/result.h"
-#include "client/report/result/words.h"
 #include "client/report/compose.h"
+#include "client/words/count.h"
+#include "client/words/delegation.h"
+#include "client/words/figures.h"
+#include "client/words/result.h"
 
 const char *lists_title(const struct facts *facts, struct answer decision)
 {
@@ -17,11 +18,8 @@ const char *lists_title(const struct facts *facts, struct answer decision)
 /* Returns the arithmetic of a decision, with the votes that delegates carried. */
 static struct answer make_arithmetic(struct answer decision)
 {
-    struct answer texts =
-        answer_own(decision.scope, arithmetic_make(answer_at(decision, "tally").json));
-    compose_extend(
-        texts,
-        answer_own(decision.scope, words_delegation(answer_at(decision, "delegation").json, true)));
+    struct answer texts = words_arithmetic(words_question(answer_at(decision, "tally"), true));
+    words_add_all(texts, words_delegation(answer_at(decision, "delegation"), true));
     return texts;
 }
 
@@ -31,7 +29,7 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
     struct answer tally = answer_at(decision, "tally");
     struct answer poll = facts_poll(facts, answer_text(decision, "poll"));
     struct answer replaces = answer_at(tally, "replaces"); /* earlier releases do not send it */
-    const char *tie = result_tie_note(tally.json);
+    const char *tie = words_tie_note(tally);
     struct answer item = compose_object(
         scope, PARAMS(compose_text_at("id", decision, "id"),
                       param_text("title", lists_title(facts, decision)),
@@ -40,16 +38,16 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                       compose_value("arithmetic", make_arithmetic(decision)),
                       compose_number_at("opened", poll, "opened_at"),
                       compose_number_at("closed", decision, "time"),
-                      param_number("voted", arithmetic_voted(tally.json)),
+                      param_number("voted", result_voted(tally)),
                       compose_number_at("of", tally, "roll.heads"),
                       compose_value("replaces",
                                     answer_has(replaces, "") ? replaces : compose_array(scope)),
                       param_flag("imported", facts_is_imported(poll)),
                       param_if(tie[0] != '\0', param_text("tie", tie))));
-    if (result_has_options(tally.json)) {
+    if (result_has_options(tally)) {
         compose_set(item,
                     PARAMS(compose_value("winners", answer_at(tally, "result.winners")),
-                           compose_value("stages", answer_own(scope, words_stages(tally.json)))));
+                           compose_value("stages", words_stages(words_question(tally, true)))));
     }
     return item;
 }

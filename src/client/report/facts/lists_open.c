@@ -1,8 +1,8 @@
 /* The polls, proposals and tasks that are open at the end of the log. See lists.h. */
 
 #include "client/report/facts/lists.h"
-#include "client/report/step_text.h"
 #include "client/report/compose.h"
+#include "client/words/step.h"
 
 struct answer lists_polls(const struct facts *facts)
 {
@@ -43,8 +43,7 @@ static bool is_open(struct answer proposal)
 static const char *state_of(struct answer proposal)
 {
     if (has_running_step(proposal)) {
-        char step[STEP_TEXT_BYTES];
-        step_text(answer_at(proposal, "step").json, "", "", step);
+        const char *step = words_step(answer_at(proposal, "step"), 0);
         return scope_join(
             proposal.scope, "",
             answer_format(proposal, "[superseded by {standing.superseded_by}, but still ]"), step);

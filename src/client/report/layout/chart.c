@@ -6,6 +6,7 @@
 #include "client/report/layout/html.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
+#include "client/words/outcome.h"
 
 #define WIDTH 360u
 
@@ -51,8 +52,8 @@ static void put_bar(struct layout *layout, uint64_t x, uint64_t y, uint64_t widt
 /* --- Decisions by outcome --- */
 
 #define OUTCOME_ROW   30u
-#define OUTCOME_LABEL 116u
-#define OUTCOME_BAR   196u
+#define OUTCOME_LABEL 132u
+#define OUTCOME_BAR   180u
 
 void chart_outcomes(struct layout *layout)
 {
@@ -80,7 +81,7 @@ void chart_outcomes(struct layout *layout)
     for (size_t j = 0; j < COUNT(outcomes); j++) {
         if (counts[j] > 0) {
             builder_format(&text, "%s%s: %" PRIu64, text.size == 0 ? "" : ", ",
-                           label_state(outcomes[j]), counts[j]);
+                           words_outcome(layout->scope, outcomes[j]), counts[j]);
         }
     }
     layout_format(layout, "<desc id=\"outcomes-text\">%s</desc>\n", text.text);
@@ -88,7 +89,7 @@ void chart_outcomes(struct layout *layout)
     for (size_t j = 0; j < COUNT(outcomes); j++) {
         if (counts[j] > 0) {
             uint64_t width = scale(counts[j], most, OUTCOME_BAR);
-            put_text(layout, 0, y + 20, "", label_state(outcomes[j]));
+            put_text(layout, 0, y + 20, "", words_outcome(layout->scope, outcomes[j]));
             put_bar(layout, OUTCOME_LABEL, y + 6, width, OUTCOME_ROW - 12,
                     j == 0 ? "now" : "hollow");
             put_text(layout, OUTCOME_LABEL + (unsigned)width + 8, y + 20, "strong",

@@ -6,6 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 #include "client/report/compose.h"
+#include "client/words/outcome.h"
 
 /* --- Decisions --- */
 
@@ -50,7 +51,7 @@ static void write_decision(struct layout *layout, struct answer decision)
         answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"));
     const struct layout_item item = {.title = answer_text(decision, "title"),
                                      .id = answer_text(decision, "id"),
-                                     .status = label_state(outcome),
+                                     .status = words_outcome(decision.scope, outcome),
                                      .tone = tone_of(outcome),
                                      .details = {sums.text, describe_stages(decision), facts}};
     layout->form->item(layout, &item);
@@ -240,7 +241,9 @@ static void write_task(struct layout *layout, struct answer task)
     const struct layout_item item = {.title = answer_text(task, "title"),
                                      .id = answer_text(task, "id"),
                                      .status = overdue ? "overdue"
-                                                       : label_state(answer_text(task, "status")),
+                                               : answer_is(task, "status", "doing")
+                                                   ? "in progress"
+                                                   : answer_text(task, "status"),
                                      .tone = overdue ? LAYOUT_WARN : LAYOUT_PLAIN,
                                      .details = {facts}};
     layout->form->item(layout, &item);

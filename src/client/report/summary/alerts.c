@@ -1,10 +1,10 @@
 /* See alerts.h. */
 #include "client/report/summary/alerts.h"
 
-#include "client/report/step_text.h"
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/report/label.h"
+#include "client/words/step.h"
 
 /* A poll without a quorum is critical if it closes within this time. */
 #define CRITICAL_MS UINT64_C(86400000)
@@ -86,7 +86,7 @@ static void add_proposal(const struct alerts *alerts, struct answer item)
     } else {
         add(alerts, true, answer_u64(item, "since"),
             scope_format(alerts->scope, "The proposal %s waits for a chair: %s.", title_of(item),
-                         step_stuck_text(answer_text(proposal, "step.stuck"))));
+                         words_stuck(answer_at(proposal, "step"))));
     }
 }
 

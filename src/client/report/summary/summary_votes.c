@@ -2,49 +2,18 @@
 #include <string.h>
 #include <inttypes.h>
 
-#include "client/report/arithmetic.h"
-#include "client/report/result/result.h"
-#include "client/report/result/text.h"
 #include "client/report/summary/summary.h"
 #include "client/answer/phrase.h"
 #include "client/report/facts/lists.h"
+#include "client/words/count.h"
+#include "client/words/figures.h"
+#include "client/words/outcome.h"
 
 /* A vote was close if its support differs from the needed share by at most this many
  * thousandths. */
 #define CLOSE_THOUSANDTHS 50u
 
 /* --- The decisions --- */
-
-/* Describes the outcome of a vote: "passed". */
-static const char *outcome_text(const char *outcome)
-{
-    static const char *const texts[][2] = {
-        {"passed", "passed"},
-        {"failed", "failed"},
-        {"no_quorum", "had no quorum"},
-        {"rejected_by_veto", "was rejected by a veto"},
-        {"to_revision", "goes back to its author"},
-        {"experts_missing", "lacked the approval of experts"},
-        {"tied", "ended in a tie"},
-    };
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        if (strcmp(outcome, texts[i][0]) == 0) {
-            return texts[i][1];
-        }
-    }
-    return outcome;
-}
-
-/* Returns the outcome of a vote, or the winners if it had several options. */
-static const char *describe_outcome(struct answer decided)
-{
-    if (answer_count(decided, "winners") == 0) {
-        return outcome_text(answer_text(decided, "outcome"));
-    }
-    struct sentence winners = {""};
-    text_add_ids(&winners, answer_at(decided, "winners").json);
-    return scope_format(decided.scope, "was decided for %s", winners.text);
-}
 
 static const char *title_of(struct answer item)
 {
@@ -70,8 +39,10 @@ const char *summary_decided(const struct facts *facts, struct answer report)
     if (first.json == NULL) {
         builder_add(&text, "Nothing was decided");
     } else if (counts->decisions == 1) {
-        builder_format(&text, "One vote ended: %s %s%s", title_of(first), describe_outcome(first),
-                       answer_format(first, "[ ({tie})]"));
+        const char *end = words_vote_ended(title_of(first), answer_text(first, "outcome"),
+                                           answer_at(first, "winners"));
+        builder_format(&text, "One vote ended: %s",
+                       words_note(facts->scope, end, answer_text(first, "tie")));
     } else if (counts->passed == 0 || counts->passed == counts->decisions) {
         static const char *const texts[2][2] = {{"none", "all"}, {"neither", "both"}};
         builder_format(&text, "%" PRIu64 " votes ended, and %s passed", counts->decisions,
@@ -137,7 +108,7 @@ static uint64_t margin_of(struct answer decision)
     unsigned __int128 have = (unsigned __int128)answer_u64(support, "0") * answer_u64(pass, "1");
     unsigned __int128 needed = (unsigned __int128)answer_u64(support, "1") * answer_u64(pass, "0");
     unsigned __int128 whole = (unsigned __int128)answer_u64(support, "1") * answer_u64(pass, "1");
-    if (whole == 0 || result_has_options(tally.json) ||
+    if (whole == 0 || result_has_options(tally) ||
         (strcmp(outcome, "passed") != 0 && strcmp(outcome, "failed") != 0)) {
         return UINT64_MAX;
     }
@@ -167,11 +138,10 @@ static struct answer find_closest(const struct facts *facts, struct answer repor
 static const char *describe_closest(const struct facts *facts, struct answer decision)
 {
     const char *title = phrase_title(facts->scope, lists_title(facts, decision));
-    struct sentence support = {""};
-    arithmetic_add_support(&support, answer_at(decision, "tally").json);
+    const char *support = words_support(answer_at(decision, "tally"));
     return facts->periods[PERIOD_NOW].decisions == 1
-               ? scope_format(facts->scope, "The vote on %s was close: %s.", title, support.text)
-               : scope_format(facts->scope, "The closest vote was on %s: %s.", title, support.text);
+               ? scope_format(facts->scope, "The vote on %s was close: %s.", title, support)
+               : scope_format(facts->scope, "The closest vote was on %s: %s.", title, support);
 }
 
 /* Returns the vote in which the most members took part, or a missing answer. */

@@ -277,8 +277,8 @@ static void options_behind_none_are_out(void **state)
            "    why         b won\n"
            "                a is out: 7 prefer it to\n"
            "                \"Keep it\", and 5 the\n"
-           "                reverse (at least 3/4\n"
-           "                needed)\n");
+           "                reverse (at least three\n"
+           "                quarters needed)\n");
 }
 
 /* The food for a party, from Wikipedia's article on the single transferable vote. */
