@@ -21,9 +21,10 @@ const struct shape shapes_of_ballots[] = {
         MAY("veto", VETO, "An explicit veto, or the vetoed options"),
         MAY("review", REVIEW, "For experts; with options a map by option")),
     ALIAS("choice",
-        "`abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); "
-        "options, best first; or the scores of all options. For `ranked`, equal options are an "
-        "array, and `none` can be ranked: `[\"b\",[\"a\",\"c\"],\"none\"]`.",
+        "`abstain`, or an answer that fits the method. Yesno: `yes` or `no`. Score: a score, or a "
+        "map with the scores of all options. Approval: an array of options (`[]`: none). Ranked "
+        "and stv: an array of options, best first. Ranked also allows equal options and `none`: "
+        "`[\"b\",[\"a\",\"c\"],\"none\"]`.",
         ONE_OF(OR(WORD("yes, no or abstain")), OR(NUMBER), OR(LIST(ONE_OF(OR(ID), OR(LIST(ID))))),
                OR(BY_KEY(NUMBER)))),
     RESULT("ballot.cast",

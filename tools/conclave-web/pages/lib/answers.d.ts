@@ -1434,7 +1434,7 @@ export type Health = {
   counts: ClusterCounts | null;
 };
 
-/** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
+/** `abstain`, or an answer that fits the method. Yesno: `yes` or `no`. Score: a score, or a map with the scores of all options. Approval: an array of options (`[]`: none). Ranked and stv: an array of options, best first. Ranked also allows equal options and `none`: `["b",["a","c"],"none"]`. */
 export type ChoiceInput = 'yes' | 'no' | 'abstain' | number | Array<string | Array<string>> | Record<string, number>;
 
 /** A ballot must answer or review at least one question. */
@@ -2200,7 +2200,7 @@ export type Catalogue = {
 /** Bytes, in base64url without padding */
 export type Base64 = string;
 
-/** `abstain`, or by method `yes` or `no`; a score; the approved options (`[]`: none); options, best first; or the scores of all options. For `ranked`, equal options are an array, and `none` can be ranked: `["b",["a","c"],"none"]`. */
+/** `abstain`, or an answer that fits the method. Yesno: `yes` or `no`. Score: a score, or a map with the scores of all options. Approval: an array of options (`[]`: none). Ranked and stv: an array of options, best first. Ranked also allows equal options and `none`: `["b",["a","c"],"none"]`. */
 export type Choice = 'yes' | 'no' | 'abstain' | Integer | Array<string | Array<string>> | Record<string, Integer>;
 
 export type CastAnswer = {
