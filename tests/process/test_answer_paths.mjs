@@ -3,8 +3,8 @@
 //
 // The paths are the literal arguments for a parameter `path` that follows a `struct answer`, and the {paths} in all string
 // literals. The test does not know which answer a path is applied to. So it accepts a path that leads somewhere from any object in
-// the OpenAPI document. A front end also reads JSON that it has built. So the test also accepts a key that is written in the same
-// folder, or by a library in src.
+// the OpenAPI document. A front end also reads JSON that it has built. So the test also accepts a key that is written by the
+// same program, or by a library in src.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,8 +12,8 @@ import test from 'node:test';
 import { binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
 
 const FOLDERS = ['src/client', 'src/common/json', 'tools/conclave', 'tools/conclave-web/server'];
-// The files in which braces mean something else: CSS, and the named values of messages (test_catalogue.c checks these).
-const WITHOUT_TEMPLATES = ['src/client/report/html_style.c', 'src/client/words/catalogue.c'];
+// These read no answers: a style sheet, the named values of messages (test_catalogue.c checks them), and the JSON of Prometheus.
+const EXEMPT = /\/html_style\.c$|\/words\/catalogue\.c$|\/report\/operations\//;
 const TOKEN = /\/\*[^]*?\*\/|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\w+|[^\s\\]/g;
 const FIELD = /(?<![\\$%])\{(?!true\})([a-z0-9_.]+)(?::[a-z]+)?(?:\|[^{}]*)?\}/g;
 
@@ -52,7 +52,7 @@ function positionsOf(sources, previous, parameter) {
   const found = new Map();
   for (const { name, args } of sources.flatMap((source) => source.calls)) {
     const words = args.map((tokens) => tokens.join(' '));
-    const position = words.findIndex((each, i) => parameter.test(each) && previous.test(words[i - 1]));
+    const position = words.findIndex((each, i) => parameter.test(each) && previous.test(words[i - 1] ?? ''));
     if (position >= 0) found.set(name, position);
   }
   return found;
@@ -62,7 +62,7 @@ const literalsAt = (source, positions) => source.calls.flatMap(({ name, args }) 
 
 function pathsIn(source, readers) {
   const packs = new Set(source.calls.filter(({ name }) => /^json_(un)?pack/.test(name)).flatMap(({ args }) => args.flat()));
-  const fields = source.literals.filter((literal) => !packs.has(literal) && !WITHOUT_TEMPLATES.includes(source.file))
+  const fields = source.literals.filter((literal) => !packs.has(literal))
     .flatMap(({ text, offset }) => [...text.matchAll(FIELD)].map((match) => ({ text: match[1], offset })));
   return [...literalsAt(source, readers), ...fields].filter(({ text }) => text !== '');
 }
@@ -92,16 +92,18 @@ function pathFinder(description) {
     .reduce((schemas, key) => (schemas.length > 0 && ownKeys.has(key) ? all : schemas.flatMap((schema) => follow(schema, key))), all).length > 0;
 }
 
+const programOf = ({ file }) => file.split('/', 2).join('/');
+
 // Returns "file:line: path" for each unknown path, and the number of all paths.
 function check(sources, exists) {
   const readers = positionsOf(sources, /^struct answer \w+$/, /^const char \* path$/).set('answer_foreach', 2);
-  const writers = positionsOf(sources, /^(struct answer|json_t \*) \w+$/, /^const char \* (key|name)$/);
-  for (const name of writers.keys()) if (!/set|put|add/.test(name)) writers.delete(name);
+  const writers = positionsOf(sources, /^(struct answer \w+|json_t \* \w+|)$/, /^const char \* (key|name)$/);
+  for (const name of writers.keys()) if (!/(^|_)(set|put|add|compose)(_|$)/.test(name)) writers.delete(name);
   writers.set('json_object_set', 1).set('json_object_set_new', 1);
-  const written = sources.map((source) => ({ folder: path.dirname(source.file), keys: keysWrittenIn(source, writers) }));
+  const written = sources.map((source) => ({ program: programOf(source), keys: keysWrittenIn(source, writers) }));
   const result = { unknown: [], count: 0 };
-  for (const source of sources) {
-    const ownKeys = new Set(written.filter(({ folder }) => folder.startsWith('src/') || folder === path.dirname(source.file)).flatMap(({ keys }) => keys));
+  for (const source of sources.filter(({ file }) => !EXEMPT.test(file))) {
+    const ownKeys = new Set(written.filter(({ program }) => program.startsWith('src/') || program === programOf(source)).flatMap(({ keys }) => keys));
     for (const { text, offset } of pathsIn(source, readers)) {
       result.count++;
       if (!exists(text, new Set()) && !exists(text, ownKeys)) result.unknown.push(`${source.file}:${source.code.slice(0, offset).split('\n').length}: ${text}`);
