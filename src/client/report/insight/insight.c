@@ -1,8 +1,6 @@
 /* See insight.h. */
 #include "client/report/insight/insight.h"
 
-#include <string.h>
-
 #include "common/base/memory.h"
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/course.h"

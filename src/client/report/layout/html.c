@@ -1,8 +1,6 @@
 /* Writes reports as one HTML page, which needs no network and no scripts. See layout.h. */
 #include "client/report/layout/html.h"
 
-#include <string.h>
-
 #include "client/report/layout/escape.h"
 #include "client/report/report.h"
 #include "client/report/label.h"

@@ -1,5 +1,4 @@
 /* The sections of a report that are mostly numbers. See layout.h. */
-#include <inttypes.h>
 #include <string.h>
 
 #include "client/report/layout/layout.h"

@@ -1,5 +1,4 @@
 /* Paragraphs and long lists of a report. See layout.h. */
-#include <inttypes.h>
 #include <stdarg.h>
 #include <string.h>
 

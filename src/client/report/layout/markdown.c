@@ -1,5 +1,4 @@
 /* Writes reports as Markdown: CommonMark with GitHub's tables. See layout.h. */
-#include <string.h>
 
 #include "client/report/layout/escape.h"
 #include "client/report/layout/layout.h"

@@ -1,7 +1,6 @@
 /* See summary.h. */
 #include "client/report/summary/summary.h"
 
-#include <string.h>
 #include <inttypes.h>
 
 #include "client/report/summary/alerts.h"
