@@ -20,6 +20,7 @@ const struct shape shapes_of_gateway[] = {
         F("reason", TEXT, ""),
         F("explanation", LIST(TEXT), ""),
         F("stages", LIST(TEXT), ""),
+        F("marks", BY_KEY(TEXT), "What each option has achieved, such as `won`"),
         F("needed", TEXT, "The label of the threshold"),
         F("vetoes", TEXT, ""),
         F("experts", TEXT, "")),

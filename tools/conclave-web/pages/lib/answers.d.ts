@@ -3166,6 +3166,8 @@ export type TallyWords = {
   reason: string;
   explanation: Array<string>;
   stages: Array<string>;
+  /** What each option has achieved, such as `won` */
+  marks: Record<string, string>;
   /** The label of the threshold */
   needed: string;
   vetoes: string;

@@ -5,7 +5,6 @@ import { NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
-import { message } from '../lib/words.ts';
 import { Badge } from './parts.tsx';
 import { Bar } from './tally_bar.tsx';
 
@@ -58,18 +57,11 @@ function byResult({ options, result }: OptionTally): string[] {
 
 /** Shows what an option has achieved: "won", "leads", "tied". */
 function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boolean }) {
-  const unresolved = tally.result.ties.find(({ by }) => by === 'nobody');
-  if (unresolved?.options.includes(id))
-    return (
-      <>
-        {' '}
-        <Badge tone="warn">tied</Badge>
-      </>
-    );
-  if (!tally.result.leading.includes(id)) return null;
-  const { outcome } = tally.verdict;
-  const word = open ? 'leads' : message(`result.mark.${outcome}`);
-  const tone = open ? 'accent' : outcomeTone(outcome);
+  const word = tally.words?.marks[id];
+  const isTied = tally.result.ties.some(
+    ({ by, options }) => by === 'nobody' && options.includes(id),
+  );
+  const tone = isTied ? 'warn' : open ? 'accent' : outcomeTone(tally.verdict.outcome);
   return (
     word && (
       <>

@@ -69,6 +69,7 @@ static void add_to_tally(struct words_question question)
     struct answer policy = answer_at(tally, "rule");
     struct answer words = begin_words(tally);
     struct answer stages = words_list(tally.scope);
+    struct answer marks = answer_own(tally.scope, json_object());
     set(words, "rule", words_rule(question));
     set_sentence(words, "veto_warning", words_veto_warning(policy));
     set_outcome(words, question);
@@ -79,6 +80,10 @@ static void add_to_tally(struct words_question question)
         words_add(stages, words_stage(question, i));
     }
     set_sentences(words, "stages", stages, "");
+    answer_foreach (option, tally, "options") {
+        set_text(marks, answer_text(option, "id"), words_mark(question, answer_text(option, "id")));
+    }
+    set(words, "marks", marks);
     set_text(words, "needed", words_needed(policy));
     set_sentence(words, "vetoes", words_vetoes(tally));
     set_sentence(words, "experts", words_experts(tally));
@@ -143,8 +148,7 @@ static void add_to_todo(struct answer item)
  * and the words for codes that arrive in events. */
 static void add_to_hello(struct answer hello)
 {
-    static const char *const prefixes[] = {"time.", "outcome.final.", "result.mark.",
-                                           "step.stuck."};
+    static const char *const prefixes[] = {"time.", "outcome.final.", "step.stuck."};
     struct answer words = begin_words(hello);
     struct answer messages = answer_own(hello.scope, json_object());
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
