@@ -9,7 +9,7 @@
  * another message. words_sentence makes a sentence of it. All texts belong to the scope. They may
  * contain titles of members, which the caller escapes.
  *
- * tests/unit/client/words/test_catalogue.c finds ids by their quotes. So write an id as one string,
+ * tests/process/test_translation.mjs finds ids by their quotes. So write an id as one string,
  * or as the prefix of a family that ends with a dot. */
 #ifndef WORDS_WORDS_H
 #define WORDS_WORDS_H

@@ -12,7 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/words/catalogue.h"
 #include "common/json/convert.h"
+#include "support/scratch.h"
 #include "tools/conclave/notify/message.h"
 #include "tools/conclave/notify/program.h"
 #include "tools/conclave/notify/send.h"
@@ -166,6 +168,27 @@ static void a_mail_has_our_headers_only(void **state)
     json_decref(message);
 }
 
+/* The subject has 20 letters of two bytes, and the first encoded word has room for 39 bytes. The
+ * expected words are from `printf ż%.0s {1..19} | base64`. */
+static void a_translated_subject_stays_ascii(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    char directory[SCRATCH_PATH_BYTES];
+    char path[SCRATCH_PATH_BYTES];
+    scratch_make(directory);
+    scratch_join(path, directory, "words.json");
+    json_t *translation = json_pack("{s:s}", "todo.mail_subject", "żżżżżżżżżżżżżżżżżżżż");
+    assert_int_equal(json_dump_file(scope_json(&scope, translation), path, 0), 0);
+    assert_null(catalogue_load(&scope, path));
+    scratch_remove(directory);
+    const char *mail = message_mail(answer_borrow(&scope, NULL), "ada@example.org", 0);
+    assert_non_null(
+        strstr(mail, "\nSubject: =?UTF-8?B?xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbw=?=\n"
+                     " =?UTF-8?B?xbw=?=\nDate: "));
+    scope_clear(&scope);
+}
+
 static void some_failures_are_final(void **state)
 {
     (void)state;
@@ -229,6 +252,7 @@ int main(void)
         cmocka_unit_test(titles_stay_on_their_line),
         cmocka_unit_test(titles_cannot_control_a_terminal),
         cmocka_unit_test(a_mail_has_our_headers_only),
+        cmocka_unit_test(a_translated_subject_stays_ascii),
         cmocka_unit_test(some_failures_are_final),
         cmocka_unit_test(retries_become_rarer_and_end),
         cmocka_unit_test(programs_get_input_and_variables),
