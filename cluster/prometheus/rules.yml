@@ -7,7 +7,7 @@
 # Certificates and backups are not in the charter. For a certificate there is a warning 30 days before the expiry, and a critical alert 7
 # days before. A backup that cannot be restored is critical, and one that is missing or two days old is a warning.
 #
-# Nodes are scraped under one job for each cluster, with the label job="conclave" (prometheus.yml here). docs/operating/OPERATIONS.md has what to do
+# Nodes are scraped under one job for each cluster, with the label job="conclave" (prometheus.yml here). docs/operating/MONITORING.md has what to do
 # about each alert, under its name. `promtool check rules` and `promtool test rules rules_*test.yml` check this file.
 groups:
   - name: conclave-records

@@ -1,36 +1,69 @@
-// Runs the marked commands of docs/operating/DEPLOYING.md and docs/operating/OPERATIONS.md on a live cluster, and compares their output with the documents.
-// "The runbook" in docs/internals/HACKING.md explains the marks.
+// Runs the marked commands of the pages in docs/operating on a live cluster, and compares their output with the pages.
+//
+//   ```sh run         Bash runs the block, which must end with status 0; with `sh run=5`, with status 5. The variables that OPERATIONS.md
+//                     names are set. A variable that a block exports is also set in the later visible blocks under the same heading.
+//   ```sh run each    runs on each of DEPLOYING's three machines, with `n` set.
+//   ```text prints    the expected output of the block before. Each line must appear, in this order, and `...` stands for any text. The
+//                     command is repeated until the output matches, for three minutes at most.
+//   <!--test:NAME-->  inserts the blocks under the heading NAME in support/runbook_steps.md, which the reader does not need. In them,
+//                     `end-nodes PID_FILE...` stops nodes and waits until they have ended.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluster.mjs';
 
-const documents = ['docs/operating/DEPLOYING.md', 'docs/operating/OPERATIONS.md'];
+// In this order, because each task leaves the cluster to the next one, and a restore ends it.
+const documents = ['DEPLOYING', 'OPERATIONS', 'MONITORING', 'TROUBLESHOOTING', 'KEYS', 'NODES', 'UPGRADES', 'BACKUPS']
+  .map((name) => `docs/operating/${name}.md`);
+const hiddenSteps = 'tests/process/support/runbook_steps.md';
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
-// Returns [{task, file, steps: [{command, status, each, prints, hidden, line}]}] in the order of the document.
-function readTasks(file) {
-  const tasks = [];
+// Returns [{heading, blocks}] in the order of the file. A block is {mark, content, place} or {insert}.
+function readSections(file) {
+  const sections = [];
   const lines = read(file).split('\n');
   for (let i = 0; i < lines.length; i++) {
-    const heading = /^### (.*)$/.exec(lines[i]);
-    const hidden = /^<!-- (before|after): (.*) -->$/.exec(lines[i]);
+    const heading = /^#+ (.*)$/.exec(lines[i]);
+    const insert = /^<!--test:(.*)-->$/.exec(lines[i]);
     const fence = /^```(\S.*)$/.exec(lines[i]);
-    if (heading) tasks.push({ task: heading[1], file, steps: [] });
-    if (hidden) tasks.at(-1).steps.push({ command: hidden[2], status: 0, prints: [], hidden: hidden[1], line: i + 1 });
+    if (heading) sections.push({ heading: heading[1], blocks: [] });
+    if (insert) sections.at(-1).blocks.push({ insert: insert[1] });
     if (!fence) continue;
-    const line = i + 1;
+    const place = `${file}:${i + 1}`;
     const content = [];
     while (lines[++i] !== '```') {
-      assert.ok(i < lines.length, `line ${line}: the block has no end`);
+      assert.ok(i < lines.length, `${place}: the block has no end`);
       content.push(lines[i]);
     }
-    const marked = /^sh run(?:=(\d+))?( each)?$/.exec(fence[1]);
-    if (marked) tasks.at(-1).steps.push({ command: content.join('\n'), status: Number(marked[1] ?? 0), each: Boolean(marked[2]), prints: [], line });
-    else if (fence[1] === 'text prints') tasks.at(-1).steps.at(-1).prints = content;
-    else assert.ok(!fence[1].includes('run'), `line ${line}: "${fence[1]}" is no mark`);
+    sections.at(-1).blocks.push({ mark: fence[1], content, place });
   }
+  return sections;
+}
+
+// Returns [{command, status, each, prints, hidden, place}].
+function stepsOf(blocks) {
+  const steps = [];
+  for (const { mark, content, place, hidden } of blocks) {
+    const marked = /^sh run(?:=(\d+))?( each)?$/.exec(mark);
+    if (marked) steps.push({ command: content.join('\n'), status: Number(marked[1] ?? 0), each: Boolean(marked[2]), prints: [], hidden, place });
+    else if (mark === 'text prints') steps.at(-1).prints = content;
+    else assert.ok(!mark.includes('run'), `${place}: "${mark}" is no mark`);
+  }
+  return steps;
+}
+
+// Returns [{task, steps}] for all pages, with the hidden steps in their places.
+function readTasks() {
+  const unused = new Map(readSections(hiddenSteps).slice(1).map(({ heading, blocks }) => [heading, blocks]));
+  const expand = (block) => {
+    if (!block.insert) return [block];
+    const blocks = unused.get(block.insert);
+    assert.ok(unused.delete(block.insert), `"${block.insert}" is not in ${hiddenSteps}, or is inserted twice`);
+    return blocks.map((one) => ({ ...one, hidden: true }));
+  };
+  const tasks = documents.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks.flatMap(expand)) }));
+  assert.deepEqual([...unused.keys()], [], 'no page inserts these steps');
   return tasks.filter((task) => task.steps.length > 0);
 }
 
@@ -46,7 +79,7 @@ function matches(printed, wanted) {
 }
 
 test('the runbook', { timeout: 1_500_000 }, async (t) => {
-  const tasks = documents.flatMap(readTasks);
+  const tasks = readTasks();
   assert.ok(tasks.length >= 30 && tasks.flatMap((task) => task.steps).length >= 100);
   const cluster = await Cluster.start(t, 3);
 
@@ -102,7 +135,7 @@ done
   const here = (command) => command
     .replace(/10\.0\.0\.([123]):7([12])01/g, (_, node, kind) => `127.0.0.1:${cluster.portBase + 4 + Number(node) + (kind === '2' ? 100 : 0)}`);
 
-  for (const { task, file, steps } of tasks) {
+  for (const { task, steps } of tasks) {
     await t.test(task, async () => {
       let exported = ''; // variables exported by earlier blocks of this task
       for (const step of steps) {
@@ -117,7 +150,7 @@ done
           // Repeat a command if its output is compared, because it may come too early. Run other commands once, because they may change
           // something.
           if (Date.now() > deadline || step.prints.length === 0) {
-            assert.fail(`${file}:${step.line}: ${step.command}\nended with ${status}, printed:\n${out}${error}\nwanted ${step.status} and:\n${step.prints.join('\n')}`);
+            assert.fail(`${step.place}: ${step.command}\nended with ${status}, printed:\n${out}${error}\nwanted ${step.status} and:\n${step.prints.join('\n')}`);
           }
           await new Promise((resolve) => setTimeout(resolve, 200)); // between two attempts
         }
@@ -143,7 +176,7 @@ test('the commands that sentences mention exist', async () => {
 
 test('each alert has a task', () => {
   const rules = read('cluster/prometheus/rules.yml');
-  const headings = read('docs/operating/OPERATIONS.md').match(/^### .*$/gm).join('\n');
+  const headings = documents.map(read).join('\n').match(/^##+ .*$/gm).join('\n');
   const alerts = new Set([...rules.matchAll(/alert: (\w+)/g)].map((match) => match[1]));
   assert.ok(alerts.size >= 8);
   for (const alert of alerts) assert.match(headings, new RegExp(`\\b${alert}\\b`));
@@ -152,14 +185,20 @@ test('each alert has a task', () => {
 // Returns the anchor of a heading, as GitHub and GitLab create it.
 const anchor = (heading) => heading.toLowerCase().replace(/[^\w\- ]/g, '').replace(/ /g, '-');
 
-test('links between the pages lead to existing headings', () => {
-  const pages = ['README.md', ...fs.readdirSync(path.join(sourceDirectory, 'docs')).filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`)];
-  const anchors = new Map(pages.map((page) => [page, [...read(page).matchAll(/^#+ (.*)$/gm)].map((match) => anchor(match[1]))]));
-  const links = pages.flatMap((page) => [...read(page).matchAll(/\]\(([\w/]*\.md)?#([^)]+)\)/g)]
+// Returns the paths of the Markdown files in and below a folder.
+const pagesIn = (folder) => fs.readdirSync(path.join(sourceDirectory, folder), { withFileTypes: true }).flatMap((entry) => {
+  if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : pagesIn(`${folder}/${entry.name}`);
+  return entry.name.endsWith('.md') ? [`${folder}/${entry.name}`] : [];
+});
+
+test('links lead to existing files and headings', () => {
+  const prose = (page) => read(page).replace(/^```[^]*?^```$/gm, '');
+  const anchors = (page) => [...prose(page).matchAll(/^#+ (.*)$/gm)].map((match) => anchor(match[1]));
+  const links = ['README.md', ...pagesIn('docs'), ...pagesIn('cluster')].flatMap((page) => [...prose(page).matchAll(/\]\(([\w./-]*)(?:#([^)]+))?\)/g)]
     .map(([text, file, to]) => ({ page, text, target: file ? path.join(path.dirname(page), file) : page, to })));
-  assert.ok(links.length >= 20);
-  const broken = links.filter(({ target, to }) => !anchors.get(target)?.includes(to)).map(({ page, text }) => `${page}: ${text}`);
-  assert.equal(broken.length, 0, `no such heading: ${broken.join(', ')}`);
+  assert.ok(links.filter(({ to }) => to).length >= 100);
+  const broken = links.filter(({ target, to }) => !fs.existsSync(path.join(sourceDirectory, target)) || (to && !anchors(target).includes(to)));
+  assert.deepEqual(broken.map(({ page, text }) => `${page}: ${text}`), []);
 });
 
 test('a missing line is noticed', () => {

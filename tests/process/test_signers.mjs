@@ -37,7 +37,7 @@ class Record {
     await this.ok('vote', poll, 'q=yes', '--yes', '--no-receipt');
   }
 
-  // Replaces a failed node as docs/operating/OPERATIONS.md describes.
+  // Replaces a failed node as docs/operating/NODES.md describes.
   async replace(dead, id) {
     const node = new JoiningNode(this.t, this.cluster, id);
     this.joined[id] = node;

@@ -486,7 +486,7 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
                  "With the Debian package, do not run these commands, because a cluster is started "
                  "only once.\nFollow %s instead.\n",
                  init->former == NULL ? "docs/operating/DEPLOYING.md"
-                                      : "\"Restore\" in docs/operating/OPERATIONS.md");
+                                      : "\"Restore\" in docs/operating/BACKUPS.md");
     output_print(output, OUTPUT_BOLD,
                  "\n"
                  "Then check the cluster:\n");

@@ -128,7 +128,7 @@ static void expect_advice(const char *const answers[3], const char *const (*want
     cluster_view_close(&view);
 }
 
-/* Expects the commands that docs/operating/OPERATIONS.md recommends for these problems. */
+/* Expects the commands that the pages of docs/operating recommend for these problems. */
 static void each_problem_has_its_command(void **state)
 {
     (void)state;
