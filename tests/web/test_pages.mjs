@@ -57,6 +57,8 @@ async function checkAll(browser, site) {
     for (let address = left.shift(); address !== undefined; address = left.shift()) {
       await page.goto(site + address);
       await settled(page);
+      const errors = await page.$$eval('.note.bad[role=alert]', (notes) => notes.map((note) => note.innerText));
+      if (address !== '/keys/add') faults.push(...errors.map((error) => `${address} shows: ${error}`)); // that page needs a request
       await checkPage(page, address, faults);
     }
     await page.close();
