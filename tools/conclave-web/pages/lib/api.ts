@@ -106,6 +106,9 @@ export async function problemOf(response: Response) {
   return new Problem({ status: response.status, title: response.statusText, ...body });
 }
 
+/** The routes that begin with these names have answers with the field `words`. */
+const WORDED = ['decisions', 'policies', 'polls', 'proposals', 'todo', 'tracks'];
+
 /** Fills in the placeholders of a route, and appends the other parameters as a query string. */
 function addressOf(route: string, params: Params) {
   const query = new URLSearchParams();
@@ -123,7 +126,7 @@ function addressOf(route: string, params: Params) {
  * for the field `words`, in which the gateway words rules, results and to-do items.
  */
 export async function get<R extends Route>(route: R, params: ParamsOf<R>): Promise<Api.Paths[R]> {
-  const words = route === '' ? undefined : true; // for '', it would add the whole catalogue
+  const words = WORDED.includes(route.split('/')[0]) || undefined;
   const response = await request(addressOf(route, { words, ...params }));
   if (!response.ok) throw await problemOf(response);
   return (await response.json()) as Api.Paths[R];

@@ -221,7 +221,7 @@ export function answerWords(
   if (question && hasOptions(question)) return optionAnswerWords(question, { a, veto, review });
   const word = typeof a === 'object' ? '' : String(a ?? '');
   const isScore = /^\d+$/.test(word);
-  const words = [];
+  const words: string[] = [];
   if (word)
     words.push(
       isScore

@@ -18,7 +18,9 @@ export const rankingIn = (a: GivenValue): string[][] =>
 /** Returns the score of each option, as text. */
 export const scoresIn = (a: GivenValue): Record<string, string> =>
   typeof a === 'object' && !Array.isArray(a)
-    ? Object.fromEntries(Object.entries(a).map(([id, score]) => [id, String(score)]))
+    ? Object.fromEntries(
+        Object.entries<string | number>(a).map(([id, score]) => [id, String(score)]),
+      )
     : {};
 
 /** Returns the options that an answer of a ballot vetoes. */
@@ -106,7 +108,7 @@ function typedWords(a: Given['a']): string {
   if (Array.isArray(a))
     return a.length === 0 ? 'none' : a.map((place) => [place].flat().join('=')).join(',');
   return a && typeof a === 'object'
-    ? Object.entries(a)
+    ? Object.entries<string | number>(a)
         .map(([id, value]) => `${id}:${value}`)
         .join(',')
     : String(a ?? '');

@@ -15,15 +15,16 @@ export const rollOf = (members: Api.Member[], classes: string[]) =>
       (classes.length === 0 || member.classes.some((label) => classes.includes(label))),
   );
 
-/**
- * Returns the effects of a policy with this roll. `never` is true if the question can never pass.
- */
+/** `never` is true if the question can never pass. */
+type Consequence = { text: string; never: boolean };
+
+/** Returns the effects of a policy with this roll. */
 export function consequences(
   policy: Api.PolicyMap,
   roll: Api.Member[],
   members: Api.Member[],
-): { text: string; never: boolean }[] {
-  const found = [];
+): Consequence[] {
+  const found: Consequence[] = [];
   const { quorum, veto, experts } = policy;
   if (quorum && quorum[2] === 'heads' && quorum[0] !== '0') {
     found.push({

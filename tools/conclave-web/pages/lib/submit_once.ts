@@ -32,7 +32,9 @@ const REPEATABLE = new Set([
  * undefined are left out.
  */
 export async function submitOnce<K extends Kind>(kind: K, body: Api.Bodies[K]) {
-  const given = Object.fromEntries(Object.entries(body).filter(([, value]) => value !== undefined));
+  const given = Object.fromEntries(
+    Object.entries<unknown>(body).filter(([, value]) => value !== undefined),
+  );
   const signer = await identity();
   const name = storedName(
     `conclave-sent ${signer && keyText(signer.publicKey)} ${kind} ${JSON.stringify(given)}`,

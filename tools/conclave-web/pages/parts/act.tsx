@@ -48,7 +48,7 @@ export function Signed({ kind, body }: { kind?: string; body: object }) {
           <dd class="id">{kind}</dd>
         </>
       )}
-      {Object.entries(body)
+      {Object.entries<unknown>({ ...body })
         .filter(([, value]) => value !== undefined)
         .map(([name, value]) => (
           <>

@@ -36,7 +36,7 @@ async function loadLatest(after?: string) {
 /** Returns the next page of decisions that have these words. */
 async function load({ all, words, after }: { all: boolean; words: string[]; after?: string }) {
   if (all && words.length === 0) return loadLatest(after);
-  const items = [];
+  const items: Api.Decision[] = [];
   for (let cursor = after; ;) {
     const page = await get('decisions', {
       in_force: all ? undefined : true,

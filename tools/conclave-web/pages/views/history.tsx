@@ -34,7 +34,7 @@ function joined(events: Api.Event[]) {
 async function loadLatest(count: number) {
   const last = Number((await get('cluster', {})).index);
   const first = Math.max(1, last - count + 1);
-  const events = [];
+  const events: Api.Event[] = [];
   for (let [from, position] = [first, 0]; ;) {
     const page = await get('log/events', { from, position, limit: PAGE });
     events.push(...page.items);

@@ -63,7 +63,7 @@ function OpenPolls({ member }: { member?: string }) {
 
 /** Returns the next page of ended polls. */
 async function loadEnded(after?: string) {
-  const items = [];
+  const items: Api.PollSummary[] = [];
   for (let cursor = after; ;) {
     const page = await get('polls', { newest: true, after: cursor, limit: PAGE });
     items.push(...page.items.filter(({ state }) => state !== 'open'));
