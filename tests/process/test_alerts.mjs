@@ -8,6 +8,7 @@ import net from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
+import { byTier } from './support/tier.mjs';
 
 const directory = path.join(sourceDirectory, 'cluster/prometheus');
 const rules = fs.readFileSync(path.join(directory, 'rules.yml'), 'utf8');
@@ -45,8 +46,8 @@ test('promtool accepts the syntax, and thresholds hold on both sides', { timeout
     ['< 30 * 86400', '< 31 * 86400'], ['< 30 * 86400', '< 29 * 86400'], ['< 7 * 86400', '< 8 * 86400'], ['< 7 * 86400', '< 6 * 86400'],
     ['> 2 * 86400', '> 3 * 86400'], ['> 2 * 86400', '> 1 * 86400'],
   ];
-  for (const [from, to] of changes) {
-    assert.ok(rules.includes(from), from);
+  for (const [from] of changes) assert.ok(rules.includes(from), from);
+  for (const [from, to] of changes.filter((_, i) => i % byTier(5, 1) === 0)) {
     fs.writeFileSync(path.join(scratch, 'rules.yml'), rules.replace(from, to));
     let isNoticed = false;
     for (const file of invented) isNoticed ||= (await run('promtool', ['test', 'rules', file], { directory: scratch })).status === 1;

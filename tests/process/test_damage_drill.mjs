@@ -11,8 +11,9 @@ import test from 'node:test';
 import { Cluster, inParallel, until } from './support/cluster.mjs';
 import { drawPlace, flipBit, placesOfFile, placesOfJournal, placesOfStore } from './support/disk_places.mjs';
 import { commandsOf, recountYesNo } from './support/recount.mjs';
+import { byTier } from './support/tier.mjs';
 
-const placeCount = Number(process.env.CONCLAVE_DRILL_PLACES ?? 12);
+const placeCount = Number(process.env.CONCLAVE_DRILL_PLACES ?? byTier(6, 12));
 const seed = Number(process.env.CONCLAVE_DRILL_SEED ?? 1);
 const nodes = 3;
 const voterCount = 12;

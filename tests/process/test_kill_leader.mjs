@@ -5,9 +5,10 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Cluster, inParallel, until } from './support/cluster.mjs';
 import { commandsOf, recountYesNo } from './support/recount.mjs';
+import { byTier } from './support/tier.mjs';
 
 const voterCount = 200;
-const rounds = { 3: Number(process.env.CONCLAVE_KILL_ROUNDS ?? 30), 5: Number(process.env.CONCLAVE_KILL_ROUNDS_FIVE ?? 5) };
+const rounds = { 3: Number(process.env.CONCLAVE_KILL_ROUNDS ?? byTier(4, 30)), 5: Number(process.env.CONCLAVE_KILL_ROUNDS_FIVE ?? byTier(2, 5)) };
 
 // Returns the voter's answer in this round. Any fixed mixture of answers will do.
 const choiceOf = (voter, round) => ['yes', 'no', 'abstain'][(voter * 7 + round * 3) % 5 % 3];

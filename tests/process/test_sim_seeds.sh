@@ -1,16 +1,18 @@
 #!/bin/bash
-# Runs the simulator with 1,000 seeds of three nodes and 1,000 of five, on all processors, but only when no other program needs them.
-# CONCLAVE_SIM_SEEDS sets another number.
+# Runs the simulator with more seeds than test_sim, which has the first 60: with 50 seeds of three nodes and 50 of five, and in the long tier with
+# 1,000 each. CONCLAVE_SIM_SEEDS sets another number.
 set -euo pipefail
-chrt --idle --pid 0 "$$"
+
+seeds=50
+[[ ${CONCLAVE_LONG_TESTS:-0} != 1 ]] || seeds=1000
 
 cd "${CONCLAVE_SOURCE_DIR:?the repository}"
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 failures=0
 for nodes in 3 5; do
-    if tools/dev/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --seeds "${CONCLAVE_SIM_SEEDS:-1000}" \
-        --out "$directory/$nodes"; then
+    if tools/dev/campaign --build "${CONCLAVE_BIN_DIR:?where the programs are}" --nodes "$nodes" --first 61 \
+        --seeds "${CONCLAVE_SIM_SEEDS:-$seeds}" --out "$directory/$nodes"; then
         printf 'ok - %d nodes\n' "$nodes"
     else
         printf 'not ok - %d nodes\n' "$nodes"

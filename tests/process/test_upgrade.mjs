@@ -12,8 +12,10 @@ import { commandsOf } from './support/recount.mjs';
 import { runAssembly } from './support/release_assembly.mjs';
 import { refuseAll } from './support/release_refusals.mjs';
 import { Scenario } from './support/release_scenario.mjs';
+import { byTier } from './support/tier.mjs';
 
 const voterCount = Number(process.env.CONCLAVE_UPGRADE_VOTERS ?? 40);
+const restMs = byTier(150, 0); // between two ballots of a voter. Without a rest, the voters use all processors.
 const oldGiven = process.env.CONCLAVE_OLD_BIN_DIR;
 const nodes = [1, 2, 3];
 const oldVersion = Number(process.env.CONCLAVE_OLD_VERSION ?? 2);
@@ -59,6 +61,7 @@ class Voters {
       }
       assert.equal(reply.code, 'ok', reply.message);
       this.acknowledged.push({ name, nonce, answer, index: reply.index, position: reply.position, ballot: reply.result.ballot });
+      if (restMs > 0) await new Promise((resolve) => setTimeout(resolve, restMs));
     }
     connection?.close();
   }

@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "support/tier.h"
 #include "unit/support/model_fixture.h"
 #include "unit/support/random_rule.h"
 
@@ -437,7 +438,7 @@ static void expect_not_stuck(const char *proposal, bool many)
 static void no_proposal_gets_stuck(void **state)
 {
     (void)state;
-    for (uint64_t seed = 1; seed <= 120; seed++) {
+    for (uint64_t seed = 1; seed <= tier_seeds(30, 120); seed++) {
         bool upgraded = seed % 3 != 0;
         model_close(&fixture);
         model_open_rules(&fixture, NULL, upgraded ? 3 : 4);

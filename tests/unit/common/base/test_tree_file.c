@@ -24,9 +24,10 @@
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_lmdb.h"
 #include "support/scratch.h"
+#include "support/tier.h"
 
 #define KEYS  400u
-#define FLIPS 2500u
+#define FLIPS ((unsigned)tier_count(500, 2500))
 #define SEED  1u
 
 static uint64_t lot = SEED;

@@ -15,10 +15,10 @@
 
 #include "common/json/convert.h"
 #include "support/scratch.h"
+#include "support/tier.h"
 #include "tools/conclave/frame/cli.h"
 #include "unit/support/election_sample.h"
 
-#define SEEDS_USUAL   30u
 #define ARGUMENTS_MAX 16u
 #define STATUS_USAGE  2
 
@@ -224,8 +224,7 @@ static void try_file(struct trial *trial)
 
 static void try_forms(const struct sample_form *forms, const char *directory)
 {
-    const char *wanted = getenv("CONCLAVE_SOAK_SEEDS");
-    uint64_t seeds = wanted == NULL ? SEEDS_USUAL : strtoull(wanted, NULL, 10);
+    uint64_t seeds = tier_seeds(8, 30);
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct sample sample;
         random_seed(seed);

@@ -14,8 +14,7 @@
 
 #include "common/base/logger.h"
 #include "support/changes.h"
-
-#define SEEDS 900u
+#include "support/tier.h"
 
 static unsigned lot(struct world *world, unsigned bound)
 {
@@ -167,8 +166,7 @@ static void run(uint64_t seed)
 static void test_one_history_and_a_leader(void **state)
 {
     (void)state;
-    const char *wanted = getenv("CONCLAVE_SOAK_SEEDS");
-    uint64_t seeds = wanted == NULL ? SEEDS : strtoull(wanted, NULL, 10);
+    uint64_t seeds = tier_seeds(300, 900);
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         run(seed);
     }

@@ -8,7 +8,7 @@
  * - the number of each member's last ballot is the number of its commands in the log, each counted
  *   once (I2).
  *
- * CONCLAVE_SOAK_SEEDS sets the number of seeds (default 60).
+ * CONCLAVE_SOAK_SEEDS sets the number of seeds, and CONCLAVE_SOAK_FIRST the first one.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -21,6 +21,7 @@
 
 #include "common/codec/writer.h"
 #include "support/packed.h"
+#include "support/tier.h"
 #include "support/world.h"
 #include "support/world_check.h"
 #include "support/world_faults.h"
@@ -320,10 +321,8 @@ static void run_seed(uint64_t seed, bool loses)
 
 static void run_seeds(bool loses)
 {
-    const char *seeds_text = getenv("CONCLAVE_SOAK_SEEDS");
-    const char *first_text = getenv("CONCLAVE_SOAK_FIRST");
-    uint64_t seeds = seeds_text == NULL ? 60 : strtoull(seeds_text, NULL, 10);
-    uint64_t first = first_text == NULL ? 1 : strtoull(first_text, NULL, 10);
+    uint64_t seeds = tier_seeds(10, 60);
+    uint64_t first = tier_first_seed();
     for (uint64_t seed = first; seed < first + seeds; seed++) {
         /* the last one printed is the failing one */
         print_message("seed %llu\n", (unsigned long long)seed);
