@@ -17,8 +17,17 @@ const monthMs = 30 * 24 * 3600 * 1000;
 const top = resolve(import.meta.dirname ?? new URL('.', import.meta.url).pathname, '..');
 process.chdir(top);
 
+// By default, clang's static analyzer stops after 225,000 steps in each function, which takes nine times as long as this limit. The long tier has no
+// limit of ours.
+const analyzerLimit = process.env.CONCLAVE_LONG_TESTS === '1' ? [] : ['-Xclang', '-analyzer-config', '-Xclang', 'max-nodes=5000'];
+
 const tools = {
-  'clang-tidy': { build: 'build/clang', settings: '.clang-tidy', batch: 3, options: ['-p', 'build/clang', '--quiet'] },
+  'clang-tidy': {
+    build: 'build/clang',
+    settings: '.clang-tidy',
+    batch: 3,
+    options: ['-p', 'build/clang', '--quiet', ...analyzerLimit.map((argument) => `--extra-arg=${argument}`)],
+  },
   cppcheck: {
     build: 'build/release',
     settings: '.ci/cppcheck.txt',

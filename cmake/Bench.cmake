@@ -8,7 +8,7 @@ if(BENCH_SOURCES)
     if(BUILD_TESTING)
         add_test(NAME bench/smoke
             COMMAND bash "${PROJECT_SOURCE_DIR}/bench/run" --smoke)
-        set_tests_properties(bench/smoke PROPERTIES TIMEOUT 900 LABELS bench RUN_SERIAL ON
+        set_tests_properties(bench/smoke PROPERTIES TIMEOUT 900 LABELS "bench;alone" RUN_SERIAL ON
             ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
     endif()
 endif()
@@ -49,7 +49,7 @@ if(BUILD_TESTING)
     target_include_directories(conclaved-without-signatures PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-signatures PRIVATE conclave_daemon)
     add_test(NAME bench/budget COMMAND bash "${PROJECT_SOURCE_DIR}/bench/budget/run")
-    set_tests_properties(bench/budget PROPERTIES TIMEOUT 900 LABELS bench RUN_SERIAL ON SKIP_RETURN_CODE 77
+    set_tests_properties(bench/budget PROPERTIES TIMEOUT 900 LABELS bench PROCESSORS 2 COST 10 SKIP_RETURN_CODE 77
         ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
 endif()
 

@@ -1,5 +1,5 @@
 # The chaos test's machines: a disk that can fail (FUSE), a network, a clock for one process, and the second checker. Built with the
-# tests, never installed. tests/chaos/run puts them together; ctest runs the scripts in tests/chaos one at a time.
+# tests, never installed. tests/chaos/run puts them together;
 set(CHAOS_DIR "${PROJECT_SOURCE_DIR}/tests/chaos")
 
 foreach(PROGRAM IN ITEMS disk lan judge)

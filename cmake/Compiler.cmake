@@ -49,6 +49,8 @@ if(CONCLAVE_FUZZ)
         message(FATAL_ERROR "The fuzz harnesses need clang (libFuzzer); use the preset `fuzz`, or set CMAKE_C_COMPILER=clang.")
     endif()
     add_compile_options(-fsanitize=fuzzer-no-link)
+    # A debug build also runs the unit tests (preset `clang`). It only counts edges, because the other hooks of libFuzzer would slow them down.
+    add_compile_options("$<$<CONFIG:Debug>:-fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth>")
 endif()
 
 if(CONCLAVE_SANITIZE)

@@ -38,5 +38,3 @@ foreach(VERSION 3 4)
     add_script_test(process/test_upgrade_release_${VERSION} process "${TEST_DIR}/process/run" --release ${VERSION} test_upgrade.mjs)
 endforeach()
 add_script_test(process/test_poisoned process "${TEST_DIR}/process/run" --release 4 test_poisoned.mjs)
-
-set_tests_properties(process/test_sim_seeds PROPERTIES TIMEOUT 3600) # it may get no processor before the others end

@@ -8,26 +8,30 @@
 #                                                       Each is linked with the other files there and with conclave_cli
 # Helpers are tests/support/*.c and tests/unit/support/*.c.
 #
-# tests/run gives ctest two slots for each processor, and one more for test_sim_seeds, which uses the processors while the other tests wait. A unit
-# test takes two slots, because it computes all the time. A process test takes one, because it mostly waits for its cluster.
+# tests/run gives ctest three slots for each processor. A unit test takes two slots, because it computes all the time. A process test takes one,
+# because it often waits for its cluster.
 if(NOT BUILD_TESTING)
     return()
 endif()
 
 # The tests that take longest. They have a high COST, because ctest starts tests with a higher COST first.
-set(LONG_TESTS
-    test_api_flood test_model_commands test_replica_soak test_sim test_tree_file process/test_alerts process/test_changed_record
-    process/test_forgery process/test_kill_leader process/test_operations process/test_sim_seeds process/test_upgrade
-    process/test_upgrade_release_3 process/test_upgrade_release_4 web/test_pages)
-# Tests that run alone. test_flood measures how long voters wait, so other tests would change its result.
-set(LONE_TESTS process/test_flood)
+set(SLOW_TESTS
+    process/test_operations process/test_tls process/test_upgrade process/test_upgrade_release_3 process/test_upgrade_release_4
+    web/test_chair web/test_pages web/test_people web/test_proxies web/test_vote
+    test_api_flood test_model_commands test_model_shares test_replica_soak test_sim)
+# Unit tests that mostly wait for timeouts. They take one slot, and start early.
+set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)
+# The pattern of the tests that run alone, with the label `alone`. Other tests would change how long their voters wait.
+set(LONE_TESTS "^(process/test_flood|chaos/test_(chaos|ends|machines))$")
 
 function(schedule_test NAME)
-    if(NAME IN_LIST LONG_TESTS)
+    if(NAME IN_LIST SLOW_TESTS)
         set_tests_properties(${NAME} PROPERTIES COST 1000)
-    endif()
-    if(NAME IN_LIST LONE_TESTS OR NAME MATCHES "^chaos/")
+    elseif(NAME IN_LIST WAITING_TESTS)
+        set_tests_properties(${NAME} PROPERTIES COST 100 PROCESSORS 1)
+    elseif(NAME MATCHES "${LONE_TESTS}")
         set_tests_properties(${NAME} PROPERTIES RUN_SERIAL ON)
+        set_property(TEST ${NAME} APPEND PROPERTY LABELS alone)
     endif()
 endfunction()
 
@@ -83,6 +87,7 @@ include(Mutants)
 file(GLOB REFERENCE_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/dev/conclave-reference/*.c")
 add_executable(conclave-reference ${REFERENCE_SOURCES})
 target_link_libraries(conclave-reference PRIVATE conclave_cli conclave_web conclave_schema)
+add_dependencies(unit-tests conclave-reference)
 add_test(NAME reference COMMAND conclave-reference "${PROJECT_SOURCE_DIR}")
 set_tests_properties(reference PROPERTIES TIMEOUT 60 LABELS unit)
 

@@ -50,7 +50,7 @@ if(CONCLAVE_SANITIZE) # this test replaces malloc, and so do the sanitizers
     list(FILTER TEST_SOURCES EXCLUDE REGEX "/test_kv_log_resources\\.c$")
 endif()
 
-add_custom_target(unit-tests)
+add_custom_target(unit-tests) # builds all tests with the label `unit`
 foreach(SOURCE IN LISTS TEST_SOURCES)
     cmake_path(GET SOURCE STEM NAME)
     find_unit_program("${SOURCE}" PROGRAM)
