@@ -78,7 +78,7 @@ static bool side_take(struct side *side, const struct side *from, size_t most)
     if (side->failed || side->closed || (part == 0 && side->done)) {
         return false;
     }
-    tls_input(side->tls, slice_of(from->output.data + side->taken, part));
+    tls_input(side->tls, slice_of(part > 0 ? from->output.data + side->taken : NULL, part));
     side->taken += part;
     if (!side->done) {
         enum tls_status status = tls_handshake(side->tls);
