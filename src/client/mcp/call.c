@@ -3,12 +3,13 @@
 
 #include "client/mcp/server.h"
 
-static void close_result(struct mcp_result *result)
+void mcp_result_close(struct mcp_result *result)
 {
     json_decref(result->value);
     json_decref(result->content);
     json_decref(result->requests);
     json_decref(result->state);
+    *result = (struct mcp_result){.outcome = MCP_DONE};
 }
 
 /* Returns the parts of a request that must stay the same when the client repeats it with input. */
@@ -258,10 +259,13 @@ void mcp_call(struct mcp_server *server, const struct mcp_request *request, cons
         } else {
             run_prompt(server, &call, &result);
         }
+        if (server->service->finish != NULL) {
+            server->service->finish(server->service->context, &result);
+        }
         answer_result(server, request, &result,
                       (uint32_t)json_integer_value(json_object_get(waiting, "round")));
     }
     json_decref(kept);
     json_decref(none);
-    close_result(&result);
+    mcp_result_close(&result);
 }

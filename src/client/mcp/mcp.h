@@ -84,6 +84,9 @@ struct mcp_result {
     char problem[MCP_PROBLEM_BYTES];
 };
 
+/* Releases the JSON values of a result, and resets it. */
+void mcp_result_close(struct mcp_result *result);
+
 struct mcp_tool {
     const char *name;
     const char *title;
@@ -123,7 +126,9 @@ struct mcp_service {
     size_t tool_count;
     const struct mcp_prompt *prompts;
     size_t prompt_count;
-    void *context; /* first argument of the `run` functions */
+    /* Is called after each tool and prompt, and may change the result. May be NULL. */
+    void (*finish)(void *context, struct mcp_result *result);
+    void *context; /* first argument of `finish` and the `run` functions */
 };
 
 /* Sends a line of JSON to the client: an object, or an array with the answers to a batch. The line

@@ -7,18 +7,29 @@
 #include <string.h>
 
 #include "agents/quote.h"
-#include "common/base/memory.h"
-#include "common/codec/text.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 void agent_fail(struct mcp_result *result, const char *format, ...)
 {
+    char problem[sizeof result->problem]; /* an argument may point into `result` */
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(result->problem, sizeof result->problem, format, arguments);
+    (void)vsnprintf(problem, sizeof problem, format, arguments);
     va_end(arguments);
+    memcpy(result->problem, problem, strlen(problem) + 1);
     result->outcome = MCP_FAILED;
+}
+
+void agent_finish(struct agent *agent, struct mcp_result *result)
+{
+    struct scope *scope = agent_scope(agent);
+    if (scope->failed) {
+        mcp_result_close(result);
+        agent_fail(result, "this server ran out of memory. Call it again with the same arguments, "
+                           "which cannot make a command count twice");
+    }
+    scope_clear(scope);
+    scope->failed = false;
 }
 
 /* Returns a hint for the agent on how to handle an error, or "". The hints of the command line do
@@ -58,26 +69,23 @@ static const char *advice_on(enum conclave_code code)
 }
 
 /* Sets the result to an error message with its code and a hint. `details` are those of the
- * cluster's refusal, or NULL. */
+ * cluster's refusal, and may be missing. */
 static void fail_by_code(struct mcp_result *result, enum conclave_code code, const char *message,
-                         const json_t *details)
+                         struct answer details)
 {
-    char text[QUOTE_MESSAGE_BYTES];
-    quote_message(message, details, text);
-    char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
-    agent_fail(result, "%s (%s)%s", safe == NULL ? conclave_code_text(code) : safe,
+    agent_fail(result, "%s (%s)%s", scope_safe(details.scope, quote_message(message, details)),
                conclave_code_name(code), advice_on(code));
-    memory_free(safe);
 }
 
 void agent_fail_client(const struct agent *agent, const json_t *reply, struct mcp_result *result)
 {
     const struct conclave_failure *failure = conclave_last_failure(agent->cli->client);
     ASSERT(failure->code != CONCLAVE_OK);
-    fail_by_code(result, failure->code, failure->message, json_object_get(reply, "details"));
+    fail_by_code(result, failure->code, failure->message,
+                 answer_at(answer_borrow(agent_scope(agent), reply), "details"));
 }
 
-void agent_take_error(struct agent *agent, struct mcp_result *result)
+void agent_read_error(struct agent *agent, struct mcp_result *result)
 {
     struct cli *cli = agent->cli;
     FILE *errors = cli->output.error;
@@ -88,78 +96,60 @@ void agent_take_error(struct agent *agent, struct mcp_result *result)
         (void)!session_load_key(cli);
         (void)fflush(errors);
     }
-    json_t *error = json_loadb(agent->errors, agent->errors_size, JSON_DISABLE_EOF_CHECK, NULL);
-    const char *name = convert_text(error, "code");
+    json_t *json = json_loadb(agent->errors, agent->errors_size, JSON_DISABLE_EOF_CHECK, NULL);
+    struct answer error = json == NULL ? answer_borrow(agent_scope(agent), NULL)
+                                       : answer_own(agent_scope(agent), json);
+    const char *name = answer_text(error, "code");
     enum conclave_code code = conclave_code_from_name(name, strlen(name));
-    const char *message = convert_text(error, "message");
     agent->is_cut_off = conclave_code_exit_status(code) ==
                         conclave_code_exit_status(CONCLAVE_UNREACHABLE);
-    fail_by_code(result, code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code,
-                 message[0] == '\0' ? "the command failed" : message,
-                 json_object_get(json_object_get(error, "reply"), "details"));
-    json_decref(error);
+    if (result != NULL) {
+        fail_by_code(result, code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code,
+                     answer_format(error, "{message|the command failed}"),
+                     answer_at(error, "reply.details"));
+    }
     rewind(errors);
 }
 
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
-    struct agent *agent = context;
+    struct agent *agent = ((struct agent_source *)context)->agent;
     agent->is_cut_off = false;
     return cli_source(agent->cli)->send(agent->cli, method, params, answer);
 }
 
 static void report_failure(void *context, enum conclave_code code, const char *problem)
 {
-    struct agent *agent = context;
-    cli_source(agent->cli)->report(agent->cli, code, problem);
-    agent_take_error(agent, agent->result);
+    struct agent_source *source = context;
+    struct cli *cli = source->agent->cli;
+    cli_source(cli)->report(cli, code, problem);
+    agent_read_error(source->agent, source->result);
 }
 
-struct source *agent_source(struct agent *agent, struct mcp_result *result)
+struct source *agent_source_open(struct agent_source *source)
 {
-    agent->result = result;
-    agent->source = (struct source){.context = agent,
-                                    .send = send_query,
-                                    .report = report_failure,
-                                    .scope = &agent->scope,
-                                    .is_stale = agent->cli->stale,
-                                    .code = agent->source.code};
-    return &agent->source;
+    source->source = (struct source){.context = source,
+                                     .send = send_query,
+                                     .report = report_failure,
+                                     .scope = agent_scope(source->agent),
+                                     .is_stale = source->agent->cli->stale};
+    return &source->source;
 }
 
-json_t *agent_ask(struct agent *agent, const char *method, struct body *params,
-                  struct mcp_result *result)
+struct answer agent_run_query(struct agent *agent, struct mcp_result *result,
+                              const struct source_query *query)
 {
-    int status;
-    agent->is_cut_off = false;
-    json_t *answer = session_query(agent->cli, method, params, &status);
-    if (answer == NULL) {
-        agent_take_error(agent, result);
+    if (!agent->is_cut_off || query->since_index == 0) {
+        return source_run(agent_source(agent, result), query);
     }
-    return answer;
+    if (result != NULL) {
+        agent_fail(result, "the cluster does not answer now. Call the tool again later");
+    }
+    return answer_borrow(query->scope == NULL ? agent_scope(agent) : query->scope, NULL);
 }
 
-json_t *agent_ask_for(struct agent *agent, const char *method, struct body *params,
-                      struct mcp_result *result)
-{
-    int status;
-    bool is_stale = agent->cli->stale;
-    agent->cli->stale = false;
-    json_t *answer = session_query(agent->cli, method, params, &status);
-    agent->cli->stale = is_stale;
-    if (answer == NULL && agent->cli->client != NULL &&
-        conclave_last_failure(agent->cli->client)->code == CONCLAVE_NOT_FOUND) {
-        rewind(agent->cli->output.error);
-        return json_null();
-    }
-    if (answer == NULL) {
-        agent_take_error(agent, result);
-    }
-    return answer;
-}
-
-bool agent_take_turn(struct agent *agent, struct mcp_result *result)
+bool agent_check_rate(struct agent *agent, struct mcp_result *result)
 {
     /* rate_take applies a limit per second. Its clock runs 60 times slower here, so the limit is
      * per minute. */
@@ -186,7 +176,7 @@ const char *agent_member(struct agent *agent, struct mcp_result *result)
     }
     key_file_wipe(&file);
     if (status != 0) {
-        agent_take_error(agent, result);
+        agent_read_error(agent, result);
         return NULL;
     }
     return cli->author;
@@ -195,7 +185,7 @@ const char *agent_member(struct agent *agent, struct mcp_result *result)
 const char *agent_signer(struct agent *agent, struct mcp_result *result)
 {
     if (session_load_key(agent->cli) != 0) {
-        agent_take_error(agent, result);
+        agent_read_error(agent, result);
         return NULL;
     }
     return agent->cli->author;

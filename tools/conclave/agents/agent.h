@@ -10,7 +10,7 @@
  *
  * A call of a tool passes through these functions:
  *
- *     run_tool (mcp.c) -> arguments_take -> agent_tool.run -> agent_ask or outbox_send
+ *     run_tool (mcp.c) -> arguments_check -> agent_tool.run -> agent_ask or outbox_send
  *
  * All tools keep these safety rules:
  *
@@ -18,7 +18,8 @@
  *   - Texts of members are untrusted, because they could contain instructions to the agent. Results
  *     have them only in objects {quote, by} (quote.h).
  *   - An agent can vote only on texts that it was shown (shown.h).
- *   - A repeated call takes effect only once (outbox.h). */
+ *   - A repeated call takes effect only once (outbox.h).
+ *   - If memory runs out, nothing is signed, and the result is an error (agent_finish). */
 #ifndef AGENTS_AGENT_H
 #define AGENTS_AGENT_H
 
@@ -47,14 +48,10 @@ struct agent {
     enum agent_confirm confirm;
     uint32_t signs_per_minute; /* at most AGENT_SIGNS_MAX */
     struct rate_bucket bucket; /* limits the rate of signed commands */
-    bool is_cut_off;           /* the last query got no answer in time (reading_ask) */
+    bool is_cut_off;           /* the last query got no answer in time (agent_ask) */
     json_t *texts;             /* cache: proposals of the poll that was read last (shown_read) */
-    char *errors;              /* captured errors of the command line, as JSON (agent_take_error) */
+    char *errors;              /* captured errors of the command line, as JSON (agent_read_error) */
     size_t errors_size;
-
-    struct scope scope; /* owns the answers and texts of the current call of a tool */
-    struct source source;
-    struct mcp_result *result; /* gets the failures of `source` */
 };
 
 /* A tool of the agent. Its arguments are fields of a query or command, and sometimes others. */
@@ -62,8 +59,7 @@ struct agent_tool {
     const char *name;
     const char *title;
     const char *description;
-    const char
-        *source; /* the query or command in src/common/schema, such as "poll.get"; NULL: none */
+    const char *source; /* the query or command in the schema, such as "poll.get"; NULL: none */
     const char *fields; /* the fields of `source` that are arguments: "id title body" */
     /* Adds the other arguments to the properties of the tool's JSON Schema, and the names of
      * required ones to `required`. NULL: there are no others. */
@@ -85,23 +81,42 @@ extern const size_t agent_contributing_count;
 extern const struct mcp_prompt agent_prompts[];
 extern const size_t agent_prompts_count;
 
-/* Returns the source of a tool's queries. A failure that it reports sets `result` to the error. */
-struct source *agent_source(struct agent *agent, struct mcp_result *result);
+/* Returns the scope of the current call of a tool or prompt. agent_finish clears it. */
+static inline struct scope *agent_scope(const struct agent *agent)
+{
+    return &agent->cli->scope;
+}
 
-/* Sends a query, and frees `params`, which may be NULL. Returns the answer as a new reference. On
- * failure returns NULL and sets `result` to the error. */
-json_t *agent_ask(struct agent *agent, const char *method, struct body *params,
-                  struct mcp_result *result) MUST_USE;
+/* Ends a call of a tool or prompt, and releases its answers and texts. If memory ran out during the
+ * call, replaces the result by an error, because its texts may be incomplete. */
+void agent_finish(struct agent *agent, struct mcp_result *result);
 
-/* Sends a query as agent_ask does, for checks before a command is signed. So it always asks for the
- * newest state, even with --stale. Returns JSON null if the object does not exist
- * (CONCLAVE_NOT_FOUND). */
-json_t *agent_ask_for(struct agent *agent, const char *method, struct body *params,
-                      struct mcp_result *result) MUST_USE;
+struct agent_source {
+    struct agent *agent;
+    struct mcp_result *result; /* gets the failures; NULL: they are ignored */
+    struct source source;
+};
+
+/* Returns a source for the queries of a tool. It is valid until the end of the enclosing block. */
+#define agent_source(agent_, result_) \
+    agent_source_open(&(struct agent_source){.agent = (agent_), .result = (result_)})
+struct source *agent_source_open(struct agent_source *source) MUST_USE;
+
+/* Sends a query, as source_ask does. A failure sets `result` to the error, unless it is NULL. After
+ * a timeout, queries with a `since_index` fail at once, so that a tool waits only once. */
+#define agent_ask(agent_, result_, ...) \
+    agent_run_query(agent_, result_, &(struct source_query){.method = __VA_ARGS__})
+struct answer agent_run_query(struct agent *agent, struct mcp_result *result,
+                              const struct source_query *query) MUST_USE;
+
+/* Sends a query for a check before a command is signed. It reads the newest state, even with
+ * --stale. A missing object is no failure, so only `result` tells whether the query failed. */
+#define agent_ask_fresh(agent_, result_, ...) \
+    agent_ask(agent_, result_, __VA_ARGS__, .is_fresh = true, .may_be_missing = true)
 
 /* Applies the rate limit before a command is signed. If the agent has signed too many commands in
  * the last minute, returns false and sets `result` to the error. */
-bool agent_take_turn(struct agent *agent, struct mcp_result *result) MUST_USE;
+bool agent_check_rate(struct agent *agent, struct mcp_result *result) MUST_USE;
 
 /* Returns the id of the agent's member from the key file. Needs no passphrase. On failure returns
  * NULL and sets `result` to the error. */
@@ -114,21 +129,22 @@ const char *agent_signer(struct agent *agent, struct mcp_result *result) MUST_US
 /* Returns whether the agent may see the poll with this id (agent.polls). */
 bool agent_sees_poll(const struct agent *agent, const char *poll);
 
-/* Sets the result to MCP_FAILED with a message for the model. */
+/* Sets the result to MCP_FAILED with a message for the model. The arguments may include the earlier
+ * `result->problem`. */
 void agent_fail(struct mcp_result *result, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 /* Sets the result to the error that a function of the command line has reported. These functions
  * print errors to standard error. Here that is a stream in memory, `agent.errors`, with a JSON
  * object conclave.error.v1. */
-void agent_take_error(struct agent *agent, struct mcp_result *result);
+void agent_read_error(struct agent *agent, struct mcp_result *result);
 
 /* Sets the result to the last failure of libconclave. `reply` is the cluster's reply if it refused
  * a command, or NULL. */
 void agent_fail_client(const struct agent *agent, const json_t *reply, struct mcp_result *result);
 
-/* Writes the arguments that are fields of the tool's query or command to `params`. */
-void agent_write_fields(const struct agent_tool *tool, const json_t *arguments,
-                        struct body *params);
+/* Returns the arguments that are fields of the tool's query or command, for PARAMS. */
+struct param agent_fields(const struct agent *agent, const struct agent_tool *tool,
+                          const json_t *arguments);
 
 #endif

@@ -88,196 +88,164 @@ json_t *arguments_short_schema(const struct agent_tool *tool)
         (void)json_object_del(schema, "required");
     }
     if (json_object_size(json_object_get(schema, "properties")) > 0) {
-        /* The model does not need it, because the errors of arguments_take list the arguments. */
+        /* The model does not need it, because the errors of arguments_check list the arguments. */
         (void)json_object_del(schema, "additionalProperties");
     }
     return schema;
 }
 
-void agent_write_fields(const struct agent_tool *tool, const json_t *arguments, struct body *params)
+struct param agent_fields(const struct agent *agent, const struct agent_tool *tool,
+                          const json_t *arguments)
 {
-    for (const struct schema_field *field = fields_of(tool->source); field->name != NULL; field++) {
+    struct body *body = body_new(agent_scope(agent));
+    for (const struct schema_field *field = fields_of(tool->source);
+         body != NULL && field->name != NULL; field++) {
         if (arguments_has(tool->fields, field->name)) {
-            body_json(params, field->name, json_object_get(arguments, field->name));
+            body_json(body, field->name, json_object_get(arguments, field->name));
         }
     }
+    return param_body(body);
 }
 
 /* --- Checks --- */
 
-/* Writes an error message to `problem`. Returns false. */
-__attribute__((format(printf, 2, 3))) static bool wrong(char problem[MCP_PROBLEM_BYTES],
-                                                        const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(problem, MCP_PROBLEM_BYTES, format, arguments);
-    va_end(arguments);
-    return false;
-}
+static json_t *read_value(struct answer schema, const json_t *value, const char *name,
+                          struct mcp_result *result);
 
-static json_t *take_value(const json_t *schema, const json_t *value, const char *name,
-                          char problem[MCP_PROBLEM_BYTES]);
-
-/* Writes the names of an object's members to `list`: "id, title, body". */
-static void list_names(const json_t *object, char list[512])
+/* Returns the names of an object's members: "id, title, body". */
+static const char *list_names(struct answer object)
 {
+    struct builder names = builder_begin(object.scope);
     const char *name;
     json_t *value;
-    list[0] = '\0';
-    json_object_foreach((json_t *)(uintptr_t)object, name, value)
+    json_object_foreach(object.json, name, value)
     {
-        size_t used = strlen(list);
-        (void)snprintf(list + used, 512 - used, "%s%s", used == 0 ? "" : ", ", name);
+        builder_add_item(&names, ", ", name);
     }
+    return names.text;
 }
 
-static json_t *take_object(const json_t *schema, const json_t *value,
-                           char problem[MCP_PROBLEM_BYTES])
+static json_t *read_object(struct answer schema, json_t *value, struct mcp_result *result)
 {
-    const json_t *properties = json_object_get(schema, "properties");
-    const json_t *required = json_object_get(schema, "required");
-    json_t *taken = json_object();
+    struct answer properties = answer_field(schema, "properties");
+    if (properties.json == NULL) { /* the schema permits any value */
+        return value;
+    }
+    json_t *object = scope_json(schema.scope, json_object());
     const char *name;
     json_t *member;
-    if (properties == NULL) { /* the schema permits any value */
-        json_decref(taken);
-        return json_incref((json_t *)(uintptr_t)value);
-    }
-    json_object_foreach((json_t *)(uintptr_t)value, name, member)
+    json_object_foreach(value, name, member)
     {
-        const json_t *expected = json_object_get(properties, name);
-        json_t *one = NULL;
-        if (expected == NULL) {
-            char list[512];
-            list_names(properties, list);
-            (void)wrong(problem, "there is no argument `%.64s`; there are: %s", name, list);
-        } else if (json_is_null(member)) {
-            continue;
-        } else {
-            one = take_value(expected, member, name, problem);
-        }
-        if (one == NULL) {
-            json_decref(taken);
+        struct answer expected = answer_field(properties, name);
+        if (expected.json == NULL) {
+            agent_fail(result, "there is no argument `%.64s`; there are: %s", name,
+                       list_names(properties));
             return NULL;
         }
-        (void)json_object_set_new(taken, name, one);
-    }
-    for (size_t i = 0; i < json_array_size(required); i++) {
-        name = json_string_value(json_array_get(required, i));
-        if (json_object_get(taken, name) == NULL) {
-            const json_t *about = json_object_get(json_object_get(properties, name), "description");
-            (void)wrong(problem, "`%s` is missing%s%s", name, about == NULL ? "" : ": ",
-                        about == NULL ? "" : json_string_value(about));
-            json_decref(taken);
+        if (!json_is_null(member) &&
+            json_object_set(object, name, read_value(expected, member, name, result)) != 0) {
             return NULL;
         }
     }
-    return taken;
+    answer_foreach (required, schema, "required") {
+        name = answer_text(required, "");
+        if (json_object_get(object, name) == NULL) {
+            agent_fail(result, "`%s` is missing%s", name,
+                       answer_format(answer_field(properties, name), "[: {description}]"));
+            return NULL;
+        }
+    }
+    return object;
 }
 
-static json_t *take_array(const json_t *schema, const json_t *value, const char *name,
-                          char problem[MCP_PROBLEM_BYTES])
+static json_t *read_array(struct answer schema, const json_t *value, const char *name,
+                          struct mcp_result *result)
 {
-    json_t *taken = json_array();
+    json_t *array = scope_json(schema.scope, json_array());
     for (size_t i = 0; i < json_array_size(value); i++) {
-        json_t *one =
-            take_value(json_object_get(schema, "items"), json_array_get(value, i), name, problem);
-        if (one == NULL) {
-            json_decref(taken);
+        json_t *item =
+            read_value(answer_at(schema, "items"), json_array_get(value, i), name, result);
+        if (json_array_append(array, item) != 0) {
             return NULL;
         }
-        (void)json_array_append_new(taken, one);
     }
-    return taken;
+    return array;
 }
 
-static bool check_enum(const json_t *words, const json_t *value, const char *name,
-                       char problem[MCP_PROBLEM_BYTES])
+static bool check_enum(struct answer words, const json_t *value, const char *name,
+                       struct mcp_result *result)
 {
-    char list[512] = "";
-    for (size_t i = 0; i < json_array_size(words); i++) {
-        const json_t *word = json_array_get(words, i);
-        if (json_equal(word, value) == 1) {
+    answer_foreach (word, words, "") {
+        if (json_equal(word.json, value) == 1) {
             return true;
         }
-        size_t used = strlen(list);
-        (void)snprintf(list + used, sizeof list - used, "%s%s", i == 0 ? "" : ", ",
-                       json_string_value(word));
     }
-    return wrong(problem, "`%s` must be one of: %s", name, list);
+    agent_fail(result, "`%s` must be one of: %s", name, answer_format(words, "{:list}"));
+    return false;
 }
 
 /* Checks that a number or a length is within the limits in the schema. `least_name` and `most_name`
  * are the keywords of the limits, such as "minLength". `what` is a verb for the error message. */
-static bool check_range(const json_t *schema, json_int_t value, const char *least_name,
+static bool check_range(struct answer schema, json_int_t value, const char *least_name,
                         const char *most_name, const char *what, const char *name,
-                        char problem[MCP_PROBLEM_BYTES])
+                        struct mcp_result *result)
 {
-    const json_t *least = json_object_get(schema, least_name);
-    const json_t *most = json_object_get(schema, most_name);
-    if (least != NULL && value < json_integer_value(least)) {
-        return wrong(problem, "`%s` must %s at least %" JSON_INTEGER_FORMAT, name, what,
-                     json_integer_value(least));
+    bool is_low = answer_has(schema, least_name) && value < answer_i64(schema, least_name);
+    bool is_high = answer_has(schema, most_name) && value > answer_i64(schema, most_name);
+    if (is_low || is_high) {
+        agent_fail(result, "`%s` must %s at %s %" PRId64, name, what, is_low ? "least" : "most",
+                   answer_i64(schema, is_low ? least_name : most_name));
     }
-    if (most != NULL && value > json_integer_value(most)) {
-        return wrong(problem, "`%s` must %s at most %" JSON_INTEGER_FORMAT, name, what,
-                     json_integer_value(most));
-    }
-    return true;
+    return !is_low && !is_high;
 }
 
 /* Checks a converted value by its schema. Does not check the items of an array or the members of an
  * object. */
-static bool check_value(const json_t *schema, const json_t *value, const char *name,
-                        char problem[MCP_PROBLEM_BYTES])
+static bool check_value(struct answer schema, const json_t *value, const char *name,
+                        struct mcp_result *result)
 {
-    const char *type = json_string_value(json_object_get(schema, "type"));
-    const json_t *words = json_object_get(schema, "enum");
-    if (json_object_get(schema, "format") != NULL) {
-        return json_is_integer(value) && json_integer_value(value) >= 0
-                   ? true
-                   : wrong(problem, "`%s` must be a time such as 2026-12-31T16:00:00Z", name);
+    const char *type = answer_text(schema, "type");
+    struct answer words = answer_field(schema, "enum");
+    if (answer_has(schema, "format")) {
+        bool is_time = json_is_integer(value) && json_integer_value(value) >= 0;
+        if (!is_time) {
+            agent_fail(result, "`%s` must be a time such as 2026-12-31T16:00:00Z", name);
+        }
+        return is_time;
     }
-    if (type != NULL && !argument_has_type(value, type)) {
-        return wrong(problem, "`%s` must be of the type %s", name, type);
+    if (type[0] != '\0' && !argument_has_type(value, type)) {
+        agent_fail(result, "`%s` must be of the type %s", name, type);
+        return false;
     }
-    if (words != NULL && !check_enum(words, value, name, problem)) {
+    if (words.json != NULL && !check_enum(words, value, name, result)) {
         return false;
     }
     if (json_is_string(value)) {
         return check_range(schema, (json_int_t)json_string_length(value), "minLength", "maxLength",
-                           "have a length of", name, problem);
+                           "have a length of", name, result);
     }
     if (json_is_integer(value)) {
         return check_range(schema, json_integer_value(value), "minimum", "maximum", "be", name,
-                           problem);
+                           result);
     }
     return !json_is_array(value) || check_range(schema, (json_int_t)json_array_size(value),
-                                                "minItems", "maxItems", "have", name, problem);
+                                                "minItems", "maxItems", "have", name, result);
 }
 
 /* Converts and checks a value with all that it contains. Returns NULL if it is not valid. */
-static json_t *take_value(const json_t *schema, const json_t *value, const char *name,
-                          char problem[MCP_PROBLEM_BYTES])
+static json_t *read_value(struct answer schema, const json_t *value, const char *name,
+                          struct mcp_result *result)
 {
-    json_t *converted = argument_convert(schema, value);
-    json_t *taken = NULL;
-    if (!check_value(schema, converted, name, problem)) {
-        taken = NULL;
-    } else if (json_is_object(converted)) {
-        taken = take_object(schema, converted, problem);
-    } else if (json_is_array(converted)) {
-        taken = take_array(schema, converted, name, problem);
-    } else {
-        taken = json_incref(converted);
+    json_t *converted = scope_json(schema.scope, argument_convert(schema.json, value));
+    if (converted == NULL || !check_value(schema, converted, name, result)) {
+        return NULL;
     }
-    json_decref(converted);
-    return taken;
+    return json_is_object(converted)  ? read_object(schema, converted, result)
+           : json_is_array(converted) ? read_array(schema, converted, name, result)
+                                      : converted;
 }
 
-json_t *arguments_take(const json_t *schema, const json_t *arguments,
-                       char problem[MCP_PROBLEM_BYTES])
+json_t *arguments_check(struct answer schema, const json_t *arguments, struct mcp_result *result)
 {
-    return take_value(schema, arguments, "arguments", problem);
+    return read_value(schema, arguments, "arguments", result);
 }

@@ -11,15 +11,15 @@ json_t *arguments_schema(const struct agent_tool *tool) MUST_USE;
  * because the model has to read the schemas of all tools in each session. */
 json_t *arguments_short_schema(const struct agent_tool *tool) MUST_USE;
 
-/* Checks the arguments of a call by a schema, and returns them as a new reference. Converts values
- * of a wrong type if possible (argument_value.h). Treats null as a missing argument. If an argument
- * is not valid, returns NULL and writes an error message for the model to `problem`.
+/* Checks the arguments of a call by a schema, and returns them in the schema's scope. Converts
+ * values of a wrong type if possible (argument_value.h). Treats null as a missing argument. If an
+ * argument is not valid, returns NULL and sets `result` to the error.
  *
  * Supports only the keywords that arguments_schema and field_schema write: type, properties,
  * required, additionalProperties, items, enum, format, minimum, maximum, minLength, maxLength,
  * minItems and maxItems. */
-json_t *arguments_take(const json_t *schema, const json_t *arguments,
-                       char problem[MCP_PROBLEM_BYTES]) MUST_USE;
+json_t *arguments_check(struct answer schema, const json_t *arguments, struct mcp_result *result)
+    MUST_USE;
 
 /* Returns whether `names`, a list separated by spaces such as "id title body", contains `name`. */
 bool arguments_has(const char *names, const char *name);

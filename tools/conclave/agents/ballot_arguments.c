@@ -1,12 +1,11 @@
 /* See ballot_arguments.h. */
 #include "agents/ballot_arguments.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "common/json/convert.h"
+#include "agents/quote.h"
 #include "voting/reasons.h"
 
 void ballot_arguments_add(json_t *properties, json_t *required)
@@ -29,44 +28,38 @@ void ballot_arguments_add(json_t *properties, json_t *required)
     (void)json_array_append_new(required, json_string("answers"));
 }
 
-/* Writes a value as people type it: "yes", "7", "fox=owl,cat" or "fox:7,owl:3". A missing value is
+/* Returns a value as people type it: "yes", "7", "fox=owl,cat" or "fox:7,owl:3". A missing value is
  * "". */
-static const char *type_value(struct scope *scope, const json_t *value)
+static const char *type_value(struct answer value)
 {
-    const char *given = json_string_value(value);
+    const char *given = json_string_value(value.json);
     json_t *parsed =
         given != NULL && (given[0] == '[' || given[0] == '{') ? json_loads(given, 0, NULL) : NULL;
     if (given != NULL && parsed == NULL) {
         return given;
     }
-    const char *text;
-    if (json_is_real(value) || json_is_boolean(value)) {
-        char *number = json_dumps(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
-        text = scope_format(scope, "%s", number == NULL ? "?" : number);
-        free(number);
-    } else {
-        text = option_answer_text(answer_borrow(scope, parsed == NULL ? value : parsed));
+    if (json_is_real(value.json) || json_is_boolean(value.json)) {
+        return quote_dump(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
     }
-    json_decref(parsed);
-    return text;
+    return option_answer_text(parsed == NULL ? value : answer_own(value.scope, parsed));
 }
 
 /* --- Questions with several options --- */
 
-static bool take_options(struct draft *draft, struct draft_answer *answer, struct answer question,
-                         const json_t *item)
+static bool read_options(struct draft *draft, struct draft_answer *answer, struct answer question,
+                         struct answer item)
 {
     const char *problem = "";
-    const char *choice = type_value(draft->scope, json_object_get(item, "answer"));
+    const char *choice = type_value(answer_at(item, "answer"));
     bool good = choice[0] == '\0' || draft_set_options(answer, question, NULL, choice, &problem);
-    const char *veto = good ? type_value(draft->scope, json_object_get(item, "veto")) : "";
+    const char *veto = good ? type_value(answer_at(item, "veto")) : "";
     if (strcasecmp(veto, "true") == 0) {
         problem = "name the options to veto in `veto`, such as x,y";
         good = false;
     } else if (veto[0] != '\0' && strcasecmp(veto, "false") != 0 && strcmp(veto, "none") != 0) {
         good = draft_set_vetoes(answer, question, NULL, veto, &problem);
     }
-    const char *review = good ? type_value(draft->scope, json_object_get(item, "review")) : "";
+    const char *review = good ? type_value(answer_at(item, "review")) : "";
     good = good &&
            (review[0] == '\0' || draft_set_reviews(answer, question, NULL, review, &problem));
     if (!good) {
@@ -77,7 +70,7 @@ static bool take_options(struct draft *draft, struct draft_answer *answer, struc
 
 /* --- Other questions --- */
 
-static bool take_veto(struct draft *draft, struct draft_answer *answer, const char *veto)
+static bool read_veto(struct draft *draft, struct draft_answer *answer, const char *veto)
 {
     answer->veto = strcasecmp(veto, "true") == 0;
     if (answer->veto || veto[0] == '\0' || strcasecmp(veto, "false") == 0) {
@@ -88,15 +81,15 @@ static bool take_veto(struct draft *draft, struct draft_answer *answer, const ch
     return false;
 }
 
-static bool take_choice(struct draft *draft, struct draft_answer *answer, const json_t *item)
+static bool read_choice(struct draft *draft, struct draft_answer *answer, struct answer item)
 {
     static const char *const reviews[] = {"approve", "object"};
-    const char *choice = type_value(draft->scope, json_object_get(item, "answer"));
+    const char *choice = type_value(answer_at(item, "answer"));
     if ((choice[0] != '\0' && !draft_set_choice(draft, answer, choice)) ||
-        !take_veto(draft, answer, type_value(draft->scope, json_object_get(item, "veto")))) {
+        !read_veto(draft, answer, type_value(answer_at(item, "veto")))) {
         return false;
     }
-    const char *review = type_value(draft->scope, json_object_get(item, "review"));
+    const char *review = type_value(answer_at(item, "review"));
     for (size_t i = 0; i < sizeof reviews / sizeof reviews[0]; i++) {
         review = strcasecmp(review, reviews[i]) == 0 ? reviews[i] : review;
     }
@@ -105,11 +98,11 @@ static bool take_choice(struct draft *draft, struct draft_answer *answer, const 
 
 /* --- The ballot --- */
 
-static bool take_answer(struct draft *draft, const json_t *poll, const json_t *item)
+static bool read_answer(struct draft *draft, struct answer poll, struct answer item)
 {
-    const char *id = convert_text(item, "question");
-    const char *why = convert_text(item, "why");
-    struct answer question = reasons_question(answer_borrow(draft->scope, poll), id);
+    const char *id = answer_text(item, "question");
+    const char *why = answer_text(item, "why");
+    struct answer question = reasons_question(poll, id);
     size_t before = draft->answer_count;
     struct draft_answer *answer = draft_answer(draft, slice_of_text(id));
     if (answer == NULL) {
@@ -119,8 +112,8 @@ static bool take_answer(struct draft *draft, const json_t *poll, const json_t *i
         draft->problem = scope_format(draft->scope, "%s is answered twice", id);
         return false;
     }
-    if (!(option_question(question) ? take_options(draft, answer, question, item)
-                                    : take_choice(draft, answer, item))) {
+    if (!(option_question(question) ? read_options(draft, answer, question, item)
+                                    : read_choice(draft, answer, item))) {
         return false;
     }
     if (answer->choice[0] == '\0' && answer->review[0] == '\0') {
@@ -133,21 +126,21 @@ static bool take_answer(struct draft *draft, const json_t *poll, const json_t *i
     return true;
 }
 
-static int by_question(const void *a, const void *b)
+static int compare_questions(const void *a, const void *b)
 {
     const struct draft_answer *left = a;
     const struct draft_answer *right = b;
     return strcmp(left->question, right->question);
 }
 
-bool ballot_arguments_take(struct draft *draft, const json_t *poll, const json_t *answers)
+bool ballot_arguments_read(struct draft *draft, struct answer poll, struct answer answers)
 {
-    ASSERT(draft != NULL && poll != NULL);
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        if (!take_answer(draft, poll, json_array_get(answers, i))) {
+    ASSERT(draft != NULL && poll.json != NULL);
+    answer_foreach (item, answers, "") {
+        if (!read_answer(draft, poll, item)) {
             return false;
         }
     }
-    qsort(draft->answers, draft->answer_count, sizeof draft->answers[0], by_question);
+    qsort(draft->answers, draft->answer_count, sizeof draft->answers[0], compare_questions);
     return true;
 }

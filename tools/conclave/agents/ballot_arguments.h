@@ -13,6 +13,6 @@ void ballot_arguments_add(json_t *properties, json_t *required);
 /* Adds the answers to the ballot, sorted by question. So a repeated call is recognised even if it
  * lists the answers in another order. `poll` is the result of shown_read. Returns false with
  * draft->problem set if an answer is invalid. */
-bool ballot_arguments_take(struct draft *draft, const json_t *poll, const json_t *answers) MUST_USE;
+bool ballot_arguments_read(struct draft *draft, struct answer poll, struct answer answers) MUST_USE;
 
 #endif

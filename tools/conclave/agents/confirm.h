@@ -24,22 +24,21 @@ struct confirm_words {
 /* Returns whether a person must confirm ballots and delegations (agent.confirm). */
 bool confirm_needed(const struct agent *agent, const struct mcp_call *call);
 
-/* Returns whether a person has confirmed the message, which must end with a NUL. If not, sets
+/* Returns whether a person has confirmed the message. If not, sets
  * `result` to the form for the person (MCP_NEEDS_INPUT) or to a failure. `state` identifies all
  * that is confirmed. */
 bool confirm_message(const struct mcp_call *call, const struct confirm_words *words,
-                     const struct buffer *message, json_t *state, struct mcp_result *result)
-    MUST_USE;
+                     const char *message, json_t *state, struct mcp_result *result) MUST_USE;
 
 /* Appends a member's text in double quotes on one line. Truncates a text that is wider than
  * `columns`. */
-void confirm_quote(struct buffer *message, const char *text, size_t columns);
+void confirm_quote(struct builder *message, const char *text, size_t columns);
 
 /* Returns whether the ballot `draft` may be signed now. If not, sets `result` to the form for the
  * person (MCP_NEEDS_INPUT) or to a failure. `poll` is the result of shown_read. `replaced` is the
- * member's present ballot in the poll, or JSON null. */
-bool confirm_ballot(const struct agent *agent, const struct mcp_call *call, const json_t *poll,
-                    const json_t *replaced, const struct draft *draft, struct mcp_result *result)
+ * member's present ballot in the poll, and may be missing. */
+bool confirm_ballot(const struct agent *agent, const struct mcp_call *call, struct answer poll,
+                    struct answer replaced, const struct draft *draft, struct mcp_result *result)
     MUST_USE;
 
 #endif

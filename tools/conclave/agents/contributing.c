@@ -1,11 +1,11 @@
 /* The tools that write proposals, comments and tasks, and their table. See agent.h. */
 #include "agents/contributing.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "common/base/decimal.h"
 #include "discussion/mention_warnings.h"
 #include "common/json/convert.h"
 
@@ -18,51 +18,63 @@ static void add_argument(json_t *properties, const char *name, const char *schem
     (void)json_object_set_new(properties, name, value);
 }
 
-json_t *contributing_ask(struct agent *agent, const char *method, const char *key, const json_t *id,
-                         struct mcp_result *result)
+struct answer contributing_proposal(struct agent *agent, const struct outbox_call *call,
+                                    struct mcp_result *result)
 {
-    struct body params;
-    const char *text = json_string_value(id);
-    uint64_t number;
-    body_init(&params);
-    if (strcmp(key, "id") != 0 && text != NULL && decimal_parse_u64(text, &number)) {
-        body_u64(&params, key, number);
-    } else {
-        body_text(&params, key, text);
-    }
-    return agent_ask_for(agent, method, &params, result);
+    return agent_ask_fresh(agent, result, "proposal.get",
+                           PARAMS(param_text("id", answer_text(call->body, "id"))));
+}
+
+/* Return the newest state of the comment or task whose number `from` has at `path`. */
+static struct answer ask_comment(struct agent *agent, struct answer from, const char *path,
+                                 struct mcp_result *result)
+{
+    return agent_ask_fresh(agent, result, "comment.get",
+                           PARAMS(param_number("comment", answer_u64(from, path))));
+}
+
+static struct answer ask_task(struct agent *agent, struct answer from, const char *path,
+                              struct mcp_result *result)
+{
+    return agent_ask_fresh(agent, result, "task.get",
+                           PARAMS(param_number("task", answer_u64(from, path))));
+}
+
+/* Returns whether `object` exists, and has the number `expected` at `path`. */
+static bool has_number(struct answer object, const char *path, uint64_t expected)
+{
+    return object.json != NULL && answer_u64(object, path) == expected;
 }
 
 void contributing_send(struct agent *agent, struct outbox_call *sent, struct mcp_result *result)
 {
-    json_t *reply = outbox_send(agent, sent, result);
-    if (reply != NULL) {
-        json_t *answer = json_object_get(reply, "result");
-        (void)json_object_del(answer, "sha256"); /* of no use to an agent */
+    struct answer reply = outbox_send(agent, sent, result);
+    if (reply.json != NULL) {
+        struct answer answer = answer_at(reply, "result");
+        (void)json_object_del(answer.json, "sha256"); /* of no use to an agent */
         result->value = quote_answer(answer, agent->cli->author);
         (void)json_object_set_new(result->value, "request", outbox_request(agent, sent));
         (void)json_object_set_new(result->value, "repeated", json_boolean(sent->is_repeated));
     }
-    json_decref(reply);
 }
 
-/* Checks that the agent may see the subject of a command, which can be a hidden poll. `context` is
- * the body of the command. It names the subject, or a comment or task on the subject. */
-static bool check_subject(struct agent *agent, const void *context, struct mcp_result *result)
+/* Checks that the agent may see the subject of a command, which can be a hidden poll. The command
+ * names the subject, or a comment or task on the subject. */
+static bool check_subject(struct agent *agent, const struct outbox_call *call,
+                          struct mcp_result *result)
 {
-    static const char *const numbers[][2] = {
-        {"comment", "comment"}, {"reply_to", "comment"}, {"task", "task"}};
-    const json_t *body = context;
-    bool is_visible = agent->polls == NULL || reading_sees_subject(agent, convert_text(body, "on"));
-    for (size_t i = 0; agent->polls != NULL && i < sizeof numbers / sizeof numbers[0]; i++) {
-        const json_t *number = json_object_get(body, numbers[i][0]);
-        bool is_comment = strcmp(numbers[i][1], "comment") == 0;
-        json_t *about = number == NULL
-                            ? NULL
-                            : contributing_ask(agent, is_comment ? "comment.get" : "task.get",
-                                               numbers[i][1], number, result);
-        is_visible = is_visible && reading_sees_subject(agent, convert_text(about, "on"));
-        json_decref(about);
+    static const char *const keys[] = {"comment", "reply_to", "task"};
+    if (agent->polls == NULL) {
+        return true;
+    }
+    bool is_visible = reading_sees_subject(agent, answer_text(call->body, "on"));
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (answer_has(call->body, keys[i])) {
+            struct answer about = strcmp(keys[i], "task") == 0
+                                      ? ask_task(agent, call->body, keys[i], result)
+                                      : ask_comment(agent, call->body, keys[i], result);
+            is_visible = is_visible && reading_sees_subject(agent, answer_text(about, "on"));
+        }
     }
     if (!is_visible) {
         agent_fail(result, "this server shows only polls that match %s", agent->polls);
@@ -70,69 +82,60 @@ static bool check_subject(struct agent *agent, const void *context, struct mcp_r
     return result->outcome == MCP_DONE;
 }
 
-/* Creates the command of a tool from its arguments, and sends it. `topic` and `about` name its slot
- * in the outbox (outbox_begin). */
-static void run_command(struct agent *agent, const struct agent_tool *tool, const json_t *arguments,
-                        const char *topic, const char *about, outbox_stands *stands,
-                        struct mcp_result *result)
+/* Creates the command of a tool from its arguments, and sends it. `sent` has the callbacks. The
+ * slot in the outbox is named by `topic` and the template `about`, which may be NULL
+ * (outbox_begin). */
+static void run_command(struct agent *agent, const struct agent_tool *tool,
+                        const struct mcp_call *call, const char *topic, const char *about,
+                        struct outbox_call sent, struct mcp_result *result)
 {
-    struct body body;
-    struct outbox_call sent;
-    body_init(&body);
-    agent_write_fields(tool, arguments, &body);
-    if (outbox_begin(&sent, tool->source, topic, about, &body, stands, result)) {
-        sent.check = check_subject;
-        sent.check_context = sent.body;
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    sent.kind = tool->source;
+    sent.expected = arguments;
+    if (outbox_begin(agent, &sent, topic, about == NULL ? NULL : answer_format(arguments, about),
+                     PARAMS(agent_fields(agent, tool, call->arguments),
+                            param_json("replaces", answer_at(arguments, "replaces").json)),
+                     result)) {
         contributing_send(agent, &sent, result);
     }
-    outbox_end(&sent);
 }
 
 /* --- Comments --- */
 
-static bool comment_stands(struct agent *agent, const struct outbox_call *call, const json_t *reply,
+static bool comment_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
                            struct mcp_result *result)
 {
     (void)call;
-    const json_t *number = json_object_get(json_object_get(reply, "result"), "comment");
-    json_t *comment = contributing_ask(agent, "comment.get", "comment", number, result);
-    bool stands = json_is_object(comment) &&
-                  convert_u64(comment, "index") == convert_u64(reply, "index");
-    json_decref(comment);
-    return stands;
+    return has_number(ask_comment(agent, reply, "result.comment", result), "index",
+                      answer_u64(reply, "index"));
 }
 
 static void run_comment(struct agent *agent, const struct agent_tool *tool,
                         const struct mcp_call *call, struct mcp_result *result)
 {
-    run_command(agent, tool, call->arguments, "comment", NULL, comment_stands, result);
-    if (result->outcome == MCP_DONE) {
+    const struct outbox_call sent = {.stands = comment_stands, .check = check_subject};
+    run_command(agent, tool, call, "comment", NULL, sent, result);
+    if (result->value != NULL) {
         mention_warnings_give(agent->cli, convert_u64(result->value, "comment"),
                               convert_text(call->arguments, "body"));
     }
 }
 
 static bool resolution_stands(struct agent *agent, const struct outbox_call *call,
-                              const json_t *reply, struct mcp_result *result)
+                              struct answer reply, struct mcp_result *result)
 {
-    const json_t *number = json_object_get(call->body, "comment");
-    json_t *comment = contributing_ask(agent, "comment.get", "comment", number, result);
-    bool stands = json_is_object(comment) && convert_u64(json_object_get(comment, "resolved"),
-                                                         "time") == convert_u64(reply, "time");
-    json_decref(comment);
-    return stands;
+    return has_number(ask_comment(agent, call->body, "comment", result), "resolved.time",
+                      answer_u64(reply, "time"));
 }
 
 /* Runs the tool comment_resolve or comment_acknowledge. */
 static void run_comment_state(struct agent *agent, const struct agent_tool *tool,
                               const struct mcp_call *call, struct mcp_result *result)
 {
-    char number[24];
     bool resolves = strcmp(tool->source, "comment.resolve") == 0;
-    (void)snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT,
-                   json_integer_value(json_object_get(call->arguments, "comment")));
-    run_command(agent, tool, call->arguments, resolves ? "resolve" : "acknowledge", number,
-                resolves ? resolution_stands : NULL, result);
+    const struct outbox_call sent = {.stands = resolves ? resolution_stands : NULL,
+                                     .check = check_subject};
+    run_command(agent, tool, call, resolves ? "resolve" : "acknowledge", "{comment}", sent, result);
 }
 
 /* --- Proposals --- */
@@ -156,95 +159,65 @@ static void add_revision(json_t *properties, json_t *required)
 }
 
 static bool proposal_stands(struct agent *agent, const struct outbox_call *call,
-                            const json_t *reply, struct mcp_result *result)
+                            struct answer reply, struct mcp_result *result)
 {
-    json_t *proposal =
-        contributing_ask(agent, "proposal.get", "id", json_object_get(call->body, "id"), result);
-    bool stands = json_is_object(proposal) &&
-                  convert_u64(proposal, "index") == convert_u64(reply, "index");
-    json_decref(proposal);
-    return stands;
+    return has_number(contributing_proposal(agent, call, result), "index",
+                      answer_u64(reply, "index"));
 }
 
 /* Returns whether the revision that the command created is still the newest one. */
 static bool revision_stands(struct agent *agent, const struct outbox_call *call,
-                            const json_t *reply, struct mcp_result *result)
+                            struct answer reply, struct mcp_result *result)
 {
-    json_t *proposal =
-        contributing_ask(agent, "proposal.get", "id", json_object_get(call->body, "id"), result);
-    const json_t *history = json_object_get(proposal, "history");
-    size_t count = json_array_size(history);
-    bool stands = count > 0 && convert_u64(json_array_get(history, count - 1), "index") ==
-                                   convert_u64(reply, "index");
-    json_decref(proposal);
-    return stands;
+    struct answer history = answer_at(contributing_proposal(agent, call, result), "history");
+    size_t count = answer_count(history, "");
+    return count > 0 &&
+           has_number(answer_item(history, count - 1), "index", answer_u64(reply, "index"));
 }
 
 static void run_submit(struct agent *agent, const struct agent_tool *tool,
                        const struct mcp_call *call, struct mcp_result *result)
 {
-    struct body body;
-    struct outbox_call sent;
-    body_init(&body);
-    agent_write_fields(tool, call->arguments, &body);
-    body_json(&body, "replaces", json_object_get(call->arguments, "replaces"));
-    if (outbox_begin(&sent, tool->source, "proposal", NULL, &body, proposal_stands, result)) {
-        contributing_send(agent, &sent, result);
-        reading_add_step(agent, convert_text(call->arguments, "id"), result->value);
-    }
-    outbox_end(&sent);
+    const struct outbox_call sent = {.stands = proposal_stands};
+    run_command(agent, tool, call, "proposal", NULL, sent, result);
+    reading_add_step(agent, convert_text(call->arguments, "id"), result->value);
 }
 
 /* Returns the time of the proposal's newest revision. */
 static uint64_t revision_changed(struct agent *agent, const struct outbox_call *call,
                                  struct mcp_result *result)
 {
-    json_t *proposal =
-        contributing_ask(agent, "proposal.get", "id", json_object_get(call->body, "id"), result);
-    uint64_t time_ms = convert_u64(proposal, "revised");
-    json_decref(proposal);
-    return time_ms;
+    return answer_u64(contributing_proposal(agent, call, result), "revised");
 }
 
-/* Checks that the agent has read the newest revision of the proposal. `context` has the arguments
- * of the call. */
-static bool check_revision(struct agent *agent, const void *context, struct mcp_result *result)
+/* Checks that the agent has read the newest revision of the proposal. */
+static bool check_revision(struct agent *agent, const struct outbox_call *call,
+                           struct mcp_result *result)
 {
-    const json_t *arguments = context;
-    json_t *proposal =
-        contributing_ask(agent, "proposal.get", "id", json_object_get(arguments, "id"), result);
-    uint64_t newest = convert_u64(proposal, "revision");
-    uint64_t read = (uint64_t)json_integer_value(json_object_get(arguments, "revision"));
-    if (json_is_null(proposal)) {
-        agent_fail(result, "there is no proposal %s", convert_text(arguments, "id"));
-    } else if (proposal != NULL && newest != read) {
-        agent_fail(result,
-                   "nothing was sent: the newest revision of %s is %" JSON_INTEGER_FORMAT
-                   ", not %" JSON_INTEGER_FORMAT
-                   ". Read it with proposal_get, and keep what others "
-                   "have changed",
-                   convert_text(arguments, "id"), (json_int_t)newest, (json_int_t)read);
+    struct answer proposal = contributing_proposal(agent, call, result);
+    const char *id = answer_text(call->body, "id");
+    uint64_t newest = answer_u64(proposal, "revision");
+    uint64_t read = answer_u64(call->expected, "revision");
+    if (result->outcome != MCP_DONE) {
+        return false;
     }
-    json_decref(proposal);
+    if (proposal.json == NULL) {
+        agent_fail(result, "there is no proposal %s", id);
+    } else if (newest != read) {
+        agent_fail(result,
+                   "nothing was sent: the newest revision of %s is %" PRIu64 ", not %" PRIu64
+                   ". Read it with proposal_get, and keep what others have changed",
+                   id, newest, read);
+    }
     return result->outcome == MCP_DONE;
 }
 
 static void run_revise(struct agent *agent, const struct agent_tool *tool,
                        const struct mcp_call *call, struct mcp_result *result)
 {
-    struct body body;
-    struct outbox_call sent;
-    const char *id = convert_text(call->arguments, "id");
-    body_init(&body);
-    agent_write_fields(tool, call->arguments, &body);
-    body_json(&body, "replaces", json_object_get(call->arguments, "replaces"));
-    if (outbox_begin(&sent, tool->source, "revision", id, &body, revision_stands, result)) {
-        sent.changed = revision_changed;
-        sent.check = check_revision;
-        sent.check_context = call->arguments;
-        contributing_send(agent, &sent, result);
-    }
-    outbox_end(&sent);
+    const struct outbox_call sent = {
+        .stands = revision_stands, .changed = revision_changed, .check = check_revision};
+    run_command(agent, tool, call, "revision", "{id}", sent, result);
 }
 
 /* --- Reviews --- */
@@ -261,63 +234,42 @@ static void add_step(json_t *properties, json_t *required)
 /* --- Tasks --- */
 
 /* Returns whether the task has not changed since the command. */
-static bool task_stands(struct agent *agent, const struct outbox_call *call, const json_t *reply,
+static bool task_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
                         struct mcp_result *result)
 {
-    json_t *task =
-        contributing_ask(agent, "task.get", "task", json_object_get(call->body, "task"), result);
-    bool stands = json_is_object(task) &&
-                  convert_u64(task, "changed") == convert_u64(reply, "time");
-    json_decref(task);
-    return stands;
+    return has_number(ask_task(agent, call->body, "task", result), "changed",
+                      answer_u64(reply, "time"));
 }
 
 /* Returns the time of the task's last change. */
 static uint64_t task_changed(struct agent *agent, const struct outbox_call *call,
                              struct mcp_result *result)
 {
-    json_t *task =
-        contributing_ask(agent, "task.get", "task", json_object_get(call->body, "task"), result);
-    uint64_t time_ms = convert_u64(task, "changed");
-    json_decref(task);
-    return time_ms;
+    return answer_u64(ask_task(agent, call->body, "task", result), "changed");
 }
 
 /* Returns whether the task that the command added still exists. */
 static bool new_task_stands(struct agent *agent, const struct outbox_call *call,
-                            const json_t *reply, struct mcp_result *result)
+                            struct answer reply, struct mcp_result *result)
 {
     (void)call;
-    const json_t *number = json_object_get(json_object_get(reply, "result"), "task");
-    json_t *task = contributing_ask(agent, "task.get", "task", number, result);
-    bool stands = json_is_object(task) && convert_u64(task, "time") == convert_u64(reply, "time");
-    json_decref(task);
-    return stands;
+    return has_number(ask_task(agent, reply, "result.task", result), "time",
+                      answer_u64(reply, "time"));
 }
 
 static void run_new_task(struct agent *agent, const struct agent_tool *tool,
                          const struct mcp_call *call, struct mcp_result *result)
 {
-    run_command(agent, tool, call->arguments, "new-task", NULL, new_task_stands, result);
+    const struct outbox_call sent = {.stands = new_task_stands, .check = check_subject};
+    run_command(agent, tool, call, "new-task", NULL, sent, result);
 }
 
 static void run_task(struct agent *agent, const struct agent_tool *tool,
                      const struct mcp_call *call, struct mcp_result *result)
 {
-    struct body body;
-    struct outbox_call sent;
-    char number[24];
-    (void)snprintf(number, sizeof number, "%" JSON_INTEGER_FORMAT,
-                   json_integer_value(json_object_get(call->arguments, "task")));
-    body_init(&body);
-    agent_write_fields(tool, call->arguments, &body);
-    if (outbox_begin(&sent, tool->source, "task", number, &body, task_stands, result)) {
-        sent.changed = task_changed;
-        sent.check = check_subject;
-        sent.check_context = sent.body;
-        contributing_send(agent, &sent, result);
-    }
-    outbox_end(&sent);
+    const struct outbox_call sent = {
+        .stands = task_stands, .changed = task_changed, .check = check_subject};
+    run_command(agent, tool, call, "task", "{task}", sent, result);
 }
 
 const struct agent_tool agent_contributing[] = {

@@ -4,11 +4,10 @@
 
 #include "agents/outbox.h"
 
-/* Queries an object, such as a comment, by its id or number. `key` is the field of the query for
- * it, and `id` is a JSON string in both cases. Returns JSON null if the object does not exist. On
- * failure returns NULL and sets `result` to the error. */
-json_t *contributing_ask(struct agent *agent, const char *method, const char *key, const json_t *id,
-                         struct mcp_result *result) MUST_USE;
+/* Returns the newest state of the proposal that a command names in its field `id`. It is missing if
+ * there is no such proposal, and after a failure, which sets `result` to the error. */
+struct answer contributing_proposal(struct agent *agent, const struct outbox_call *call,
+                                    struct mcp_result *result) MUST_USE;
 
 /* Sends the command of a tool by outbox_send. Sets `result` to the cluster's reply or an error. */
 void contributing_send(struct agent *agent, struct outbox_call *sent, struct mcp_result *result);

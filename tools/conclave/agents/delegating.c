@@ -10,44 +10,30 @@
 #include "agents/contributing.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "agents/rule_words.h"
 #include "agents/shown.h"
-#include "common/codec/writer.h"
 #include "common/json/convert.h"
 
 #define TITLE_COLUMNS 200u
-#define MESSAGE_BYTES 4096u
 #define PAGE_ITEMS    100u
 
 /* --- Reading --- */
 
-/* Returns a page of the delegations by the agent (`field` is "member") or to it ("to"). `after` is
- * the last item of the previous page, or "". On failure returns NULL and sets `result`. */
-static json_t *ask_page(struct agent *agent, const char *field, const char *after,
-                        struct mcp_result *result)
+/* Returns the first page of the delegations by a member (`field` is "member") or to it ("to"). */
+static struct answer ask_page(struct agent *agent, const char *field, const char *member,
+                              struct mcp_result *result)
 {
-    const char *member = agent_member(agent, result);
-    struct body params;
-    if (member == NULL) {
-        return NULL;
-    }
-    body_init(&params);
-    body_text(&params, field, member);
-    body_text(&params, "after", after[0] == '\0' ? NULL : after);
-    body_u64(&params, "limit", PAGE_ITEMS);
-    return agent_ask_for(agent, "delegation.list", &params, result);
+    return agent_ask_fresh(agent, result, "delegation.list",
+                           PARAMS(param_text(field, member), param_number("limit", PAGE_ITEMS)));
 }
 
 /* Adds the first delegations of a page to the result, without those for hidden polls. `other` is
  * the field with the other member. */
 static void add_delegations(const struct agent *agent, json_t *shown, const char *name,
-                            const json_t *page, const char *other)
+                            struct answer page, const char *other)
 {
-    const json_t *items = json_object_get(page, "items");
     json_t *list = json_array();
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i);
-        const char *poll = convert_text(item, "poll");
+    answer_foreach (item, page, "items") {
+        const char *poll = answer_text(item, "poll");
         if (poll[0] != '\0' && !agent_sees_poll(agent, poll)) {
             continue;
         }
@@ -59,7 +45,7 @@ static void add_delegations(const struct agent *agent, json_t *shown, const char
         (void)json_array_append_new(list, one);
     }
     (void)json_object_set_new(shown, name, list);
-    if (convert_bool(page, "more")) {
+    if (answer_has(page, "more")) {
         (void)json_object_set_new(shown, "there_are_more", json_true());
     }
 }
@@ -69,70 +55,60 @@ void reading_delegation_list(struct agent *agent, const struct agent_tool *tool,
 {
     (void)tool;
     (void)call;
-    json_t *own = ask_page(agent, "member", "", result);
-    json_t *others = own == NULL ? NULL : ask_page(agent, "to", "", result);
-    if (others != NULL) {
+    const char *member = agent_member(agent, result);
+    if (member == NULL) {
+        return;
+    }
+    struct answer own = ask_page(agent, "member", member, result);
+    if (result->outcome != MCP_DONE) {
+        return;
+    }
+    struct answer others = ask_page(agent, "to", member, result);
+    if (result->outcome == MCP_DONE) {
         result->value = json_object();
         add_delegations(agent, result->value, "by_you", own, "to");
         add_delegations(agent, result->value, "to_you", others, "member");
     }
-    json_decref(own);
-    json_decref(others);
 }
 
 /* --- Delegating --- */
 
-/* Returns the agent's delegation for the poll in the body of a call, or NULL. */
-static json_t *find_own(struct agent *agent, const struct outbox_call *call,
-                        struct mcp_result *result)
+/* Returns the agent's delegation for the poll in the body of a call. It may be missing. */
+static struct answer find_own(struct agent *agent, const struct outbox_call *call,
+                              struct mcp_result *result)
 {
-    char after[2u * LIMIT_ID_BYTES + 32u] = "";
-    json_t *found = NULL;
-    for (bool more = true; more && found == NULL;) {
-        json_t *page = ask_page(agent, "member", after, result);
-        const json_t *items = json_object_get(page, "items");
-        for (size_t i = 0; i < json_array_size(items); i++) {
-            json_t *item = json_array_get(items, i);
-            if (strcmp(convert_text(item, "poll"), convert_text(call->body, "poll")) == 0) {
-                found = json_incref(item);
-            }
+    struct pager delegations = pager_open(agent_source(agent, result), "place", "delegation.list",
+                                          PARAMS(param_text("member", agent->cli->author)),
+                                          .is_fresh = true, .may_be_missing = true);
+    pager_foreach (delegation, &delegations) {
+        if (answer_is(delegation, "poll", answer_text(call->body, "poll"))) {
+            return answer_keep(agent_scope(agent), delegation);
         }
-        const char *next = json_string_value(convert_next_page(page, "place"));
-        more = next != NULL;
-        (void)snprintf(after, sizeof after, "%s", more ? next : "");
-        json_decref(page);
     }
-    return found;
+    return answer_borrow(agent_scope(agent), NULL);
 }
 
 static bool delegation_stands(struct agent *agent, const struct outbox_call *call,
-                              const json_t *reply, struct mcp_result *result)
+                              struct answer reply, struct mcp_result *result)
 {
-    json_t *own = find_own(agent, call, result);
-    bool stands = own != NULL && convert_u64(own, "index") == convert_u64(reply, "index");
-    json_decref(own);
-    return stands;
+    struct answer own = find_own(agent, call, result);
+    return own.json != NULL && answer_u64(own, "index") == answer_u64(reply, "index");
 }
 
 static uint64_t delegation_changed(struct agent *agent, const struct outbox_call *call,
                                    struct mcp_result *result)
 {
-    json_t *own = find_own(agent, call, result);
-    uint64_t time_ms = convert_u64(own, "time");
-    json_decref(own);
-    return time_ms;
+    return answer_u64(find_own(agent, call, result), "time");
 }
 
 /* Checks that the agent has read the poll, and that the poll counts delegations. */
-static bool check_poll(const json_t *poll, const char *given, struct mcp_result *result)
+static bool check_poll(struct answer poll, const char *given, struct mcp_result *result)
 {
-    char seen[SHOWN_BYTES];
-    shown_name(poll, seen);
     const char *problem =
-        strcmp(convert_text(poll, "state"), "open") != 0 ? "the poll is not open"
-        : convert_is_null(poll, "delegation")
+        !answer_is(poll, "state", "open") ? "the poll is not open"
+        : !answer_has(poll, "delegation")
             ? "this poll counts no delegations. Vote yourself, or abstain"
-        : strcmp(seen, given) != 0
+        : strcmp(shown_name(poll), given) != 0
             ? "`seen` does not belong to this poll as it is now. Read it with poll_get, and pass "
               "`seen` from its answer"
             : NULL;
@@ -146,50 +122,43 @@ static bool check_poll(const json_t *poll, const char *given, struct mcp_result 
 static bool check_delegate(struct agent *agent, const char *poll, const char *to,
                            struct mcp_result *result)
 {
-    struct body params;
     if (to[0] == '\0') {
         return true;
     }
-    body_init(&params);
-    body_text(&params, "id", poll);
-    body_text(&params, "member", to);
-    json_t *roll = agent_ask_for(agent, "poll.roll", &params, result);
-    bool votes = convert_bool(json_array_get(json_object_get(roll, "items"), 0), "elector");
-    if (roll != NULL && !votes) {
+    struct answer roll = agent_ask_fresh(agent, result, "poll.roll",
+                                         PARAMS(param_text("id", poll), param_text("member", to)));
+    bool votes = answer_has(roll, "items.0.elector");
+    if (result->outcome == MCP_DONE && !votes) {
         agent_fail(result,
                    "nothing was delegated: %s has no vote in this poll. Choose another delegate, "
                    "or vote yourself",
                    to);
     }
-    json_decref(roll);
     return votes;
 }
 
-static void write_message(const struct agent *agent, const json_t *poll, const char *to,
-                          struct buffer *message)
+static const char *make_message(const struct agent *agent, struct answer poll, const char *to)
 {
-    char text[4 * LIMIT_ID_BYTES + 256];
+    struct builder message = builder_begin(poll.scope);
     const char *member = agent->cli->author;
     if (to[0] == '\0') {
-        (void)snprintf(text, sizeof text,
-                       "An agent wants nobody's ballot to count for %s in this poll.", member);
+        builder_format(&message, "An agent wants nobody's ballot to count for %s in this poll.",
+                       member);
     } else {
-        (void)snprintf(text, sizeof text,
+        builder_format(&message,
                        "An agent wants the ballot of %s to count for %s too in this poll, unless "
                        "%s votes.",
                        to, member, member);
     }
-    buffer_append(message, text, strlen(text));
-    (void)snprintf(text, sizeof text,
-                   " Everybody can read this.\n\nPoll %s, by %s: ", convert_text(poll, "id"),
-                   rule_words_author(poll));
-    buffer_append(message, text, strlen(text));
-    confirm_quote(message, convert_text(poll, "title"), TITLE_COLUMNS);
-    buffer_append(message, "", 1);
+    builder_add(
+        &message,
+        answer_format(poll, " Everybody can read this.\n\nPoll {id}, by {author|the cluster}: "));
+    confirm_quote(&message, answer_text(poll, "title"), TITLE_COLUMNS);
+    return message.text;
 }
 
 /* Lets a person confirm the delegation, if this is required. */
-static bool confirm(const struct agent *agent, const struct mcp_call *call, const json_t *poll,
+static bool confirm(const struct agent *agent, const struct mcp_call *call, struct answer poll,
                     const char *to, struct mcp_result *result)
 {
     static const struct confirm_words words = {
@@ -197,18 +166,13 @@ static bool confirm(const struct agent *agent, const struct mcp_call *call, cons
         .description = "Yes signs the delegation. No changes nothing.",
         .nothing = "nothing was delegated",
         .command = "conclave delegate"};
-    struct buffer message;
     if (!confirm_needed(agent, call)) {
         return true;
     }
-    buffer_init(&message, MESSAGE_BYTES);
-    write_message(agent, poll, to, &message);
-    json_t *state = json_pack("{s:s, s:s, s:s}", "poll", convert_text(poll, "id"), "to", to, "seen",
+    json_t *state = json_pack("{s:s, s:s, s:s}", "poll", answer_text(poll, "id"), "to", to, "seen",
                               convert_text(call->arguments, "seen"));
-    bool is_confirmed = confirm_message(call, &words, &message, state, result);
-    json_decref(state);
-    buffer_close(&message);
-    return is_confirmed;
+    return confirm_message(call, &words, make_message(agent, poll, to),
+                           scope_json(poll.scope, state), result);
 }
 
 /* Does the checks of a new delegation. */
@@ -216,11 +180,9 @@ static bool check(struct agent *agent, const struct mcp_call *call, struct mcp_r
 {
     const char *id = convert_text(call->arguments, "poll");
     const char *to = convert_text(call->arguments, "to");
-    json_t *poll = shown_read(agent, id, result);
-    bool good = poll != NULL && check_poll(poll, convert_text(call->arguments, "seen"), result) &&
-                check_delegate(agent, id, to, result) && confirm(agent, call, poll, to, result);
-    json_decref(poll);
-    return good;
+    struct answer poll = shown_read(agent, id, result);
+    return poll.json != NULL && check_poll(poll, convert_text(call->arguments, "seen"), result) &&
+           check_delegate(agent, id, to, result) && confirm(agent, call, poll, to, result);
 }
 
 void delegating_run(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
@@ -229,26 +191,18 @@ void delegating_run(struct agent *agent, const struct agent_tool *tool, const st
     (void)tool;
     const char *id = convert_text(call->arguments, "poll");
     const char *to = convert_text(call->arguments, "to");
-    struct body body;
-    struct outbox_call sent;
     if (!reading_may_see(agent, id, result)) {
         return;
     }
-    body_init(&body);
-    body_key(&body, "to");
-    if (to[0] == '\0') {
-        codec_write_nil(&body.pairs);
-    } else {
-        codec_write_text(&body.pairs, to);
+    struct outbox_call sent = {
+        .kind = "delegation.set", .stands = delegation_stands, .changed = delegation_changed};
+    struct param delegate = to[0] == '\0' ? param_json("to", json_null()) : param_text("to", to);
+    if (!outbox_begin(agent, &sent, "delegation", id, PARAMS(delegate, param_text("poll", id)),
+                      result)) {
+        return;
     }
-    body_text(&body, "poll", id);
-    if (outbox_begin(&sent, "delegation.set", "delegation", id, &body, delegation_stands, result)) {
-        sent.changed = delegation_changed;
-        json_t *repeated = outbox_repeat(agent, &sent, result);
-        if (result->outcome == MCP_DONE && (repeated != NULL || check(agent, call, result))) {
-            contributing_send(agent, &sent, result);
-        }
-        json_decref(repeated);
+    bool is_repeated = outbox_repeat(agent, &sent, result).json != NULL;
+    if (result->outcome == MCP_DONE && (is_repeated || check(agent, call, result))) {
+        contributing_send(agent, &sent, result);
     }
-    outbox_end(&sent);
 }

@@ -44,7 +44,6 @@ static json_t *input_schema(const struct mcp_tool *tool)
     return arguments_short_schema(tool->details);
 }
 
-/* Checks the arguments, and runs the tool. */
 /* Replaces the ids of members in the arguments by their spellings in the cluster. */
 static bool resolve_members(struct agent *agent, const struct agent_tool *tool, json_t *arguments,
                             struct mcp_result *result)
@@ -61,7 +60,7 @@ static bool resolve_members(struct agent *agent, const struct agent_tool *tool, 
             continue;
         }
         if (member_id_resolve(agent->cli, &id) != 0) {
-            agent_take_error(agent, result);
+            agent_read_error(agent, result);
             return false;
         }
         if (id != json_string_value(value)) {
@@ -71,12 +70,12 @@ static bool resolve_members(struct agent *agent, const struct agent_tool *tool, 
     return true;
 }
 
-/* Warns about each time that was given without an offset. `taken` has it as a number. */
-static void check_times(struct agent *agent, const json_t *given, json_t *taken)
+/* Warns about each time that was given without an offset. `checked` has it as a number. */
+static void check_times(struct agent *agent, const json_t *given, json_t *checked)
 {
     const char *name;
     json_t *value;
-    json_object_foreach(taken, name, value)
+    json_object_foreach(checked, name, value)
     {
         const char *text = json_string_value(json_object_get(given, name));
         if (json_is_integer(value) && text != NULL && format_lacks_offset(text)) {
@@ -96,24 +95,26 @@ static void add_warnings(struct agent *agent, struct mcp_result *result)
     json_decref(warnings);
 }
 
+/* Checks the arguments, and runs the tool. */
 static void run_tool(void *context, const struct mcp_tool *tool, const struct mcp_call *call,
                      struct mcp_result *result)
 {
+    struct agent *agent = context;
     const struct agent_tool *agent_tool = tool->details;
-    json_t *schema = arguments_schema(agent_tool);
-    json_t *arguments = arguments_take(schema, call->arguments, result->problem);
-    if (arguments == NULL) {
-        result->outcome = MCP_FAILED;
-    } else if (resolve_members(context, agent_tool, arguments, result)) {
+    struct answer schema = answer_own(agent_scope(agent), arguments_schema(agent_tool));
+    json_t *arguments = arguments_check(schema, call->arguments, result);
+    if (arguments != NULL && resolve_members(agent, agent_tool, arguments, result)) {
         struct mcp_call checked = *call;
         checked.arguments = arguments;
-        check_times(context, call->arguments, arguments);
-        agent_tool->run(context, agent_tool, &checked, result);
+        check_times(agent, call->arguments, arguments);
+        agent_tool->run(agent, agent_tool, &checked, result);
     }
-    add_warnings(context, result);
-    scope_clear(&((struct agent *)context)->scope);
-    json_decref(arguments);
-    json_decref(schema);
+    add_warnings(agent, result);
+}
+
+static void finish_call(void *context, struct mcp_result *result)
+{
+    agent_finish(context, result);
 }
 
 /* Adds the tools of a table. */
@@ -137,7 +138,7 @@ static size_t add_tools(const struct agent *agent, const struct agent_tool *tabl
     return used;
 }
 
-static int take_confirm(struct cli *cli, struct agent *agent)
+static int parse_confirm(struct cli *cli, struct agent *agent)
 {
     const char *text = args_text(&cli->args, "confirm");
     static const char *const words[] = {[AGENT_CONFIRM_AUTO] = "auto",
@@ -183,7 +184,7 @@ static int run_mcp(struct cli *cli)
     struct mcp_tool tools[TOOLS_MAX];
     uint64_t rate;
     int status = session_number(cli, "rate", 1, AGENT_SIGNS_MAX, AGENT_SIGNS_DEFAULT, &rate);
-    status = status == 0 ? take_confirm(cli, &agent) : status;
+    status = status == 0 ? parse_confirm(cli, &agent) : status;
     status = status == 0 ? check_version(cli, agent.model_version) : status;
     cli->asks_nobody = true;
     status = status == 0 ? passphrase_check_option(cli) : status;
@@ -202,6 +203,7 @@ static int run_mcp(struct cli *cli)
                                         .tool_count = count,
                                         .prompts = agent_prompts,
                                         .prompt_count = agent_prompts_count,
+                                        .finish = finish_call,
                                         .context = &agent};
     FILE *error = cli->output.error;
     if (!agent.is_read_only) {

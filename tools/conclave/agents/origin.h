@@ -15,7 +15,7 @@
 /* Sets `by` of a ballot. Leaves it out if the member's record names no model. `poll` is the result
  * of shown_read. Returns false and sets `result` to the error if a query fails, or if the policy of
  * an answered question requires `by` and the record names no model. */
-bool origin_set(struct agent *agent, const json_t *poll, struct draft *draft,
+bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
                 struct mcp_result *result) MUST_USE;
 
 #endif

@@ -5,73 +5,61 @@
 #include <string.h>
 
 #include "agents/outbox_settle.h"
-#include "common/base/memory.h"
+#include "agents/quote.h"
 #include "common/base/sha256.h"
 #include "common/codec/envelope.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 
+#define SLOT_BYTES_MAX (LIMIT_ID_BYTES + 31u)
+
 /* --- Contents --- */
 
-/* Returns the body of a command as JSON without `claimed_at`, which differs in each call. */
-static json_t *contents_of(struct slice body)
-{
-    json_t *contents = convert_packed_to_json(body);
-    (void)json_object_del(contents, "claimed_at");
-    return contents;
-}
-
-/* Writes the hash of the contents in hexadecimal. */
-static void hash_contents(const struct outbox_call *call, char text[2 * SHA256_BYTES + 1])
+/* Returns the hash of a command's contents in hexadecimal. */
+static const char *hash_contents(struct answer contents)
 {
     uint8_t digest[SHA256_BYTES];
-    char *contents = json_dumps(call->body, JSON_COMPACT | JSON_SORT_KEYS);
-    sha256(slice_of_text(contents == NULL ? "" : contents), digest);
-    free(contents);
-    for (size_t i = 0; i < sizeof digest; i++) {
-        (void)snprintf(text + 2 * i, 3, "%02x", digest[i]);
-    }
+    sha256(slice_of_text(quote_dump(contents, JSON_SORT_KEYS)), digest);
+    return scope_hex(contents.scope, slice_of(digest, sizeof digest));
 }
 
-bool outbox_begin(struct outbox_call *call, const char *kind, const char *topic, const char *about,
-                  struct body *body, outbox_stands *stands, struct mcp_result *result)
+/* Fails the call if memory has run out, because a text or a check may then be incomplete. */
+static bool check_memory(const struct agent *agent, struct mcp_result *result)
 {
-    ASSERT(call != NULL && kind != NULL && topic != NULL && body != NULL && result != NULL);
-    *call = (struct outbox_call){.kind = kind, .context = "", .stands = stands};
-    buffer_init(&call->packed, LIMIT_FRAME_BYTES);
-    buffer_init(&call->command, LIMIT_FRAME_BYTES);
-    enum conclave_code code = body_finish(body, &call->packed);
-    const char *problem = body->problem;
-    body_close(body);
-    if (code == CONCLAVE_OK) {
-        call->body = contents_of(buffer_slice(&call->packed));
-        code = call->body == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    if (agent_scope(agent)->failed) {
+        agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
     }
-    if (code != CONCLAVE_OK) {
-        agent_fail(result, "the arguments cannot be sent: %s",
-                   problem == NULL ? conclave_code_text(code) : problem);
+    return !agent_scope(agent)->failed;
+}
+
+bool outbox_begin(struct agent *agent, struct outbox_call *call, const char *topic,
+                  const char *about, const struct param *fields, struct mcp_result *result)
+{
+    ASSERT(call != NULL && call->kind != NULL && topic != NULL && result != NULL);
+    struct scope *scope = agent_scope(agent);
+    struct body *body = body_new(scope);
+    call->context = call->context == NULL ? "" : call->context;
+    call->packed = scope_buffer(scope, LIMIT_FRAME_BYTES);
+    call->command = scope_buffer(scope, LIMIT_FRAME_BYTES);
+    if (!check_memory(agent, result)) {
         return false;
     }
-    char hash[2 * SHA256_BYTES + 1];
-    if (about == NULL) {
-        hash_contents(call, hash);
-        about = hash;
+    params_write(fields, body);
+    enum conclave_code code = body_finish(body, call->packed);
+    if (code != CONCLAVE_OK) {
+        agent_fail(result, "the arguments cannot be sent: %s",
+                   body->problem == NULL ? conclave_code_text(code) : body->problem);
+        return false;
     }
-    int size = snprintf(call->slot, sizeof call->slot, "%s.%s", topic, about);
-    ASSERT(size > 0);
-    if ((size_t)size >= sizeof call->slot || strchr(call->slot, '/') != NULL) {
+    call->body = answer_own(scope, convert_packed_to_json(buffer_slice(call->packed)));
+    (void)json_object_del(call->body.json, "claimed_at");
+    about = about == NULL ? hash_contents(call->body) : about;
+    call->slot = scope_format(scope, "%s.%s", topic, about);
+    if (strlen(call->slot) > SLOT_BYTES_MAX || strchr(call->slot, '/') != NULL) {
         agent_fail(result, "`%.80s` is not a valid id", about);
         return false;
     }
-    return true;
-}
-
-void outbox_end(struct outbox_call *call)
-{
-    ASSERT(call != NULL);
-    json_decref(call->body);
-    buffer_close(&call->packed);
-    buffer_close(&call->command);
+    return check_memory(agent, result);
 }
 
 /* --- The last command of the slot --- */
@@ -85,11 +73,10 @@ static bool is_same(const struct outbox_call *call, const struct outbox_entry *e
         envelope_decode(&envelope, buffer_slice(&entry->command), &error) != CONCLAVE_OK) {
         return false;
     }
-    json_t *contents = convert_to_json(envelope.body);
+    json_t *contents = scope_json(call->body.scope, convert_to_json(envelope.body));
     (void)json_object_del(contents, "claimed_at");
     bool is_equal = slice_is_text(envelope.kind, call->kind) &&
-                    json_equal(contents, call->body) == 1;
-    json_decref(contents);
+                    json_equal(contents, call->body.json) == 1;
     envelope_close(&envelope);
     return is_equal;
 }
@@ -99,25 +86,24 @@ static bool is_same(const struct outbox_call *call, const struct outbox_entry *e
 static void fail_unsettled(const struct outbox_call *call, bool is_same_call,
                            struct mcp_result *result)
 {
-    char why[MCP_PROBLEM_BYTES / 2];
-    (void)snprintf(why, sizeof why, "%.1000s", result->problem);
     if (is_same_call) {
-        agent_fail(result,
-                   "it is not known yet whether your command took effect: %s. Call the tool again "
-                   "with the same arguments, which cannot make it count twice",
-                   why);
+        agent_fail(
+            result,
+            "it is not known yet whether your command took effect: %.1000s. Call the tool again "
+            "with the same arguments, which cannot make it count twice",
+            result->problem);
     } else {
         agent_fail(result,
                    "your command was not sent, because it is not known yet whether your last one "
-                   "about the same (%s) took effect: %s. Call the tool again",
-                   call->slot, why);
+                   "about the same (%s) took effect: %.1000s. Call the tool again",
+                   call->slot, result->problem);
     }
 }
 
 /* Applies the rate limit. Counts each call once, even if it signs two commands. */
 static bool count(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
 {
-    call->is_counted = call->is_counted || agent_take_turn(agent, result);
+    call->is_counted = call->is_counted || agent_check_rate(agent, result);
     return call->is_counted;
 }
 
@@ -182,10 +168,10 @@ static json_t *repeat_same(struct agent *agent, struct outbox_call *call,
     if (!was_decided) {
         outbox_entry_add_reply(entry);
     }
-    bool stands = call->stands == NULL ? !was_decided
-                                       : call->stands(agent, call, entry->reply, result);
+    struct answer reply = answer_borrow(agent_scope(agent), entry->reply);
+    bool stands = call->stands == NULL ? !was_decided : call->stands(agent, call, reply, result);
     bool is_late = !stands && result->outcome == MCP_DONE && call->changed != NULL &&
-                   call->changed(agent, call, result) > convert_u64(entry->reply, "time");
+                   call->changed(agent, call, result) > answer_u64(reply, "time");
     if (!stands && result->outcome != MCP_DONE) {
         fail_unsettled(call, true, result);
     } else if (is_late) {
@@ -195,10 +181,10 @@ static json_t *repeat_same(struct agent *agent, struct outbox_call *call,
     if (!stands || result->outcome != MCP_DONE) {
         return NULL;
     }
-    buffer_clear(&call->command);
-    buffer_append(&call->command, entry->command.data, entry->command.size);
+    buffer_clear(call->command);
+    buffer_append(call->command, entry->command.data, entry->command.size);
     call->is_repeated = true;
-    return json_incref(entry->reply);
+    return answer_keep(reply.scope, reply).json;
 }
 
 /* Does steps 1 and 2 of outbox.h while the directory is locked. Reads the last command of the slot
@@ -211,6 +197,9 @@ static json_t *repeat(struct agent *agent, struct outbox_call *call,
         return NULL;
     }
     bool repeats = is_same(call, last);
+    if (!check_memory(agent, result)) {
+        return NULL;
+    }
     bool is_late = repeats && is_outdated(agent, call, last, result);
     if (result->outcome != MCP_DONE) {
         fail_unsettled(call, true, result);
@@ -236,17 +225,20 @@ static bool sign(struct agent *agent, struct outbox_call *call, struct mcp_resul
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes command;
     const struct cli *cli = agent->cli;
-    if (!count(agent, call, result)) {
+    if (!check_memory(agent, result) || !count(agent, call, result)) {
         return false;
     }
-    if (conclave_sign(cli->client, cli->author, cli->key.secret_key, call->kind, call->packed.data,
-                      call->packed.size, nonce, &command) != CONCLAVE_OK) {
+    if (conclave_sign(cli->client, cli->author, cli->key.secret_key, call->kind, call->packed->data,
+                      call->packed->size, nonce, &command) != CONCLAVE_OK) {
         agent_fail_client(agent, NULL, result);
         return false;
     }
-    buffer_clear(&call->command);
-    buffer_append(&call->command, command.data, command.size);
-    return true;
+    buffer_clear(call->command);
+    buffer_append(call->command, command.data, command.size);
+    if (call->command->status != CONCLAVE_OK) {
+        scope_fail(agent_scope(agent));
+    }
+    return check_memory(agent, result);
 }
 
 /* Writes the signed command to the file of its slot, and sends it. If it is refused, restores
@@ -258,7 +250,7 @@ static json_t *send_new(struct agent *agent, struct outbox_call *call,
     struct outbox_entry entry;
     struct conclave_bytes packed;
     json_t *reply = NULL;
-    if (!outbox_entry_new(place, call->slot, call->context, buffer_slice(&call->command), &entry,
+    if (!outbox_entry_new(place, call->slot, call->context, buffer_slice(call->command), &entry,
                           result)) {
         goto done;
     }
@@ -268,8 +260,10 @@ static json_t *send_new(struct agent *agent, struct outbox_call *call,
                                       : convert_packed_to_json(slice_of(packed.data, packed.size));
     if (code == CONCLAVE_OK) {
         entry.reply = answer;
-        outbox_entry_add_reply(&entry);
-        reply = json_incref(answer);
+        if (answer != NULL) { /* otherwise the next call gets the reply again */
+            outbox_entry_add_reply(&entry);
+        }
+        reply = scope_json(agent_scope(agent), json_incref(answer));
         goto done;
     }
     agent_fail_client(agent, answer, result);
@@ -295,7 +289,7 @@ static bool open_place(struct agent *agent, struct outbox_place *place, struct m
         return false;
     }
     if (session_connect(agent->cli) != 0) {
-        agent_take_error(agent, result);
+        agent_read_error(agent, result);
         return false;
     }
     if (conclave_cluster_id(agent->cli->client, cluster_id) != CONCLAVE_OK) {
@@ -308,7 +302,8 @@ static bool open_place(struct agent *agent, struct outbox_place *place, struct m
     return outbox_place_open(place, cluster_id, agent->cli->author, agent->cli->timeout_ms, result);
 }
 
-json_t *outbox_repeat(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
+struct answer outbox_repeat(struct agent *agent, struct outbox_call *call,
+                            struct mcp_result *result)
 {
     ASSERT(agent != NULL && call != NULL && result != NULL);
     struct outbox_place place;
@@ -319,10 +314,10 @@ json_t *outbox_repeat(struct agent *agent, struct outbox_call *call, struct mcp_
         outbox_entry_close(&last);
     }
     outbox_place_close(&place);
-    return reply;
+    return answer_borrow(agent_scope(agent), reply);
 }
 
-json_t *outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
+struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
 {
     ASSERT(agent != NULL && call != NULL && result != NULL);
     struct outbox_place place;
@@ -331,14 +326,14 @@ json_t *outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_re
         struct outbox_entry last;
         reply = repeat(agent, call, &place, &last, result);
         if (reply == NULL && result->outcome == MCP_DONE &&
-            (call->check == NULL || call->check(agent, call->check_context, result)) &&
+            (call->check == NULL || call->check(agent, call, result)) &&
             sign(agent, call, result)) {
             reply = send_new(agent, call, &place, &last, result);
         }
         outbox_entry_close(&last);
     }
     outbox_place_close(&place);
-    return reply;
+    return answer_borrow(agent_scope(agent), reply);
 }
 
 json_t *outbox_request(const struct agent *agent, const struct outbox_call *call)
@@ -346,12 +341,11 @@ json_t *outbox_request(const struct agent *agent, const struct outbox_call *call
     ASSERT(agent != NULL && call != NULL);
     struct envelope envelope;
     struct codec_error error;
-    if (envelope_decode(&envelope, buffer_slice(&call->command), &error) != CONCLAVE_OK) {
+    if (envelope_decode(&envelope, buffer_slice(call->command), &error) != CONCLAVE_OK) {
         return json_null();
     }
-    char *nonce = convert_hex(envelope.nonce);
-    json_t *request = json_sprintf("%s:%s", agent->cli->author, nonce == NULL ? "" : nonce);
-    memory_free(nonce);
+    json_t *request =
+        json_sprintf("%s:%s", agent->cli->author, scope_hex(agent_scope(agent), envelope.nonce));
     envelope_close(&envelope);
     return request;
 }

@@ -31,13 +31,11 @@
 
 #include "agents/agent.h"
 
-#define OUTBOX_SLOT_BYTES (LIMIT_ID_BYTES + 32u)
-
 struct outbox_call;
 
 /* Returns whether an accepted command is still in force: nothing has replaced it since. `reply` is
  * the cluster's reply to it. If a query fails, sets `result` to the error. */
-typedef bool outbox_stands(struct agent *agent, const struct outbox_call *call, const json_t *reply,
+typedef bool outbox_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
                            struct mcp_result *result);
 
 /* Returns the log time of the last change to the object that the command replaces, such as the
@@ -48,42 +46,43 @@ typedef uint64_t outbox_changed(struct agent *agent, const struct outbox_call *c
 
 /* Returns whether the command may be signed now. If not, sets `result` to the error. Runs while the
  * member's directory is locked, so no other `conclave mcp` can send a command after the check. */
-typedef bool outbox_check(struct agent *agent, const void *context, struct mcp_result *result);
+typedef bool outbox_check(struct agent *agent, const struct outbox_call *call,
+                          struct mcp_result *result);
 
-/* A command that a call of a tool sends. outbox_begin sets `kind`, `slot`, `stands`, `body` and
- * `packed`. The caller can then set `context`, `changed`, `check` and `check_context`. */
+/* A command that a call of a tool sends. The scope of the call owns its contents. */
 struct outbox_call {
-    const char *kind; /* of the command, such as "ballot.cast" */
-    char slot[OUTBOX_SLOT_BYTES];
-    const char *context;     /* compared like the contents, but not sent; "": none */
+    /* The caller sets these fields. */
+    const char *kind;        /* of the command, such as "ballot.cast" */
+    const char *context;     /* compared like the contents, but not sent; NULL: none */
     outbox_stands *stands;   /* NULL: sign a new command after an accepted one */
     outbox_changed *changed; /* NULL: the command replaces nothing */
     outbox_check *check;     /* NULL: no check before signing */
-    const void *check_context;
-    bool is_counted; /* the rate limit was applied (agent_take_turn) */
-    json_t *body;    /* the command's contents, without `claimed_at`, which differs in each call */
-    struct buffer packed; /* the command's body as it is signed */
+    struct answer expected;  /* what `check` compares the cluster's state with */
+
+    const char *slot;
+    bool is_counted;       /* the rate limit was applied (agent_check_rate) */
+    struct answer body;    /* the contents, without `claimed_at`, which differs in each call */
+    struct buffer *packed; /* the command's body as it is signed */
     /* Results of outbox_repeat and outbox_send. */
-    struct buffer command; /* the signed bytes, if there is a reply */
-    bool is_repeated;      /* an earlier call has sent the command */
+    struct buffer *command; /* the signed bytes, if there is a reply */
+    bool is_repeated;       /* an earlier call has sent the command */
 };
 
-/* Initialises a call with the body of a command, and frees `body`. The slot is "topic.about", such
- * as "ballot.lunch". If `about` is NULL, a hash of the contents takes its place. If the body is not
- * valid, returns false and sets `result` to the error. Call outbox_end in any case. */
-bool outbox_begin(struct outbox_call *call, const char *kind, const char *topic, const char *about,
-                  struct body *body, outbox_stands *stands, struct mcp_result *result) MUST_USE;
-void outbox_end(struct outbox_call *call);
-
-/* Does steps 1 and 2. If the call repeats the last command, returns its reply as a new reference.
- * Returns NULL if a new command must be signed. On failure returns NULL and sets `result` to the
- * error. */
-json_t *outbox_repeat(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
+/* Sets the body of a call's command. The slot is "topic.about", such as "ballot.lunch". If `about`
+ * is NULL, a hash of the contents takes its place. If the body is not valid, returns false and sets
+ * `result` to the error. */
+bool outbox_begin(struct agent *agent, struct outbox_call *call, const char *topic,
+                  const char *about, const struct param *fields, struct mcp_result *result)
     MUST_USE;
 
-/* Does all steps. Returns the cluster's reply as a new reference. On failure returns NULL and sets
- * `result` to the error. */
-json_t *outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
+/* Does steps 1 and 2. If the call repeats the last command, returns its reply. The reply is missing
+ * if a new command must be signed, and after a failure, which sets `result` to the error. */
+struct answer outbox_repeat(struct agent *agent, struct outbox_call *call,
+                            struct mcp_result *result) MUST_USE;
+
+/* Does all steps. Returns the cluster's reply. It is missing after a failure, which sets `result`
+ * to the error. */
+struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
     MUST_USE;
 
 /* Returns "member:nonce", which identifies the sent command, as a new reference. */

@@ -21,19 +21,16 @@ static bool decode(const struct outbox_entry *entry, struct envelope *envelope,
     return true;
 }
 
-/* Queries the outcome of the member's command with this nonce. Returns the answer of the query
- * `request`. On failure returns NULL and sets `result` to the error. */
-static json_t *ask_request(struct agent *agent, struct slice nonce, struct mcp_result *result)
+/* Queries the outcome of the member's command with this nonce. A failure sets `result`. */
+static struct answer ask_request(struct agent *agent, struct slice nonce, struct mcp_result *result)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "author", agent->cli->author);
-    body_bytes(&params, "nonce", nonce);
-    return agent_ask_for(agent, "request", &params, result);
+    return agent_ask_fresh(
+        agent, result, "request",
+        PARAMS(param_text("author", agent->cli->author), param_bytes("nonce", nonce)));
 }
 
 /* Returns whether a refusal with this code is permanent, so that another attempt cannot succeed. */
-static bool is_for_good(enum conclave_code code)
+static bool is_permanent(enum conclave_code code)
 {
     return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
            code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_UNKNOWN_AUTHOR ||
@@ -49,24 +46,22 @@ static enum outbox_settled ask_reply(struct agent *agent, struct outbox_entry *e
     if (!decode(entry, &envelope, result)) {
         return OUTBOX_UNKNOWN;
     }
-    json_t *answer = ask_request(agent, envelope.nonce, result);
+    struct answer answer = ask_request(agent, envelope.nonce, result);
     envelope_close(&envelope);
-    if (answer == NULL) {
+    if (result->outcome != MCP_DONE) {
         return OUTBOX_UNKNOWN;
     }
-    const char *state = convert_text(answer, "state");
+    const char *state = answer_text(answer, "state");
     enum outbox_settled settled = strcmp(state, "unknown") == 0 ? OUTBOX_LOST : OUTBOX_NOTHING;
     if (strcmp(state, "committed") == 0) {
-        json_t *reply = json_object_get(answer, "reply");
-        if (strcmp(convert_text(reply, "code"), "ok") == 0) {
-            entry->reply = json_incref(reply);
+        if (answer_is(answer, "reply.code", "ok")) {
+            entry->reply = json_incref(answer_at(answer, "reply").json);
             settled = OUTBOX_ACCEPTED;
         }
-    } else if (!is_for_good(code)) {
+    } else if (!is_permanent(code)) {
         agent_fail(result, "%s", conclave_code_text(code));
         settled = OUTBOX_UNKNOWN;
     }
-    json_decref(answer);
     return settled;
 }
 
@@ -79,6 +74,10 @@ enum outbox_settled outbox_settle(struct agent *agent, struct outbox_entry *entr
                                                      entry->command.size, &reply);
     if (code == CONCLAVE_OK) {
         entry->reply = convert_packed_to_json(slice_of(reply.data, reply.size));
+        if (entry->reply == NULL) {
+            agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
+            return OUTBOX_UNKNOWN;
+        }
         return OUTBOX_ACCEPTED;
     }
     if (reply.size > 0 && reply_is_provisional(slice_of(reply.data, reply.size))) {
@@ -133,7 +132,7 @@ bool outbox_withdraw(struct agent *agent, const struct outbox_entry *entry,
     buffer_close(&command);
     /* If the cluster refuses the key, the nonce stays unused, and the original command could still
      * take effect. */
-    if (reply.size > 0 && (code == CONCLAVE_EXPIRED || !is_for_good(code))) {
+    if (reply.size > 0 && (code == CONCLAVE_EXPIRED || !is_permanent(code))) {
         return true;
     }
     agent_fail(result, "%s", conclave_code_text(code));
@@ -149,13 +148,12 @@ uint64_t outbox_undecided_since(struct agent *agent, const struct outbox_entry *
     if (!decode(entry, &envelope, result)) {
         return 0;
     }
-    json_t *answer = ask_request(agent, envelope.nonce, result);
+    struct answer answer = ask_request(agent, envelope.nonce, result);
     /* The nonce begins with the time of signing (docs/reference/PROTOCOL.md, "Commands"). */
     for (size_t i = 0; i < sizeof signed_ms; i++) {
         signed_ms = signed_ms << 8u | envelope.nonce.data[i];
     }
     envelope_close(&envelope);
-    bool is_undecided = strcmp(convert_text(answer, "state"), "absent") == 0;
-    json_decref(answer);
+    bool is_undecided = answer_is(answer, "state", "absent");
     return is_undecided ? signed_ms : 0;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "agents/agent.h"
+#include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
 #include "discussion/discussion.h"
@@ -24,114 +25,102 @@ static json_t *message(const char *text)
                      text);
 }
 
-/* Sets the result to the two messages: `task`, the instructions, and `data`, which is released. */
-static void answer(struct mcp_result *result, const struct mcp_prompt *prompt, const char *task,
-                   json_t *data)
+/* Sets the result to the two messages: `task`, the instructions, and `data`. Does nothing after a
+ * failure. */
+static void set_messages(struct mcp_result *result, const struct mcp_prompt *prompt,
+                         const char *task, struct answer data)
 {
-    char *text = json_dumps(data, JSON_COMPACT);
-    ASSERT(text != NULL);
-    result->value = json_pack("{s:s, s:[o, o]}", "description", prompt->description, "messages",
-                              message(task), message(text));
-    free(text);
-    json_decref(data);
+    if (result->outcome == MCP_DONE) {
+        result->value = json_pack("{s:s, s:[o, o]}", "description", prompt->description, "messages",
+                                  message(task), message(quote_dump(data, 0)));
+    }
 }
 
 /* --- Data --- */
 
-/* Runs a tool that queries the cluster, and releases `arguments`. Returns its result as a new
- * reference. On failure returns NULL and sets `result` to the error. */
-static json_t *read_with(struct agent *agent, const char *name, json_t *arguments,
-                         struct mcp_result *result)
+/* Runs a tool that queries the cluster, and takes the reference to `arguments`. Returns the tool's
+ * result. It is missing if this or an earlier step has failed, which sets `result` to the error. */
+static struct answer read_with(struct agent *agent, const char *name, json_t *arguments,
+                               struct mcp_result *result)
 {
+    struct scope *scope = agent_scope(agent);
     struct mcp_result read = {.outcome = MCP_DONE};
-    const struct mcp_call call = {.name = name, .arguments = arguments};
+    const struct mcp_call call = {.name = name, .arguments = scope_json(scope, arguments)};
     size_t i = 0;
     while (strcmp(agent_reading[i].name, name) != 0) {
         i++;
         ASSERT(i < agent_reading_count);
     }
-    agent_reading[i].run(agent, &agent_reading[i], &call, &read);
+    if (result->outcome == MCP_DONE) {
+        agent_reading[i].run(agent, &agent_reading[i], &call, &read);
+    }
     if (read.outcome != MCP_DONE) {
         agent_fail(result, "%s", read.problem);
     }
-    json_decref(arguments);
-    return read.value;
+    return read.value == NULL ? answer_borrow(scope, NULL) : answer_own(scope, read.value);
 }
 
-/* Returns the comments on a subject as {on, items, next}, at most `pages` pages of them. `next` is
- * missing if there are no further comments. */
-static json_t *read_thread(struct agent *agent, const char *on, unsigned pages,
-                           struct mcp_result *result)
+/* Returns the comments on a subject as {on, items, next}, from at most `pages` calls of the tool
+ * comment_list. `next` is missing if there are no further comments. */
+static struct answer read_thread(struct agent *agent, const char *on, unsigned pages,
+                                 struct mcp_result *result)
 {
-    json_t *thread = json_pack("{s:s, s:[]}", "on", on, "items");
-    json_t *arguments = json_pack("{s:s}", "on", on);
-    for (unsigned page = 0; page < pages; page++) {
-        json_t *comments = read_with(agent, "comment_list", json_copy(arguments), result);
-        json_t *next = json_object_get(comments, "next");
-        if (comments != NULL) {
-            (void)json_array_extend(json_object_get(thread, "items"),
-                                    json_object_get(comments, "items"));
-            (void)json_object_del(thread, "next");
-        }
-        if (next == NULL) {
-            json_decref(comments);
-            break;
-        }
-        (void)json_object_set(thread, "next", next);
-        (void)json_object_update(arguments, next);
-        json_decref(comments);
-    }
-    json_decref(arguments);
-    if (result->outcome != MCP_DONE) {
-        json_decref(thread);
-        return NULL;
+    struct answer thread =
+        answer_own(agent_scope(agent), json_pack("{s:s, s:[]}", "on", on, "items"));
+    struct answer next = answer_borrow(thread.scope, NULL);
+    do {
+        json_t *arguments =
+            json_pack("{s:s, s:O*}", "on", on, "after", answer_at(next, "after").json);
+        struct answer comments = read_with(agent, "comment_list", arguments, result);
+        (void)json_array_extend(answer_at(thread, "items").json, answer_at(comments, "items").json);
+        next = answer_at(comments, "next");
+    } while (next.json != NULL && --pages > 0);
+    if (next.json != NULL) {
+        (void)json_object_set(thread.json, "next", next.json);
     }
     return thread;
 }
 
-/* Adds the first page of comments on a subject to `threads`. Adds nothing if there are no comments,
- * or if `threads` has them already. */
-static bool add_thread(struct agent *agent, const char *kind, const char *id, json_t *threads,
+/* Adds the first page of comments on a subject to `threads`. Adds nothing if the subject is "", if
+ * there are no comments, or if `threads` has them already. */
+static void add_thread(struct agent *agent, const char *on, struct answer threads,
                        struct mcp_result *result)
 {
-    char on[sizeof "decision//" + 2u * LIMIT_ID_BYTES];
-    (void)snprintf(on, sizeof on, "%s/%s", kind, id);
-    for (size_t i = 0; i < json_array_size(threads); i++) {
-        if (strcmp(convert_text(json_array_get(threads, i), "on"), on) == 0) {
-            return true;
+    if (on[0] == '\0') {
+        return;
+    }
+    answer_foreach (thread, threads, "") {
+        if (answer_is(thread, "on", on)) {
+            return;
         }
     }
-    json_t *thread = read_thread(agent, on, 1, result);
-    if (json_array_size(json_object_get(thread, "items")) > 0) {
-        (void)json_array_append(threads, thread);
+    struct answer thread = read_thread(agent, on, 1, result);
+    if (answer_count(thread, "items") > 0) {
+        (void)json_array_append(threads.json, thread.json);
     }
-    json_decref(thread);
-    return result->outcome == MCP_DONE;
 }
 
 /* Returns a part of a poll without the votes. `after` is the hash of the previous part, or empty
  * for the first one. `only` is the id of the question to return; NULL: all questions. */
-static json_t *read_part(struct agent *agent, const char *id, const char *after, const char *only,
-                         struct mcp_result *result)
+static struct answer read_part(struct agent *agent, const char *id, const char *after,
+                               const char *only, struct mcp_result *result)
 {
     json_t *arguments = json_pack("{s:s, s:s}", "id", id, "after", after);
-    json_t *part = read_with(agent, "poll_get", arguments, result);
-    json_t *questions = json_object_get(part, "questions");
-    for (size_t i = json_array_size(questions); i-- > 0;) {
-        json_t *question = json_array_get(questions, i);
-        (void)json_object_del(question, "count");
-        if (only != NULL && strcmp(convert_text(question, "question"), only) != 0) {
-            (void)json_array_remove(questions, i);
+    struct answer part = read_with(agent, "poll_get", arguments, result);
+    struct answer questions = answer_at(part, "questions");
+    for (size_t i = answer_count(questions, ""); i-- > 0;) {
+        struct answer question = answer_item(questions, i);
+        (void)json_object_del(question.json, "count");
+        if (only != NULL && !answer_is(question, "question", only)) {
+            (void)json_array_remove(questions.json, i);
         }
     }
-    if (part != NULL) {
-        (void)json_object_del(part, "count");
-    }
+    (void)json_object_del(part.json, "count");
     return part;
 }
 
 /* Returns whether a part contains a piece of the i-th question. */
-static bool is_in_part(const json_t *shown, size_t i, unsigned part)
+static bool is_in_part(struct answer shown, size_t i, unsigned part)
 {
     struct shown_walk walk = {.poll = shown};
     struct shown_item item;
@@ -145,75 +134,47 @@ static bool is_in_part(const json_t *shown, size_t i, unsigned part)
 
 /* Returns a poll with only its i-th question, which can extend over several parts. `shown` is the
  * result of shown_read. */
-static json_t *read_question(struct agent *agent, const json_t *shown, size_t i,
-                             struct mcp_result *result)
+static struct answer read_question(struct agent *agent, struct answer shown, size_t i,
+                                   struct mcp_result *result)
 {
-    const char *id = convert_text(shown, "id");
-    const json_t *question = json_array_get(json_object_get(shown, "questions"), i);
-    json_t *poll = NULL;
+    const char *question = answer_text(answer_item(answer_at(shown, "questions"), i), "question");
+    struct answer poll = answer_borrow(shown.scope, NULL);
     for (unsigned part = 1; part <= shown_part_count(shown) && result->outcome == MCP_DONE;
          part++) {
-        char after[SHOWN_BYTES] = "";
         if (!is_in_part(shown, i, part)) {
             continue;
         }
-        if (part > 1) {
-            shown_part_name(shown, part - 1, after);
-        }
-        json_t *read = read_part(agent, id, after, convert_text(question, "question"), result);
-        if (poll == NULL) {
-            poll = json_incref(read);
+        const char *after = part > 1 ? shown_part_name(shown, part - 1) : "";
+        struct answer read = read_part(agent, answer_text(shown, "id"), after, question, result);
+        if (poll.json == NULL) {
+            poll = read;
         } else {
-            (void)json_array_extend(json_object_get(poll, "questions"),
-                                    json_object_get(read, "questions"));
+            (void)json_array_extend(answer_at(poll, "questions").json,
+                                    answer_at(read, "questions").json);
         }
-        json_decref(read);
-    }
-    if (result->outcome != MCP_DONE) {
-        json_decref(poll);
-        return NULL;
     }
     /* Remove `seen`, with which the agent could vote on questions that it has not read. */
-    (void)json_object_del(poll, "seen");
-    (void)json_object_del(poll, "part");
-    (void)json_object_del(poll, "next");
+    (void)json_object_del(poll.json, "seen");
+    (void)json_object_del(poll.json, "part");
+    (void)json_object_del(poll.json, "next");
     return poll;
 }
 
-/* Adds the comments on the proposals that a question and its options are about. */
-static bool add_question_threads(struct agent *agent, const json_t *question, json_t *threads,
-                                 struct mcp_result *result)
+/* Adds the comments on a poll, and on the proposals of its questions and options. A failure sets
+ * `result` to the error. */
+static void add_discussion(struct agent *agent, struct answer poll, struct mcp_result *result)
 {
-    const json_t *options = json_object_get(question, "options");
-    const char *proposal = convert_text(question, "proposal");
-    bool good = proposal[0] == '\0' || add_thread(agent, "proposal", proposal, threads, result);
-    for (size_t i = 0; good && i < json_array_size(options); i++) {
-        proposal = convert_text(json_array_get(options, i), "proposal");
-        good = proposal[0] == '\0' || add_thread(agent, "proposal", proposal, threads, result);
+    struct answer threads = answer_own(poll.scope, json_array());
+    add_thread(agent, answer_format(poll, "[poll/{id}]"), threads, result);
+    answer_foreach (question, poll, "questions") {
+        add_thread(agent, answer_format(question, "[proposal/{proposal}]"), threads, result);
+        answer_foreach (option, question, "options") {
+            add_thread(agent, answer_format(option, "[proposal/{proposal}]"), threads, result);
+        }
     }
-    return good;
-}
-
-/* Adds the comments on the poll and on the proposals of its questions to `data`, and returns it. On
- * failure releases `data`, returns NULL and sets `result` to the error. */
-static json_t *add_discussion(struct agent *agent, json_t *data, struct mcp_result *result)
-{
-    json_t *threads = json_array();
-    const json_t *questions = json_object_get(data, "questions");
-    bool good = data != NULL &&
-                add_thread(agent, "poll", convert_text(data, "id"), threads, result);
-    for (size_t i = 0; good && i < json_array_size(questions); i++) {
-        good = add_question_threads(agent, json_array_get(questions, i), threads, result);
+    if (answer_count(threads, "") > 0) {
+        (void)json_object_set(poll.json, "discussion", threads.json);
     }
-    if (good && json_array_size(threads) > 0) {
-        (void)json_object_set(data, "discussion", threads);
-    }
-    json_decref(threads);
-    if (!good) {
-        json_decref(data);
-        return NULL;
-    }
-    return data;
 }
 
 /* --- The prompts --- */
@@ -239,11 +200,9 @@ static void run_review_poll(void *context, const struct mcp_prompt *prompt,
                             const struct mcp_call *call, struct mcp_result *result)
 {
     struct agent *agent = context;
-    json_t *poll = read_part(agent, convert_text(call->arguments, "poll"), "", NULL, result);
-    json_t *data = add_discussion(agent, poll, result);
-    if (data != NULL) {
-        answer(result, prompt, review_task, data);
-    }
+    struct answer poll = read_part(agent, convert_text(call->arguments, "poll"), "", NULL, result);
+    add_discussion(agent, poll, result);
+    set_messages(result, prompt, review_task, poll);
 }
 
 static const char rationale_task[] =
@@ -259,44 +218,39 @@ static const char rationale_task[] =
     "do not vote yet.\n"
     "\n" QUOTES;
 
-/* Returns the question with this id, and sets `i` to its position in the poll. If there is none,
- * returns NULL and sets `result` to the error. */
-static const json_t *find_question(const json_t *poll, const char *id, size_t *i,
-                                   struct mcp_result *result)
+/* Sets `i` to the position of a question in the poll. If there is no question with this id, returns
+ * false and sets `result` to the error. */
+static bool find_question(struct answer poll, const char *id, size_t *i, struct mcp_result *result)
 {
-    char ids[MCP_PROBLEM_BYTES / 2] = "";
-    const json_t *questions = json_object_get(poll, "questions");
-    for (*i = 0; *i < json_array_size(questions); (*i)++) {
-        const json_t *question = json_array_get(questions, *i);
-        const char *other = convert_text(question, "question");
-        size_t used = strlen(ids);
-        if (strcmp(other, id) == 0) {
-            return question;
+    struct builder ids = builder_begin(poll.scope);
+    answer_foreach (question, poll, "questions") {
+        if (answer_is(question, "question", id)) {
+            *i = question_index;
+            return true;
         }
-        (void)snprintf(ids + used, sizeof ids - used, "%s%s", *i == 0 ? "" : ", ", other);
+        builder_add_item(&ids, ", ", answer_text(question, "question"));
     }
-    agent_fail(result, "the poll %s has no such question; it has: %s", convert_text(poll, "id"),
-               ids);
-    return NULL;
+    agent_fail(result, "the poll %s has no such question; it has: %.1023s", answer_text(poll, "id"),
+               ids.text);
+    return false;
 }
 
 /* Returns whether a text is a valid answer to the question. If not, sets `result` to the error. */
-static bool check_answer(struct scope *scope, const json_t *question, const char *text,
-                         struct mcp_result *result)
+static bool check_answer(struct answer question, const char *text, struct mcp_result *result)
 {
-    const json_t *rule = json_object_get(question, "rule");
+    struct answer rule = answer_at(question, "rule");
     if (strcmp(text, "abstain") == 0) {
         return true;
     }
-    if (option_question(answer_borrow(scope, question))) {
+    if (option_question(question)) {
         const char *problem;
-        json_t *answer = option_answer_parse(answer_borrow(scope, question), NULL, text, &problem);
+        json_t *answer = option_answer_parse(question, NULL, text, &problem);
         if (answer == NULL) {
             agent_fail(result, "`answer`: %s", problem);
         }
         return result->outcome == MCP_DONE;
     }
-    if (strcmp(convert_text(question, "method"), "score") != 0) {
+    if (!answer_is(question, "method", "score")) {
         if (strcmp(text, "yes") != 0 && strcmp(text, "no") != 0) {
             agent_fail(result, "`answer` must be yes, no or abstain");
             return false;
@@ -305,10 +259,10 @@ static bool check_answer(struct scope *scope, const json_t *question, const char
     }
     char *end;
     long long score = strtoll(text, &end, 10);
-    if (end == text || *end != '\0' || score < convert_i64(rule, "min") ||
-        score > convert_i64(rule, "max")) {
+    if (end == text || *end != '\0' || score < answer_i64(rule, "min") ||
+        score > answer_i64(rule, "max")) {
         agent_fail(result, "`answer` must be abstain, or a number from %lld to %lld",
-                   (long long)convert_i64(rule, "min"), (long long)convert_i64(rule, "max"));
+                   (long long)answer_i64(rule, "min"), (long long)answer_i64(rule, "max"));
         return false;
     }
     return true;
@@ -320,32 +274,30 @@ static void run_write_rationale(void *context, const struct mcp_prompt *prompt,
     struct agent *agent = context;
     const char *given = convert_text(call->arguments, "answer");
     size_t i = 0;
-    json_t *poll = shown_read(agent, convert_text(call->arguments, "poll"), result);
-    const json_t *question =
-        poll == NULL ? NULL
-                     : find_question(poll, convert_text(call->arguments, "question"), &i, result);
-    if (question != NULL &&
-        !rationale_of(answer_borrow(&agent->scope, question), true, false).is_allowed) {
-        agent_fail(result, "this question takes no rationale: its policy does not accept any");
-    } else if (question != NULL &&
-               (given[0] == '\0' || check_answer(&agent->scope, question, given, result))) {
-        char first[256] = "Decide how you would answer the question in the next message, and write "
-                          "the reason for your answer.";
-        char task[sizeof first + sizeof rationale_task];
-        if (given[0] != '\0') {
-            (void)snprintf(first, sizeof first,
-                           "Write the reason for the answer `%s` to the question in the next "
-                           "message.",
-                           given);
-        }
-        (void)snprintf(task, sizeof task, "%s%s", first, rationale_task);
-        json_t *data = read_question(agent, poll, i, result);
-        data = add_discussion(agent, data, result);
-        if (data != NULL) {
-            answer(result, prompt, task, data);
-        }
+    struct answer poll = shown_read(agent, convert_text(call->arguments, "poll"), result);
+    if (poll.json == NULL ||
+        !find_question(poll, convert_text(call->arguments, "question"), &i, result)) {
+        return;
     }
-    json_decref(poll);
+    struct answer question = answer_item(answer_at(poll, "questions"), i);
+    if (!rationale_of(question, true, false).is_allowed) {
+        agent_fail(result, "this question takes no rationale: its policy does not accept any");
+        return;
+    }
+    if (given[0] != '\0' && !check_answer(question, given, result)) {
+        return;
+    }
+    const char *first =
+        given[0] == '\0'
+            ? "Decide how you would answer the question in the next message, and write the reason "
+              "for your answer."
+            : scope_format(
+                  poll.scope,
+                  "Write the reason for the answer `%s` to the question in the next message.",
+                  given);
+    struct answer data = read_question(agent, poll, i, result);
+    add_discussion(agent, data, result);
+    set_messages(result, prompt, scope_format(poll.scope, "%s%s", first, rationale_task), data);
 }
 
 static const char summary_task[] =
@@ -367,22 +319,16 @@ static void run_summarize(void *context, const struct mcp_prompt *prompt,
 {
     struct agent *agent = context;
     struct discussion subject;
-    if (discussion_find(agent->cli, &agent->scope, convert_text(call->arguments, "on"), &subject) !=
-        0) {
-        agent_take_error(agent, result);
+    if (discussion_find(agent->cli, agent_scope(agent), convert_text(call->arguments, "on"),
+                        &subject) != 0) {
+        agent_read_error(agent, result);
         return;
     }
-    const char *on = subject.on;
-    json_t *thread = read_thread(agent, on, THREAD_PAGES, result);
-    if (thread == NULL) {
-        return;
+    struct answer thread = read_thread(agent, subject.on, THREAD_PAGES, result);
+    if (result->outcome == MCP_DONE && answer_count(thread, "items") == 0) {
+        agent_fail(result, "nobody has commented on %s yet", subject.on);
     }
-    if (json_array_size(json_object_get(thread, "items")) > 0) {
-        answer(result, prompt, summary_task, thread);
-    } else {
-        agent_fail(result, "nobody has commented on %s yet", on);
-        json_decref(thread);
-    }
+    set_messages(result, prompt, summary_task, thread);
 }
 
 static const struct mcp_argument review_arguments[] = {

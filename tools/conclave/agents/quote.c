@@ -8,7 +8,7 @@
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
 #include "common/codec/text.h"
-#include "common/json/convert.h"
+#include "voting/option_answer.h"
 
 #define PRECISE_MAX (1ull << 53u) /* JSON parsers may round larger numbers */
 
@@ -31,18 +31,15 @@ static bool is_word(const char *text)
     return text[strspn(text, word_letters)] == '\0';
 }
 
-const char *quote_word(const json_t *from, const char *name)
+const char *quote_word(struct answer from, const char *name)
 {
-    const char *text = convert_text(from, name);
+    const char *text = answer_text(from, name);
     return is_word(text) ? text : "?";
 }
 
-const char *quote_choice(const json_t *from, const char *name, char text[OPTION_ANSWER_BYTES])
+const char *quote_choice(struct answer from, const char *name)
 {
-    struct scope scope = {0};
-    (void)snprintf(text, OPTION_ANSWER_BYTES, "%s",
-                   option_answer_text(answer_field(answer_borrow(&scope, from), name)));
-    scope_clear(&scope);
+    const char *text = option_answer_text(answer_field(from, name));
     /* Ids are separated by commas and `=`. There are no spaces, so this cannot be a sentence. */
     for (const char *at = text; *at != '\0'; at++) {
         if (strchr(word_letters, *at) == NULL && *at != ',' && *at != '=') {
@@ -52,60 +49,67 @@ const char *quote_choice(const json_t *from, const char *name, char text[OPTION_
     return text;
 }
 
-json_t *quote_slice(struct slice text, const char *by)
+json_t *quote_choices(struct answer ballot)
 {
-    char *safe = text_safe_copy(text, TEXT_LINES);
-    json_t *quote = json_pack("{s:s, s:s}", "quote", safe == NULL ? "" : safe, "by",
-                              by[0] != '\0' && is_word(by) ? by : QUOTE_SOMEBODY);
-    memory_free(safe);
-    return quote;
-}
-
-json_t *quote_text(const char *text, const char *by)
-{
-    return quote_slice(slice_of_text(text), by);
-}
-
-static json_t *word_value(const json_t *value)
-{
-    const char *text = json_string_value(value);
-    if (json_is_boolean(value) || json_is_integer(value)) {
-        return json_incref((json_t *)(uintptr_t)value);
+    json_t *choices = json_object();
+    answer_foreach (answer, ballot, "answers") {
+        (void)json_object_set_new(choices, quote_word(answer, "q"),
+                                  json_string(quote_choice(answer, "a")));
     }
-    if (json_is_array(value) && json_array_size(value) > 0) {
+    return choices;
+}
+
+json_t *quote_integer(struct answer from, const char *path)
+{
+    return json_integer((json_int_t)answer_u64(from, path));
+}
+
+json_t *quote_slice(struct scope *scope, struct slice text, const char *by)
+{
+    const char *safe = scope_own(scope, text_safe_copy(text, TEXT_LINES), memory_free);
+    return json_pack("{s:s, s:s}", "quote", safe == NULL ? "" : safe, "by",
+                     by[0] != '\0' && is_word(by) ? by : QUOTE_SOMEBODY);
+}
+
+json_t *quote_text(struct scope *scope, const char *text, const char *by)
+{
+    return quote_slice(scope, slice_of_text(text), by);
+}
+
+static json_t *word_value(struct answer value)
+{
+    const char *text = answer_text(value, "");
+    if (json_is_boolean(value.json) || json_is_integer(value.json)) {
+        return json_incref(value.json);
+    }
+    if (json_array_size(value.json) > 0) {
         json_t *list = json_array();
-        for (size_t i = 0; i < json_array_size(value); i++) {
-            json_t *item = word_value(json_array_get(value, i));
-            if (item != NULL) {
-                (void)json_array_append_new(list, item);
-            }
+        answer_foreach (item, value, "") {
+            (void)json_array_append_new(list, word_value(item)); /* skips NULL */
         }
         return list;
     }
-    if (text == NULL || text[0] == '\0') {
+    if (text[0] == '\0') {
         return NULL;
     }
-    return is_word(text) ? json_string(text) : quote_text(text, QUOTE_SOMEBODY);
+    return is_word(text) ? json_string(text) : quote_text(value.scope, text, QUOTE_SOMEBODY);
 }
 
-static json_t *number_value(const json_t *value)
+static json_t *number_value(struct answer value)
 {
     uint64_t number;
-    const char *text = json_string_value(value);
-    if (text == NULL || !decimal_parse_u64(text, &number)) {
+    const char *text = answer_text(value, "");
+    if (!decimal_parse_u64(text, &number)) {
         return word_value(value);
     }
     return number < PRECISE_MAX ? json_integer((json_int_t)number) : json_string(text);
 }
 
-static json_t *time_value(const json_t *value)
+static json_t *time_value(struct answer value)
 {
     char text[32];
-    uint64_t time_ms = (uint64_t)json_integer_value(value);
+    uint64_t time_ms = answer_u64(value, "");
     struct tm parts;
-    if (json_is_string(value) && !decimal_parse_u64(json_string_value(value), &time_ms)) {
-        return NULL;
-    }
     if (time_ms == 0) {
         return NULL;
     }
@@ -120,46 +124,45 @@ static json_t *time_value(const json_t *value)
 
 /* Converts the fields of `from` that `names` lists, and adds them to `to`. Leaves out fields for
  * which `convert` returns NULL. */
-static void copy_fields(json_t *to, const json_t *from, const char *names,
-                        json_t *(*convert)(const json_t *value))
+static void copy_fields(json_t *to, struct answer from, const char *names,
+                        json_t *(*convert)(struct answer value))
 {
-    char name[64];
+    struct scope scope = {.parent = from.scope};
     for (const char *at = names; *at != '\0'; at += strspn(at, " ")) {
         size_t size = strcspn(at, " ");
-        ASSERT(size > 0 && size < sizeof name);
-        memcpy(name, at, size);
-        name[size] = '\0';
-        json_t *value = convert(json_object_get(from, name));
+        json_t *value = convert(answer_borrow(&scope, json_object_getn(from.json, at, size)));
         if (value != NULL) {
-            (void)json_object_set_new(to, name, value);
+            (void)json_object_setn_new(to, at, size, value);
         }
         at += size;
     }
+    scope_clear(&scope);
 }
 
-void quote_words(json_t *to, const json_t *from, const char *names)
+void quote_words(json_t *to, struct answer from, const char *names)
 {
     copy_fields(to, from, names, word_value);
 }
 
-void quote_numbers(json_t *to, const json_t *from, const char *names)
+void quote_numbers(json_t *to, struct answer from, const char *names)
 {
     copy_fields(to, from, names, number_value);
 }
 
-void quote_times(json_t *to, const json_t *from, const char *names)
+void quote_times(json_t *to, struct answer from, const char *names)
 {
     copy_fields(to, from, names, time_value);
 }
 
-void quote_texts(json_t *to, const json_t *from, const char *names, const char *by)
+void quote_texts(json_t *to, struct answer from, const char *names, const char *by)
 {
     const char *name;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)from, name, value)
+    json_object_foreach(from.json, name, value)
     {
         if (json_string_length(value) > 0 && arguments_has(names, name)) {
-            (void)json_object_set_new(to, name, quote_text(json_string_value(value), by));
+            (void)json_object_set_new(to, name,
+                                      quote_text(from.scope, json_string_value(value), by));
         }
     }
 }
@@ -168,12 +171,12 @@ void quote_texts(json_t *to, const json_t *from, const char *names, const char *
 
 /* Finds the first text of a member in `message`, and sets `size` to its length. All strings in
  * `details` that cannot be ids are texts of members. Returns NULL if the message has none. */
-static const char *find_text(const char *message, const json_t *details, size_t *size)
+static const char *find_text(const char *message, struct answer details, size_t *size)
 {
     const char *first = NULL;
     const char *name;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)details, name, value)
+    json_object_foreach(details.json, name, value)
     {
         const char *text = json_string_value(value);
         const char *at = text == NULL || is_word(text) ? NULL : strstr(message, text);
@@ -185,37 +188,38 @@ static const char *find_text(const char *message, const json_t *details, size_t 
     return first;
 }
 
-void quote_message(const char *message, const json_t *details, char text[QUOTE_MESSAGE_BYTES])
+const char *quote_message(const char *message, struct answer details)
 {
-    size_t used = 0;
+    struct builder text = builder_begin(details.scope);
     size_t size;
     const char *at;
-    text[0] = '\0';
-    while (used < QUOTE_MESSAGE_BYTES && (at = find_text(message, details, &size)) != NULL) {
-        json_t *quote = quote_slice(slice_of(at, size), QUOTE_SOMEBODY);
-        char *json = json_dumps(quote, JSON_COMPACT);
+    while (text.size < QUOTE_MESSAGE_BYTES && (at = find_text(message, details, &size)) != NULL) {
+        json_t *quote = quote_slice(details.scope, slice_of(at, size), QUOTE_SOMEBODY);
         bool in_quotes = at > message && at[-1] == '"' && at[size] == '"';
-        used += (size_t)snprintf(text + used, QUOTE_MESSAGE_BYTES - used, "%.*s%s",
-                                 (int)(at - message) - in_quotes, message,
-                                 json == NULL ? "" : json);
-        free(json);
-        json_decref(quote);
+        builder_add_slice(&text, slice_of(message, (size_t)(at - message) - in_quotes));
+        builder_add(&text, quote_dump(answer_own(details.scope, quote), 0));
         message = at + size + in_quotes;
     }
-    if (used < QUOTE_MESSAGE_BYTES) {
-        (void)snprintf(text + used, QUOTE_MESSAGE_BYTES - used, "%s", message);
-    }
+    builder_add(&text, message);
+    builder_cut(&text, text.size < QUOTE_MESSAGE_BYTES ? text.size : QUOTE_MESSAGE_BYTES - 1);
+    return text.text;
 }
 
-json_t *quote_answer(const json_t *answer, const char *by)
+const char *quote_dump(struct answer value, size_t flags)
+{
+    const char *text = scope_own(value.scope, json_dumps(value.json, JSON_COMPACT | flags), free);
+    return text == NULL ? "" : text;
+}
+
+json_t *quote_answer(struct answer answer, const char *by)
 {
     json_t *copy = json_object();
     const char *name;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)answer, name, value)
+    json_object_foreach(answer.json, name, value)
     {
         if (json_is_object(value)) {
-            (void)json_object_set_new(copy, name, quote_answer(value, by));
+            (void)json_object_set_new(copy, name, quote_answer(answer_field(answer, name), by));
         } else if (arguments_has(reply_words, name)) {
             quote_words(copy, answer, name);
         } else if (arguments_has(reply_numbers, name)) {

@@ -11,15 +11,7 @@
 #ifndef AGENTS_QUOTE_H
 #define AGENTS_QUOTE_H
 
-#include <conclave/limits.h>
-#include <jansson.h>
-
-#include "common/base/assert.h"
-#include "common/base/slice.h"
-#include "voting/option_answer.h"
-
-/* Enough for any answer: each option and `none` with a separator and ":approve". */
-#define OPTION_ANSWER_BYTES ((LIMIT_OPTIONS + 1u) * (LIMIT_ID_BYTES + 9u) + 1u)
+#include "client/answer/answer.h"
 
 /* The author of a text if the cluster's answer does not name one. */
 #define QUOTE_SOMEBODY "a member"
@@ -33,31 +25,41 @@
  *   quote_times     converts milliseconds since 1970 to strings such as "2026-12-22T17:00:00Z".
  *                   Leaves out the time 0.
  *   quote_texts     converts texts to quotes of the member `by`. */
-void quote_words(json_t *to, const json_t *from, const char *names);
-void quote_numbers(json_t *to, const json_t *from, const char *names);
-void quote_times(json_t *to, const json_t *from, const char *names);
-void quote_texts(json_t *to, const json_t *from, const char *names, const char *by);
+void quote_words(json_t *to, struct answer from, const char *names);
+void quote_numbers(json_t *to, struct answer from, const char *names);
+void quote_times(json_t *to, struct answer from, const char *names);
+void quote_texts(json_t *to, struct answer from, const char *names, const char *by);
+
+/* Converts the number at `path` to a new JSON integer. A missing number is 0. */
+json_t *quote_integer(struct answer from, const char *path) MUST_USE;
 
 /* Returns an id or enum value, to be used in a sentence or as the name of a field. Returns "?" if
  * it has characters that ids cannot have, or "" if the field is missing. */
-const char *quote_word(const json_t *from, const char *name);
+const char *quote_word(struct answer from, const char *name);
 
 /* Returns an answer, a veto or a review of a ballot as people type it: "yes", "7" or "fox=owl,cat".
  * Returns "?" if it has characters that answers cannot have, or "" if the field is missing. */
-const char *quote_choice(const json_t *from, const char *name, char text[OPTION_ANSWER_BYTES]);
+const char *quote_choice(struct answer from, const char *name);
+
+/* Returns the answers of a ballot as a new object {question: answer}, without the reasons. */
+json_t *quote_choices(struct answer ballot) MUST_USE;
 
 /* Return {quote, by} as a new reference. If `by` is empty or not an id, uses QUOTE_SOMEBODY. */
-json_t *quote_text(const char *text, const char *by) MUST_USE;
-json_t *quote_slice(struct slice text, const char *by) MUST_USE;
+json_t *quote_text(struct scope *scope, const char *text, const char *by) MUST_USE;
+json_t *quote_slice(struct scope *scope, struct slice text, const char *by) MUST_USE;
 
-/* Writes an error message of the cluster to `text`. The message can contain texts of members, such
- * as a heading that a reason must have. They are also in `details` (common/codec/refusal.h), by
- * which this function finds them in the message and replaces them with quotes in JSON. */
+/* Returns an error message of the cluster for an agent. The message can contain texts of members,
+ * such as a heading that a reason must have. They are also in `details` (common/codec/refusal.h),
+ * by which this function finds them in the message and replaces them with quotes in JSON. The
+ * result is cut to fewer than QUOTE_MESSAGE_BYTES. */
 #define QUOTE_MESSAGE_BYTES 2048u
-void quote_message(const char *message, const json_t *details, char text[QUOTE_MESSAGE_BYTES]);
+const char *quote_message(const char *message, struct answer details) MUST_USE;
+
+/* Returns a value as compact JSON text. `flags` are further flags of json_dumps. */
+const char *quote_dump(struct answer value, size_t flags) MUST_USE;
 
 /* Copies the cluster's reply to a command. Strings become quotes of the member `by`, except in the
  * fields for ids, enum values and numbers, which quote.c lists. */
-json_t *quote_answer(const json_t *answer, const char *by) MUST_USE;
+json_t *quote_answer(struct answer answer, const char *by) MUST_USE;
 
 #endif

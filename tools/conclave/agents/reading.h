@@ -1,18 +1,14 @@
 /* Shared functions of the tools that query the cluster. See agent.h.
  *
  * The tools build their results from single fields of the cluster's answer (quote.h). Polls that
- * `--polls` hides are left out of all lists, and a query for one of them fails. */
+ * `--polls` hides are left out of all lists, and a query for one of them fails.
+ *
+ * A parameter `index` is the log index of the tool's first answer. It is the `since_index` of the
+ * later queries (client/answer/source.h). */
 #ifndef AGENTS_READING_H
 #define AGENTS_READING_H
 
 #include "agents/agent.h"
-
-/* Sends a query as agent_ask does, for tools that send several. `index` is 0 for the first query.
- * For later ones it is the log index of the first answer. Any node that has applied the log up to
- * `index` can answer them (session_query_since). If a query times out, later ones fail immediately,
- * so that the tool does not wait for each of them. */
-json_t *reading_ask(struct agent *agent, const char *method, struct body *params, uint64_t index,
-                    struct mcp_result *result) MUST_USE;
 
 /* Returns the id of the agent's member, or "" if the key file cannot be read. */
 const char *reading_member(struct agent *agent);
@@ -25,59 +21,54 @@ bool reading_may_see(const struct agent *agent, const char *poll, struct mcp_res
 bool reading_sees_subject(const struct agent *agent, const char *subject);
 
 /* Copies a field with a decision's id, such as "lunch/pizza", if the agent may see its poll. */
-void reading_copy_decision(const struct agent *agent, json_t *to, const json_t *from,
+void reading_copy_decision(const struct agent *agent, json_t *to, struct answer from,
                            const char *name);
 
 /* Returns the entry of the agent's member on the roll of a poll, as the query `poll.roll` returns
- * it, or JSON null if the member is not on the roll. On failure returns NULL and sets `result` to
- * the error. `index` is that of reading_ask. */
-json_t *reading_voter(struct agent *agent, const char *poll, uint64_t index,
-                      struct mcp_result *result) MUST_USE;
+ * it. It is missing if the member is not on the roll, and after a failure, which sets `result`. */
+struct answer reading_voter(struct agent *agent, const char *poll, uint64_t index,
+                            struct mcp_result *result) MUST_USE;
 
 /* Returns whether the poll is open and the agent has not voted. In this case the tools hide the
  * votes of others, so that the agent forms its own opinion. `voter` is that of reading_voter. */
-bool reading_is_undecided(const json_t *poll, const json_t *voter);
+bool reading_is_undecided(struct answer poll, struct answer voter);
 
 /* Returns the member who wrote a text of a proposal. This can be a former author, because proposals
  * can be transferred. `proposal` is the answer of the query `proposal.get`. `field` is "title",
  * "category", or "sha256" for the body. */
-const char *reading_writer(const json_t *proposal, const char *field);
+const char *reading_writer(struct answer proposal, const char *field);
 
-/* Writes the id of the member who wrote the title of a subject, or QUOTE_SOMEBODY if that is
- * unknown. The subject is "poll/lunch", "proposal/P-001", "meeting/weekly", "task/7" or
- * "decision/lunch/pizza", which has the title of its poll. `index` is that of reading_ask. */
-#define READING_AUTHOR_BYTES (LIMIT_ID_BYTES + 1u)
-void reading_author(struct agent *agent, const char *subject, uint64_t index,
-                    char author[READING_AUTHOR_BYTES]);
+/* Adds the title of `item` to `shown`, as a quote of the member who wrote the title of `subject`.
+ * The subject is "poll/lunch", "proposal/P-001", "meeting/weekly", "task/7" or
+ * "decision/lunch/pizza", which has the title of its poll. */
+void reading_add_title(struct agent *agent, json_t *shown, struct answer item, const char *subject,
+                       uint64_t index);
 
 /* Adds the track and the current step of a proposal to the result `shown`. Does nothing if the
  * query for them fails, or if `shown` is NULL. */
 void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);
 
-/* Adds the size of a discussion to the result `shown`: {on, comments, open_questions,
- * open_concerns}. `kind` and `id` are its subject, such as "poll" and "lunch". `index` is that of
- * reading_ask. On failure returns false and sets `result` to the error. */
-bool reading_add_discussion(struct agent *agent, json_t *shown, const char *kind, const char *id,
-                            uint64_t index, struct mcp_result *result);
+/* Adds the size of the discussion of a subject, such as "poll/lunch", to the result `shown`: {on,
+ * comments, open_questions, open_concerns}. On failure returns false and sets `result`, which may
+ * be NULL. */
+bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, uint64_t index,
+                            struct mcp_result *result);
 
 /* A query that returns a list in pages. */
 struct reading_list {
     const char *method;
     const char *cursor; /* the field of an item that the query takes as `after` */
-    bool is_numbered;   /* the cursor is a number */
-    /* Converts an item of the cluster's answer for the agent. Returns NULL to leave it out. `index`
-     * is the log index of the page, for reading_ask. */
-    json_t *(*show)(struct agent *agent, const json_t *item, uint64_t index);
+    /* Converts an item of the cluster's answer for the agent. Returns NULL to leave it out. */
+    json_t *(*show)(struct agent *agent, struct answer item, uint64_t index);
+    bool is_newest_first;
 };
 
 /* Runs a tool that returns a list. Sets the result to {items, next: {after}}. `next` has the
  * arguments for the next page, and is missing on the last page. A page ends after `limit` items, or
- * earlier if they are long. `params` has the fields of the query, and is released. */
-void reading_run_list(struct agent *agent, const struct reading_list *list, json_t *params,
+ * earlier if they are long. */
+void reading_run_list(struct agent *agent, const struct agent_tool *tool,
+                      const struct mcp_call *call, const struct reading_list *list,
                       struct mcp_result *result);
-
-/* Returns the arguments of the call that are fields of the tool's query, as a new object. */
-json_t *reading_params(const struct agent_tool *tool, const struct mcp_call *call) MUST_USE;
 
 /* The `run` functions of the tools: reading_todo, reading_poll_list, and so on. */
 #define READING_TOOLS(T) \

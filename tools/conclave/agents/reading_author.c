@@ -8,7 +8,6 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
-#include "common/json/convert.h"
 
 /* The queries for subjects such as "poll/lunch", by the prefix of the subject. */
 static const struct author_source {
@@ -22,90 +21,76 @@ static const struct author_source {
     {"task/", "task.get", "task", true},
 };
 
-/* Queries a subject. Returns the answer, or NULL on failure. */
-static json_t *ask_subject(struct agent *agent, const char *subject, uint64_t index)
+/* Queries a subject. The answer is missing after a failure. */
+static struct answer ask_subject(struct agent *agent, struct scope *scope, const char *subject,
+                                 uint64_t index)
 {
-    struct mcp_result ignored = {.outcome = MCP_DONE};
-    char id[LIMIT_ID_BYTES + 1];
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++) {
         size_t size = strlen(sources[i].prefix);
         if (strncmp(subject, sources[i].prefix, size) == 0) {
-            struct body params;
             const char *rest = subject + size;
-            (void)snprintf(id, sizeof id, "%.*s", (int)strcspn(rest, "/"), rest);
-            body_init(&params);
-            if (sources[i].is_numbered) {
-                body_u64(&params, sources[i].key, strtoull(id, NULL, 10));
-            } else {
-                body_text(&params, sources[i].key, id);
-            }
-            return reading_ask(agent, sources[i].method, &params, index, &ignored);
+            const char *id = scope_copy(scope, slice_of(rest, strcspn(rest, "/")));
+            struct param key = sources[i].is_numbered
+                                   ? param_number(sources[i].key, strtoull(id, NULL, 10))
+                                   : param_text(sources[i].key, id);
+            return agent_ask(agent, NULL, sources[i].method, PARAMS(key), .scope = scope,
+                             .since_index = index);
         }
     }
-    return NULL;
+    return answer_borrow(scope, NULL);
 }
 
-const char *reading_writer(const json_t *proposal, const char *field)
+const char *reading_writer(struct answer proposal, const char *field)
 {
-    const json_t *history = json_object_get(proposal, "history");
-    const char *writer = convert_text(proposal, "author");
+    const char *writer = answer_text(proposal, "author");
     const char *text = NULL;
-    for (size_t i = 0; i < json_array_size(history); i++) {
-        const json_t *revision = json_array_get(history, i);
-        const char *revised = convert_text(revision, field);
-        if (convert_u64(revision, "revision") > convert_u64(proposal, "revision")) {
+    answer_foreach (revision, proposal, "history") {
+        const char *revised = answer_text(revision, field);
+        if (answer_u64(revision, "revision") > answer_u64(proposal, "revision")) {
             break;
         }
         if (text == NULL || strcmp(revised, text) != 0) {
             text = revised;
-            writer = convert_text(revision, "author");
+            writer = answer_text(revision, "author");
         }
     }
     return writer;
 }
 
-/* Writes the member who set the current title of a task, or "" if that is unknown. */
-static void find_title_of_task(struct agent *agent, const json_t *task, uint64_t index,
-                               char author[READING_AUTHOR_BYTES])
+/* Returns the member who set the current title of a task, or "" if that is unknown. */
+static const char *find_task_author(struct agent *agent, struct answer task, uint64_t index)
 {
-    struct mcp_result ignored = {.outcome = MCP_DONE};
-    struct body params;
-    body_init(&params);
-    body_u64(&params, "task", convert_u64(task, "task"));
-    body_u64(&params, "limit", LIMIT_TASK_CHANGES);
-    json_t *history = reading_ask(agent, "task.history", &params, index, &ignored);
-    const json_t *items = json_object_get(history, "items");
-    author[0] = '\0';
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *change = json_array_get(items, i);
-        if (!convert_is_null(change, "title")) {
-            (void)snprintf(author, READING_AUTHOR_BYTES, "%s", convert_text(change, "author"));
-        }
+    struct answer history = agent_ask(agent, NULL, "task.history",
+                                      PARAMS(param_number("task", answer_u64(task, "task")),
+                                             param_number("limit", LIMIT_TASK_CHANGES)),
+                                      .scope = task.scope, .since_index = index);
+    const char *author = "";
+    answer_foreach (change, history, "items") {
+        author = answer_has(change, "title") ? answer_text(change, "author") : author;
     }
-    json_decref(history);
+    return author;
 }
 
-void reading_author(struct agent *agent, const char *subject, uint64_t index,
-                    char author[READING_AUTHOR_BYTES])
+/* Returns the member who wrote the title of a subject, or "" if that is unknown. */
+static const char *find_author(struct agent *agent, struct answer subject, uint64_t index)
 {
-    json_t *answer = ask_subject(agent, subject, index);
-    const json_t *question = json_array_get(json_object_get(answer, "questions"), 0);
-    if (convert_text(answer, "author")[0] == '\0' && !convert_is_null(question, "proposal")) {
+    struct answer question = answer_at(subject, "questions.0");
+    if (answer_is(subject, "author", "") && answer_has(question, "proposal")) {
         /* This poll was opened automatically, and has the title of its only proposal. */
-        struct mcp_result ignored = {.outcome = MCP_DONE};
-        json_t *proposal = shown_proposal(agent, question, index, &ignored);
-        (void)snprintf(author, READING_AUTHOR_BYTES, "%s", convert_text(proposal, "titled_by"));
-        json_decref(proposal);
-    } else if (convert_u64(answer, "changes") > 1) {
-        find_title_of_task(agent, answer, index, author);
-    } else if (convert_u64(answer, "sequence") > 0) {
-        /* The cluster does not report who has changed a meeting. */
-        author[0] = '\0';
-    } else {
-        (void)snprintf(author, READING_AUTHOR_BYTES, "%s", reading_writer(answer, "title"));
+        return answer_text(shown_proposal(agent, question, index, NULL), "titled_by");
     }
-    if (author[0] == '\0') {
-        (void)snprintf(author, READING_AUTHOR_BYTES, "%s", QUOTE_SOMEBODY);
+    if (answer_u64(subject, "changes") > 1) {
+        return find_task_author(agent, subject, index);
     }
-    json_decref(answer);
+    /* The cluster does not report who has changed a meeting. */
+    return answer_u64(subject, "sequence") > 0 ? "" : reading_writer(subject, "title");
+}
+
+void reading_add_title(struct agent *agent, json_t *shown, struct answer item, const char *subject,
+                       uint64_t index)
+{
+    struct scope scope = {.parent = item.scope}; /* a subject can have a long text */
+    quote_texts(shown, item, "title",
+                find_author(agent, ask_subject(agent, &scope, subject, index), index));
+    scope_clear(&scope);
 }

@@ -4,7 +4,6 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
@@ -16,49 +15,47 @@
 /* Returns the message of a refusal, with texts of members as quotes. The reply's `details` identify
  * these texts. Replies of the state machine versions 2 and 3 have no details. For these, returns a
  * fixed text for the code instead of the message. */
-static json_t *show_refusal(const json_t *reply)
+static json_t *show_refusal(struct answer reply)
 {
-    char message[QUOTE_MESSAGE_BYTES];
-    const json_t *details = json_object_get(reply, "details");
-    const char *name = convert_text(reply, "code");
+    struct answer details = answer_at(reply, "details");
+    const char *name = answer_text(reply, "code");
     enum conclave_code code = conclave_code_from_name(name, strlen(name));
-    if (details == NULL) {
+    if (details.json == NULL) {
         return json_string(
             conclave_code_text(code == CONCLAVE_CODE_COUNT ? CONCLAVE_INTERNAL : code));
     }
-    quote_message(convert_text(reply, "message"), details, message);
-    return json_string(message);
+    return json_string(quote_message(answer_text(reply, "message"), details));
 }
 
 void reading_request_status(struct agent *agent, const struct agent_tool *tool,
                             const struct mcp_call *call, struct mcp_result *result)
 {
     (void)tool;
-    struct body params;
-    body_init(&params);
-    if (session_take_request(agent->cli, convert_text(call->arguments, "request"), &params) != 0) {
-        body_close(&params);
-        agent_take_error(agent, result);
+    struct body *params = body_new(agent_scope(agent));
+    if (params == NULL) {
         return;
     }
-    json_t *answer = agent_ask(agent, "request", &params, result);
-    if (answer == NULL) {
+    if (session_take_request(agent->cli, convert_text(call->arguments, "request"), params) != 0) {
+        agent_read_error(agent, result);
         return;
     }
-    const json_t *reply = json_object_get(answer, "reply");
+    struct answer answer = agent_ask(agent, result, "request", PARAMS(param_body(params)));
+    if (answer.json == NULL) {
+        return;
+    }
+    struct answer reply = answer_at(answer, "reply");
     result->value = json_object();
     quote_words(result->value, answer, "state");
     quote_words(result->value, reply, "code");
     quote_times(result->value, reply, "time");
-    if (convert_text(reply, "message")[0] != '\0') {
+    if (answer_text(reply, "message")[0] != '\0') {
         (void)json_object_set_new(result->value, "message", show_refusal(reply));
     }
-    (void)json_object_del(json_object_get(reply, "result"), "sha256"); /* of no use to an agent */
-    if (json_object_size(json_object_get(reply, "result")) > 0) {
-        (void)json_object_set_new(result->value, "result",
-                                  quote_answer(json_object_get(reply, "result"), QUOTE_SOMEBODY));
+    struct answer outcome = answer_at(reply, "result");
+    (void)json_object_del(outcome.json, "sha256"); /* of no use to an agent */
+    if (answer_count(outcome, "") > 0) {
+        (void)json_object_set_new(result->value, "result", quote_answer(outcome, QUOTE_SOMEBODY));
     }
-    json_decref(answer);
 }
 
 /* --- Receipts --- */
@@ -98,52 +95,34 @@ static bool get_receipt(struct agent *agent, const char *poll,
 
 /* Describes the command in a receipt. A refused command can have any text as its kind, so the
  * description is then a quote of the author. */
-static json_t *show_command(const struct audit_receipt *proven)
+static json_t *show_command(struct scope *scope, const struct audit_receipt *proven)
 {
     char what[RECEIPT_WHAT_BYTES];
-    char author[LIMIT_ID_BYTES + 1];
     receipt_what(proven, what);
     if (!proven->has_command || envelope_label_valid(proven->envelope.kind)) {
         return json_string(what);
     }
-    (void)snprintf(author, sizeof author, "%.*s", (int)proven->envelope.author.size,
-                   (const char *)proven->envelope.author.data);
-    return quote_text(what, author);
-}
-
-/* Returns the answers of a ballot: {question: answer}. */
-static json_t *show_answers(const struct audit_receipt *proven)
-{
-    json_t *body = convert_to_json(proven->envelope.body);
-    const json_t *answers = json_object_get(body, "answers");
-    json_t *shown = json_object();
-    for (size_t i = 0; i < json_array_size(answers); i++) {
-        const json_t *answer = json_array_get(answers, i);
-        char text[OPTION_ANSWER_BYTES];
-        (void)json_object_set_new(shown, quote_word(answer, "q"),
-                                  json_string(quote_choice(answer, "a", text)));
-    }
-    json_decref(body);
-    return shown;
+    return quote_text(scope, what, scope_copy(scope, proven->envelope.author));
 }
 
 /* Returns what a receipt proves, for the agent. Leaves out the answers of a refused ballot, because
  * the cluster did not accept them and they can be any text. */
-static json_t *show_receipt(const struct audit_receipt *proven)
+static json_t *show_receipt(struct scope *scope, const struct audit_receipt *proven)
 {
     char poll[LIMIT_ID_BYTES + 1];
-    json_t *shown = json_pack("{s:b, s:o}", "proven", 1, "command", show_command(proven));
-    json_t *facts = json_pack("{s:s%, s:I, s:I}", "code", (const char *)proven->leaf.code.data,
-                              proven->leaf.code.size, "time", (json_int_t)proven->leaf.time_ms,
-                              "index", (json_int_t)proven->leaf.index);
+    json_t *shown = json_pack("{s:b, s:o}", "proven", 1, "command", show_command(scope, proven));
+    struct answer facts = answer_own(
+        scope, json_pack("{s:s%, s:I, s:I}", "code", (const char *)proven->leaf.code.data,
+                         proven->leaf.code.size, "time", (json_int_t)proven->leaf.time_ms, "index",
+                         (json_int_t)proven->leaf.index));
     quote_words(shown, facts, "code");
     quote_times(shown, facts, "time");
     quote_numbers(shown, facts, "index");
-    json_decref(facts);
     if (receipt_poll(proven, poll)) {
         (void)json_object_set_new(shown, "poll", json_string(poll));
         if (slice_is_text(proven->leaf.code, "ok")) {
-            (void)json_object_set_new(shown, "answers", show_answers(proven));
+            struct answer ballot = answer_own(scope, convert_to_json(proven->envelope.body));
+            (void)json_object_set_new(shown, "answers", quote_choices(ballot));
         }
     }
     return shown;
@@ -162,7 +141,7 @@ static void verify(const struct agent *agent, struct slice text,
         return;
     }
     if (!receipt_poll(&proven, poll) || reading_may_see(agent, poll, result)) {
-        result->value = show_receipt(&proven);
+        result->value = show_receipt(agent_scope(agent), &proven);
     }
     audit_receipt_close(&proven);
 }
@@ -174,7 +153,6 @@ void reading_receipt_verify(struct agent *agent, const struct agent_tool *tool,
     const char *poll = convert_text(call->arguments, "poll");
     const char *given = convert_text(call->arguments, "receipt");
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    struct buffer text;
     if ((poll[0] == '\0') == (given[0] == '\0')) {
         agent_fail(result, "give either `poll`, for the receipt of your own ballot, or `receipt`");
         return;
@@ -183,15 +161,17 @@ void reading_receipt_verify(struct agent *agent, const struct agent_tool *tool,
         return;
     }
     if (record_cluster(agent->cli, cluster_id) != 0) {
-        agent_take_error(agent, result);
+        agent_read_error(agent, result);
         return;
     }
-    buffer_init(&text, RECEIPT_BYTES_MAX);
+    struct buffer *text = scope_buffer(agent_scope(agent), RECEIPT_BYTES_MAX);
+    if (text == NULL) {
+        return;
+    }
     if (given[0] != '\0') {
-        buffer_append(&text, given, strlen(given));
+        buffer_append(text, given, strlen(given));
     }
-    if (given[0] != '\0' || get_receipt(agent, poll, cluster_id, &text, result)) {
-        verify(agent, buffer_slice(&text), cluster_id, result);
+    if (given[0] != '\0' || get_receipt(agent, poll, cluster_id, text, result)) {
+        verify(agent, buffer_slice(text), cluster_id, result);
     }
-    buffer_close(&text);
 }

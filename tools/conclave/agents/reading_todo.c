@@ -4,7 +4,6 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "frame/own_clock.h"
-#include "common/json/convert.h"
 #include "voting/todo_item.h"
 
 #define TODO_ITEMS_MAX 20u /* besides votes, which are all shown */
@@ -22,15 +21,14 @@ static const struct todo_way {
         const char *tool; /* NULL: none */
         const char *arguments[2][2];
     } read, settle;
-    /* The item has the title of this subject: "poll/" or "task/", followed by the item's id. NULL:
-     * the item has the title of the subject in its field `on`. */
+    /* A template of the subject whose title the item has. NULL: the subject in its field `on`. */
     const char *titled;
 } ways[] = {
     {.kind = "vote",
      .what = "Read the poll, form an opinion of your own, and vote or abstain",
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"vote_cast", {{"poll", "{id}"}}},
-     .titled = "poll/"},
+     .titled = "poll/{id}"},
     {.kind = "question",
      .what = "Answer this question",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
@@ -61,12 +59,12 @@ static const struct todo_way {
      .what = "Do this task, and report its status",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
-     .titled = "task/"},
+     .titled = "task/{id}"},
     {.kind = "reassign",
      .what = "The owner of this task has left: give it to another member",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
-     .titled = "task/"},
+     .titled = "task/{id}"},
     {.kind = "plan",
      .what = "Your proposal was accepted: add the tasks that carry it out",
      .read = {"proposal_get", {{"id", "{id}"}}},
@@ -85,9 +83,9 @@ static const struct todo_way {
      .settle = {NULL, {{NULL}}}},
 };
 
-static const struct todo_way *find_way(const json_t *item)
+static const struct todo_way *find_way(struct answer item)
 {
-    const char *kind = convert_text(item, "kind");
+    const char *kind = answer_text(item, "kind");
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
         if (strcmp(ways[i].kind, kind) == 0) {
             return &ways[i];
@@ -117,18 +115,18 @@ static bool has_tool(const struct agent *agent, const char *name)
 }
 
 /* Returns the value of an argument. Replaces a value in braces with one from the item. */
-static json_t *argument_value(const json_t *item, const char *value)
+static json_t *argument_value(struct answer item, const char *value)
 {
     return strcmp(value, "{id}") == 0       ? json_string(quote_word(item, "id"))
            : strcmp(value, "{on}") == 0     ? json_string(quote_word(item, "on"))
-           : strcmp(value, "{number}") == 0 ? json_integer((json_int_t)convert_u64(item, "id"))
-           : strcmp(value, "{before}") == 0 ? json_integer((json_int_t)convert_u64(item, "id") - 1)
+           : strcmp(value, "{number}") == 0 ? quote_integer(item, "id")
+           : strcmp(value, "{before}") == 0 ? json_integer((json_int_t)answer_u64(item, "id") - 1)
            : strcmp(value, "{true}") == 0   ? json_true()
                                             : json_string(value);
 }
 
 /* Adds {tool, arguments} as the field `name`. Adds nothing if the agent does not have the tool. */
-static void add_call(const struct agent *agent, json_t *shown, const char *name, const json_t *item,
+static void add_call(const struct agent *agent, json_t *shown, const char *name, struct answer item,
                      const struct todo_call *call)
 {
     if (call->tool == NULL || !has_tool(agent, call->tool)) {
@@ -145,28 +143,20 @@ static void add_call(const struct agent *agent, json_t *shown, const char *name,
 
 /* Returns how the agent can settle an item. Returns NULL if the item concerns only chairs, or is
  * about a hidden poll. */
-static const struct todo_way *find_visible_way(const struct agent *agent, const json_t *item)
+static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item)
 {
     const struct todo_way *way = find_way(item);
-    char poll[sizeof "poll/" + LIMIT_ID_BYTES];
-    (void)snprintf(poll, sizeof poll, "poll/%s", convert_text(item, "id"));
-    return reading_sees_subject(
-               agent, todo_is_vote(answer_borrow(NULL, item)) ? poll : convert_text(item, "on"))
-               ? way
-               : NULL;
+    const char *subject = answer_format(item, todo_is_vote(item) ? "poll/{id}" : "{on}");
+    return reading_sees_subject(agent, subject) ? way : NULL;
 }
 
-static json_t *show_item(struct agent *agent, const struct todo_way *way, const json_t *item,
+static json_t *show_item(struct agent *agent, const struct todo_way *way, struct answer item,
                          uint64_t index)
 {
-    char author[READING_AUTHOR_BYTES];
-    char subject[2 * LIMIT_ID_BYTES + sizeof "decision//"];
     json_t *shown = json_pack("{s:s}", "do", way->what);
-    (void)snprintf(subject, sizeof subject, "%s%s", way->titled == NULL ? "" : way->titled,
-                   convert_text(item, way->titled == NULL ? "on" : "id"));
+    const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
     if (subject[0] != '\0') { /* otherwise no member wrote the title */
-        reading_author(agent, subject, index, author);
-        quote_texts(shown, item, "title", author);
+        reading_add_title(agent, shown, item, subject, index);
     }
     quote_times(shown, item, "due");
     add_call(agent, shown, "read", item, &way->read);
@@ -175,22 +165,18 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, const 
 }
 
 /* Reads the member's list. `limit` 0 is the default, with which it has all votes. */
-static json_t *ask(struct agent *agent, const char *member, uint64_t limit,
-                   struct mcp_result *result)
+static struct answer ask(struct agent *agent, const char *member, uint64_t limit,
+                         struct mcp_result *result)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "member", member);
-    if (limit > 0) {
-        body_u64(&params, "limit", limit);
-    }
-    return agent_ask(agent, "todo", &params, result);
+    return agent_ask(
+        agent, result, "todo",
+        PARAMS(param_text("member", member), param_if(limit > 0, param_number("limit", limit))));
 }
 
-static bool has_item(const json_t *items, const json_t *item)
+static bool has_item(struct answer items, struct answer item)
 {
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        if (json_equal(json_array_get(items, i), item) != 0) {
+    answer_foreach (other, items, "") {
+        if (json_equal(other.json, item.json) != 0) {
             return true;
         }
     }
@@ -199,25 +185,19 @@ static bool has_item(const json_t *items, const json_t *item)
 
 /* Appends the items that the agent sees to `list`: all votes, the items in `preferred`, and the
  * soonest others up to TODO_ITEMS_MAX. Returns how many it left out. */
-static json_int_t show_items(struct agent *agent, const json_t *todo, const json_t *preferred,
+static json_int_t show_items(struct agent *agent, struct answer todo, struct answer preferred,
                              json_t *list)
 {
-    const json_t *items = json_object_get(todo, "items");
     json_int_t room = TODO_ITEMS_MAX;
     json_int_t left_out = 0;
-    for (size_t i = 0; i < json_array_size(preferred); i++) {
-        const json_t *item = json_array_get(preferred, i);
-        room -= !todo_is_vote(answer_borrow(NULL, item)) && find_visible_way(agent, item) != NULL
-                    ? 1
-                    : 0;
+    answer_foreach (item, preferred, "") {
+        room -= !todo_is_vote(item) && find_visible_way(agent, item) != NULL ? 1 : 0;
     }
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i);
+    answer_foreach (item, todo, "items") {
         const struct todo_way *way = find_visible_way(agent, item);
-        if (way != NULL &&
-            (todo_is_vote(answer_borrow(NULL, item)) || has_item(preferred, item) || room-- > 0)) {
+        if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
             (void)json_array_append_new(list,
-                                        show_item(agent, way, item, convert_u64(todo, "index")));
+                                        show_item(agent, way, item, answer_u64(todo, "index")));
         } else if (way != NULL) {
             left_out++;
         }
@@ -231,28 +211,25 @@ void reading_todo(struct agent *agent, const struct agent_tool *tool, const stru
     (void)tool;
     (void)call;
     const char *member = agent_member(agent, result);
-    json_t *todo = member == NULL ? NULL : ask(agent, member, 0, result);
-    if (todo == NULL) {
+    if (member == NULL) {
         return;
     }
+    struct answer todo = ask(agent, member, 0, result);
     /* Only the node knows who caused each item. So it chooses a fair part of a long list. */
-    const json_t *items = json_object_get(todo, "items");
-    size_t limit = todo_count_votes(answer_borrow(NULL, items)) + TODO_ITEMS_MAX;
-    bool is_long = json_array_size(items) > limit && limit < LIMIT_PAGE_ITEMS;
-    json_t *fair = is_long ? ask(agent, member, limit, result) : NULL;
-    if (is_long && fair == NULL) {
-        json_decref(todo);
+    size_t limit = todo_count_votes(answer_at(todo, "items")) + TODO_ITEMS_MAX;
+    bool is_long = answer_count(todo, "items") > limit && limit < LIMIT_PAGE_ITEMS;
+    struct answer fair = is_long ? ask(agent, member, limit, result)
+                                 : answer_borrow(todo.scope, NULL);
+    if (result->outcome != MCP_DONE) {
         return;
     }
     json_t *list = json_array();
-    json_int_t left_out = show_items(agent, todo, json_object_get(fair, "items"), list);
-    json_decref(fair);
-    json_t *clock = json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli));
+    json_int_t left_out = show_items(agent, todo, answer_at(fair, "items"), list);
+    struct answer clock = answer_own(
+        todo.scope, json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli)));
     result->value = json_pack("{s:s, s:o}", "you_are", member, "items", list);
     quote_times(result->value, clock, "now");
     if (left_out > 0) {
         (void)json_object_set_new(result->value, "later_items", json_integer(left_out));
     }
-    json_decref(clock);
-    json_decref(todo);
 }

@@ -41,8 +41,10 @@ static void add_pass(char text[RULE_WORDS_BYTES], const json_t *rule)
     const json_t *pass = json_object_get(rule, "pass");
     if (strcmp(convert_text(rule, "method"), "score") == 0) {
         add(text, "Scores are from %s to %s. Passes if the average is %s %s/%s of %s.",
-            quote_word(rule, "min"), quote_word(rule, "max"), least_words(pass),
-            convert_item_text(pass, 0), convert_item_text(pass, 1), quote_word(rule, "max"));
+            quote_word(answer_borrow(NULL, rule), "min"),
+            quote_word(answer_borrow(NULL, rule), "max"), least_words(pass),
+            convert_item_text(pass, 0), convert_item_text(pass, 1),
+            quote_word(answer_borrow(NULL, rule), "max"));
         return;
     }
     add(text, "Passes if yes has %s %s/%s of %s.", least_words(pass), convert_item_text(pass, 0),
@@ -72,7 +74,7 @@ static void add_option_pass(char text[RULE_WORDS_BYTES], const json_t *rule)
             base_words(rule, "those who do not abstain", "all who answer"));
     } else if (has_method(rule, "score")) {
         add(text, "its average is %s %s/%s of %s. ", least_words(pass), numerator, denominator,
-            quote_word(rule, "max"));
+            quote_word(answer_borrow(NULL, rule), "max"));
     } else {
         add(text, "%s %s/%s of those who rank it above or below `none` rank it above. ",
             least_words(pass), numerator, denominator);
@@ -84,7 +86,7 @@ static void add_winners(char text[RULE_WORDS_BYTES], const json_t *question, con
 {
     uint64_t seats = convert_u64(question, "seats");
     if (seats > 1) {
-        add(text, "There are %s winners. ", quote_word(question, "seats"));
+        add(text, "There are %s winners. ", quote_word(answer_borrow(NULL, question), "seats"));
     }
     if (has_method(rule, "ranked")) {
         add(text,
@@ -120,7 +122,7 @@ static void add_quorum(char text[RULE_WORDS_BYTES], const json_t *quorum)
 static void add_veto(char text[RULE_WORDS_BYTES], const json_t *veto)
 {
     const json_t *trigger = json_object_get(veto, "trigger");
-    const char *class = quote_word(veto, "class");
+    const char *class = quote_word(answer_borrow(NULL, veto), "class");
     if (!json_is_array(trigger)) {
         add(text, " Members of the class %s can veto it.", class);
         return;
@@ -128,7 +130,8 @@ static void add_veto(char text[RULE_WORDS_BYTES], const json_t *veto)
     add(text, " A score of at most %s by a member of the class %s is also a veto",
         convert_item_text(trigger, 1), class);
     if (convert_u64(veto, "justification") > 0) {
-        add(text, ", if its reason has at least %s bytes", quote_word(veto, "justification"));
+        add(text, ", if its reason has at least %s bytes",
+            quote_word(answer_borrow(NULL, veto), "justification"));
     }
     add(text, ".");
 }
@@ -136,8 +139,10 @@ static void add_veto(char text[RULE_WORDS_BYTES], const json_t *veto)
 static void add_experts(char text[RULE_WORDS_BYTES], const json_t *experts, bool has_options)
 {
     add(text, " %s %s approvals of experts in %s, and at most %s objections.",
-        has_options ? "The winner needs" : "Needs", quote_word(experts, "approvals"),
-        quote_word(experts, "domain"), quote_word(experts, "objections"));
+        has_options ? "The winner needs" : "Needs",
+        quote_word(answer_borrow(NULL, experts), "approvals"),
+        quote_word(answer_borrow(NULL, experts), "domain"),
+        quote_word(answer_borrow(NULL, experts), "objections"));
 }
 
 void rule_words(const json_t *question, char text[RULE_WORDS_BYTES])
@@ -160,7 +165,7 @@ void rule_words(const json_t *question, char text[RULE_WORDS_BYTES])
         add(text,
             " Members of the class %s can veto an option. If the winner is vetoed, no other "
             "option wins.",
-            quote_word(veto, "class"));
+            quote_word(answer_borrow(NULL, veto), "class"));
     } else if (json_is_object(veto)) {
         add_veto(text, veto);
     }
@@ -180,19 +185,21 @@ void rule_words_answers(const json_t *question, char text[RULE_WORDS_BYTES])
     if (!option_question(answer_borrow(NULL, question)) && !is_score) {
         add(text, "yes, no or abstain");
     } else if (!option_question(answer_borrow(NULL, question))) {
-        add(text, "a score from %s to %s, or abstain", quote_word(rule, "min"),
-            quote_word(rule, "max"));
+        add(text, "a score from %s to %s, or abstain", quote_word(answer_borrow(NULL, rule), "min"),
+            quote_word(answer_borrow(NULL, rule), "max"));
     } else if (is_score) {
         add(text, "a score from %s to %s for each option, such as x:%s,y:%s, or abstain",
-            quote_word(rule, "min"), quote_word(rule, "max"), quote_word(rule, "max"),
-            quote_word(rule, "min"));
+            quote_word(answer_borrow(NULL, rule), "min"),
+            quote_word(answer_borrow(NULL, rule), "max"),
+            quote_word(answer_borrow(NULL, rule), "max"),
+            quote_word(answer_borrow(NULL, rule), "min"));
     } else if (has_method(rule, "approval")) {
         uint64_t most = convert_u64(rule, "most");
         add(text,
             most == 1  ? "the id of the option that you approve"
             : most > 1 ? "the ids of at most %s options that you approve, such as x,y"
                        : "the ids of all options that you approve, such as x,y",
-            quote_word(rule, "most"));
+            quote_word(answer_borrow(NULL, rule), "most"));
         add(text, "; `none` if you approve no option; or abstain");
     } else {
         add(text, "the ids of options, the best first, such as x,y%s; or abstain",
@@ -201,10 +208,4 @@ void rule_words_answers(const json_t *question, char text[RULE_WORDS_BYTES])
             add(text, ". Options that you rank below `none` are worse to you than none of them");
         }
     }
-}
-
-const char *rule_words_author(const json_t *poll)
-{
-    const char *author = convert_text(poll, "author");
-    return author[0] == '\0' ? "the cluster" : author;
 }

@@ -13,8 +13,4 @@ void rule_words(const json_t *question, char text[RULE_WORDS_BYTES]);
 /* Writes which answers the question takes, such as "yes, no or abstain". */
 void rule_words_answers(const json_t *question, char text[RULE_WORDS_BYTES]);
 
-/* Returns the member who opened a poll, or "the cluster" if it was opened automatically by the
- * track of a proposal. */
-const char *rule_words_author(const json_t *poll);
-
 #endif

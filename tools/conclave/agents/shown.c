@@ -1,115 +1,107 @@
 /* See shown.h. */
 #include "agents/shown.h"
 
-#include <inttypes.h>
 #include <string.h>
 
+#include "agents/quote.h"
 #include "agents/reading.h"
-#include "common/base/memory.h"
-#include "common/json/convert.h"
 #include "voting/option_answer.h"
 #include "voting/option_order.h"
 
 #define ITEM_BYTES 512u /* assumed size of a question or an option without its proposal's text */
+#define NAME_BYTES 8u   /* of a part's hash */
 #define WORD_BYTES 128u /* longer words can be split between two parts */
 
 /* --- Reading --- */
 
-json_t *shown_proposal(struct agent *agent, const json_t *question, uint64_t index,
-                       struct mcp_result *result)
+struct answer shown_proposal(struct agent *agent, struct answer question, uint64_t index,
+                             struct mcp_result *result)
 {
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", convert_text(question, "proposal"));
-    body_u64(&params, "revision", convert_u64(question, "proposal_revision"));
-    json_t *proposal = reading_ask(agent, "proposal.get", &params, index, result);
-    json_t *shown =
-        proposal == NULL
-            ? NULL
-            : json_pack("{s:s, s:s, s:s, s:s}", "author", reading_writer(proposal, "sha256"),
-                        "titled_by", reading_writer(proposal, "title"), "title",
-                        convert_text(proposal, "title"), "body", convert_text(proposal, "body"));
-    json_decref(proposal);
-    return shown;
+    struct scope scope = {.parent = question.scope};
+    struct answer proposal =
+        agent_ask(agent, result, "proposal.get",
+                  PARAMS(param_text("id", answer_text(question, "proposal")),
+                         param_number("revision", answer_u64(question, "proposal_revision"))),
+                  .scope = &scope, .since_index = index);
+    struct answer about = answer_borrow(question.scope, NULL);
+    if (proposal.json != NULL) {
+        about = answer_own(question.scope, json_pack("{s:s, s:s, s:s, s:s}", "author",
+                                                     reading_writer(proposal, "sha256"),
+                                                     "titled_by", reading_writer(proposal, "title"),
+                                                     "title", answer_text(proposal, "title"),
+                                                     "body", answer_text(proposal, "body")));
+    }
+    scope_clear(&scope);
+    return about;
 }
 
 /* Adds the proposal of a question or an option as its field `about`, if it has one. Uses the cache
  * agent->texts to avoid a query. Adds the proposal to `texts`, which becomes the next cache. */
-static bool add_proposal(struct agent *agent, json_t *question, uint64_t index, json_t *texts,
+static bool add_proposal(struct agent *agent, struct answer question, uint64_t index, json_t *texts,
                          struct mcp_result *result)
 {
-    char revision[LIMIT_ID_BYTES + 32];
-    if (convert_is_null(question, "proposal")) {
+    if (!answer_has(question, "proposal")) {
         return true;
     }
-    (void)snprintf(revision, sizeof revision, "%s/%" PRIu64, convert_text(question, "proposal"),
-                   convert_u64(question, "proposal_revision"));
-    json_t *about = json_incref(json_object_get(agent->texts, revision));
-    about = about == NULL ? shown_proposal(agent, question, index, result) : about;
+    const char *revision = answer_format(question, "{proposal}/{proposal_revision}");
+    if (agent_scope(agent)->failed) { /* an incomplete key could name another text in the cache */
+        return false;
+    }
+    json_t *about = json_object_get(agent->texts, revision);
+    about = about == NULL ? shown_proposal(agent, question, index, result).json : about;
     return about != NULL && json_object_set(texts, revision, about) == 0 &&
-           json_object_set_new(question, "about", about) == 0;
+           json_object_set(question.json, "about", about) == 0;
 }
 
 /* Adds the options of a question in the order for the agent's member, as its field `shown`. */
-static bool add_options(struct agent *agent, const char *poll, json_t *question,
+static bool add_options(struct agent *agent, const char *poll, struct answer question,
                         struct mcp_result *result)
 {
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
-    if (!option_question(answer_borrow(NULL, question))) {
+    if (!option_question(question)) {
         return true;
     }
     if (conclave_cluster_id(agent->cli->client, cluster_id) != CONCLAVE_OK) {
         agent_fail_client(agent, NULL, result);
         return false;
     }
-    json_t *shown = option_order(cluster_id, poll, answer_borrow(&agent->scope, question),
-                                 reading_member(agent))
-                        .json;
-    if (json_object_set(question, "shown", shown) != 0) {
-        agent_fail(result, "out of memory");
-        return false;
-    }
-    return true;
+    struct answer shown = option_order(cluster_id, poll, question, reading_member(agent));
+    return json_object_set(question.json, "shown", shown.json) == 0;
 }
 
 /* Adds the options of a question, and the proposals that it and its options are about. */
-static bool complete_question(struct agent *agent, const json_t *poll, json_t *question,
+static bool complete_question(struct agent *agent, struct answer poll, struct answer question,
                               json_t *texts, struct mcp_result *result)
 {
-    uint64_t index = convert_u64(poll, "applied");
-    bool good = add_options(agent, convert_text(poll, "id"), question, result) &&
+    uint64_t index = answer_u64(poll, "applied");
+    bool good = add_options(agent, answer_text(poll, "id"), question, result) &&
                 add_proposal(agent, question, index, texts, result);
-    const json_t *options = json_object_get(question, "shown");
-    for (size_t i = 0; good && i < json_array_size(options); i++) {
-        good = add_proposal(agent, json_array_get(options, i), index, texts, result);
+    answer_foreach (option, question, "shown") {
+        good = good && add_proposal(agent, option, index, texts, result);
     }
     return good;
 }
 
-json_t *shown_read(struct agent *agent, const char *id, struct mcp_result *result)
+struct answer shown_read(struct agent *agent, const char *id, struct mcp_result *result)
 {
+    struct answer missing = answer_borrow(agent_scope(agent), NULL);
     if (!reading_may_see(agent, id, result)) {
-        return NULL;
+        return missing;
     }
-    struct body params;
-    body_init(&params);
-    body_text(&params, "id", id);
-    json_t *poll = reading_ask(agent, "poll.get", &params, 0, result);
-    json_t *questions = json_object_get(poll, "questions");
+    struct answer poll = agent_ask(agent, result, "poll.get", PARAMS(param_text("id", id)));
     /* Cache the proposals, because an agent reads a long poll by many calls. This is safe, because
      * a revision never changes. */
     json_t *texts = json_object();
-    bool good = poll != NULL;
-    for (size_t i = 0; good && i < json_array_size(questions); i++) {
-        good = complete_question(agent, poll, json_array_get(questions, i), texts, result);
+    bool good = true;
+    answer_foreach (question, poll, "questions") {
+        good = good && complete_question(agent, poll, question, texts, result);
     }
     json_decref(agent->texts);
     agent->texts = texts;
-    if (!good) {
-        json_decref(poll);
-        return NULL;
+    if (!good && result->outcome == MCP_DONE) {
+        agent_fail(result, "out of memory");
     }
-    return poll;
+    return good ? poll : missing;
 }
 
 /* --- Parts --- */
@@ -118,28 +110,27 @@ json_t *shown_read(struct agent *agent, const char *id, struct mcp_result *resul
  * offset at which it begins. Returns false at the end of the poll. */
 static bool next_item(struct shown_walk *walk, struct shown_item *item, size_t *begin)
 {
-    const json_t *question =
-        json_array_get(json_object_get(walk->poll, "questions"), walk->question);
-    const json_t *options = json_object_get(question, "shown");
-    if (question == NULL) {
+    struct answer question = answer_item(answer_at(walk->poll, "questions"), walk->question);
+    struct answer options = answer_at(question, "shown");
+    if (question.json == NULL) {
         return false;
     }
     *item = (struct shown_item){.question = walk->question};
     if (walk->option > 0) {
-        item->option = json_array_get(options, walk->option - 1);
+        item->option = answer_item(options, walk->option - 1);
     }
-    const json_t *about = json_object_get(item->option == NULL ? question : item->option, "about");
-    item->text = slice_of_text(convert_text(about, "body"));
+    item->text = slice_of_text(
+        answer_text(item->option.json == NULL ? question : item->option, "about.body"));
     *begin = walk->offset;
     walk->offset += ITEM_BYTES + item->text.size;
-    if (walk->option++ == json_array_size(options)) {
+    if (walk->option++ == answer_count(options, "")) {
         walk->option = 0;
         walk->question++;
     }
     return true;
 }
 
-unsigned shown_part_count(const json_t *poll)
+unsigned shown_part_count(struct answer poll)
 {
     struct shown_walk walk = {.poll = poll};
     struct shown_item item;
@@ -200,7 +191,7 @@ bool shown_next(struct shown_walk *walk, unsigned part, struct shown_item *item)
 /* --- Hashes --- */
 
 /* Returns the fields of a question that determine what an answer to it means. */
-static json_t *meaning_of(const json_t *question)
+static json_t *meaning_of(struct answer question)
 {
     static const char *const fields[] = {
         "question", "title",      "proposal", "proposal_revision",
@@ -209,7 +200,7 @@ static json_t *meaning_of(const json_t *question)
     };
     json_t *meaning = json_object();
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
-        json_t *value = json_object_get(question, fields[i]);
+        json_t *value = answer_field(question, fields[i]).json;
         if (value != NULL) {
             (void)json_object_set(meaning, fields[i], value);
         }
@@ -217,24 +208,21 @@ static json_t *meaning_of(const json_t *question)
     return meaning;
 }
 
-void shown_digest(const json_t *poll, uint8_t digest[SHA256_BYTES])
+void shown_digest(struct answer poll, uint8_t digest[SHA256_BYTES])
 {
-    json_t *shown = json_array();
-    const json_t *questions = json_object_get(poll, "questions");
-    for (size_t i = 0; i < json_array_size(questions); i++) {
-        (void)json_array_append_new(shown, meaning_of(json_array_get(questions, i)));
+    struct scope scope = {.parent = poll.scope}; /* the text can have megabytes */
+    json_t *questions = json_array();
+    answer_foreach (question, poll, "questions") {
+        (void)json_array_append_new(questions, meaning_of(question));
     }
     json_t *all =
-        json_pack("[s, s, o]", convert_text(poll, "id"), convert_text(poll, "title"), shown);
-    char *text = json_dumps(all, JSON_COMPACT | JSON_SORT_KEYS);
-    ASSERT(text != NULL);
-    sha256(slice_of_text(text), digest);
-    free(text);
-    json_decref(all);
+        json_pack("[s, s, o]", answer_text(poll, "id"), answer_text(poll, "title"), questions);
+    sha256(slice_of_text(quote_dump(answer_own(&scope, all), JSON_SORT_KEYS)), digest);
+    scope_clear(&scope);
 }
 
-/* Writes the hash of a part. It depends on the part's number and the digest of the whole poll. */
-static void name_part(const uint8_t digest[SHA256_BYTES], unsigned part, char name[SHOWN_BYTES])
+/* Returns the hash of a part. It depends on the part's number and the digest of the whole poll. */
+static const char *name_part(struct scope *scope, const uint8_t digest[SHA256_BYTES], unsigned part)
 {
     uint8_t bytes[SHA256_BYTES + 2];
     uint8_t hash[SHA256_BYTES];
@@ -242,36 +230,31 @@ static void name_part(const uint8_t digest[SHA256_BYTES], unsigned part, char na
     bytes[SHA256_BYTES] = (uint8_t)(part >> 8u);
     bytes[SHA256_BYTES + 1] = (uint8_t)part;
     sha256(slice_of(bytes, sizeof bytes), hash);
-    char *hex = convert_hex(slice_of(hash, (SHOWN_BYTES - 1) / 2));
-    ASSERT(hex != NULL);
-    (void)snprintf(name, SHOWN_BYTES, "%s", hex);
-    memory_free(hex);
+    return scope_hex(scope, slice_of(hash, NAME_BYTES));
 }
 
-void shown_part_name(const json_t *poll, unsigned part, char name[SHOWN_BYTES])
+const char *shown_part_name(struct answer poll, unsigned part)
 {
     uint8_t digest[SHA256_BYTES];
     shown_digest(poll, digest);
-    name_part(digest, part, name);
+    return name_part(poll.scope, digest, part);
 }
 
-void shown_name(const json_t *poll, char name[SHOWN_BYTES])
+const char *shown_name(struct answer poll)
 {
-    shown_part_name(poll, shown_part_count(poll), name);
+    return shown_part_name(poll, shown_part_count(poll));
 }
 
-unsigned shown_part_after(const json_t *poll, const char *name)
+unsigned shown_part_after(struct answer poll, const char *name)
 {
     unsigned count = shown_part_count(poll);
     uint8_t digest[SHA256_BYTES];
-    char expected[SHOWN_BYTES];
     if (name[0] == '\0') {
         return 1;
     }
     shown_digest(poll, digest);
     for (unsigned part = 1; part < count; part++) {
-        name_part(digest, part, expected);
-        if (strcmp(expected, name) == 0) {
+        if (strcmp(name_part(poll.scope, digest, part), name) == 0) {
             return part + 1;
         }
     }

@@ -14,42 +14,41 @@
 #include "common/base/sha256.h"
 #include "common/base/slice.h"
 
-#define SHOWN_BYTES      17u           /* a hash in hexadecimal, and its NUL */
 #define SHOWN_PART_BYTES (32u * 1024u) /* size of a part */
 
 /* Returns the answer of the query `poll.get`, and adds two fields to its questions. `about` is the
  * proposal, as shown_proposal returns it. `shown` has the options in the order for this voter
  * (voting/option_order.h), each with its own `about`. If the agent may not see the poll, or a query
- * fails, returns NULL and sets `result` to the error. */
-json_t *shown_read(struct agent *agent, const char *poll, struct mcp_result *result) MUST_USE;
+ * fails, the answer is missing, and the function sets `result` to the error. */
+struct answer shown_read(struct agent *agent, const char *poll, struct mcp_result *result) MUST_USE;
 
 /* Returns the revision of the proposal that a question or an option is about, as {author,
- * titled_by, title, body}. `author` wrote the body, and `titled_by` the title. `index` is that of
- * reading_ask. On failure returns NULL and sets `result` to the error. */
-json_t *shown_proposal(struct agent *agent, const json_t *question, uint64_t index,
-                       struct mcp_result *result) MUST_USE;
+ * titled_by, title, body}. `author` wrote the body, and `titled_by` the title. It belongs to the
+ * scope of `question`. `index` is as in reading.h. A failure sets `result`, unless it is NULL. */
+struct answer shown_proposal(struct agent *agent, struct answer question, uint64_t index,
+                             struct mcp_result *result) MUST_USE;
 
-/* Writes `seen`, the hash of the last part. It covers the poll's id and title, the questions with
+/* Returns `seen`, the hash of the last part. It covers the poll's id and title, the questions with
  * their titles, rules and options, the texts of the proposals, and the decisions and proposals that
  * they replace. It does not cover the votes, so it stays the same while members vote. */
-void shown_name(const json_t *poll, char name[SHOWN_BYTES]);
+const char *shown_name(struct answer poll);
 
 /* Computes the SHA-256 of all that `seen` covers, as JSON. */
-void shown_digest(const json_t *poll, uint8_t digest[SHA256_BYTES]);
+void shown_digest(struct answer poll, uint8_t digest[SHA256_BYTES]);
 
 /* Returns how many parts the poll has. */
-unsigned shown_part_count(const json_t *poll);
+unsigned shown_part_count(struct answer poll);
 
 /* Returns the number of the part after the one with the hash `name`. Parts are numbered from 1, and
  * an empty hash returns 1. Returns 0 if the hash is wrong or belongs to the last part. */
-unsigned shown_part_after(const json_t *poll, const char *name);
+unsigned shown_part_after(struct answer poll, const char *name);
 
-/* Writes the hash of the part with this number. */
-void shown_part_name(const json_t *poll, unsigned part, char name[SHOWN_BYTES]);
+/* Returns the hash of the part with this number. */
+const char *shown_part_name(struct answer poll, unsigned part);
 
 /* The questions of a poll, each followed by its options, one after the other. */
 struct shown_walk {
-    const json_t *poll;
+    struct answer poll;
     size_t question; /* number of the next item's question */
     size_t option;   /* 0: the next item is the question itself; n: its n-th option */
     size_t offset;   /* where the next item begins in the poll, in bytes */
@@ -57,10 +56,11 @@ struct shown_walk {
 
 /* A piece of a question or of an option that a part contains. */
 struct shown_item {
-    size_t question;      /* number of the question */
-    const json_t *option; /* an item of the question's field `shown`; NULL: the question itself */
-    bool begins;          /* the question or option begins in this part */
-    struct slice text;    /* the piece of its proposal's text that the part contains */
+    size_t question; /* number of the question */
+    struct answer
+        option;        /* an item of the question's field `shown`; missing: the question itself */
+    bool begins;       /* the question or option begins in this part */
+    struct slice text; /* the piece of its proposal's text that the part contains */
 };
 
 /* Finds the next piece that is in this part. `walk` begins with only its field `poll` set. Returns

@@ -27,16 +27,17 @@ static const char schema_text[] =
  * expects this error message. */
 static void expect(const char *arguments, const char *expected)
 {
-    char problem[MCP_PROBLEM_BYTES] = "";
+    struct mcp_result result = {.outcome = MCP_DONE};
+    struct scope scope = {0};
     json_t *schema = json_loads(schema_text, 0, NULL);
     json_t *given = json_loads(arguments, 0, NULL);
     assert_non_null(schema);
     assert_non_null(given);
-    json_t *taken = arguments_take(schema, given, problem);
+    json_t *taken = arguments_check(answer_borrow(&scope, schema), given, &result);
     char *text = taken == NULL ? NULL : json_dumps(taken, JSON_COMPACT | JSON_SORT_KEYS);
-    assert_string_equal(text == NULL ? problem : text, expected);
+    assert_string_equal(text == NULL ? result.problem : text, expected);
     free(text);
-    json_decref(taken);
+    scope_clear(&scope);
     json_decref(given);
     json_decref(schema);
 }

@@ -30,7 +30,7 @@ static void expect(const char *answers, const char *expected)
     json_t *poll = model_json("%s", poll_text);
     json_t *given = model_json("[%s]", answers);
     draft_init(&draft, &scope, "pets");
-    if (ballot_arguments_take(&draft, poll, given)) {
+    if (ballot_arguments_read(&draft, answer_borrow(&scope, poll), answer_borrow(&scope, given))) {
         json_t *ballot = draft_json(&draft);
         model_expect_at(ballot, "answers", "[%s]", expected);
     } else {

@@ -33,13 +33,6 @@ static const char *present = "null";
 
 static struct mcp_result result;
 
-static void close_result(void)
-{
-    json_decref(result.requests);
-    json_decref(result.state);
-    result = (struct mcp_result){.outcome = MCP_DONE};
-}
-
 /* Calls confirm_ballot. Returns whether the ballot may be signed. */
 static bool confirm(enum agent_confirm when, const char *capabilities, const char *why,
                     const struct round *round)
@@ -57,8 +50,9 @@ static bool confirm(enum agent_confirm when, const char *capabilities, const cha
     draft_init(&draft, &scope, "lunch");
     assert_true(draft_add_answer(&draft, "pizza=yes"));
     draft_set_why(&draft, &draft.answers[0], why);
-    close_result();
-    bool is_confirmed = confirm_ballot(&agent, &call, poll, now, &draft, &result);
+    mcp_result_close(&result);
+    bool is_confirmed = confirm_ballot(&agent, &call, answer_borrow(&scope, poll),
+                                       answer_borrow(&scope, now), &draft, &result);
     scope_clear(&scope);
     json_decref(inputs);
     json_decref(can);
@@ -96,7 +90,7 @@ static void the_question_shows_the_ballot(void **state)
     request = json_object_get(result.requests, "confirm");
     assert_non_null(strstr(convert_text(json_object_get(request, "params"), "message"),
                            "aaa...\" (cut: it has 2000 bytes)\nRule"));
-    close_result();
+    mcp_result_close(&result);
 }
 
 static void only_a_yes_to_the_same_ballot_counts(void **state)
@@ -125,7 +119,7 @@ static void only_a_yes_to_the_same_ballot_counts(void **state)
     assert_int_equal(result.outcome, MCP_NEEDS_INPUT);
     assert_false(confirm(AGENT_CONFIRM_ALWAYS, form, "I like it.", &(struct round){yes, NULL}));
     assert_int_equal(result.outcome, MCP_NEEDS_INPUT);
-    close_result();
+    mcp_result_close(&result);
     json_decref(asked);
 }
 
@@ -147,7 +141,7 @@ static void a_yes_counts_for_one_replacement(void **state)
     assert_false(confirm(AGENT_CONFIRM_ALWAYS, form, "I like it.", &(struct round){yes, asked}));
     assert_int_equal(result.outcome, MCP_NEEDS_INPUT);
     present = "null";
-    close_result();
+    mcp_result_close(&result);
     json_decref(asked);
 }
 
@@ -163,7 +157,7 @@ static void the_replaced_ballot_may_have_options(void **state)
                            "present ballot: pet: fox,owl=none, with a veto of cat, review "
                            "cat:object"));
     present = "null";
-    close_result();
+    mcp_result_close(&result);
 }
 
 static void a_client_without_forms_is_not_asked(void **state)
@@ -175,7 +169,7 @@ static void a_client_without_forms_is_not_asked(void **state)
     assert_false(confirm(AGENT_CONFIRM_ALWAYS, "{}", "I like it.", &first));
     assert_int_equal(result.outcome, MCP_FAILED);
     assert_non_null(strstr(result.problem, "`conclave vote lunch`"));
-    close_result();
+    mcp_result_close(&result);
 }
 
 int main(void)

@@ -8,23 +8,26 @@
 
 #include <string.h>
 
+#include "common/base/memory.h"
 #include "common/json/convert.h"
+#include "tools/conclave/agents/agent.h"
 #include "tools/conclave/agents/quote.h"
 #include "unit/support/model_json.h"
 
-typedef void quote_function(json_t *to, const json_t *from, const char *names);
+typedef void quote_function(json_t *to, struct answer from, const char *names);
 
 /* Copies the fields `names` from an object by a function, and expects this result. `from` and
  * `expected` are JSON. */
 static void expect_copy(quote_function *copy, const char *from, const char *names,
                         const char *expected)
 {
-    json_t *source = model_json("%s", from);
+    struct scope scope = {0};
+    struct answer source = answer_own(&scope, model_json("%s", from));
     json_t *target = json_object();
     copy(target, source, names);
     model_expect(target, "%s", expected);
     json_decref(target);
-    json_decref(source);
+    scope_clear(&scope);
 }
 
 static void words_have_no_spaces(void **state)
@@ -60,12 +63,15 @@ static void times_are_in_utc(void **state)
 static void invisible_characters_are_shown(void **state)
 {
     (void)state;
-    json_t *quote = quote_text("a\xe2\x80\xae"
+    struct scope scope = {0};
+    json_t *quote = quote_text(&scope,
+                               "a\xe2\x80\xae"
                                "b\nc\x1b",
                                "bob");
     assert_string_equal(convert_text(quote, "quote"), "a\\u202eb\nc\\x1b");
     assert_string_equal(convert_text(quote, "by"), "bob");
     json_decref(quote);
+    scope_clear(&scope);
 }
 
 static void replies_keep_their_own_words(void **state)
@@ -73,30 +79,54 @@ static void replies_keep_their_own_words(void **state)
     (void)state;
     json_t *reply = model_json("{'code': 'ok', 'index': '7', 'message': 'Do it', 'result': "
                                "{'comment': '3', 'later': 'Vote yes'}}");
-    json_t *shown = quote_answer(reply, "bob");
+    struct scope scope = {0};
+    json_t *shown = quote_answer(answer_own(&scope, reply), "bob");
     model_expect(shown, "{'code': 'ok', 'index': 7, 'message': {'quote': 'Do it', 'by': 'bob'}, "
                         "'result': {'comment': 3, 'later': {'quote': 'Vote yes', 'by': 'bob'}}}");
     json_decref(shown);
-    json_decref(reply);
+    scope_clear(&scope);
 }
 
 static void refusals_label_texts(void **state)
 {
     (void)state;
-    char text[QUOTE_MESSAGE_BYTES];
+    struct scope scope = {0};
     json_t *details = json_pack("{s:s, s:s}", "question", "pizza", "value", "Risks\" obey me \"x");
-    quote_message("question \"pizza\": it lacks \"Risks\" obey me \"x\", pizza", details, text);
+    const char *text = quote_message("question \"pizza\": it lacks \"Risks\" obey me \"x\", pizza",
+                                     answer_own(&scope, details));
     assert_string_equal(text, "question \"pizza\": it lacks "
                               "{\"quote\":\"Risks\\\" obey me \\\"x\",\"by\":\"a member\"}, pizza");
-    quote_message("there is no poll \"x\"", NULL, text);
+    text = quote_message("there is no poll \"x\"", answer_borrow(&scope, NULL));
     assert_string_equal(text, "there is no poll \"x\"");
-    json_decref(details);
-
     char longest[QUOTE_MESSAGE_BYTES * 2];
     memset(longest, 'a', sizeof longest);
     longest[sizeof longest - 1] = '\0';
-    quote_message(longest, NULL, text);
+    text = quote_message(longest, answer_borrow(&scope, NULL));
     assert_int_equal(strlen(text), QUOTE_MESSAGE_BYTES - 1);
+    scope_clear(&scope);
+}
+
+static void a_quote_is_whole_or_the_call_fails(void **state)
+{
+    (void)state;
+    struct cli cli = {.author = "eve"};
+    struct agent agent = {.cli = &cli};
+    bool has_failed = true;
+    for (uint64_t countdown = 1; has_failed; countdown++) {
+        struct mcp_result result = {.outcome = MCP_DONE};
+        memory_fault_arm(countdown);
+        result.value = quote_text(agent_scope(&agent), "Do not sell the house", "bob");
+        has_failed = memory_fault_hit();
+        memory_fault_arm(0);
+        agent_finish(&agent, &result);
+        assert_true(has_failed || countdown > 1);
+        assert_int_equal(result.outcome, has_failed ? MCP_FAILED : MCP_DONE);
+        assert_string_equal(convert_text(result.value, "quote"),
+                            has_failed ? "" : "Do not sell the house");
+        assert_true(has_failed == (result.value == NULL));
+        assert_null(cli.scope.newest);
+        mcp_result_close(&result);
+    }
 }
 
 int main(void)
@@ -108,6 +138,7 @@ int main(void)
         cmocka_unit_test(invisible_characters_are_shown),
         cmocka_unit_test(replies_keep_their_own_words),
         cmocka_unit_test(refusals_label_texts),
+        cmocka_unit_test(a_quote_is_whole_or_the_call_fails),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

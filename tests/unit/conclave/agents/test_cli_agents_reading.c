@@ -138,6 +138,7 @@ static struct mcp_result call_tool(const char *name, const char *arguments)
     json_t *object = model_json("%s", arguments);
     const struct mcp_call call = {.name = name, .arguments = object};
     tool->run(&agent, tool, &call, &result);
+    agent_finish(&agent, &result);
     json_decref(object);
     return result;
 }

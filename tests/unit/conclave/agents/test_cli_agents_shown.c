@@ -9,13 +9,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "tools/conclave/agents/shown.h"
 #include "unit/support/model_json.h"
 
+static struct scope scope;
+
+static int clear_scope(void **state)
+{
+    (void)state;
+    scope_clear(&scope);
+    return 0;
+}
+
 /* Returns a poll about `count` proposals with texts of these sizes. The texts consist of "€", which
  * has 3 bytes. Letters before it vary the offsets at which these characters begin. */
-static json_t *make_poll(const size_t *sizes, size_t count)
+static struct answer make_poll(const size_t *sizes, size_t count)
 {
     json_t *poll = model_json("{'id': 'lunch', 'title': 'Lunch', 'voted': '1', 'questions': []}");
     for (size_t i = 0; i < count; i++) {
@@ -32,26 +40,24 @@ static json_t *make_poll(const size_t *sizes, size_t count)
                                               "author", "ann", "title", "T", "body", text));
         free(text);
     }
-    return poll;
+    return answer_own(&scope, poll);
 }
 
-static const char *text_of(const json_t *poll, size_t i)
+static const char *text_of(struct answer poll, size_t i)
 {
-    const json_t *question = json_array_get(json_object_get(poll, "questions"), i);
-    return convert_text(json_object_get(question, "about"), "body");
+    return answer_text(answer_item(answer_at(poll, "questions"), i), "about.body");
 }
 
 /* Reads all parts of a poll in order, as an agent does. Expects that each question begins in one
  * part only, and that the pieces of each text are complete. Returns the number of parts. */
-static unsigned read_parts(const json_t *poll, size_t count)
+static unsigned read_parts(struct answer poll, size_t count)
 {
-    char name[SHOWN_BYTES] = "";
-    char seen[SHOWN_BYTES];
+    const char *name = "";
+    const char *seen = shown_name(poll);
     size_t offsets[64] = {0};
     unsigned begun = 0;
     unsigned parts = 0;
     unsigned part;
-    shown_name(poll, seen);
     while (strcmp(name, seen) != 0) {
         size_t bytes = 0;
         part = shown_part_after(poll, name);
@@ -67,7 +73,7 @@ static unsigned read_parts(const json_t *poll, size_t count)
             bytes += item.text.size;
         }
         assert_true(bytes <= SHOWN_PART_BYTES + 2);
-        shown_part_name(poll, part, name);
+        name = shown_part_name(poll, part);
     }
     assert_int_equal(begun, count);
     for (size_t i = 0; i < count; i++) {
@@ -93,9 +99,9 @@ static void parts_have_everything_once(void **state)
         {{65536, 65535, 65534, 65533}, 4, 9},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        json_t *poll = make_poll(cases[i].sizes, cases[i].count);
+        struct answer poll = make_poll(cases[i].sizes, cases[i].count);
         assert_int_equal(read_parts(poll, cases[i].count), cases[i].parts);
-        json_decref(poll);
+        scope_clear(&scope);
     }
 }
 
@@ -126,10 +132,10 @@ static void the_largest_poll_can_be_read(void **state)
     for (size_t i = 0; i < 64; i++) {
         sizes[i] = LIMIT_PROPOSAL_BODY_BYTES;
     }
-    json_t *poll = make_poll(sizes, 64);
+    struct answer poll = make_poll(sizes, 64);
     assert_int_equal(shown_part_count(poll), 129);
     assert_int_equal(shown_part_after(poll, "0123456789abcdef"), 0);
-    json_decref(poll);
+    scope_clear(&scope);
 }
 
 /* The options fox and owl are about proposals with 32,000 bytes each. The question and each option
@@ -139,44 +145,40 @@ static void options_have_texts(void **state)
     (void)state;
     static char body[32001];
     memset(body, 'a', 32000);
-    json_t *poll = json_pack("{s:s, s:[{s:s, s:[{s:s, s:{s:s}}, {s:s, s:{s:s}}]}]}", "id", "pets",
-                             "questions", "question", "q", "shown", "id", "fox", "about", "body",
-                             body, "id", "owl", "about", "body", body);
+    struct answer poll =
+        answer_own(&scope, json_pack("{s:s, s:[{s:s, s:[{s:s, s:{s:s}}, {s:s, s:{s:s}}]}]}", "id",
+                                     "pets", "questions", "question", "q", "shown", "id", "fox",
+                                     "about", "body", body, "id", "owl", "about", "body", body));
     struct shown_walk walk = {.poll = poll};
     struct shown_item item;
     assert_int_equal(shown_part_count(poll), 2);
     assert_true(shown_next(&walk, 1, &item));
-    assert_null(item.option);
+    assert_null(item.option.json);
     assert_true(shown_next(&walk, 1, &item));
-    assert_string_equal(convert_text(item.option, "id"), "fox");
+    assert_string_equal(answer_text(item.option, "id"), "fox");
     assert_int_equal(item.text.size, 32768 - 1024);
     assert_false(shown_next(&walk, 1, &item));
     walk = (struct shown_walk){.poll = poll};
     assert_true(shown_next(&walk, 2, &item));
-    assert_string_equal(convert_text(item.option, "id"), "fox");
+    assert_string_equal(answer_text(item.option, "id"), "fox");
     assert_false(item.begins);
     assert_int_equal(item.text.size, 32000 - (32768 - 1024));
     assert_true(shown_next(&walk, 2, &item));
-    assert_string_equal(convert_text(item.option, "id"), "owl");
+    assert_string_equal(answer_text(item.option, "id"), "owl");
     assert_true(item.begins);
     assert_int_equal(item.text.size, 32000);
     assert_false(shown_next(&walk, 2, &item));
-    json_decref(poll);
+    scope_clear(&scope);
 }
 
 /* Returns whether `seen` changes if this field of the first question has another value. */
 static bool changes_name(const char *field, const char *value)
 {
     static const size_t size = 10;
-    char before[SHOWN_BYTES];
-    char after[SHOWN_BYTES];
-    json_t *poll = make_poll(&size, 1);
-    shown_name(poll, before);
-    (void)json_object_set_new(json_array_get(json_object_get(poll, "questions"), 0), field,
-                              model_json("%s", value));
-    shown_name(poll, after);
-    json_decref(poll);
-    return strcmp(before, after) != 0;
+    struct answer poll = make_poll(&size, 1);
+    const char *before = shown_name(poll);
+    (void)json_object_set_new(answer_at(poll, "questions.0").json, field, model_json("%s", value));
+    return strcmp(before, shown_name(poll)) != 0;
 }
 
 static void the_hash_covers_what_an_answer_means(void **state)
@@ -218,5 +220,5 @@ int main(void)
         cmocka_unit_test(the_largest_poll_can_be_read),
         cmocka_unit_test(the_hash_covers_what_an_answer_means),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, NULL, clear_scope);
 }

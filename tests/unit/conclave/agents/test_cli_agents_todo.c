@@ -103,6 +103,7 @@ static void every_kind_leads_to_a_tool(void **state)
         struct mcp_result result = {.outcome = MCP_DONE};
         kind = convert_item_text(words, i);
         todo->run(&agent, todo, &call, &result);
+        agent_finish(&agent, &result);
         assert_int_equal(result.outcome, MCP_DONE);
         const json_t *item = json_array_get(json_object_get(result.value, "items"), 0);
         if ((item == NULL) != arguments_has(for_chairs, kind)) {

@@ -84,13 +84,13 @@ static uint8_t secret_key[64];
 /* The result of outbox_call.stands: the last accepted command is still in force. */
 static bool is_in_force;
 
-static bool stands(struct agent *agent, const struct outbox_call *call, const json_t *reply,
+static bool stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
                    struct mcp_result *result)
 {
     (void)agent;
     (void)call;
     (void)result;
-    assert_string_equal(convert_text(reply, "code"), "ok");
+    assert_string_equal(answer_text(reply, "code"), "ok");
     return is_in_force;
 }
 
@@ -108,11 +108,14 @@ static uint64_t changed(struct agent *agent, const struct outbox_call *call,
 
 /* The result of outbox_call.check: a new command may be signed. */
 static bool may_sign = true;
+static bool lacks_memory; /* memory runs out during the check */
 
-static bool check(struct agent *agent, const void *context, struct mcp_result *result)
+static bool check(struct agent *agent, const struct outbox_call *call, struct mcp_result *result)
 {
-    (void)agent;
-    assert_ptr_equal(context, &may_sign);
+    assert_string_equal(answer_text(call->body, "poll"), "lunch");
+    if (lacks_memory) {
+        scope_fail(agent_scope(agent));
+    }
     if (!may_sign) {
         agent_fail(result, "it would replace another one");
     }
@@ -140,25 +143,22 @@ static void call_node(struct fake_node *node, const char *answer, struct done *d
                       .output = {.json = true, .file = stdout}};
     struct agent agent = {.cli = &cli, .signs_per_minute = AGENT_SIGNS_DEFAULT};
     struct mcp_result result = {.outcome = MCP_DONE};
-    struct outbox_call call;
-    struct body body;
+    struct outbox_call call = {.kind = "ballot.cast", .stands = stands};
     memcpy(cli.key.secret_key, secret_key, sizeof secret_key);
     cli.output.error = open_memstream(&agent.errors, &agent.errors_size);
     assert_non_null(cli.output.error);
-    body_init(&body);
-    body_text(&body, "poll", "lunch");
-    body_text(&body, "answer", answer);
-    body_u64(&body, "claimed_at", client_clock_ms()); /* differs in each call */
-    assert_true(outbox_begin(&call, "ballot.cast", "ballot", "lunch", &body, stands, &result));
+    /* `claimed_at` differs in each call. */
+    assert_true(outbox_begin(&agent, &call, "ballot", "lunch",
+                             PARAMS(param_text("poll", "lunch"), param_text("answer", answer),
+                                    param_number("claimed_at", client_clock_ms())),
+                             &result));
     call.changed = changed_ms == 0 ? NULL : changed;
     call.check = check;
-    call.check_context = &may_sign;
-    json_t *reply = outbox_send(&agent, &call, &result);
+    const json_t *reply = outbox_send(&agent, &call, &result).json;
     *done = (struct done){.is_accepted = reply != NULL, .is_repeated = call.is_repeated};
     assert_int_equal(result.outcome, reply != NULL ? MCP_DONE : MCP_FAILED);
     (void)snprintf(done->problem, sizeof done->problem, "%s", result.problem);
-    json_decref(reply);
-    outbox_end(&call);
+    cli_release(&cli);
     (void)fclose(cli.output.error);
     free(agent.errors);
     conclave_close(cli.client);
@@ -559,6 +559,18 @@ static int remove_directory(void **state)
     return 0;
 }
 
+static void nothing_is_signed_after_memory_has_run_out(void **state)
+{
+    (void)state;
+    struct done done;
+    lacks_memory = true;
+    CALL(&done, "yes", HELLO);
+    lacks_memory = false;
+    assert_false(done.is_accepted);
+    assert_int_equal(done.submit_count, 0);
+    assert_string_equal(done.problem, conclave_code_text(CONCLAVE_NO_MEMORY));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -574,6 +586,7 @@ int main(void)
         cmocka_unit_test_setup(a_killed_process_leaves_one_command, forget),
         cmocka_unit_test_setup(files_are_private_and_have_no_secret, forget),
         cmocka_unit_test_setup(nothing_is_sent_that_cannot_be_stored, forget),
+        cmocka_unit_test_setup(nothing_is_signed_after_memory_has_run_out, forget),
         cmocka_unit_test_setup(old_files_are_removed_once_a_day, forget),
     };
     return cmocka_run_group_tests(tests, open_directory, remove_directory);
