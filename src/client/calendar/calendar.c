@@ -1,16 +1,11 @@
 /* See calendar.h. */
 #include "client/calendar/calendar.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
+#include "client/answer/pager.h"
 #include "client/calendar/ical.h"
-#include "common/json/convert.h"
-
-#define NAME_BYTES (LIMIT_NAME_BYTES + LIMIT_ID_BYTES + 16u)
 
 struct making {
-    const struct calendar_source *source;
+    struct source *source;
     const char *member; /* NULL: all members */
     struct event_view view;
     struct event event;
@@ -23,117 +18,61 @@ struct list {
     const char *method;
     const char *cursor; /* the field of the last item that the next page needs as `after` */
     const char *member; /* the parameter that selects the items of one member, or NULL */
-    json_t *(*params)(const struct event_view *view);
-    bool (*events[2])(const struct event_view *view, const json_t *item, struct event *event);
+    struct param filter;
+    bool (*events[2])(const struct event_view *view, struct answer item, struct event *event);
 };
 
-static json_t *all(const struct event_view *view)
-{
-    (void)view;
-    return json_object();
-}
-
-static json_t *open_polls(const struct event_view *view)
-{
-    (void)view;
-    return json_pack("{s:s}", "state", "open");
-}
-
-static json_t *cancelled_polls(const struct event_view *view)
-{
-    (void)view;
-    return json_pack("{s:s}", "state", "cancelled");
-}
-
-static json_t *underway(const struct event_view *view)
-{
-    (void)view;
-    return json_pack("{s:b}", "underway", 1);
-}
-
-static json_t *unfinished_tasks(const struct event_view *view)
-{
-    (void)view;
-    return json_pack("{s:b}", "unfinished", 1);
-}
-
-/* Returns the parameters for tasks that were finished in the last month. The calendar shows those
- * that were dropped as cancelled. */
-static json_t *finished_tasks(const struct event_view *view)
-{
-    uint64_t since_ms = view->now_ms > EVENT_SHOWN_MS ? view->now_ms - EVENT_SHOWN_MS : 1;
-    return json_pack("{s:I}", "finished_since", (json_int_t)since_ms);
-}
-
-static const struct list lists[] = {
-    {"meeting.list", "id", NULL, all, {event_of_meeting}},
-    {"poll.list", "id", "member", open_polls, {event_of_poll}},
-    {"poll.list", "id", "member", cancelled_polls, {event_of_poll}},
-    {"proposal.list", "id", NULL, underway, {event_of_step, event_of_report}},
-    {"task.list", "place", "owner", unfinished_tasks, {event_of_task}},
-    {"task.list", "place", "owner", finished_tasks, {event_of_task}},
-};
-
-static void add_event(struct making *making)
+static void add_event(struct making *making, struct scope *scope)
 {
     const struct event *event = &making->event;
     if (making->items == NULL) {
         ical_add(&making->ical, event);
         return;
     }
-    (void)json_array_append_new(
-        making->items,
-        json_pack("{s:s, s:s, s:s, s:s, s:o, s:o, s:b, s:b}", "uid", event->uid, "title",
-                  (const char *)event->summary.data, "text", (const char *)event->description.data,
-                  "place", event->place, "at", json_sprintf("%" PRIu64, event->begins_ms), "for_ms",
-                  json_sprintf("%" PRIu64, event->lasts_ms), "busy", event->busy, "cancelled",
-                  event->cancelled));
+    json_t *item = json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:b}", "uid", event->uid, "title",
+                             event->summary, "text", event->description, "place", event->place,
+                             "at", scope_number(scope, event->begins_ms), "for_ms",
+                             scope_number(scope, event->lasts_ms), "busy", event->busy, "cancelled",
+                             event->cancelled);
+    if (json_array_append_new(making->items, item) != 0) {
+        scope_fail(scope);
+    }
 }
 
-static void add_items(struct making *making, const struct list *list, const json_t *items)
+/* Adds the events of a list's items. Returns false if a query failed. */
+static bool add_list(struct making *making, const struct list *list)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(items, i, item)
-    {
-        for (size_t j = 0; j < 2 && list->events[j] != NULL; j++) {
-            if (list->events[j](&making->view, item, &making->event)) {
-                add_event(making);
+    struct pager items = pager_open(
+        making->source, list->cursor, list->method,
+        PARAMS(list->filter,
+               param_if(list->member != NULL, param_text(list->member, making->member))));
+    pager_foreach (item, &items) {
+        for (size_t i = 0; i < 2 && list->events[i] != NULL; i++) {
+            if (list->events[i](&making->view, item, &making->event)) {
+                add_event(making, item.scope);
             }
         }
     }
-}
-
-/* Requests all pages of a list, and adds the events of its items. Returns false if a query
- * failed. */
-static bool add_list(struct making *making, const struct list *list)
-{
-    char after[2 * LIMIT_ID_BYTES + 2] = "";
-    bool more = true;
-    while (more) {
-        json_t *params = list->params(&making->view);
-        (void)json_object_set_new(params, "limit", json_integer(LIMIT_PAGE_ITEMS));
-        if (list->member != NULL && making->member != NULL) {
-            (void)json_object_set_new(params, list->member, json_string(making->member));
-        }
-        if (after[0] != '\0') {
-            (void)json_object_set_new(params, "after", json_string(after));
-        }
-        json_t *page = making->source->ask(making->source->context, list->method, params);
-        if (page == NULL) {
-            return false;
-        }
-        add_items(making, list, json_object_get(page, "items"));
-        const char *next = json_string_value(convert_next_page(page, list->cursor));
-        snprintf(after, sizeof after, "%s", next == NULL ? "" : next);
-        more = after[0] != '\0';
-        json_decref(page);
-    }
-    return true;
+    return items.code == CONCLAVE_OK;
 }
 
 static bool add_lists(struct making *making)
 {
+    /* Of the recently finished tasks, the calendar shows those that were dropped as cancelled. */
+    uint64_t now_ms = making->view.now_ms;
+    uint64_t recent_ms = now_ms > EVENT_SHOWN_MS ? now_ms - EVENT_SHOWN_MS : 1;
+    const struct list lists[] = {
+        {"meeting.list", "id", NULL, {.type = PARAM_OMITTED}, {event_of_meeting}},
+        {"poll.list", "id", "member", param_text("state", "open"), {event_of_poll}},
+        {"poll.list", "id", "member", param_text("state", "cancelled"), {event_of_poll}},
+        {"proposal.list",
+         "id",
+         NULL,
+         param_flag("underway", true),
+         {event_of_step, event_of_report}},
+        {"task.list", "place", "owner", param_flag("unfinished", true), {event_of_task}},
+        {"task.list", "place", "owner", param_number("finished_since", recent_ms), {event_of_task}},
+    };
     bool ok = true;
     for (size_t i = 0; ok && i < sizeof lists / sizeof lists[0]; i++) {
         ok = add_list(making, &lists[i]);
@@ -141,71 +80,50 @@ static bool add_lists(struct making *making)
     return ok;
 }
 
-/* Adds the events of all lists, and writes the calendar. */
-static bool fill(struct making *making, struct buffer *buffer, char *problem)
+/* Queries the cluster, and the member if one is given. Returns the answer of cluster.get, which is
+ * missing if a query failed. */
+static struct answer begin(struct making *making)
 {
-    bool ok = add_lists(making);
-    if (ok && !ical_write(&making->ical, buffer)) {
-        snprintf(problem, CALENDAR_PROBLEM_BYTES, "there is not enough memory for the calendar");
-        ok = false;
+    struct answer cluster = source_ask(making->source, "cluster.get");
+    making->view = (struct event_view){.cluster = answer_text(cluster, "cluster"),
+                                       .now_ms = answer_u64(cluster, "time")};
+    if (cluster.json == NULL || making->member == NULL) {
+        return cluster;
     }
-    return ok;
+    making->view.member =
+        source_ask(making->source, "member.get", PARAMS(param_text("id", making->member)));
+    return making->view.member.json == NULL ? making->view.member : cluster;
 }
 
-/* Queries the cluster, and the member if one is given. Returns false if a query failed. The caller
- * releases both objects in any case. */
-static bool begin(struct making *making, json_t **cluster, json_t **member)
-{
-    const struct calendar_source *source = making->source;
-    *cluster = source->ask(source->context, "cluster.get", NULL);
-    *member =
-        *cluster == NULL || making->member == NULL
-            ? NULL
-            : source->ask(source->context, "member.get", json_pack("{s:s}", "id", making->member));
-    making->view = (struct event_view){.cluster = convert_text(*cluster, "cluster"),
-                                       .now_ms = convert_u64(*cluster, "time"),
-                                       .member = *member};
-    return *cluster != NULL && (making->member == NULL || *member != NULL);
-}
-
-bool calendar_make(const struct calendar_source *source, const struct calendar_options *options,
-                   struct buffer *buffer, size_t *events, char problem[CALENDAR_PROBLEM_BYTES])
+const char *calendar_make(struct source *source, const struct calendar_options *options,
+                          struct buffer *buffer, size_t *events)
 {
     struct making making = {.source = source, .member = options->member};
-    char name[NAME_BYTES];
-    json_t *cluster;
-    json_t *member;
-    problem[0] = '\0';
-    event_init(&making.event);
-    bool ok = begin(&making, &cluster, &member);
-    if (ok) {
-        snprintf(name, sizeof name, "%s%s%s", convert_text(cluster, "name"),
-                 options->member == NULL ? "" : ": ",
-                 options->member == NULL ? "" : options->member);
-        ok = ical_open(&making.ical, name, options->remind_ms, problem) &&
-             fill(&making, buffer, problem);
-        *events = making.ical.events;
-        ical_close(&making.ical);
+    struct answer cluster = begin(&making);
+    if (cluster.json == NULL) {
+        return "";
     }
-    event_close(&making.event);
-    json_decref(member);
-    json_decref(cluster);
-    return ok;
+    const char *name = answer_text(cluster, "name");
+    if (options->member != NULL) {
+        name = scope_format(source->scope, "%s: %s", name, options->member);
+    }
+    const char *problem = ical_open(&making.ical, source->scope, name, options->remind_ms);
+    if (problem == NULL && !add_lists(&making)) {
+        problem = "";
+    }
+    if (problem == NULL && (source->scope->failed || !ical_write(&making.ical, buffer))) {
+        problem = "there is not enough memory for the calendar";
+    }
+    *events = making.ical.events;
+    ical_close(&making.ical);
+    return problem;
 }
 
-json_t *calendar_list(const struct calendar_source *source, const char *member_id)
+struct answer calendar_list(struct source *source, const char *member)
 {
-    struct making making = {.source = source, .member = member_id, .items = json_array()};
-    json_t *cluster = NULL;
-    json_t *member = NULL;
-    event_init(&making.event);
-    bool ok = making.items != NULL && begin(&making, &cluster, &member) && add_lists(&making);
-    event_close(&making.event);
-    json_decref(member);
-    json_decref(cluster);
-    if (!ok) {
-        json_decref(making.items);
-        return NULL;
-    }
-    return json_pack("{s:o}", "items", making.items);
+    struct answer list = answer_own(source->scope, json_pack("{s:[]}", "items"));
+    struct making making = {
+        .source = source, .member = member, .items = answer_at(list, "items").json};
+    bool ok = list.json != NULL && begin(&making).json != NULL && add_lists(&making);
+    return ok && !source->scope->failed ? list : answer_borrow(source->scope, NULL);
 }

@@ -13,12 +13,9 @@
 #define CALENDAR_EVENT_H
 
 #include <conclave/limits.h>
-#include <jansson.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/answer.h"
 #include "client/calendar/zone.h"
-
-#define EVENT_UID_BYTES (2u * LIMIT_ID_BYTES + 64u)
 
 /* How long past meetings and cancelled events stay in the calendar. */
 #define EVENT_SHOWN_MS (30u * UINT64_C(86400000))
@@ -33,15 +30,16 @@ enum event_repeat {
 struct event_exception {
     uint64_t regular_ms; /* as a local time if the event has a zone */
     uint64_t moved_ms;   /* 0: it is cancelled */
-    const char *reason;  /* points into the cluster's answer */
+    const char *reason;
 };
 
-/* A calendar event. Its texts may contain control characters of users, which ical_add removes. */
+/* A calendar event. Its texts belong to the scope of the cluster's answer. They may contain control
+ * characters of users, which ical_add removes. */
 struct event {
-    char uid[EVENT_UID_BYTES]; /* stays the same when the event changes */
-    struct buffer summary;     /* ends with a NUL; so does `description` */
-    struct buffer description;
-    const char *place; /* points into the cluster's answer; "" if there is none */
+    const char *uid; /* stays the same when the event changes */
+    const char *summary;
+    const char *description;
+    const char *place; /* "" if there is none */
     uint64_t begins_ms;
     uint64_t lasts_ms; /* duration of the event, at least a second */
     enum event_repeat repeat;
@@ -60,22 +58,18 @@ struct event {
 struct event_view {
     const char *cluster;  /* the cluster's id */
     uint64_t now_ms;      /* log time, so that the same log gives the same calendar */
-    const json_t *member; /* answer to member.get: only events for this member; NULL: all */
+    struct answer member; /* answer to member.get: only events for this member; missing: all */
 };
 
-void event_init(struct event *event);
-void event_close(struct event *event);
-
-/* Convert an item of meeting.list, poll.list or task.list. If memory runs out, the status of
- * `summary` or `description` is an error. */
-bool event_of_meeting(const struct event_view *view, const json_t *meeting, struct event *event);
-bool event_of_poll(const struct event_view *view, const json_t *poll, struct event *event);
-bool event_of_task(const struct event_view *view, const json_t *task, struct event *event);
+/* Convert an item of meeting.list, poll.list or task.list. */
+bool event_of_meeting(const struct event_view *view, struct answer meeting, struct event *event);
+bool event_of_poll(const struct event_view *view, struct answer poll, struct event *event);
+bool event_of_task(const struct event_view *view, struct answer task, struct event *event);
 
 /* Convert an item of proposal.list. event_of_step makes an event for the deadline of the current
  * step, and event_of_report makes one for the next report. Votes get no event here, because their
  * polls have one. */
-bool event_of_step(const struct event_view *view, const json_t *proposal, struct event *event);
-bool event_of_report(const struct event_view *view, const json_t *proposal, struct event *event);
+bool event_of_step(const struct event_view *view, struct answer proposal, struct event *event);
+bool event_of_report(const struct event_view *view, struct answer proposal, struct event *event);
 
 #endif

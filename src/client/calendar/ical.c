@@ -69,22 +69,21 @@ static struct {
     ICAL_FUNCTIONS(LIBRARY_FUNCTION)
 } lib;
 
-/* Loads libical at the first call. */
-static bool start(char problem[ICAL_PROBLEM_BYTES])
+/* Loads libical at the first call. Returns NULL, or the reason for a failure. */
+static const char *start(struct scope *scope)
 {
     static const struct library_symbol symbols[] = {ICAL_FUNCTIONS(LIBRARY_SYMBOL)};
     static bool started;
     char reason[LIBRARY_PROBLEM_BYTES];
     if (started) {
-        return true;
+        return NULL;
     }
     if (!library_load("libical.so.3", symbols, sizeof symbols / sizeof symbols[0], &lib, reason)) {
-        snprintf(problem, ICAL_PROBLEM_BYTES, "%s (install the package libical3)", reason);
-        return false;
+        return scope_format(scope, "%s (install the package libical3)", reason);
     }
     lib.icalerror_set_errors_are_fatal(0);
     started = true;
-    return true;
+    return NULL;
 }
 
 /* Adds a property. Sets `failed` if it could not be allocated. */
@@ -113,12 +112,6 @@ static const char *clean(struct ical *ical, const char *text, bool lines)
     buffer_clear(&ical->text);
     text_safe(&ical->text, slice_of_text(text), lines ? TEXT_LINES : TEXT_ONE_LINE);
     return finish_text(ical);
-}
-
-static const char *clean_buffer(struct ical *ical, const struct buffer *text, bool lines)
-{
-    ical->failed = ical->failed || text->status != CONCLAVE_OK;
-    return text->size == 0 ? "" : clean(ical, (const char *)text->data, lines);
 }
 
 static struct icaltimetype time_of(uint64_t time_ms)
@@ -171,15 +164,15 @@ static void put_refresh(struct ical *ical, icalcomponent *component)
     put_x(ical, component, "X-PUBLISHED-TTL", "PT1H");
 }
 
-bool ical_open(struct ical *ical, const char *name, uint64_t remind_ms,
-               char problem[ICAL_PROBLEM_BYTES])
+const char *ical_open(struct ical *ical, struct scope *scope, const char *name, uint64_t remind_ms)
 {
     *ical = (struct ical){.remind_ms = remind_ms};
     buffer_init(&ical->text, TEXT_MAX_BYTES);
     buffer_init(&ical->event_lines, EVENTS_MAX_BYTES);
     buffer_init(&ical->zones, EVENTS_MAX_BYTES);
-    if (!start(problem)) {
-        return false;
+    const char *problem = start(scope);
+    if (problem != NULL) {
+        return problem;
     }
     icalcomponent *calendar = lib.icalcomponent_new(ICAL_VCALENDAR_COMPONENT);
     ical->calendar = calendar;
@@ -188,7 +181,7 @@ bool ical_open(struct ical *ical, const char *name, uint64_t remind_ms,
     put(ical, calendar, lib.icalproperty_new_name(clean(ical, name, false)));
     put_x(ical, calendar, "X-WR-CALNAME", clean(ical, name, false));
     put_refresh(ical, calendar);
-    return true;
+    return NULL;
 }
 
 /* --- Time zones --- */
@@ -370,7 +363,7 @@ static void put_reminder(struct ical *ical, icalcomponent *component, const stru
     struct icaltriggertype before = lib.icaltriggertype_from_int(-(int)(ical->remind_ms / 1000u));
     put(ical, alarm, lib.icalproperty_new_action(ICAL_ACTION_DISPLAY));
     put(ical, alarm, lib.icalproperty_new_trigger(before));
-    put(ical, alarm, lib.icalproperty_new_description(clean_buffer(ical, &event->summary, false)));
+    put(ical, alarm, lib.icalproperty_new_description(clean(ical, event->summary, false)));
     if (alarm != NULL) {
         lib.icalcomponent_add_component(component, alarm);
     }
@@ -399,7 +392,7 @@ static void put_description(struct ical *ical, icalcomponent *component, const s
                             const struct event_exception *moved)
 {
     static const char label[] = "\nMoved: ";
-    const char *text = clean_buffer(ical, &event->description, true);
+    const char *text = clean(ical, event->description, true);
     if (moved != NULL && moved->reason[0] != '\0' && text[0] != '\0') {
         ical->text.size--; /* the NUL */
         buffer_append(&ical->text, label, strlen(label));
@@ -453,7 +446,7 @@ static void add_component(struct ical *ical, const struct event *event,
         put_regular(ical, component, lib.icalproperty_new_recurrenceid, moved->regular_ms, tzid);
         put_span(ical, component, event, moved->moved_ms);
     }
-    put(ical, component, lib.icalproperty_new_summary(clean_buffer(ical, &event->summary, false)));
+    put(ical, component, lib.icalproperty_new_summary(clean(ical, event->summary, false)));
     put_description(ical, component, event, moved);
     if (event->place[0] != '\0') {
         put(ical, component, lib.icalproperty_new_location(clean(ical, event->place, false)));

@@ -15,8 +15,6 @@
 
 #include "client/calendar/event.h"
 
-#define ICAL_PROBLEM_BYTES 320u
-
 struct ical {
     void *calendar;            /* icalcomponent of libical, without the events */
     struct buffer event_lines; /* the events as text, which takes a tenth of their components */
@@ -28,10 +26,10 @@ struct ical {
 };
 
 /* Begins a calendar with a display name. `remind_ms` is how long before each event a calendar
- * program should remind its user; 0: no reminders. Returns false with the reason in `problem`. The
+ * program should remind its user; 0: no reminders. Returns NULL, or the reason for a failure. The
  * caller must call ical_close in any case. */
-bool ical_open(struct ical *ical, const char *name, uint64_t remind_ms,
-               char problem[ICAL_PROBLEM_BYTES]) MUST_USE;
+const char *ical_open(struct ical *ical, struct scope *scope, const char *name, uint64_t remind_ms)
+    MUST_USE;
 
 /* Adds an event. Ignores events after the year 9999, because iCalendar has only four digits for the
  * year. */

@@ -5,25 +5,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/json/convert.h"
-
 static int32_t offset_in(const char *text)
 {
     return (int32_t)strtol(text, NULL, 10);
 }
 
-bool zone_of_meeting(const json_t *meeting, struct zone *zone)
+bool zone_of_meeting(struct answer meeting, struct zone *zone)
 {
-    const json_t *object = json_object_get(meeting, "zone");
-    const json_t *changes = json_object_get(object, "changes");
-    *zone = (struct zone){.from_s = (int64_t)(convert_u64(meeting, "at") / 1000u),
-                          .offset_s = offset_in(convert_text(object, "offset"))};
-    (void)snprintf(zone->name, sizeof zone->name, "%s", convert_text(object, "name"));
-    while (zone->count < json_array_size(changes) && zone->count < LIMIT_ZONE_CHANGES) {
-        const json_t *change = json_array_get(changes, zone->count);
-        zone->changes[zone->count++] =
-            (struct zone_change){(int64_t)(convert_item_u64(change, 0) / 1000u),
-                                 offset_in(convert_item_text(change, 1))};
+    struct answer object = answer_at(meeting, "zone");
+    struct answer changes = answer_at(object, "changes");
+    *zone = (struct zone){.from_s = (int64_t)(answer_u64(meeting, "at") / 1000u),
+                          .offset_s = offset_in(answer_text(object, "offset"))};
+    (void)snprintf(zone->name, sizeof zone->name, "%s", answer_text(object, "name"));
+    while (zone->count < answer_count(changes, "") && zone->count < LIMIT_ZONE_CHANGES) {
+        struct answer change = answer_item(changes, zone->count);
+        zone->changes[zone->count++] = (struct zone_change){
+            (int64_t)(answer_u64(change, "0") / 1000u), offset_in(answer_text(change, "1"))};
     }
     return zone->name[0] != '\0';
 }

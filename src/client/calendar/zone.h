@@ -3,7 +3,8 @@
 #define CALENDAR_ZONE_H
 
 #include <conclave/limits.h>
-#include <jansson.h>
+
+#include "client/answer/answer.h"
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -27,7 +28,7 @@ struct zone {
 };
 
 /* Reads the zone of an answer to meeting.get. Returns false if the meeting has none. */
-bool zone_of_meeting(const json_t *meeting, struct zone *zone) MUST_USE;
+bool zone_of_meeting(struct answer meeting, struct zone *zone) MUST_USE;
 
 int32_t zone_offset_at(const struct zone *zone, int64_t time_s);
 

@@ -156,11 +156,13 @@ static void test_ids_that_are_words(void **state)
 
 static void check_link(const char *method, const char *target, const char *page, const char *want)
 {
-    char link[PAGING_LINK_BYTES];
+    struct scope scope = {0};
     json_t *json = json_loads(page, 0, NULL);
     assert_non_null(json);
-    paging_link(schema_find_query(slice_of_text(method)), target, json, link);
+    const char *link =
+        paging_link(schema_find_query(slice_of_text(method)), target, answer_borrow(&scope, json));
     assert_string_equal(link, want);
+    scope_clear(&scope);
     json_decref(json);
 }
 
@@ -248,7 +250,7 @@ static void test_signer(void **state)
     add_key(member, 2, NULL);
     add_key(member, 3, "9");
     add_key(member, 4, NULL);
-    signer_read_keys(member, &signer.keys);
+    signer_read_keys(answer_borrow(NULL, member), &signer.keys);
     assert_int_equal(signer.keys.roles, ROLE_SET(ROLE_MEMBER));
     assert_int_equal(checks(&signer, 2, SIGNER_CURRENT) + checks(&signer, 4, SIGNER_CURRENT), 3);
     assert_int_equal(checks(&signer, 1, SIGNER_OLD), 3); /* 70 is later than 9 */
@@ -259,12 +261,12 @@ static void test_signer(void **state)
 
     signer.hidden = true; /* strangers always wait for 24 checks */
     assert_int_equal(checks(&signer, 5, SIGNER_NONE), 24);
-    signer_read_keys(NULL, &signer.keys);
+    signer_read_keys(answer_borrow(NULL, NULL), &signer.keys);
     assert_int_equal(checks(&signer, 2, SIGNER_NONE), 24);
     for (uint8_t seed = 5; seed < 30; seed++) {
         add_key(member, seed, seed < 16 ? "80" : NULL);
     }
-    signer_read_keys(member, &signer.keys);
+    signer_read_keys(answer_borrow(NULL, member), &signer.keys);
     assert_int_equal(signer.keys.in_force, 16);
     assert_int_equal(signer.keys.count, 24);
     assert_int_equal(checks(&signer, 100, SIGNER_NONE), 24);

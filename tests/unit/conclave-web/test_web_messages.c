@@ -50,7 +50,7 @@ static void check_pages(const struct page *pages, size_t page_count)
     for (size_t i = 0; i < page_count; i++) {
         json_t *page = json_loads(pages[i].json, 0, NULL);
         assert_non_null(page);
-        messages_add_page(&messages, page, &text, add_message);
+        messages_add_page(&messages, answer_borrow(NULL, page), &text, add_message);
         assert_int_equal(count_of(buffer_slice(&text)), pages[i].complete);
         json_decref(page);
     }

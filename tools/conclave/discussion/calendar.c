@@ -13,18 +13,6 @@
 #define CALENDAR_BYTES (256u * 1024u * 1024u)
 #define REMIND_MAX_MS  (UINT64_C(365) * 86400000u)
 
-/* Sends a query for calendar_make. `context` is the struct cli. */
-static json_t *ask(void *context, const char *method, json_t *params)
-{
-    struct cli *cli = context;
-    struct scope scope = {.parent = &cli->scope};
-    json_t *answer =
-        json_incref(cli_ask(cli, method, PARAMS(param_fields(params)), .scope = &scope).json);
-    scope_clear(&scope);
-    json_decref(params);
-    return answer;
-}
-
 /* Chooses the member whose calendar is written. Sets `member` to NULL for the calendar of
  * everybody. Without --mine and --all, it is the user's own calendar if there is a key file.
  * Returns 0 or the exit status. */
@@ -100,8 +88,6 @@ static int deliver(struct cli *cli, const struct buffer *text, size_t events)
 static int run_calendar(struct cli *cli)
 {
     char id[LIMIT_ID_BYTES + 1];
-    char problem[CALENDAR_PROBLEM_BYTES];
-    const struct calendar_source source = {cli, ask};
     struct calendar_options options;
     struct buffer text;
     size_t events;
@@ -113,7 +99,8 @@ static int run_calendar(struct cli *cli)
         return status;
     }
     buffer_init(&text, CALENDAR_BYTES);
-    if (calendar_make(&source, &options, &text, &events, problem)) {
+    const char *problem = calendar_make(cli_source(cli), &options, &text, &events);
+    if (problem == NULL) {
         status = deliver(cli, &text, events);
     } else if (problem[0] != '\0') {
         status = cli_error(cli, CONCLAVE_IO, "", "no calendar: %s", problem);

@@ -11,6 +11,7 @@
 #include "common/base/buffer.h"
 #include "client/calendar/calendar.h"
 #include "common/codec/utf8.h"
+#include "unit/support/json_source.h"
 #include "unit/support/model_json.h"
 
 #define NOW "'1785542400000'" /* 2026-08-01T00:00:00Z */
@@ -65,7 +66,6 @@ static json_t *ask(void *context, const char *method, json_t *params)
     free(text);
     json_t *answer = NULL;
     if (answers->failing != NULL && strcmp(answers->failing, method) == 0) {
-        json_decref(params);
         return NULL;
     }
     if (strcmp(method, "cluster.get") == 0) {
@@ -79,7 +79,6 @@ static json_t *ask(void *context, const char *method, json_t *params)
                                 ? "true"
                                 : "false");
     }
-    json_decref(params);
     return answer;
 }
 
@@ -119,15 +118,16 @@ static void append(struct buffer *buffer, const char *text)
 static void expect(struct answers *answers, const struct calendar_options *options,
                    const char *name, const char *const *events)
 {
-    const struct calendar_source source = {answers, ask};
-    char problem[CALENDAR_PROBLEM_BYTES];
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask, answers);
     struct buffer text;
     struct buffer expected;
     size_t count;
     size_t event_count = 0;
     buffer_init(&text, 1u << 20);
     buffer_init(&expected, 1u << 20);
-    assert_true(calendar_make(&source, options, &text, &count, problem));
+    assert_null(calendar_make(source, options, &text, &count));
+    (void)json_source_close(&fake, answer_borrow(NULL, NULL));
     unfold(&text);
     buffer_append(&text, "", 1);
     append(&expected, "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Conclave//Calendar//EN\nNAME:");
@@ -308,7 +308,7 @@ static void tasks(void **state)
         NULL};
     expect(&answers, &everything, "hive", events);
     assert_string_equal(answers.asked,
-                        "cluster.get \n"
+                        "cluster.get {}\n"
                         "meeting.list {\"limit\":1000}\n"
                         "poll.list {\"limit\":1000,\"state\":\"open\"}\n"
                         "poll.list {\"limit\":1000,\"state\":\"cancelled\"}\n"
@@ -368,7 +368,7 @@ static void steps_of_proposals(void **state)
     expect(&answers, &(struct calendar_options){.member = "ada"}, "hive: ada", own);
     assert_string_equal(
         answers.asked,
-        "cluster.get \n"
+        "cluster.get {}\n"
         "member.get {\"id\":\"ada\"}\n"
         "meeting.list {\"limit\":1000}\n"
         "poll.list {\"limit\":1000,\"member\":\"ada\",\"state\":\"open\"}\n"
@@ -451,17 +451,17 @@ static void failed_queries(void **state)
     static const char *const methods[] = {"cluster.get", "member.get", "meeting.list", "task.list"};
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         struct answers answers = {.failing = methods[i]};
-        const struct calendar_source source = {&answers, ask};
-        char problem[CALENDAR_PROBLEM_BYTES] = "?";
+        struct json_source fake;
+        struct source *source = json_source_open(&fake, ask, &answers);
         struct buffer text;
         size_t events;
         buffer_init(&text, 1u << 20);
-        assert_false(calendar_make(&source, &(struct calendar_options){.member = "ada"}, &text,
-                                   &events, problem));
+        const char *problem =
+            calendar_make(source, &(struct calendar_options){.member = "ada"}, &text, &events);
         assert_string_equal(problem, "");
         assert_int_equal(text.size, 0);
         buffer_close(&text);
-        assert_null(calendar_list(&source, "ada"));
+        assert_null(json_source_close(&fake, calendar_list(source, "ada")));
     }
 }
 
@@ -471,8 +471,9 @@ static void events_as_json(void **state)
     struct answers answers = {
         .polls = "{'id': 'lunch', 'title': 'T <b>', 'state': 'open', 'opened_at': '1784541600000', "
                  "'closes_at': '1785776400000', 'closed_at': null}"};
-    const struct calendar_source source = {&answers, ask};
-    json_t *list = calendar_list(&source, NULL);
+    struct json_source fake;
+    struct source *source = json_source_open(&fake, ask, &answers);
+    json_t *list = json_source_close(&fake, calendar_list(source, NULL));
     const json_t *items = json_object_get(list, "items");
     const json_t *event = json_array_get(items, 0);
     assert_int_equal(json_array_size(items), 1);

@@ -11,39 +11,26 @@
 #include "client/report/timezone.h"
 #include "server/api/health.h"
 
-struct asking {
-    struct api_job *job;
-    struct conclave_client *client;
-};
-
-static json_t *ask(void *context, const char *method, json_t *params)
-{
-    struct asking *asking = context;
-    return job_ask(asking->job, asking->client, method, params);
-}
-
 /* Fails the job because of a wrong parameter. */
 static void fail(struct api_job *job, const char *problem)
 {
-    job->code = CONCLAVE_BAD_REQUEST;
-    (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", problem);
+    job_refuse(job, CONCLAVE_BAD_REQUEST, problem);
 }
 
 /* --- reports?period=week&format=html&zone=Europe/Berlin --- */
 
 /* Parses a period such as "week", "2026-W52" or "2026-12-01..2026-12-15". The last day is
  * included. */
-static bool parse_period(const char *name, const char *zone, uint64_t end_ms,
+static bool parse_period(struct scope *scope, const char *name, const char *zone, uint64_t end_ms,
                          struct report_period *period)
 {
-    char first[32];
     struct report_period last;
     bool is_length;
     const char *dots = strstr(name, "..");
     if (dots == NULL) {
         return period_parse(name, zone, end_ms, period, &is_length);
     }
-    (void)snprintf(first, sizeof first, "%.*s", (int)(dots - name), name);
+    const char *first = scope_copy(scope, slice_of(name, (size_t)(dots - name)));
     if (!period_parse(first, zone, end_ms, period, &is_length) || is_length ||
         !period_parse(dots + 2, zone, end_ms, &last, &is_length) || is_length ||
         last.until_ms <= period->since_ms) {
@@ -76,7 +63,7 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         return;
     }
     uint64_t end_ms = answer_u64(cluster, "time") + 1;
-    if (!parse_period(name, zone[0] == '\0' ? NULL : zone, end_ms, &period)) {
+    if (!parse_period(&job->scope, name, zone[0] == '\0' ? NULL : zone, end_ms, &period)) {
         fail(job, "the period is not day, week, month, quarter or all, nor a day such as "
                   "2026-12-24, a week such as 2026-W52, a month, a quarter, or two of these "
                   "in order, such as 2026-12-01..2026-12-15");
@@ -118,8 +105,7 @@ static void make_insight(struct api_job *job, struct conclave_client *client)
 
 static void make_calendar(struct api_job *job, struct conclave_client *client)
 {
-    struct asking asking = {job, client};
-    const struct calendar_source source = {&asking, ask};
+    struct source *source = job_source(job, client);
     const char *member = (const char *)job->params.data;
     const char *format = member + strlen(member) + 1;
     if (strcmp(format, "json") != 0 && strcmp(format, "ics") != 0) {
@@ -127,18 +113,18 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
         return;
     }
     if (strcmp(format, "json") == 0) {
-        job_answer_json(job, calendar_list(&source, member[0] == '\0' ? NULL : member));
+        job_answer_json(job,
+                        json_incref(calendar_list(source, member[0] == '\0' ? NULL : member).json));
         return;
     }
     const struct calendar_options options = {.member = member[0] == '\0' ? NULL : member};
-    char problem[CALENDAR_PROBLEM_BYTES];
     size_t events;
     job->type = "text/calendar; charset=utf-8";
-    if (!calendar_make(&source, &options, &job->answer, &events, problem)) {
+    const char *problem = calendar_make(source, &options, &job->answer, &events);
+    if (problem != NULL) {
         buffer_clear(&job->answer);
-        job->code = job->code == CONCLAVE_OK ? CONCLAVE_INTERNAL : job->code;
-        if (problem[0] != '\0') {
-            (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", problem);
+        if (job->code == CONCLAVE_OK) { /* otherwise a query has failed */
+            job_refuse(job, CONCLAVE_INTERNAL, problem);
         }
     }
 }

@@ -68,6 +68,19 @@ void job_fail(struct api_job *job, enum conclave_code code, const struct conclav
     job->failure = *conclave_last_failure(client);
 }
 
+void job_refuse(struct api_job *job, enum conclave_code code, const char *message)
+{
+    job->code = code;
+    (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", message);
+}
+
+/* Stores the log index of the first answer's state. Answers about one object have it in `applied`.
+ */
+static void set_index(struct api_job *job, struct answer first)
+{
+    job->index = answer_u64(first, answer_has(first, "applied") ? "applied" : "index");
+}
+
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
                                      struct slice *answer)
 {
@@ -76,8 +89,7 @@ static enum conclave_code send_query(void *context, const char *method, struct s
     enum conclave_code code = conclave_query(job->client, method, params.data, params.size, &bytes);
     *answer = slice_of(bytes.data, bytes.size);
     if (code == CONCLAVE_OK && job->index == 0) {
-        struct answer first = answer_own(&job->scope, convert_packed_to_json(*answer));
-        job->index = answer_u64(first, answer_has(first, "applied") ? "applied" : "index");
+        set_index(job, answer_own(&job->scope, convert_packed_to_json(*answer)));
     }
     return code;
 }
@@ -88,8 +100,7 @@ static void report_failure(void *context, enum conclave_code code, const char *p
     if (problem == NULL) {
         job_fail(job, code, job->client);
     } else {
-        job->code = code;
-        (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", problem);
+        job_refuse(job, code, problem);
     }
 }
 
@@ -116,26 +127,7 @@ json_t *job_query(struct api_job *job, struct conclave_client *client, const cha
     json_t *json = convert_packed_to_json(slice_of(answer.data, answer.size));
     job->code = json == NULL ? CONCLAVE_NO_MEMORY : job->code;
     if (job->index == 0) {
-        uint64_t applied = convert_u64(json, "applied");
-        job->index = applied > 0 ? applied : convert_u64(json, "index");
+        set_index(job, answer_borrow(&job->scope, json));
     }
     return json;
-}
-
-json_t *job_ask(struct api_job *job, struct conclave_client *client, const char *method,
-                json_t *params)
-{
-    struct buffer packed;
-    const char *what = NULL;
-    json_t *answer = NULL;
-    buffer_init(&packed, LIMIT_QUERY_BYTES);
-    if (params != NULL &&
-        (!convert_to_msgpack(&packed, params, &what) || packed.status != CONCLAVE_OK)) {
-        job->code = CONCLAVE_BAD_REQUEST;
-    } else {
-        answer = job_query(job, client, method, buffer_slice(&packed));
-    }
-    buffer_close(&packed);
-    json_decref(params);
-    return answer;
 }

@@ -43,6 +43,9 @@ void job_answer_json(struct api_job *job, json_t *json);
 /* Sets the code and the client's failure. */
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client);
 
+/* Sets the code and a message. */
+void job_refuse(struct api_job *job, enum conclave_code code, const char *message);
+
 /* Returns the source of the job's queries. A failure that it reports sets `code` and `failure`. The
  * first answer sets `index`. */
 struct source *job_source(struct api_job *job, struct conclave_client *client);
@@ -51,10 +54,5 @@ struct source *job_source(struct api_job *job, struct conclave_client *client);
  * calls job_fail and returns NULL. */
 json_t *job_query(struct api_job *job, struct conclave_client *client, const char *method,
                   struct slice params);
-
-/* Sends a query as job_query does, with params in JSON (NULL: none). Takes the reference to
- * them. */
-json_t *job_ask(struct api_job *job, struct conclave_client *client, const char *method,
-                json_t *params);
 
 #endif

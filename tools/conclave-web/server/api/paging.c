@@ -3,7 +3,6 @@
 
 #include <event2/http.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "common/json/convert.h"
@@ -44,31 +43,26 @@ static uint64_t number_in(const char *target, const char *name)
     return at == NULL ? 0 : strtoull(at + strlen(name), NULL, 10);
 }
 
-/* Writes the parameters that lead to the next page, such as "after=lunch". Returns false if the
- * present page is the last one. */
-static bool next_parameters(const struct schema_query *query, const char *target,
-                            const json_t *page, char *text, size_t size)
+/* Returns the parameters that lead to the next page, such as "after=lunch", or "" if the present
+ * page is the last one. */
+static const char *next_parameters(const struct schema_query *query, const char *target,
+                                   struct answer page)
 {
-    const json_t *items = json_object_get(page, "items");
-    const json_t *next = json_object_get(page, "next");
-    if (!convert_bool(page, "more")) {
-        return false;
+    if (!answer_has(page, "more")) {
+        return "";
     }
-    if (json_is_array(next)) { /* event.list: [index, position] */
-        (void)snprintf(text, size, "from=%" PRIu64 "&position=%" PRIu64, convert_item_u64(next, 0),
-                       convert_item_u64(next, 1));
-        return true;
+    if (json_is_array(answer_at(page, "next").json)) { /* event.list: [index, position] */
+        return answer_format(page, "from={next.0}&position={next.1}");
     }
     if (has_field(query, "from")) { /* the items have consecutive numbers */
-        (void)snprintf(text, size, "from=%" PRIu64,
-                       number_in(target, "from=") + json_array_size(items));
-        return true;
+        return scope_format(page.scope, "from=%" PRIu64,
+                            number_in(target, "from=") + answer_count(page, "items"));
     }
-    const char *after = json_string_value(convert_next_page(page, cursor_of(query->rule.name)));
-    char *encoded = after == NULL ? NULL : evhttp_uriencode(after, -1, 0);
-    (void)snprintf(text, size, "after=%s", encoded == NULL ? "" : encoded);
-    free(encoded);
-    return after != NULL;
+    const char *after =
+        json_string_value(convert_next_page(page.json, cursor_of(query->rule.name)));
+    const char *encoded =
+        after == NULL ? NULL : scope_own(page.scope, evhttp_uriencode(after, -1, 0), free);
+    return encoded == NULL ? "" : scope_format(page.scope, "after=%s", encoded);
 }
 
 /* Returns whether a parameter determines where the present page begins. `since` does so only in
@@ -80,30 +74,24 @@ static bool is_place(const struct schema_query *query, struct slice name)
            (slice_is_text(name, "since") && has_field(query, "position"));
 }
 
-void paging_link(const struct schema_query *query, const char *target, const json_t *page,
-                 char link[PAGING_LINK_BYTES])
+const char *paging_link(const struct schema_query *query, const char *target, struct answer page)
 {
-    char next[PAGING_LINK_BYTES / 2];
-    size_t path_size = strcspn(target, "?");
-    const char *parameter = target + path_size;
-    link[0] = '\0';
-    if (!next_parameters(query, target, page, next, sizeof next)) {
-        return;
+    const char *next = next_parameters(query, target, page);
+    if (next[0] == '\0') {
+        return "";
     }
-    int used = snprintf(link, PAGING_LINK_BYTES, "<%.*s?%s", (int)path_size, target, next);
-    while (*parameter != '\0' && used < (int)PAGING_LINK_BYTES) {
+    struct builder link = builder_begin(page.scope);
+    size_t path_size = strcspn(target, "?");
+    builder_format(&link, "<%.*s?%s", (int)path_size, target, next);
+    for (const char *parameter = target + path_size; *parameter != '\0';) {
         parameter++; /* skip the question mark or ampersand */
         size_t size = strcspn(parameter, "&");
         if (size > 0 && !is_place(query, slice_of(parameter, strcspn(parameter, "=&")))) {
-            used += snprintf(link + used, PAGING_LINK_BYTES - (size_t)used, "&%.*s", (int)size,
-                             parameter);
+            builder_add(&link, "&");
+            builder_add_slice(&link, slice_of(parameter, size));
         }
         parameter += size;
     }
-    if (used < (int)PAGING_LINK_BYTES) {
-        used += snprintf(link + used, PAGING_LINK_BYTES - (size_t)used, ">; rel=\"next\"");
-    }
-    if (used >= (int)PAGING_LINK_BYTES) {
-        link[0] = '\0'; /* no link, because no list has such long parameters */
-    }
+    builder_add(&link, ">; rel=\"next\"");
+    return link.size < PAGING_LINK_BYTES ? link.text : ""; /* no list has such long parameters */
 }

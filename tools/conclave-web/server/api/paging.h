@@ -2,15 +2,15 @@
 #ifndef WEB_API_PAGING_H
 #define WEB_API_PAGING_H
 
-#include <jansson.h>
+#include "client/answer/answer.h"
 
 #include "common/schema/schema.h"
 
 #define PAGING_LINK_BYTES 1024u
 
-/* Writes the header's value for the page after `page`, which `target` (path and query string)
- * returned. Writes "" if there is none. */
-void paging_link(const struct schema_query *query, const char *target, const json_t *page,
-                 char link[PAGING_LINK_BYTES]);
+/* Returns the header Link that leads to the page after `page`, in fewer than PAGING_LINK_BYTES.
+ * Returns "" for the last page. `target` is the path and the parameters of the request. */
+const char *paging_link(const struct schema_query *query, const char *target, struct answer page)
+    MUST_USE;
 
 #endif

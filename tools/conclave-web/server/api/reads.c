@@ -62,16 +62,14 @@ static uint64_t now_ms(void)
  * covers. */
 static bool is_current(struct read *read, struct conclave_client *client)
 {
-    json_t *cluster = job_ask(&read->job, client, "cluster.get", NULL);
-    json_decref(cluster);
-    return cluster != NULL && read->job.index == read->answer->index;
+    return source_ask(job_source(&read->job, client), "cluster.get").json != NULL &&
+           read->job.index == read->answer->index;
 }
 
 /* Sends the query, and writes its answer without the field that contains the state's log index.
  * Returns the name of this field, or NULL if there is none. The field is `applied` in answers that
  * have an `index` with another meaning. */
-static const char *ask_query(struct read *read, struct conclave_client *client,
-                             char link[PAGING_LINK_BYTES])
+static const char *ask_query(struct read *read, struct conclave_client *client, const char **link)
 {
     json_t *json = job_query(&read->job, client, read->source.route.query->rule.name,
                              buffer_slice(&read->job.params));
@@ -79,7 +77,8 @@ static const char *ask_query(struct read *read, struct conclave_client *client,
         return NULL;
     }
     const char *name = json_object_get(json, "applied") != NULL ? "applied" : "index";
-    paging_link(read->source.route.query, read->target, json, link);
+    *link =
+        paging_link(read->source.route.query, read->target, answer_borrow(&read->job.scope, json));
     bool has_index = json_object_del(json, name) == 0;
     (void)json_object_del(json, "challenge"); /* part of hello, only for the gateway itself */
     if (read->wants_words) {
@@ -90,15 +89,14 @@ static const char *ask_query(struct read *read, struct conclave_client *client,
 }
 
 /* Appends the state's index to the text of an object. */
-static void append_index(struct buffer *body, const char *name, uint64_t index)
+static void append_index(struct scope *scope, struct buffer *body, const char *name, uint64_t index)
 {
-    char end[64];
     bool empty = body->size == 2;
-    int size =
-        snprintf(end, sizeof end, "%s\"%s\":\"%" PRIu64 "\"}", empty ? "" : ",", name, index);
-    ASSERT(body->size >= 2 && size > 0);
+    ASSERT(body->size >= 2);
     body->size--; /* the closing brace */
-    buffer_append(body, end, (size_t)size);
+    const char *end =
+        scope_format(scope, "%s\"%s\":\"%" PRIu64 "\"}", empty ? "" : ",", name, index);
+    buffer_append(body, end, strlen(end));
 }
 
 /* Creates the answer for the cache. The ETag does not depend on the state's log index, so it
@@ -109,10 +107,10 @@ static enum conclave_code make_answer(struct read *read, const char *link, const
     uint8_t digest[SHA256_BYTES];
     sha256(buffer_slice(&job->answer), digest);
     if (index_name != NULL) {
-        append_index(&job->answer, index_name, job->index);
+        append_index(&job->scope, &job->answer, index_name, job->index);
     }
     struct cache_answer *answer =
-        job->answer.status == CONCLAVE_OK
+        job->answer.status == CONCLAVE_OK && !job->scope.failed
             ? cache_answer_new(read->target, link, buffer_slice(&job->answer))
             : NULL;
     if (answer == NULL) {
@@ -133,12 +131,13 @@ static enum conclave_code make_answer(struct read *read, const char *link, const
 static void run(struct upstream_job *job, struct conclave_client *client)
 {
     struct read *read = (struct read *)job;
-    char link[PAGING_LINK_BYTES] = "";
+    const char *link = "";
     const char *index_name = NULL;
     read->job.code = CONCLAVE_OK;
     if (read->answer != NULL) {
         if (is_current(read, client)) {
             read->answer->since_ms = read->since_ms;
+            scope_clear(&read->job.scope);
             return;
         }
         memory_free(read->answer);
@@ -147,13 +146,12 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     if (read->job.code == CONCLAVE_OK && read->source.document != NULL) {
         read->source.document->make(&read->job, client);
     } else if (read->job.code == CONCLAVE_OK) {
-        index_name = ask_query(read, client, link);
+        index_name = ask_query(read, client, &link);
+    }
+    if (read->job.code == CONCLAVE_OK) {
+        read->job.code = make_answer(read, link, index_name);
     }
     scope_clear(&read->job.scope);
-    if (read->job.code == CONCLAVE_OK) {
-        read->job.code = read->job.scope.failed ? CONCLAVE_NO_MEMORY
-                                                : make_answer(read, link, index_name);
-    }
 }
 
 /* --- On the event loop --- */
@@ -216,9 +214,7 @@ static void start(struct read *read)
     read->next = api->reads;
     api->reads = read;
     if (!upstream_start(read->job.gateway->upstream, lane_of(read), &read->job.job)) {
-        read->job.code = CONCLAVE_BUSY;
-        (void)snprintf(read->job.failure.message, sizeof read->job.failure.message,
-                       "the gateway has too many requests in progress");
+        job_refuse(&read->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
         done(&read->job.job);
     }
 }

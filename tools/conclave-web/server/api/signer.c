@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "common/auth/nobody.h"
-#include "common/codec/writer.h"
 #include "common/json/convert.h"
+#include "server/client_source.h"
 
 /* --- Keys --- */
 
@@ -31,23 +31,23 @@ static role_set role_of(const char *status)
                                               : ROLE_SET(ROLE_NOBODY);
 }
 
-void signer_read_keys(const json_t *member, struct signer_keys *keys)
+void signer_read_keys(struct answer member, struct signer_keys *keys)
 {
     struct dated_key dated[LIMIT_KEYS_EVER] = {0};
-    const json_t *items = json_object_get(member, "keys");
-    size_t count = json_array_size(items);
+    struct answer items = answer_at(member, "keys");
+    size_t count = answer_count(items, "");
     count = count < LIMIT_KEYS_EVER ? count : LIMIT_KEYS_EVER;
     for (size_t i = 0; i < count; i++) {
-        const json_t *item = json_array_get(items, i);
-        dated[i].until = convert_is_null(item, "until") ? UINT64_MAX : convert_u64(item, "until");
+        struct answer item = answer_item(items, i);
+        dated[i].until = answer_has(item, "until") ? answer_u64(item, "until") : UINT64_MAX;
         dated[i].place = i;
     }
     qsort(dated, count, sizeof dated[0], compare_latest_first);
-    *keys = (struct signer_keys){.exists = member != NULL,
-                                 .roles = role_of(convert_text(member, "status"))};
+    *keys = (struct signer_keys){.exists = member.json != NULL,
+                                 .roles = role_of(answer_text(member, "status"))};
     for (size_t i = 0; i < count && keys->count < SIGNER_KEYS; i++) {
-        const json_t *item = json_array_get(items, dated[i].place);
-        if (convert_hex_parse(convert_text(item, "key"), keys->items[keys->count],
+        struct answer item = answer_item(items, dated[i].place);
+        if (convert_hex_parse(answer_text(item, "key"), keys->items[keys->count],
                               AUTH_PUBLIC_KEY_BYTES)) {
             keys->count++;
             keys->in_force += dated[i].until == UINT64_MAX;
@@ -82,33 +82,22 @@ unsigned signer_try_keys(struct signer *signer, struct slice statement,
 
 /* --- Asking the cluster --- */
 
-static json_t *query(struct signer *signer, struct conclave_client *client, const char *method,
-                     const char *member)
+/* Sends a query, and stores its result in `code` and `failure`. */
+static struct answer ask(struct signer *signer, struct source source, const char *method,
+                         const char *member)
 {
-    struct buffer params;
-    struct conclave_bytes answer;
-    buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params, member == NULL ? 0 : 1);
-    if (member != NULL) {
-        codec_write_text(&params, "id");
-        codec_write_text(&params, member);
-    }
-    signer->code = params.status != CONCLAVE_OK
-                       ? params.status
-                       : conclave_query(client, method, params.data, params.size, &answer);
-    buffer_close(&params);
+    struct answer answer = source_ask(&source, method, PARAMS(param_text("id", member)));
+    signer->code = source.code;
     if (signer->code != CONCLAVE_OK) {
-        signer->failure = *conclave_last_failure(client);
-        return NULL;
+        signer->failure = *conclave_last_failure(source.context);
     }
-    json_t *json = convert_packed_to_json(slice_of(answer.data, answer.size));
-    signer->code = json == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
-    return json;
+    return answer;
 }
 
 static bool ask_keys(struct signer *signer, struct conclave_client *client)
 {
-    json_t *member = query(signer, client, "member.get", signer->member);
+    struct scope scope = {0};
+    struct answer member = ask(signer, client_source(client, &scope), "member.get", signer->member);
     if (signer->code == CONCLAVE_UNKNOWN_MEMBER || signer->code == CONCLAVE_BAD_REQUEST) {
         signer->code = CONCLAVE_OK; /* no such member, or no valid id */
     }
@@ -116,13 +105,15 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
         signer_read_keys(member, &signer->keys);
         signer->asked = true;
     }
-    json_decref(member);
+    scope_clear(&scope);
     return signer->code == CONCLAVE_OK;
 }
 
 static bool ask_hello(struct signer *signer, struct conclave_client *client)
 {
-    signer->hello = query(signer, client, "hello", NULL);
+    struct scope scope = {0};
+    signer->hello = json_incref(ask(signer, client_source(client, &scope), "hello", NULL).json);
+    scope_clear(&scope);
     return signer->hello != NULL;
 }
 

@@ -11,7 +11,8 @@
 
 #include <conclave/client.h>
 #include <conclave/limits.h>
-#include <jansson.h>
+
+#include "client/answer/answer.h"
 
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
@@ -62,7 +63,7 @@ void signer_close(struct signer *signer);
 /* --- Parts of the above, for tests --- */
 
 /* Reads the keys from an answer to `member.get`. */
-void signer_read_keys(const json_t *member, struct signer_keys *keys);
+void signer_read_keys(struct answer member, struct signer_keys *keys);
 
 /* Verifies the signature with one key after the other. Returns the number of keys tried. */
 unsigned signer_try_keys(struct signer *signer, struct slice statement,

@@ -9,7 +9,8 @@
 #define WEB_LIVE_MESSAGES_H
 
 #include <conclave/client.h>
-#include <jansson.h>
+
+#include "client/answer/answer.h"
 
 #include "common/base/buffer.h"
 
@@ -38,7 +39,7 @@ enum conclave_code messages_read(struct messages *messages, struct conclave_clie
                                  void *context, messages_sink *each, bool *more) MUST_USE;
 
 /* Passes the messages that a page of event.list completes. The page is in JSON. */
-void messages_add_page(struct messages *messages, const json_t *page, void *context,
+void messages_add_page(struct messages *messages, struct answer page, void *context,
                        messages_sink *each);
 
 /* Sets `index` to the index that the next log entry will have. Fails as messages_read does. */
