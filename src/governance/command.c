@@ -54,7 +54,7 @@
 
 static const struct handler {
     const char *kind;
-    enum conclave_code (*apply)(struct model_context *, const struct command *);
+    enum conclave_code (*apply)(struct machine_context *, const struct command *);
 } handlers[] = {
 #define HANDLER(kind_, function_) {(kind_), (function_)},
     COMMAND_HANDLERS(HANDLER)
@@ -64,7 +64,7 @@ static const struct handler {
 /* Returns whether the state machine version in force has this kind. Otherwise it is refused like a
  * kind that no release knows, so that all releases decide alike. Version 2 has cluster.upgrade in
  * batches that programs of version 2 cannot read. */
-static bool is_known(const struct model_context *context, const struct command *command)
+static bool is_known(const struct machine_context *context, const struct command *command)
 {
     return MUTANT(68) || command->schema->since <= context->head.state_version ||
            (slice_is_text(command->envelope->kind, "cluster.upgrade") &&
@@ -79,11 +79,11 @@ static const char GENESIS[] = GENESIS_KIND;
 
 /* --- Replies --- */
 
-static void send_reply(struct model_context *context, const struct envelope *envelope,
+static void send_reply(struct machine_context *context, const struct envelope *envelope,
                        enum conclave_code decided, bool repeated, struct slice reply)
 {
     bool decodable = envelope->bytes.size > 0;
-    const struct model_decided sent = {
+    const struct machine_decided sent = {
         .position = context->position,
         .code = decided,
         .repeated = repeated,
@@ -98,7 +98,7 @@ static void send_reply(struct model_context *context, const struct envelope *env
 }
 
 /* Packs the reply to a new decision, counts the decision and passes it to the sink. */
-static enum conclave_code conclude(struct model_context *context, const struct envelope *envelope,
+static enum conclave_code conclude(struct machine_context *context, const struct envelope *envelope,
                                    enum conclave_code decided)
 {
     ASSERT(!store_failed(decided));
@@ -122,7 +122,8 @@ static bool is_up_to_roll(const struct command *command)
     return (command->rule->allowed & ROLES_OF_ROLL) != 0 && !MUTANT(13);
 }
 
-static enum conclave_code check_author(struct model_context *context, const struct command *command)
+static enum conclave_code check_author(struct machine_context *context,
+                                       const struct command *command)
 {
     const struct role_rule *rule = command->rule;
     if (is_up_to_roll(command) || role_allows(rule, command->author_roles, false)) {
@@ -142,7 +143,7 @@ static enum conclave_code check_author(struct model_context *context, const stru
                   .member = command->envelope->author);
 }
 
-static enum conclave_code load_author(struct model_context *context, struct command *command)
+static enum conclave_code load_author(struct machine_context *context, struct command *command)
 {
     if (is_up_to_roll(command)) {
         return CONCLAVE_OK;
@@ -155,7 +156,7 @@ static enum conclave_code load_author(struct model_context *context, struct comm
     return code;
 }
 
-static enum conclave_code decide(struct model_context *context, struct command *command)
+static enum conclave_code decide(struct machine_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
     /* Not head.time_ms: after a cluster.time in this batch, the command would outlive its reply. */
@@ -197,7 +198,7 @@ static enum conclave_code decide(struct model_context *context, struct command *
 }
 
 /* Runs checks 8 and 9 on a new command, and stores its reply. */
-static enum conclave_code decide_and_keep(struct model_context *context, struct command *command)
+static enum conclave_code decide_and_keep(struct machine_context *context, struct command *command)
 {
     enum conclave_code decided =
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
@@ -222,7 +223,7 @@ static enum conclave_code decide_and_keep(struct model_context *context, struct 
 
 /* Answers a command whose author and nonce are in the table of replies: the same command gets the
  * first reply again, and a different one is refused. The stored reply does not change. */
-static enum conclave_code repeat(struct model_context *context, const struct envelope *envelope,
+static enum conclave_code repeat(struct machine_context *context, const struct envelope *envelope,
                                  const struct stored_reply *first)
 {
     if (!MUTANT(11) && memcmp(first->hash, context->envelope_hash, REPLY_HASH_BYTES) != 0) {
@@ -236,7 +237,7 @@ static enum conclave_code repeat(struct model_context *context, const struct env
 
 /* Applies cluster.restore, which follows the last entry of a backup (docs/reference/RECORD.md,
  * "Restoring"). */
-static enum conclave_code apply_restore(struct model_context *context,
+static enum conclave_code apply_restore(struct machine_context *context,
                                         const struct envelope *envelope, struct slice bytes)
 {
     struct command command = {.envelope = envelope};
@@ -251,7 +252,7 @@ static enum conclave_code apply_restore(struct model_context *context,
     return reply_save(context, &command, context->envelope_hash, CONCLAVE_OK);
 }
 
-static enum conclave_code apply_genesis(struct model_context *context,
+static enum conclave_code apply_genesis(struct machine_context *context,
                                         const struct envelope *envelope)
 {
     static const uint8_t no_cluster[ENVELOPE_CLUSTER_BYTES];
@@ -275,7 +276,7 @@ static enum conclave_code apply_genesis(struct model_context *context,
 
 /* Runs check 2 and all later checks on a decoded command. Applies genesis if there is no cluster
  * yet. */
-static enum conclave_code apply_envelope(struct model_context *context,
+static enum conclave_code apply_envelope(struct machine_context *context,
                                          const struct envelope *envelope)
 {
     if (!context->has_cluster) {
@@ -324,7 +325,7 @@ static enum conclave_code apply_envelope(struct model_context *context,
     return decide_and_keep(context, &command);
 }
 
-enum conclave_code command_apply(struct model_context *context, struct slice bytes)
+enum conclave_code command_apply(struct machine_context *context, struct slice bytes)
 {
     struct envelope envelope;
     buffer_clear(&context->result);

@@ -4,8 +4,8 @@
 
 #include "governance/state/context.h"
 
-/* Decides one command, passes the reply to the sink and records the code for model_codes. Returns
+/* Decides one command, passes the reply to the sink and records the code for machine_codes. Returns
  * only failures (store_failed); a refused command is CONCLAVE_OK. */
-enum conclave_code command_apply(struct model_context *context, struct slice bytes) MUST_USE;
+enum conclave_code command_apply(struct machine_context *context, struct slice bytes) MUST_USE;
 
 #endif

@@ -14,7 +14,7 @@
 struct internal_type {
     uint64_t type; /* 0 ends the table */
     uint32_t since;
-    enum conclave_code (*apply)(struct model_context *, const struct internal_command *);
+    enum conclave_code (*apply)(struct machine_context *, const struct internal_command *);
 };
 
 static const struct internal_type types[] = {
@@ -26,7 +26,7 @@ static const struct internal_type types[] = {
     {0, 0, NULL},
 };
 
-static const struct internal_type *find_type(const struct model_context *context, uint64_t number)
+static const struct internal_type *find_type(const struct machine_context *context, uint64_t number)
 {
     for (const struct internal_type *type = types; type->type != 0; type++) {
         if (type->type == number && type->since <= context->head.state_version) {
@@ -36,7 +36,7 @@ static const struct internal_type *find_type(const struct model_context *context
     return NULL;
 }
 
-static enum conclave_code apply_decoded(struct model_context *context, uint32_t number,
+static enum conclave_code apply_decoded(struct machine_context *context, uint32_t number,
                                         struct slice bytes, const msgpack_object *object)
 {
     const msgpack_object *items;
@@ -62,7 +62,7 @@ static enum conclave_code apply_decoded(struct model_context *context, uint32_t 
     return CONCLAVE_OK;
 }
 
-enum conclave_code internal_apply(struct model_context *context, uint32_t number,
+enum conclave_code internal_apply(struct machine_context *context, uint32_t number,
                                   struct slice bytes)
 {
     struct codec_tree tree;

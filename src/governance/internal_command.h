@@ -25,7 +25,7 @@ struct internal_command {
 
 /* Applies the packed internal command that has this `number` in its batch. Returns only failures
  * (store_failed). */
-enum conclave_code internal_apply(struct model_context *context, uint32_t number,
+enum conclave_code internal_apply(struct machine_context *context, uint32_t number,
                                   struct slice bytes) MUST_USE;
 
 #endif

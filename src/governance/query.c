@@ -22,15 +22,15 @@ static size_t find_query(struct slice method)
     return i;
 }
 
-bool model_is_query(struct slice method)
+bool machine_is_query(struct slice method)
 {
     return find_query(method) < QUERY_COUNT;
 }
 
-enum conclave_code model_query(struct kv_transaction *transaction, const struct model_log *log,
-                               struct slice method, const msgpack_object *params,
-                               uint64_t applied_index, struct slice digest, struct buffer *answer,
-                               struct codec_error *error)
+enum conclave_code machine_query(struct kv_transaction *transaction, const struct machine_log *log,
+                                 struct slice method, const msgpack_object *params,
+                                 uint64_t applied_index, struct slice digest, struct buffer *answer,
+                                 struct codec_error *error)
 {
     ASSERT(transaction != NULL && params != NULL && answer != NULL && error != NULL);
     struct query query = {.schema = schema_find_query(method),

@@ -1,5 +1,5 @@
 /* Finds commands that need no log entry, because the present state already determines their answer.
- * See model_screen.
+ * See machine_screen.
  *
  * These are copies of decided commands, commands that the checks before the handler refuse without
  * a stored reply (command.c), and from state machine version 5 on those that the author's status
@@ -15,7 +15,7 @@
 #include "common/schema/schema.h"
 
 /* Refuses a ballot unless its author is on the roll of an open poll. */
-static enum conclave_code check_roll(struct model_context *context, const struct command *command)
+static enum conclave_code check_roll(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field field = {"poll", CODEC_STRING, true, 0, 0, 0};
     struct slice id;
@@ -42,7 +42,8 @@ static enum conclave_code check_roll(struct model_context *context, const struct
 }
 
 /* Refuses what an author who is not an active member may not send. */
-static enum conclave_code check_status(struct model_context *context, const struct command *command)
+static enum conclave_code check_status(struct machine_context *context,
+                                       const struct command *command)
 {
     struct member author;
     enum conclave_code code = member_load(context->transaction, command->author, &author);
@@ -68,7 +69,7 @@ static enum conclave_code check_status(struct model_context *context, const stru
 }
 
 /* Returns a refusal, or OK. If the command is a copy, `first` then has its reply. */
-static enum conclave_code check(struct model_context *context, const struct envelope *envelope,
+static enum conclave_code check(struct machine_context *context, const struct envelope *envelope,
                                 struct stored_reply *first)
 {
     struct command command = {.envelope = envelope};
@@ -103,12 +104,12 @@ static enum conclave_code check(struct model_context *context, const struct enve
                : check_status(context, &command);
 }
 
-enum conclave_code model_screen(struct kv_transaction *transaction, struct slice command,
-                                struct buffer *reply)
+enum conclave_code machine_screen(struct kv_transaction *transaction, struct slice command,
+                                  struct buffer *reply)
 {
     ASSERT(reply != NULL);
     struct parts parts = {0};
-    struct model_context context = {.transaction = transaction, .parts = &parts};
+    struct machine_context context = {.transaction = transaction, .parts = &parts};
     struct stored_reply first = {.packed = slice_of("", 0)};
     struct envelope envelope;
     enum conclave_code code = head_load(transaction, &context.head);

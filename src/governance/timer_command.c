@@ -3,7 +3,7 @@
 
 #include "governance/state/timer.h"
 
-enum conclave_code timer_apply_internal_command(struct model_context *context,
+enum conclave_code timer_apply_internal_command(struct machine_context *context,
                                                 const struct internal_command *internal_command)
 {
     uint64_t most;

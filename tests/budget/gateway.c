@@ -15,7 +15,7 @@
 #define ANSWER_BYTES (1024u * 1024u)
 #define TURNS_MAX    1000u
 
-static struct model_fixture *model;
+static struct machine_fixture *model;
 static struct gateway gateway;
 static struct upstream_job *waiting_job; /* there is one request at a time, so one job at most */
 static int browser = -1;                 /* the client's socket */
@@ -51,11 +51,12 @@ __attribute__((noinline)) static void off_gateway(const char *method, struct sli
                                                   struct buffer *answer)
 {
     if (strcmp(method, "hello") == 0) {
-        json_t *hello = model_json("{'reads': 'public', 'cluster': 'hex:%032d'}", 1);
-        model_pack(answer, hello);
+        json_t *hello = machine_json("{'reads': 'public', 'cluster': 'hex:%032d'}", 1);
+        machine_pack(answer, hello);
         json_decref(hello);
     } else {
-        must(model_ask_packed(model, slice_of_text(method), params, answer) == CONCLAVE_OK, method);
+        must(machine_ask_packed(model, slice_of_text(method), params, answer) == CONCLAVE_OK,
+             method);
     }
 }
 
@@ -120,7 +121,7 @@ static struct sockaddr_in find_free_port(void)
     return address;
 }
 
-void gateway_open(struct model_fixture *cluster)
+void gateway_open(struct machine_fixture *cluster)
 {
     static char text[32];
     static const char *const addresses[] = {text, NULL};

@@ -7,9 +7,9 @@
 #ifndef TESTS_BUDGET_GATEWAY_H
 #define TESTS_BUDGET_GATEWAY_H
 
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
-void gateway_open(struct model_fixture *cluster);
+void gateway_open(struct machine_fixture *cluster);
 
 /* Sends a request for a target below /api/v1/, and reads the answer, which must have status 200. */
 void gateway_get(const char *target);

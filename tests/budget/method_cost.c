@@ -16,13 +16,13 @@
 #include <cmocka.h>
 
 #include "common/codec/writer.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 #define BATCH   64u   /* ballots in a log entry under load */
 #define BULK    1000u /* commands in the other entries */
 #define OPTIONS 20u
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 static struct buffer commands[BULK];
 static struct buffer packed[BULK];
 static unsigned command_count;
@@ -51,7 +51,7 @@ static double processor_ms(void)
 
 /* --- Commands --- */
 
-static void ignore_reply(void *context, const struct model_decided *decided)
+static void ignore_reply(void *context, const struct machine_decided *decided)
 {
     (void)context;
     if (decided->code != CONCLAVE_OK) {
@@ -78,7 +78,7 @@ static struct buffer *begin(const char *author, const char *kind)
     const struct envelope head = {.cluster = slice_of(fixture.cluster, sizeof fixture.cluster),
                                   .author = slice_of_text(author),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = fixture.time_ms + MODEL_HOUR_MS,
+                                  .not_after_ms = fixture.time_ms + MACHINE_HOUR_MS,
                                   .kind = slice_of_text(kind)};
     struct buffer *command = &commands[command_count++];
     buffer_clear(command);
@@ -93,7 +93,7 @@ static double apply(void)
     struct slice items[BULK];
     struct buffer batch;
     struct kv_transaction *transaction;
-    const struct model_sink sink = {.reply = ignore_reply, .event = ignore_event};
+    const struct machine_sink sink = {.reply = ignore_reply, .event = ignore_event};
     buffer_init(&batch, 64u * 1024u * 1024u);
     for (unsigned i = 0; i < command_count; i++) {
         buffer_clear(&packed[i]);
@@ -109,7 +109,7 @@ static double apply(void)
     assert_int_equal(batch.status, CONCLAVE_OK);
     double began_ms = processor_ms();
     assert_int_equal(kv_begin(fixture.stores[1], true, &transaction), CONCLAVE_OK);
-    assert_int_equal(model_apply(transaction, ++log_index, buffer_slice(&batch), &sink),
+    assert_int_equal(machine_apply(transaction, ++log_index, buffer_slice(&batch), &sink),
                      CONCLAVE_OK);
     assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
     double took_ms = processor_ms() - began_ms;
@@ -167,7 +167,7 @@ static void open_poll(const struct method *method, const char *id)
     codec_write_text(command, "title");
     codec_write_text(command, "A measurement");
     codec_write_text(command, "open_for_ms");
-    codec_write_u64(command, MODEL_HOUR_MS);
+    codec_write_u64(command, MACHINE_HOUR_MS);
     if (method->delegates) {
         codec_write_text(command, "delegation");
         codec_write_map(command, 0);
@@ -273,7 +273,7 @@ int main(int argc, char **argv)
         buffer_init(&commands[i], LIMIT_COMMAND_BYTES);
         buffer_init(&packed[i], LIMIT_FRAME_BYTES);
     }
-    model_open_rules(&fixture, argv[1], 4);
+    machine_open_rules(&fixture, argv[1], 4);
     log_index = fixture.index;
     admit(voters);
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {

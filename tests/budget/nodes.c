@@ -11,7 +11,7 @@
 #include "common/codec/writer.h"
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_memory.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define NODES      2u
 #define BEGIN_MS   UINT64_C(1700000000000)
@@ -423,9 +423,9 @@ static void pack(struct buffer *packed, const char *format, va_list arguments)
 
 static void pack(struct buffer *packed, const char *format, va_list arguments)
 {
-    json_t *json = model_json_of(format, arguments);
+    json_t *json = machine_json_of(format, arguments);
     buffer_init(packed, LIMIT_COMMAND_BYTES);
-    model_pack(packed, json);
+    machine_pack(packed, json);
     json_decref(json);
 }
 

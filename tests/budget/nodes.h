@@ -5,7 +5,7 @@
  * the work of the daemon's other threads (verification of signatures, writes of the log) and of the
  * kernel.
  *
- * Bodies and params are JSON in the notation of unit/support/model_json.h. A refusal ends the
+ * Bodies and params are JSON in the notation of unit/support/machine_json.h. A refusal ends the
  * program. */
 #ifndef TESTS_BUDGET_NODES_H
 #define TESTS_BUDGET_NODES_H

@@ -15,29 +15,30 @@
 
 #define SENTENCE "This sentence is as long as those that members usually write. "
 
-static struct model_fixture cluster;
+static struct machine_fixture cluster;
 
 /* Makes a proposal in its second step, with a review, a discussion and a task. */
 static void fill(void)
 {
     char id[32];
-    model_open_rules(&cluster, NULL, CONCLAVE_STATE_VERSION_MAX);
+    machine_open_rules(&cluster, NULL, CONCLAVE_STATE_VERSION_MAX);
     for (unsigned i = 0; i < MEMBERS; i++) {
         (void)snprintf(id, sizeof id, "member-%u", i);
-        model_ok(&cluster, "chair", "member.admit",
-                 "{'id': '%s', 'key': '%s', 'roles': ['expert:technical']}", id, model_key(id));
+        machine_ok(&cluster, "chair", "member.admit",
+                   "{'id': '%s', 'key': '%s', 'roles': ['expert:technical']}", id, machine_key(id));
     }
-    model_ok(&cluster, "member-0", "proposal.submit",
-             "{'id': 'P-1', 'title': 'A proposal', 'track': 'charter', 'body': '" SENTENCE SENTENCE
-                 SENTENCE SENTENCE SENTENCE SENTENCE SENTENCE SENTENCE "'}");
-    model_ok(&cluster, "chair", "proposal.review", "{'id': 'P-1', 'verdict': 'approve'}");
-    model_ok(&cluster, "chair", "task.add",
-             "{'on': 'proposal/P-1', 'title': 'Ask for an offer', 'owner': 'member-1'}");
+    machine_ok(
+        &cluster, "member-0", "proposal.submit",
+        "{'id': 'P-1', 'title': 'A proposal', 'track': 'charter', 'body': '" SENTENCE SENTENCE
+            SENTENCE SENTENCE SENTENCE SENTENCE SENTENCE SENTENCE "'}");
+    machine_ok(&cluster, "chair", "proposal.review", "{'id': 'P-1', 'verdict': 'approve'}");
+    machine_ok(&cluster, "chair", "task.add",
+               "{'on': 'proposal/P-1', 'title': 'Ask for an offer', 'owner': 'member-1'}");
     for (unsigned i = 0; i < COMMENTS; i++) {
         (void)snprintf(id, sizeof id, "member-%u", i % MEMBERS);
-        model_ok(&cluster, id, "comment.add",
-                 "{'on': 'proposal/P-1', 'kind': '%s', 'body': '" SENTENCE SENTENCE SENTENCE "'}",
-                 i % 8 == 1 ? "question" : "comment");
+        machine_ok(&cluster, id, "comment.add",
+                   "{'on': 'proposal/P-1', 'kind': '%s', 'body': '" SENTENCE SENTENCE SENTENCE "'}",
+                   i % 8 == 1 ? "question" : "comment");
     }
 }
 

@@ -16,21 +16,21 @@
 #include <cmocka.h>
 
 #include "common/codec/reader.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 #define ROUNDS 201u
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 static void add_members(const char *prefix, unsigned long count)
 {
     for (unsigned long i = 0; i < count; i++) {
         char id[32];
         (void)snprintf(id, sizeof id, "%s%lu", prefix, i);
-        model_add(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", id,
-                  model_key(id));
+        machine_add(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", id,
+                    machine_key(id));
         if (fixture.command_count == 1000 || i + 1 == count) {
-            model_apply_batch(&fixture, NULL);
+            machine_apply_batch(&fixture, NULL);
         }
     }
 }
@@ -41,14 +41,15 @@ static void open_polls(unsigned long count, bool apart)
         if (apart) {
             char id[32];
             (void)snprintf(id, sizeof id, "late%lu", i);
-            model_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", id,
-                     model_key(id));
+            machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", id,
+                       machine_key(id));
         }
-        model_ok(&fixture, "chair", "poll.open",
-                 "{'id': 'poll%lu', 'title': 'A question of usual length', 'open_for_ms': 3600000, "
-                 "'questions': [{'id': 'a', 'title': 'A?', 'policy': 'half'}, {'id': 'b', 'title': "
-                 "'B?', 'policy': 'half'}, {'id': 'c', 'title': 'C?', 'policy': 'half'}]}",
-                 i);
+        machine_ok(
+            &fixture, "chair", "poll.open",
+            "{'id': 'poll%lu', 'title': 'A question of usual length', 'open_for_ms': 3600000, "
+            "'questions': [{'id': 'a', 'title': 'A?', 'policy': 'half'}, {'id': 'b', 'title': "
+            "'B?', 'policy': 'half'}, {'id': 'c', 'title': 'C?', 'policy': 'half'}]}",
+            i);
     }
 }
 
@@ -77,7 +78,7 @@ static void measure(const char *what, const char *member)
     buffer_init(&packed, LIMIT_FRAME_BYTES);
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     json_t *params = json_pack("{s:s, s:i}", "member", member, "limit", (int)LIMIT_PAGE_ITEMS);
-    model_pack(&packed, params);
+    machine_pack(&packed, params);
     json_decref(params);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     for (unsigned i = 0; i < ROUNDS; i++) {
@@ -85,8 +86,8 @@ static void measure(const char *what, const char *member)
         buffer_clear(&answer);
         double began_ms = processor_ms();
         assert_int_equal(kv_begin(fixture.stores[1], false, &transaction), CONCLAVE_OK);
-        assert_int_equal(model_query(transaction, NULL, slice_of_text("todo"), &tree.root,
-                                     fixture.index, slice_of("", 0), &answer, &error),
+        assert_int_equal(machine_query(transaction, NULL, slice_of_text("todo"), &tree.root,
+                                       fixture.index, slice_of("", 0), &answer, &error),
                          CONCLAVE_OK);
         kv_abort(transaction);
         times[i] = processor_ms() - began_ms;
@@ -104,10 +105,10 @@ static void run(const char *directory, unsigned long members, unsigned long poll
     char path[512];
     (void)snprintf(path, sizeof path, "%s/%s", directory, apart ? "apart" : "shared");
     assert_int_equal(mkdir(path, 0700), 0);
-    model_open_rules(&fixture, path, 4);
-    model_ok(&fixture, "chair", "policy.put",
-             "{'id': 'half', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': [1, 2, "
-             "'heads']}}");
+    machine_open_rules(&fixture, path, 4);
+    machine_ok(&fixture, "chair", "policy.put",
+               "{'id': 'half', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': [1, 2, "
+               "'heads']}}");
     add_members("member", members - (apart ? polls : 0));
     open_polls(polls, apart);
     (void)printf("%lu members, %lu open polls, %s\n", members, polls,
@@ -115,9 +116,9 @@ static void run(const char *directory, unsigned long members, unsigned long poll
     measure("a member without ballots", "member7");
     measure("a chair", "chair");
     fixture.time_ms += 3000000;
-    model_apply_batch(&fixture, NULL);
+    machine_apply_batch(&fixture, NULL);
     measure("a chair, all quorums missing", "chair");
-    model_close(&fixture);
+    machine_close(&fixture);
 }
 
 int main(int argc, char **argv)

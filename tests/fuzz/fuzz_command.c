@@ -20,8 +20,8 @@
 #define COMMANDS_MAX 3u
 #define BATCHES_MAX  3u
 
-static struct model_fixture *states[2];
-static struct model_fixture *state; /* of the present run */
+static struct machine_fixture *states[2];
+static struct machine_fixture *state; /* of the present run */
 static struct buffer batches[BATCHES_MAX], envelope, command, replies[2], answer;
 
 void fuzz_open(void)
@@ -110,7 +110,7 @@ struct sink {
     bool accepted;
 };
 
-static void on_reply(void *context, const struct model_decided *decided)
+static void on_reply(void *context, const struct machine_decided *decided)
 {
     static const char accepted[] = "\x86\xa4"
                                    "code\xa2ok";
@@ -152,8 +152,8 @@ static void read_state(struct kv_transaction *transaction, uint64_t index)
         enum conclave_code code = codec_parse(&tree, slice_of_text(params[queries[i].params]));
         ASSERT(code == CONCLAVE_OK);
         buffer_clear(&answer);
-        code = model_query(transaction, NULL, slice_of_text(queries[i].method), &tree.root, index,
-                           slice_of("0123456789abcdef", 16), &answer, &error);
+        code = machine_query(transaction, NULL, slice_of_text(queries[i].method), &tree.root, index,
+                             slice_of("0123456789abcdef", 16), &answer, &error);
         ASSERT(code == CONCLAVE_OK);
         codec_tree_close(&tree);
         code = codec_parse(&tree, buffer_slice(&answer));
@@ -178,8 +178,8 @@ static void read_examples(struct kv_transaction *transaction, uint64_t index)
         enum conclave_code code = codec_parse(&tree, buffer_slice(&params));
         ASSERT(code == CONCLAVE_OK);
         buffer_clear(&answer);
-        code = model_query(transaction, NULL, slice_of_text(queries[i].rule.name), &tree.root,
-                           index, slice_of("0123456789abcdef", 16), &answer, &error);
+        code = machine_query(transaction, NULL, slice_of_text(queries[i].rule.name), &tree.root,
+                             index, slice_of("0123456789abcdef", 16), &answer, &error);
         ASSERT(code != CONCLAVE_CORRUPT && (code == CONCLAVE_OK || answer.size == 0));
         codec_tree_close(&tree);
     }
@@ -206,9 +206,9 @@ static void apply_all(struct kv *kv, const struct plan *plan, struct buffer *out
     buffer_clear(out);
     for (unsigned i = 0; i < plan->batch_count; i++) {
         struct sink sink = {.watched = &watched, .replies = out, .accepted = plan->closes[i]};
-        const struct model_sink told = {.context = &sink, .reply = on_reply, .event = on_event};
+        const struct machine_sink told = {.context = &sink, .reply = on_reply, .event = on_event};
         watched.wrote = false;
-        code = model_apply(&watched.base, state->index + 1 + i, buffer_slice(&batches[i]), &told);
+        code = machine_apply(&watched.base, state->index + 1 + i, buffer_slice(&batches[i]), &told);
         /* an upgrade to an unknown state machine version stops the node */
         if (code == CONCLAVE_BAD_VERSION) {
             look = false;
@@ -267,7 +267,7 @@ static bool make_command(const msgpack_object *object, unsigned number)
     const struct envelope head = {.cluster = slice_of(state->cluster, sizeof state->cluster),
                                   .author = choose(&items[0], false),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = state->time_ms + MODEL_HOUR_MS,
+                                  .not_after_ms = state->time_ms + MACHINE_HOUR_MS,
                                   .kind = choose(&items[1], true)};
     buffer_clear(&envelope);
     buffer_clear(&command);
@@ -325,7 +325,7 @@ static void make_batches(const msgpack_object *items, uint32_t count, struct pla
         batch_write_parts(&batches[b], &parts);
         ASSERT(batches[b].status == CONCLAVE_OK);
         if (waits) {
-            time_ms += passed % (2 * MODEL_HOUR_MS);
+            time_ms += passed % (2 * MACHINE_HOUR_MS);
             closes[0] = slice_of_text(polls[passed % 7]);
             closes[1] = slice_of_text(polls[passed / 7 % 7]);
         }

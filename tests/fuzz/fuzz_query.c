@@ -10,7 +10,7 @@
 #include "fuzz/state.h"
 #include "common/schema/schema.h"
 
-static struct model_fixture *state;
+static struct machine_fixture *state;
 static struct buffer answers[2];
 
 void fuzz_open(void)
@@ -32,8 +32,8 @@ static enum conclave_code ask(unsigned store, const char *method, const msgpack_
     enum conclave_code code = kv_begin(state->stores[store], false, &transaction);
     ASSERT(code == CONCLAVE_OK);
     buffer_clear(&answers[store]);
-    code = model_query(transaction, &fuzz_log, slice_of_text(method), params, state->index,
-                       slice_of(state->digests[0], KV_DIGEST_BYTES), &answers[store], error);
+    code = machine_query(transaction, &fuzz_log, slice_of_text(method), params, state->index,
+                         slice_of(state->digests[0], KV_DIGEST_BYTES), &answers[store], error);
     kv_abort(transaction);
     return code;
 }

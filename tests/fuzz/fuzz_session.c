@@ -19,7 +19,7 @@
 
 #define UNDER_WAY_MAX 64u
 
-static struct model_fixture *state;
+static struct machine_fixture *state;
 static struct api *api;
 static uint64_t connections;
 
@@ -140,27 +140,27 @@ static enum conclave_code fake_query(struct replica *replica, struct slice metho
                                      struct codec_error *error)
 {
     (void)replica;
-    if (!model_is_query(method)) {
+    if (!machine_is_query(method)) {
         codec_error_set(error, "no such query");
         return CONCLAVE_UNKNOWN_METHOD;
     }
     struct kv_transaction *transaction;
     enum conclave_code code = kv_begin(state->stores[0], false, &transaction);
     ASSERT(code == CONCLAVE_OK);
-    code = model_query(transaction, &fuzz_log, method, params, state->index,
-                       slice_of(state->digests[0], KV_DIGEST_BYTES), answer, error);
+    code = machine_query(transaction, &fuzz_log, method, params, state->index,
+                         slice_of(state->digests[0], KV_DIGEST_BYTES), answer, error);
     kv_abort(transaction);
     return code;
 }
 
 static enum conclave_code fake_author(struct replica *replica, struct slice author,
-                                      struct model_author *out)
+                                      struct machine_author *out)
 {
     (void)replica;
     struct kv_transaction *transaction;
     enum conclave_code code = kv_begin(state->stores[0], false, &transaction);
     ASSERT(code == CONCLAVE_OK);
-    code = model_author(transaction, author, out);
+    code = machine_author(transaction, author, out);
     kv_abort(transaction);
     return code;
 }
@@ -332,7 +332,7 @@ static void submit(struct buffer *seed, uint64_t id, const struct fuzz_body *bod
     const struct envelope head = {.cluster = slice_of(state->cluster, sizeof state->cluster),
                                   .author = slice_of_text(fuzz_authors[body->author]),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = state->time_ms + MODEL_HOUR_MS,
+                                  .not_after_ms = state->time_ms + MACHINE_HOUR_MS,
                                   .kind = slice_of_text(body->kind)};
     envelope_write_head(&envelope, &head);
     fuzz_pack(&envelope, body->json);

@@ -14,9 +14,9 @@
 #include "support/scratch.h"
 
 /* The state before the upgrade, and the one that was upgraded. */
-static struct model_fixture fixtures[2];
+static struct machine_fixture fixtures[2];
 static char directories[2][SCRATCH_PATH_BYTES]; /* empty if the state was not created */
-static struct model_fixture *fixture;           /* the state that is being created */
+static struct machine_fixture *fixture;         /* the state that is being created */
 
 const char *const fuzz_authors[FUZZ_AUTHORS] = {"chair", "ann", "bob",    "cid", "dan",
                                                 "eve",   "zoe", "second", "ivy", "max"};
@@ -215,7 +215,7 @@ static void clean_up(void)
 
 static void ok(const char *author, const char *kind, const char *body)
 {
-    (void)model_ok(fixture, author, kind, "%s", body);
+    (void)machine_ok(fixture, author, kind, "%s", body);
     fixture->time_ms += 10;
 }
 
@@ -226,13 +226,13 @@ static void make_people(void)
                                        "'weight': 5"};
     for (size_t i = 0; i < sizeof more / sizeof *more; i++) {
         const char *id = fuzz_authors[i + 1];
-        (void)model_ok(fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', %s}", id,
-                       model_key(id), more[i]);
+        (void)machine_ok(fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', %s}", id,
+                         machine_key(id), more[i]);
     }
-    (void)model_ok(fixture, "chair", "member.admit",
-                   "{'id': 'second', 'key': '%s', 'roles': "
-                   "['chair']}",
-                   model_key("second"));
+    (void)machine_ok(fixture, "chair", "member.admit",
+                     "{'id': 'second', 'key': '%s', 'roles': "
+                     "['chair']}",
+                     machine_key("second"));
     ok("chair", "member.update", "{'id': 'dan', 'status': 'suspended'}");
 }
 
@@ -263,7 +263,7 @@ static void make_polls(void)
        "[{'id': 'q1', 'title': 'T', 'policy': 'yesno', 'proposal': 'way'}]}");
     ok("eve", "ballot.cast", "{'poll': 'done', 'answers': [{'q': 'q1', 'a': 'yes'}]}");
     fixture->time_ms += 2000;
-    (void)model_close_due(fixture);
+    (void)machine_close_due(fixture);
     /* what the examples of src/common/schema are about */
     ok("ann", "proposal.submit", "{'id': 'P-001', 'title': 'An example', 'body': 'text'}");
     ok("chair", "poll.open",
@@ -308,19 +308,19 @@ static void make_tracks(void)
        "'open_for': 50000}, {'name': 'work', 'kind': 'work', 'within': 100000, 'report_every': "
        "1000, 'late': 'escalate'}]}}");
     for (size_t i = 0; i < sizeof travellers / sizeof *travellers; i++) {
-        (void)model_ok(fixture, "ann", "proposal.submit",
-                       "{'id': '%s', 'title': 'T', 'body': 'text', 'category': 'art'}",
-                       travellers[i]);
+        (void)machine_ok(fixture, "ann", "proposal.submit",
+                         "{'id': '%s', 'title': 'T', 'body': 'text', 'category': 'art'}",
+                         travellers[i]);
     }
     for (size_t i = 0; i < sizeof moves / sizeof *moves; i++) {
-        (void)model_ok(fixture, "chair", "proposal.move", "{'id': '%s', 'to': '%s', 'why': 'w'}",
-                       moves[i][0], moves[i][1]);
+        (void)machine_ok(fixture, "chair", "proposal.move", "{'id': '%s', 'to': '%s', 'why': 'w'}",
+                         moves[i][0], moves[i][1]);
     }
     ok("bob", "proposal.review", "{'id': 'returned', 'verdict': 'object', 'reason': 'No.'}");
     ok("ann", "proposal.submit",
        "{'id': 'P-003', 'title': 'An example', 'body': 'text', 'track': 'charter'}");
-    (void)model_ok(fixture, "chair", "member.admit",
-                   "{'id': 'ivy', 'key': '%s', 'status': 'applicant'}", model_key("ivy"));
+    (void)machine_ok(fixture, "chair", "member.admit",
+                     "{'id': 'ivy', 'key': '%s', 'status': 'applicant'}", machine_key("ivy"));
     ok("ivy", "proposal.submit",
        "{'id': 'join', 'title': 'Me', 'body': 'text', 'track': 'membership'}");
 }
@@ -367,20 +367,20 @@ static bool create(size_t i)
     ASSERT(directories[1 - i][0] != '\0' || atexit(clean_up) == 0);
     fixture = &fixtures[i];
     scratch_make(directories[i]);
-    model_open(fixture, directories[i]);
+    machine_open(fixture, directories[i]);
     make_people();
     make_policies();
     make_polls();
     return true;
 }
 
-struct model_fixture *fuzz_state_before_upgrade(void)
+struct machine_fixture *fuzz_state_before_upgrade(void)
 {
     (void)create(0);
     return &fixtures[0];
 }
 
-struct model_fixture *fuzz_state(void)
+struct machine_fixture *fuzz_state(void)
 {
     if (create(1)) {
         fixture->later_batches = true; /* cluster.upgrade needs batches of version 2 */
@@ -431,7 +431,7 @@ static void pack(struct buffer *buffer, const json_t *value)
 
 void fuzz_pack(struct buffer *buffer, const char *json)
 {
-    json_t *value = model_json("%s", json);
+    json_t *value = machine_json("%s", json);
     pack(buffer, value);
     json_decref(value);
     ASSERT(buffer->status == CONCLAVE_OK);
@@ -440,7 +440,7 @@ void fuzz_pack(struct buffer *buffer, const char *json)
 static enum conclave_code read_command(void *context, uint64_t index, uint32_t position,
                                        struct buffer *command)
 {
-    const struct model_fixture *upgraded = &fixtures[1];
+    const struct machine_fixture *upgraded = &fixtures[1];
     (void)context;
     if (index == 0 || index >= upgraded->log_count) {
         return CONCLAVE_NOT_FOUND;
@@ -458,4 +458,4 @@ static enum conclave_code read_command(void *context, uint64_t index, uint32_t p
     return code;
 }
 
-const struct model_log fuzz_log = {.read_command = read_command};
+const struct machine_log fuzz_log = {.read_command = read_command};

@@ -9,15 +9,15 @@
 #define FUZZ_STATE_H
 
 #include "fuzz/harness.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 /* Returns the state. Store 0 is in memory, and store 1 is an LMDB environment in a directory that
  * is removed at the end. The state's time is that of its last batch. */
-struct model_fixture *fuzz_state(void);
+struct machine_fixture *fuzz_state(void);
 
 /* Returns another state, which has what the first one had before its upgrade. It decides by state
  * machine version 2. */
-struct model_fixture *fuzz_state_before_upgrade(void);
+struct machine_fixture *fuzz_state_before_upgrade(void);
 
 /* The authors of commands: chairs, voters, an expert, an inactive member, somebody who is not a
  * member, an applicant, and a model. */
@@ -32,15 +32,15 @@ const char *const *fuzz_words(void);
 struct fuzz_body {
     unsigned author;
     const char *kind;
-    const char *json; /* as model_fixture.h has it */
+    const char *json; /* as machine_fixture.h has it */
 };
 extern const struct fuzz_body fuzz_bodies[];
 extern const size_t fuzz_body_count;
 
-/* Packs JSON in the notation of model_fixture.h and appends it. */
+/* Packs JSON in the notation of machine_fixture.h and appends it. */
 void fuzz_pack(struct buffer *buffer, const char *json);
 
 /* Gives queries the commands of the log of fuzz_state. */
-extern const struct model_log fuzz_log;
+extern const struct machine_log fuzz_log;
 
 #endif

@@ -31,9 +31,9 @@ struct slice state_options_asked(void)
 }
 
 /* Reads what models must sign when they vote in the poll `which`. */
-static void read_asked(struct model_fixture *fixture)
+static void read_asked(struct machine_fixture *fixture)
 {
-    json_t *poll = model_ask(fixture, "poll.get", "{'id': 'which'}");
+    json_t *poll = machine_ask(fixture, "poll.get", "{'id': 'which'}");
     const char *text = json_string_value(json_object_get(poll, "asked"));
     bool is_hash = text != NULL && strncmp(text, "hex:", 4) == 0 &&
                    convert_hex_parse(text + 4, asked, sizeof asked);
@@ -41,7 +41,7 @@ static void read_asked(struct model_fixture *fixture)
     json_decref(poll);
 }
 
-void state_options_make(struct model_fixture *fixture)
+void state_options_make(struct machine_fixture *fixture)
 {
     static const char *const commands[][3] = {
         {"chair", "policy.put",
@@ -71,7 +71,7 @@ void state_options_make(struct model_fixture *fixture)
         {"bob", "ballot.cast", "{'poll': 'which', " ANSWERS "}"},
     };
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
-        (void)model_ok(fixture, commands[i][0], commands[i][1], "%s", commands[i][2]);
+        (void)machine_ok(fixture, commands[i][0], commands[i][1], "%s", commands[i][2]);
         fixture->time_ms += 10;
     }
     read_asked(fixture);

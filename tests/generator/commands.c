@@ -139,7 +139,8 @@ static void sign(const struct draft *draft, struct slice body, struct buffer *co
     uint64_t serial = chance(&history->random, 1) ? 0 : history->serial; /* 0 is used again */
     memcpy(nonce, &serial, sizeof serial);
     if (chance(&history->random, 99)) {
-        memcpy(nonce + sizeof nonce - MODEL_EPOCH_BYTES, history->times.epoch, MODEL_EPOCH_BYTES);
+        memcpy(nonce + sizeof nonce - MACHINE_EPOCH_BYTES, history->times.epoch,
+               MACHINE_EPOCH_BYTES);
     }
     const struct envelope head = {.cluster = slice_of(history->cluster_id, ENVELOPE_CLUSTER_BYTES),
                                   .author = slice_of_text(draft->author->id),
@@ -355,8 +356,8 @@ static void load_reply(const struct history *history, const struct envelope *env
     *reply = (struct query_answer){0};
     buffer_init(&reply->bytes, LIMIT_ANSWER_BYTES);
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
-    enum conclave_code code =
-        model_reply(transaction, envelope->author, envelope->nonce, envelope->bytes, &reply->bytes);
+    enum conclave_code code = machine_reply(transaction, envelope->author, envelope->nonce,
+                                            envelope->bytes, &reply->bytes);
     kv_abort(transaction);
     if (code != CONCLAVE_NOT_FOUND) {
         history_expect(history, code, "reading a reply");

@@ -22,7 +22,7 @@ void described_check_answer(const struct history *history, const char *method,
     expect_fit(history, "an answer", shape_check_answer(slice_of_text(method), answer));
 }
 
-static void check_reply(void *context, const struct model_decided *decided)
+static void check_reply(void *context, const struct machine_decided *decided)
 {
     const struct applying *applying = context;
     const struct history *history = applying->history;
@@ -57,11 +57,11 @@ void described_check_batch(const struct history *history, uint64_t index,
                            const struct batch_parts *parts, struct slice batch)
 {
     struct applying applying = {history, parts};
-    const struct model_sink sink = {
+    const struct machine_sink sink = {
         .context = &applying, .reply = check_reply, .event = check_event};
     struct kv_transaction *transaction;
     history_expect(history, kv_begin(history->replay.kv, true, &transaction), "trying an entry");
-    history_expect(history, model_apply(transaction, index, batch, &sink),
+    history_expect(history, machine_apply(transaction, index, batch, &sink),
                    "every node would halt: applying an entry");
     kv_abort(transaction);
 }

@@ -70,7 +70,7 @@ void history_show(const char *label, struct slice packed)
     json_decref(json);
 }
 
-static void note_outcome(void *context, const struct model_decided *decided)
+static void note_outcome(void *context, const struct machine_decided *decided)
 {
     struct outcome *outcome = context;
     struct codec_tree reply;
@@ -92,13 +92,13 @@ struct outcome history_try(const struct history *history, struct kv_transaction 
                            uint64_t index, const struct batch_parts *parts)
 {
     struct outcome decided = {0};
-    const struct model_sink sink = {
+    const struct machine_sink sink = {
         .context = &decided, .reply = note_outcome, .event = ignore_event};
     struct buffer batch;
     buffer_init(&batch, LIMIT_BATCH_BYTES);
     batch_write_parts(&batch, parts);
     history_expect(history, batch.status, "writing a batch");
-    history_expect(history, model_apply(transaction, index, buffer_slice(&batch), &sink),
+    history_expect(history, machine_apply(transaction, index, buffer_slice(&batch), &sink),
                    "every node would halt: applying an entry");
     buffer_close(&batch);
     return decided;
@@ -109,12 +109,12 @@ struct outcome history_try(const struct history *history, struct kv_transaction 
 /* Lets time pass: usually a moment, sometimes up to the next deadline or for days. */
 static uint64_t next_stamp(struct history *history, struct kv_transaction *transaction)
 {
-    const struct model_times *times = &history->times;
+    const struct machine_times *times = &history->times;
     uint64_t due_ms;
     if (sim_random_happens(&history->random, 20)) {
         return times->stamp_ms + sim_random_below(&history->random, 40 * DAY_MS);
     }
-    if (chance(&history->random, 4) && model_next_due(transaction, &due_ms) == CONCLAVE_OK &&
+    if (chance(&history->random, 4) && machine_next_due(transaction, &due_ms) == CONCLAVE_OK &&
         due_ms > times->time_ms && due_ms - times->time_ms < 40 * DAY_MS) {
         return due_ms + times->offset_ms - 1 + sim_random_below(&history->random, 3);
     }
@@ -133,15 +133,15 @@ static void add_due(struct history *history, struct kv_transaction *transaction,
 {
     uint32_t timers = 0;
     history_expect(history,
-                   model_due(transaction, history->now_ms, pending->closes, CLOSES_MOST,
-                             &pending->parts.close_count),
+                   machine_due(transaction, history->now_ms, pending->closes, CLOSES_MOST,
+                               &pending->parts.close_count),
                    "finding the polls that are due");
     for (uint32_t i = 0; i < pending->parts.close_count; i++) { /* they point into the store */
         ASSERT(value_copy_id(pending->close_ids[i], pending->closes[i]));
         pending->closes[i] = slice_of_text(pending->close_ids[i]);
     }
     uint32_t most = chance(&history->random, 20) ? 1 : TIMER_RUN_MOST;
-    history_expect(history, model_timers_due(transaction, history->now_ms, most, &timers),
+    history_expect(history, machine_timers_due(transaction, history->now_ms, most, &timers),
                    "finding the timers that are due");
     if (timers > 0) {
         timer_write_internal_command(add_internal_command(pending), most);
@@ -195,12 +195,12 @@ static void begin_batch(struct history *history, struct pending *pending)
 static void read_head(struct history *history)
 {
     struct kv_transaction *transaction;
-    struct model_cluster cluster;
+    struct machine_cluster cluster;
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
-    history_expect(history, model_times(transaction, &history->times), "reading log time");
-    history_expect(history, model_state_version(transaction, &history->version),
+    history_expect(history, machine_times(transaction, &history->times), "reading log time");
+    history_expect(history, machine_state_version(transaction, &history->version),
                    "reading the version");
-    history_expect(history, model_cluster(transaction, &cluster), "reading the cluster");
+    history_expect(history, machine_cluster(transaction, &cluster), "reading the cluster");
     memcpy(history->cluster_id, cluster.id, sizeof history->cluster_id);
     kv_abort(transaction);
 }

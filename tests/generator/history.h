@@ -18,7 +18,7 @@
 #include "generator/counts.h"
 #include "generator/names.h"
 #include "generator/people.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "sim/sim_random.h"
 
 #define HISTORY_BATCH_COMMANDS 24u
@@ -49,12 +49,12 @@ struct history {
 
     struct audit_replay replay; /* has the state */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    uint64_t index;           /* of the last entry */
-    uint64_t now_ms;          /* log time of the batch that is being made */
-    struct model_times times; /* after the last entry */
-    uint32_t version;         /* the state machine version in force */
-    uint32_t version_most;    /* the latest one to which the leader allows an upgrade */
-    struct buffer *batches;   /* owned; by log index */
+    uint64_t index;             /* of the last entry */
+    uint64_t now_ms;            /* log time of the batch that is being made */
+    struct machine_times times; /* after the last entry */
+    uint32_t version;           /* the state machine version in force */
+    uint32_t version_most;      /* the latest one to which the leader allows an upgrade */
+    struct buffer *batches;     /* owned; by log index */
     uint64_t command_total;
     FILE *entries; /* the lines of the export that have the entries */
 

@@ -26,8 +26,8 @@ static enum conclave_code load_batch(const struct record *record)
 {
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     uint32_t count;
-    return model_codes(record->transaction, load_be64(record->rest.data), codes,
-                       LIMIT_BATCH_COMMANDS, &count);
+    return machine_codes(record->transaction, load_be64(record->rest.data), codes,
+                         LIMIT_BATCH_COMMANDS, &count);
 }
 
 static enum conclave_code load_reply(const struct record *record)

@@ -51,10 +51,10 @@ void people_refresh(struct history *history, struct slice id)
 {
     struct people *people = &history->people;
     struct kv_transaction *transaction;
-    struct model_author author;
+    struct machine_author author;
     uint32_t place = people_place(people, id);
     history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
-    enum conclave_code code = model_author(transaction, id, &author);
+    enum conclave_code code = machine_author(transaction, id, &author);
     kv_abort(transaction);
     if (code == CONCLAVE_UNKNOWN_AUTHOR || place == PEOPLE_MOST) {
         return;

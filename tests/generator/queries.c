@@ -45,7 +45,7 @@ enum conclave_code queries_read_command(void *history, uint64_t index, uint32_t 
 static enum conclave_code ask_state(struct history *history, const char *method,
                                     struct slice params, struct buffer *answer)
 {
-    const struct model_log log = {
+    const struct machine_log log = {
         .context = history, .read_command = queries_read_command, .now_ms = history->now_ms};
     struct kv_transaction *transaction = history->reading;
     struct codec_tree tree;
@@ -55,7 +55,7 @@ static enum conclave_code ask_state(struct history *history, const char *method,
         history_expect(history, kv_begin(history->replay.kv, false, &transaction),
                        "reading the state");
     }
-    enum conclave_code code = model_query(
+    enum conclave_code code = machine_query(
         transaction, &log, slice_of_text(method), &tree.root, history->index,
         slice_of(history->replay.digest, sizeof history->replay.digest), answer, &error);
     if (history->reading == NULL) {
@@ -116,7 +116,7 @@ static const struct schema_query *choose_query(struct history *history)
     for (;;) {
         const struct schema_query *query = &queries[sim_random_below(&history->random, count)];
         if (queries_reads_state(query) &&
-            model_is_query(slice_of_text(query->rule.name)) == (history->restored == NULL)) {
+            machine_is_query(slice_of_text(query->rule.name)) == (history->restored == NULL)) {
             return query;
         }
     }

@@ -131,8 +131,8 @@ static void play_future(const struct history *history, struct watched *watched)
     for (uint64_t round = 1; round <= rounds; round++) {
         parts.time_ms += FUTURE_MS;
         history_expect(history,
-                       model_due(&watched->base, parts.time_ms - history->times.offset_ms, closes,
-                                 CLOSES_MOST, &parts.close_count),
+                       machine_due(&watched->base, parts.time_ms - history->times.offset_ms, closes,
+                                   CLOSES_MOST, &parts.close_count),
                        "finding the polls that are due");
         (void)history_try(history, &watched->base, history->index + round, &parts);
     }

@@ -192,7 +192,7 @@ void sweep_all(struct history *history)
     buffer_init(&sweep.pairs, LIMIT_QUERY_BYTES);
     for (size_t i = 0; i < count; i++) {
         sweep.query = &queries[i];
-        if (model_is_query(slice_of_text(queries[i].rule.name))) {
+        if (machine_is_query(slice_of_text(queries[i].rule.name))) {
             vary_required(&sweep, queries[i].fields());
         }
     }

@@ -38,9 +38,9 @@ put src/common/base/slice.h '#include <conclave/limits.h>'
 put src/common/kv/kv.h '#include "common/base/slice.h"'
 put src/common/kv/kv_lmdb.h '#include "common/kv/kv.h"'
 put src/common/kv/kv_lmdb.c '#include <lmdb.h>' '#include "common/kv/kv_lmdb.h"'
-put src/governance/model.h '#include "common/kv/kv.h"' '#include "governance/model.h"'
+put src/governance/machine.h '#include "common/kv/kv.h"' '#include "governance/machine.h"'
 put src/common/net/net_tcp.c '#include <uv.h>' '#include "common/base/slice.h"'
-put src/node/consensus/raft/driver.c '#include <raft.h>' '#include "governance/model.h"'
+put src/node/consensus/raft/driver.c '#include <raft.h>' '#include "governance/machine.h"'
 put src/node/daemon/main.c '#include <uv.h>' '#include "common/kv/kv_lmdb.h"' '#include "node/consensus/raft/driver.h"'
 put src/node/consensus/raft/driver.h
 put src/common/base/text.c \
@@ -63,7 +63,7 @@ fi
 # One fault of each kind.
 put src/governance/tally/count.c '#include "common/kv/kv.h"'
 put src/governance/store.c '#include "common/kv/kv_lmdb.h"'
-put src/common/base/upward.c '' '  #  include "governance/model.h"'
+put src/common/base/upward.c '' '  #  include "governance/machine.h"'
 put include/conclave/client.h '#include "common/base/slice.h"'
 put tools/conclave/deep.c '#include "common/kv/kv_lmdb.h"'
 put src/node/rpc/loop.c '#include <uv.h>'

@@ -40,7 +40,7 @@ check 'the simulator links no other objects, but for the log in memory' \
 
 comm -12 <(sort "$directory/daemon") <(sort "$directory/simulator") >"$directory/same"
 printf '%d objects are the same in both\n' "$(wc -l <"$directory/same")"
-for member in driver.c.o replica.c.o inbound.c.o apply.c.o read.c.o model.c.o ballot_apply.c.o tally.c.o submit.c.o session.c.o handshake.c.o \
+for member in driver.c.o replica.c.o inbound.c.o apply.c.o read.c.o machine.c.o ballot_apply.c.o tally.c.o submit.c.o session.c.o handshake.c.o \
     frame.c.o peers_in.c.o log_record.c.o; do
     check "both link $member" grep -q " $member\$" "$directory/same"
 done

@@ -9,28 +9,28 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
 static void steps_are_valid_after_log_time_was_set_back(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
+    struct machine_fixture fixture;
     tracks_open_audited(&fixture);
-    model_ok(&fixture, "chair", "track.put",
-             "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
-             "'expert:technical', 'approvals': 2, 'within': 99999}, {'name': 'plan', 'kind': "
-             "'work', 'within': 99999}]}}");
-    model_ok(&fixture, "ann", "proposal.submit",
-             "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
-    model_ok(&fixture, "eve", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
-    model_set_back(&fixture, HOUR / 10);
-    model_ok(&fixture, "fay", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
-    model_set_back(&fixture, HOUR / 10);
-    model_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'check', 'why': 'so'}");
+    machine_ok(&fixture, "chair", "track.put",
+               "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
+               "'expert:technical', 'approvals': 2, 'within': 99999}, {'name': 'plan', 'kind': "
+               "'work', 'within': 99999}]}}");
+    machine_ok(&fixture, "ann", "proposal.submit",
+               "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
+    machine_ok(&fixture, "eve", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
+    machine_set_back(&fixture, HOUR / 10);
+    machine_ok(&fixture, "fay", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
+    machine_set_back(&fixture, HOUR / 10);
+    machine_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'check', 'why': 'so'}");
     tracks_expect_steps(&fixture, "a", "check done, plan moved, check");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -11,19 +11,19 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
-#define DAY_MS (24 * MODEL_HOUR_MS)
-#define NOW_MS (MODEL_START_MS + 10 * DAY_MS)
+#define DAY_MS (24 * MACHINE_HOUR_MS)
+#define NOW_MS (MACHINE_START_MS + 10 * DAY_MS)
 
-static const uint8_t no_epoch[MODEL_EPOCH_BYTES];
-static struct model_fixture fixture;
+static const uint8_t no_epoch[MACHINE_EPOCH_BYTES];
+static struct machine_fixture fixture;
 
 static void open_cluster(unsigned rules)
 {
-    model_open_empty(&fixture, NULL);
-    model_sign_with(&fixture, "chair", "chair");
-    model_found(&fixture, rules, model_real_key("chair"));
+    machine_open_empty(&fixture, NULL);
+    machine_sign_with(&fixture, "chair", "chair");
+    machine_found(&fixture, rules, machine_real_key("chair"));
     fixture.time_ms = NOW_MS;
 }
 
@@ -34,15 +34,15 @@ static uint64_t submit(uint8_t number, const uint8_t *epoch, uint64_t not_after_
 {
     struct buffer command;
     uint8_t nonce[16] = {0xaa, number};
-    memcpy(nonce + sizeof nonce - MODEL_EPOCH_BYTES, epoch, MODEL_EPOCH_BYTES);
+    memcpy(nonce + sizeof nonce - MACHINE_EPOCH_BYTES, epoch, MACHINE_EPOCH_BYTES);
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    model_command(&fixture, &command, "chair", nonce, not_after_ms, kind, body);
-    model_add_bytes(&fixture, buffer_slice(&command));
-    model_apply_batch(&fixture, NULL);
+    machine_command(&fixture, &command, "chair", nonce, not_after_ms, kind, body);
+    machine_add_bytes(&fixture, buffer_slice(&command));
+    machine_apply_batch(&fixture, NULL);
     buffer_close(&command);
     json_decref(body);
     const json_t *reply = json_array_get(fixture.replies, 0);
-    model_expect_at(reply, "code", "'ok'");
+    machine_expect_at(reply, "code", "'ok'");
     return (uint64_t)json_integer_value(json_object_get(reply, "index"));
 }
 
@@ -56,35 +56,35 @@ static uint64_t rename_chair(const uint8_t *epoch)
 static uint64_t set_back(const uint8_t *epoch, uint64_t now_ms)
 {
     return submit(2, epoch, now_ms + DAY_MS, "cluster.time",
-                  json_pack("{s:I}", "time", (json_int_t)(now_ms - 5 * MODEL_HOUR_MS)));
+                  json_pack("{s:I}", "time", (json_int_t)(now_ms - 5 * MACHINE_HOUR_MS)));
 }
 
-static void read_epoch(uint8_t epoch[MODEL_EPOCH_BYTES])
+static void read_epoch(uint8_t epoch[MACHINE_EPOCH_BYTES])
 {
     struct kv_transaction *transaction;
-    struct model_times times;
+    struct machine_times times;
     assert_int_equal(kv_begin(fixture.stores[0], false, &transaction), CONCLAVE_OK);
-    assert_int_equal(model_times(transaction, &times), CONCLAVE_OK);
+    assert_int_equal(machine_times(transaction, &times), CONCLAVE_OK);
     kv_abort(transaction);
-    memcpy(epoch, times.epoch, MODEL_EPOCH_BYTES);
+    memcpy(epoch, times.epoch, MACHINE_EPOCH_BYTES);
 }
 
 /* Lets the state machine drop the replies so far. */
 static void wait_26_hours(void)
 {
-    fixture.time_ms += 26 * MODEL_HOUR_MS;
-    model_apply_batch(&fixture, "['none']");
+    fixture.time_ms += 26 * MACHINE_HOUR_MS;
+    machine_apply_batch(&fixture, "['none']");
 }
 
 /* The author knows the cluster.time, and even the timestamp of its entry. */
 static bool takes_effect_twice(unsigned rules)
 {
-    uint8_t foreseen[MODEL_EPOCH_BYTES];
-    uint8_t begun[MODEL_EPOCH_BYTES];
+    uint8_t foreseen[MACHINE_EPOCH_BYTES];
+    uint8_t begun[MACHINE_EPOCH_BYTES];
     open_cluster(rules);
     (void)set_back(no_epoch, NOW_MS);
     read_epoch(foreseen);
-    model_close(&fixture);
+    machine_close(&fixture);
 
     open_cluster(rules);
     uint64_t first = rename_chair(foreseen);
@@ -93,7 +93,7 @@ static bool takes_effect_twice(unsigned rules)
     assert_memory_equal(begun, foreseen, sizeof begun);
     wait_26_hours();
     bool twice = rename_chair(foreseen) != first;
-    model_close(&fixture);
+    machine_close(&fixture);
     return twice;
 }
 
@@ -108,9 +108,9 @@ static void a_command_with_a_foreseen_epoch_takes_effect_once(void **state)
 static void a_cluster_time_with_its_own_epoch_takes_effect_once(void **state)
 {
     (void)state;
-    uint8_t next[MODEL_EPOCH_BYTES];
-    uint8_t begun[MODEL_EPOCH_BYTES];
-    model_audit_open(&fixture, NULL, 5);
+    uint8_t next[MACHINE_EPOCH_BYTES];
+    uint8_t begun[MACHINE_EPOCH_BYTES];
+    machine_audit_open(&fixture, NULL, 5);
     fixture.time_ms = NOW_MS;
     (void)set_back(no_epoch, NOW_MS);
     read_epoch(next);
@@ -119,7 +119,7 @@ static void a_cluster_time_with_its_own_epoch_takes_effect_once(void **state)
         i--;
     }
     fixture.time_ms += 3 * DAY_MS;
-    uint64_t now_ms = fixture.time_ms - 5 * MODEL_HOUR_MS;
+    uint64_t now_ms = fixture.time_ms - 5 * MACHINE_HOUR_MS;
     uint64_t first = set_back(next, now_ms);
     read_epoch(begun);
     assert_memory_equal(begun, next, sizeof begun);
@@ -127,15 +127,15 @@ static void a_cluster_time_with_its_own_epoch_takes_effect_once(void **state)
     assert_int_equal(set_back(next, now_ms), first);
     (void)submit(3, next, now_ms + DAY_MS, "member.update",
                  json_pack("{s:s, s:s}", "id", "chair", "name", "Bea"));
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 /* All honest commands end with the present epoch, so their replies must not pile up. */
 static void replies_of_the_present_epoch_are_dropped(void **state)
 {
     (void)state;
-    uint8_t epoch[MODEL_EPOCH_BYTES];
+    uint8_t epoch[MACHINE_EPOCH_BYTES];
     open_cluster(5);
     (void)set_back(no_epoch, NOW_MS);
     read_epoch(epoch);
@@ -145,7 +145,7 @@ static void replies_of_the_present_epoch_are_dropped(void **state)
         assert_int_equal(index, fixture.index);
         wait_26_hours();
     }
-    model_close(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

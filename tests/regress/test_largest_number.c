@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
 #define LARGEST "'u64:18446744073709551615'"
@@ -20,54 +20,56 @@
 static void a_meeting_without_an_end_can_be_read_and_cancelled(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
+    struct machine_fixture fixture;
     tracks_open_audited(&fixture);
-    model_ok(&fixture, "chair", "meeting.call", CALL);
+    machine_ok(&fixture, "chair", "meeting.call", CALL);
     tracks_pass(&fixture, 400 * DAY);
     tracks_expect_todo(&fixture, "ann", "meeting m");
-    model_ok(&fixture, "ann", "comment.add",
-             "{'on': 'meeting/m', 'kind': 'question', 'body': 'How long?'}");
-    model_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'repeat': 'weekly'}");
-    model_ok(&fixture, "chair", "meeting.cancel", "{'id': 'm'}");
+    machine_ok(&fixture, "ann", "comment.add",
+               "{'on': 'meeting/m', 'kind': 'question', 'body': 'How long?'}");
+    machine_ok(&fixture, "chair", "meeting.update", "{'id': 'm', 'repeat': 'weekly'}");
+    machine_ok(&fixture, "chair", "meeting.cancel", "{'id': 'm'}");
     tracks_expect_todo(&fixture, "ann", "");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 static void the_auditor_takes_the_number_as_absent(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
+    struct machine_fixture fixture;
     tracks_open_audited(&fixture);
-    model_ok(&fixture, "chair", "member.admit", "{'id': 'gus', 'key': '%s', 'weight': " LARGEST "}",
-             model_real_key("gus"));
-    model_ok(&fixture, "chair", "policy.put",
-             "{'id': 'any', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], 'most': " LARGEST
-             "}}");
-    model_ok(&fixture, "chair", "poll.open",
-             OPEN "'closes_at': " LARGEST ", 'questions': [{'id': 'q', 'title': 'Q', 'policy': "
-                  "'any', 'winners': " LARGEST ", " OPTIONS "}]}");
-    model_ok(&fixture, "ann", "ballot.cast", "{'poll': 'p', 'answers': [{'q': 'q', 'a': ['a']}]}");
+    machine_ok(&fixture, "chair", "member.admit",
+               "{'id': 'gus', 'key': '%s', 'weight': " LARGEST "}", machine_real_key("gus"));
+    machine_ok(
+        &fixture, "chair", "policy.put",
+        "{'id': 'any', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], 'most': " LARGEST
+        "}}");
+    machine_ok(&fixture, "chair", "poll.open",
+               OPEN "'closes_at': " LARGEST ", 'questions': [{'id': 'q', 'title': 'Q', 'policy': "
+                    "'any', 'winners': " LARGEST ", " OPTIONS "}]}");
+    machine_ok(&fixture, "ann", "ballot.cast",
+               "{'poll': 'p', 'answers': [{'q': 'q', 'a': ['a']}]}");
     fixture.time_ms += HOUR;
-    assert_int_equal(model_close_due(&fixture), 1);
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    assert_int_equal(machine_close_due(&fixture), 1);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 static void version_5_refuses_the_number_at_any_depth(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
-    model_open_rules(&fixture, NULL, 5);
+    struct machine_fixture fixture;
+    machine_open_rules(&fixture, NULL, 5);
     assert_string_equal(
-        model_refused(&fixture, "bad_request", "chair", "meeting.call", CALL),
+        machine_refused(&fixture, "bad_request", "chair", "meeting.call", CALL),
         "field \"for_ms\": 18446744073709551615, at most 18446744073709551614 are allowed");
     assert_string_equal(
-        model_refused(&fixture, "bad_request", "chair", "poll.open",
-                      OPEN "'questions': [{'id': 'q', 'title': 'Q', 'policy': 'simple-majority', "
-                           "'winners': " LARGEST "}]}"),
+        machine_refused(&fixture, "bad_request", "chair", "poll.open",
+                        OPEN "'questions': [{'id': 'q', 'title': 'Q', 'policy': 'simple-majority', "
+                             "'winners': " LARGEST "}]}"),
         "field \"winners\": 18446744073709551615, at most 18446744073709551614 are allowed");
-    model_close(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -8,58 +8,59 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 static void open_alone(const char *poll, const char *more)
 {
-    (void)model_ok(&fixture, "chair", "poll.open",
-                   "{'id': '%s', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': 'q', "
-                   "'policy': 'simple-majority', 'proposal': 'blue' %s}]}",
-                   poll, more);
+    (void)machine_ok(&fixture, "chair", "poll.open",
+                     "{'id': '%s', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': 'q', "
+                     "'policy': 'simple-majority', 'proposal': 'blue' %s}]}",
+                     poll, more);
 }
 
 static void expect_stage(const char *stage)
 {
-    json_t *proposal = model_ask(&fixture, "proposal.get", "{'id': 'blue'}");
-    model_expect_at(proposal, "stage", "'%s'", stage);
+    json_t *proposal = machine_ask(&fixture, "proposal.get", "{'id': 'blue'}");
+    machine_expect_at(proposal, "stage", "'%s'", stage);
     json_decref(proposal);
 }
 
 static void a_rejected_option_can_be_asked_again(void **state)
 {
     (void)state;
-    model_audit_open(&fixture, NULL, 4);
-    (void)model_ok(&fixture, "chair", "proposal.submit",
-                   "{'id': 'blue', 'title': 'Blue', "
-                   "'body': 'b'}");
-    (void)model_ok(&fixture, "chair", "poll.open",
-                   "{'id': 'colours', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': 'q', "
-                   "'title': 'Which?', 'policy': 'approval', 'options': [{'id': 'blue', "
-                   "'proposal': 'blue'}, {'id': 'red', 'title': 'Red'}]}]}");
-    (void)model_ok(&fixture, "chair", "ballot.cast",
-                   "{'poll': 'colours', 'answers': [{'q': 'q', 'a': []}]}");
-    (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'colours'}");
+    machine_audit_open(&fixture, NULL, 4);
+    (void)machine_ok(&fixture, "chair", "proposal.submit",
+                     "{'id': 'blue', 'title': 'Blue', "
+                     "'body': 'b'}");
+    (void)machine_ok(
+        &fixture, "chair", "poll.open",
+        "{'id': 'colours', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': 'q', "
+        "'title': 'Which?', 'policy': 'approval', 'options': [{'id': 'blue', "
+        "'proposal': 'blue'}, {'id': 'red', 'title': 'Red'}]}]}");
+    (void)machine_ok(&fixture, "chair", "ballot.cast",
+                     "{'poll': 'colours', 'answers': [{'q': 'q', 'a': []}]}");
+    (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'colours'}");
     expect_stage("rejected");
 
     open_alone("first", "");
-    (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'first'}"); /* without a ballot */
+    (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'first'}"); /* without a ballot */
     expect_stage("rejected");
     open_alone("second", "");
-    (void)model_ok(&fixture, "chair", "ballot.cast",
-                   "{'poll': 'second', 'answers': [{'q': 'q', 'a': 'no'}]}");
-    (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'second'}");
+    (void)machine_ok(&fixture, "chair", "ballot.cast",
+                     "{'poll': 'second', 'answers': [{'q': 'q', 'a': 'no'}]}");
+    (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'second'}");
     expect_stage("rejected");
 
     /* The last decision was about this proposal alone, so it must be superseded. */
-    (void)model_refused(&fixture, "wrong_stage", "chair", "poll.open",
-                        "{'id': 'third', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': "
-                        "'q', 'policy': 'simple-majority', 'proposal': 'blue'}]}");
+    (void)machine_refused(&fixture, "wrong_stage", "chair", "poll.open",
+                          "{'id': 'third', 'title': 'P', 'open_for_ms': 100, 'questions': [{'id': "
+                          "'q', 'policy': 'simple-majority', 'proposal': 'blue'}]}");
     open_alone("third", ", 'supersedes': 'second/q'");
-    (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'third'}");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'third'}");
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -13,14 +13,14 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
 #define CHECK "{'name': 'check', 'kind': 'review', 'by': 'chair', 'approvals': 1, 'within': 99999}"
 #define VOTE  "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'open_for': 99999}"
 #define PLAN  "{'name': 'plan', 'kind': 'work', 'within': 99999}"
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 static int open_fixture(void **state)
 {
@@ -32,16 +32,16 @@ static int open_fixture(void **state)
 static int close_fixture(void **state)
 {
     (void)state;
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
     return 0;
 }
 
 static void submit(const char *steps)
 {
-    model_ok(&fixture, "chair", "track.put", "{'id': 't', 'track': {'steps': [%s]}}", steps);
-    model_ok(&fixture, "ann", "proposal.submit",
-             "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
+    machine_ok(&fixture, "chair", "track.put", "{'id': 't', 'track': {'steps': [%s]}}", steps);
+    machine_ok(&fixture, "ann", "proposal.submit",
+               "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
 }
 
 /* Holds a poll about the proposal in which all four members give the same answer. `supersedes` is
@@ -49,22 +49,22 @@ static void submit(const char *steps)
 static void vote(const char *poll, const char *policy, const char *supersedes, const char *answer)
 {
     static const char *const members[] = {"chair", "ann", "eve", "fay"};
-    model_ok(&fixture, "chair", "poll.open",
-             "{'id': '%s', 'title': 'P', 'open_for_ms': 1000, 'questions': [{'id': 'a', "
-             "'proposal': 'a', 'policy': '%s'%s}]}",
-             poll, policy, supersedes);
+    machine_ok(&fixture, "chair", "poll.open",
+               "{'id': '%s', 'title': 'P', 'open_for_ms': 1000, 'questions': [{'id': 'a', "
+               "'proposal': 'a', 'policy': '%s'%s}]}",
+               poll, policy, supersedes);
     for (size_t i = 0; i < 4; i++) {
-        model_ok(&fixture, members[i], "ballot.cast",
-                 "{'poll': '%s', 'answers': [{'q': 'a', 'a': '%s'}]}", poll, answer);
+        machine_ok(&fixture, members[i], "ballot.cast",
+                   "{'poll': '%s', 'answers': [{'q': 'a', 'a': '%s'}]}", poll, answer);
     }
-    model_ok(&fixture, "chair", "poll.close", "{'id': '%s'}", poll);
+    machine_ok(&fixture, "chair", "poll.close", "{'id': '%s'}", poll);
 }
 
 static void a_returned_proposal_goes_on(void **state)
 {
     (void)state;
     submit(CHECK ", " VOTE ", " PLAN);
-    model_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'plan', 'why': 'so'}");
+    machine_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'plan', 'why': 'so'}");
     vote("p", "expert-review", "", "yes"); /* two approvals by experts are missing */
     tracks_expect(&fixture, "a", "revision: plan 3 returned");
     vote("q", "simple-majority", "", "yes");
@@ -76,7 +76,7 @@ static void a_rejected_proposal_goes_on(void **state)
 {
     (void)state;
     submit(CHECK ", " VOTE ", " PLAN);
-    model_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'plan', 'why': 'so'}");
+    machine_ok(&fixture, "chair", "proposal.move", "{'id': 'a', 'to': 'plan', 'why': 'so'}");
     vote("p", "simple-majority", "", "no");
     tracks_expect(&fixture, "a", "rejected: plan 3 rejected");
     vote("q", "simple-majority", ", 'supersedes': 'p/a'", "yes");
@@ -92,7 +92,7 @@ static void a_track_without_a_vote_goes_on(void **state)
     tracks_expect(&fixture, "a", "revision: check 1 returned");
     vote("q", "simple-majority", "", "yes");
     tracks_expect(&fixture, "a", "accepted: check 1 active");
-    model_ok(&fixture, "chair", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
+    machine_ok(&fixture, "chair", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
     tracks_expect(&fixture, "a", "accepted: plan 2 active");
 }
 

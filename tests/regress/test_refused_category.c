@@ -9,21 +9,21 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/tracks.h"
 
 static void a_refused_change_of_the_category_passes_the_audit(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
+    struct machine_fixture fixture;
     tracks_open_audited(&fixture);
-    model_ok(&fixture, "ann", "proposal.submit",
-             "{'id': 'a', 'title': 'A', 'body': '', 'track': 'charter'}");
-    model_ok(&fixture, "chair", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
-    model_refused(&fixture, "not_chair", "ann", "proposal.revise",
-                  "{'id': 'a', 'category': 'docs'}");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_ok(&fixture, "ann", "proposal.submit",
+               "{'id': 'a', 'title': 'A', 'body': '', 'track': 'charter'}");
+    machine_ok(&fixture, "chair", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
+    machine_refused(&fixture, "not_chair", "ann", "proposal.revise",
+                    "{'id': 'a', 'category': 'docs'}");
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -9,38 +9,38 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
-static void pass(struct model_fixture *fixture, const char *id, const char *replaces)
+static void pass(struct machine_fixture *fixture, const char *id, const char *replaces)
 {
-    model_ok(fixture, "chair", "proposal.submit",
-             "{'id': '%s', 'title': 'T', 'body': '', 'replaces': [%s]}", id, replaces);
-    model_ok(fixture, "chair", "poll.open",
-             "{'id': '%s', 'title': 'T', 'open_for_ms': 60000, 'questions': [{'id': 'q', "
-             "'title': 'T', 'policy': 'simple-majority', 'proposal': '%s'}]}",
-             id, id);
-    model_ok(fixture, "chair", "ballot.cast", "{'poll': '%s', 'answers': [{'q': 'q', 'a': 'yes'}]}",
-             id);
-    model_ok(fixture, "chair", "poll.close", "{'id': '%s'}", id);
+    machine_ok(fixture, "chair", "proposal.submit",
+               "{'id': '%s', 'title': 'T', 'body': '', 'replaces': [%s]}", id, replaces);
+    machine_ok(fixture, "chair", "poll.open",
+               "{'id': '%s', 'title': 'T', 'open_for_ms': 60000, 'questions': [{'id': 'q', "
+               "'title': 'T', 'policy': 'simple-majority', 'proposal': '%s'}]}",
+               id, id);
+    machine_ok(fixture, "chair", "ballot.cast",
+               "{'poll': '%s', 'answers': [{'q': 'q', 'a': 'yes'}]}", id);
+    machine_ok(fixture, "chair", "poll.close", "{'id': '%s'}", id);
 }
 
 static void a_replaced_proposal_passes_the_audit_after_an_upgrade(void **state)
 {
     (void)state;
-    struct model_fixture fixture;
-    model_audit_open(&fixture, NULL, 4);
+    struct machine_fixture fixture;
+    machine_audit_open(&fixture, NULL, 4);
     pass(&fixture, "a", "");
     pass(&fixture, "b", "'a'");
-    model_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 5}");
-    json_t *decision = model_ask(&fixture, "decision.get", "{'poll': 'a', 'question': 'q'}");
-    model_expect_at(decision, "superseded_by", "'b/q'");
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules': 5}");
+    json_t *decision = machine_ask(&fixture, "decision.get", "{'poll': 'a', 'question': 'q'}");
+    machine_expect_at(decision, "superseded_by", "'b/q'");
     json_decref(decision);
     const struct audit_matter *old =
         audit_matter(fixture.auditor, slice_of_text("a"), slice_of_text("q"));
     assert_non_null(old->superseded_by);
     assert_string_equal(old->superseded_by->id, "b/q");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

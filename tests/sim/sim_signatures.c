@@ -7,7 +7,7 @@
 #include "common/auth/verification.h"
 #include "common/codec/writer.h"
 #include "node/consensus/signature/blame.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_host.h"
 #include "sim/sim_model.h"
@@ -138,7 +138,7 @@ static bool try_key(struct sim_node *node, const struct envelope *envelope, cons
 
 /* Keys that have ended pass too, as they do on a node that lags. */
 static bool try_keys(struct sim_node *node, const struct envelope *envelope,
-                     const struct model_author *author)
+                     const struct machine_author *author)
 {
     bool valid = try_key(node, envelope, author->public_key);
     for (unsigned i = 0; !valid && i < author->more_key_count; i++) {
@@ -154,7 +154,7 @@ bool sim_signatures_admit(struct sim_node *node, struct slice command)
 {
     struct envelope envelope;
     struct codec_error error;
-    struct model_author author;
+    struct machine_author author;
     enum conclave_code rv = envelope_decode(&envelope, command, &error);
     ASSERT(rv == CONCLAVE_OK);
     bool valid = replica_author(node->replica, envelope.author, &author) == CONCLAVE_OK &&

@@ -87,7 +87,7 @@ static enum conclave_code fake_query(struct replica *replica, struct slice metho
 }
 
 static enum conclave_code fake_author(struct replica *replica, struct slice author,
-                                      struct model_author *out)
+                                      struct machine_author *out)
 {
     struct fake_replica *fake = fake_of(replica);
     fake->author_calls++;

@@ -8,7 +8,7 @@
 #define TESTS_SUPPORT_FAKE_REPLICA_H
 
 #include "node/rpc/operations.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 #define FAKE_AUTHORS 4u
 #define FAKE_CALLS   9000u
@@ -24,7 +24,7 @@ struct fake_replica {
     struct replica_status status;
     struct {
         const char *id;
-        struct model_author author;
+        struct machine_author author;
     } authors[FAKE_AUTHORS];
     unsigned author_count;
     unsigned author_calls;

@@ -37,7 +37,7 @@ const char *cluster_reads_name(enum cluster_reads reads)
     return reads == CLUSTER_READS_PUBLIC ? "public" : "members";
 }
 
-enum conclave_code cluster_parse_reads(struct model_context *context, struct slice text,
+enum conclave_code cluster_parse_reads(struct machine_context *context, struct slice text,
                                        enum cluster_reads *reads)
 {
     if (slice_is_text(text, "public")) {
@@ -73,7 +73,8 @@ enum conclave_code cluster_load(struct kv_transaction *transaction, struct clust
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code cluster_save(struct model_context *context, const struct cluster_record *cluster)
+enum conclave_code cluster_save(struct machine_context *context,
+                                const struct cluster_record *cluster)
 {
     struct buffer *record = record_begin(context, CLUSTER_VERSION);
     encode_bytes(record, cluster->id, ENVELOPE_CLUSTER_BYTES);
@@ -89,7 +90,7 @@ enum conclave_code cluster_save(struct model_context *context, const struct clus
 
 /* Packs the nodes again, so that the record has only [id, peer address, client address, key] of
  * each. */
-static enum conclave_code pack_nodes(struct model_context *context, const msgpack_object *array,
+static enum conclave_code pack_nodes(struct machine_context *context, const msgpack_object *array,
                                      struct buffer *packed)
 {
     const msgpack_object *nodes;
@@ -128,8 +129,9 @@ static enum conclave_code pack_nodes(struct model_context *context, const msgpac
     return packed->status;
 }
 
-static enum conclave_code parse_chair(struct model_context *context, const struct command *command,
-                                      const msgpack_object *map, struct member *chair)
+static enum conclave_code parse_chair(struct machine_context *context,
+                                      const struct command *command, const msgpack_object *map,
+                                      struct member *chair)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct chair_body, id), 0, 0},
@@ -166,7 +168,7 @@ static enum conclave_code parse_chair(struct model_context *context, const struc
     return CONCLAVE_OK;
 }
 
-static enum conclave_code write_cluster(struct model_context *context,
+static enum conclave_code write_cluster(struct machine_context *context,
                                         const struct command *command,
                                         const struct genesis_body *body, struct slice nodes,
                                         enum cluster_reads reads, struct member *chair)
@@ -197,7 +199,7 @@ static enum conclave_code write_cluster(struct model_context *context,
 
 /* Puts a state machine version into force, and writes the records that it needs. `author` sent the
  * command. */
-static enum conclave_code enter_version(struct model_context *context, struct slice author,
+static enum conclave_code enter_version(struct machine_context *context, struct slice author,
                                         uint32_t version)
 {
     bool had_tables = context->head.state_version >= STATE_VERSION_4;
@@ -227,7 +229,7 @@ static enum conclave_code enter_version(struct model_context *context, struct sl
     return code == CONCLAVE_OK ? policy_begin_presets(context, author) : code;
 }
 
-enum conclave_code cluster_apply_genesis(struct model_context *context, struct command *command)
+enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
 {
     static const struct codec_field fields[] = {
         {"name", CODEC_STRING, true, offsetof(struct genesis_body, name), 0, 0},
@@ -273,7 +275,7 @@ enum conclave_code cluster_apply_genesis(struct model_context *context, struct c
     return code;
 }
 
-enum conclave_code cluster_apply_upgrade(struct model_context *context,
+enum conclave_code cluster_apply_upgrade(struct machine_context *context,
                                          const struct command *command)
 {
     struct upgrade_body {
@@ -302,7 +304,7 @@ enum conclave_code cluster_apply_upgrade(struct model_context *context,
     return event_cluster_upgraded(context, context->head.state_version);
 }
 
-enum conclave_code cluster_set_reads(struct model_context *context, enum cluster_reads reads)
+enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)
 {
     struct key key;
     key_begin(&key, KEY_CLUSTER);

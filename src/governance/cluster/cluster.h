@@ -22,10 +22,10 @@ struct cluster_record {
 const char *cluster_reads_name(enum cluster_reads reads);
 
 /* Returns the setting `ballot_checks`: "every_node" or "receiver". */
-const char *cluster_ballot_checks_name(const struct model_head *head);
+const char *cluster_ballot_checks_name(const struct machine_head *head);
 
 /* Parses "public" or "members". Refuses any other text with BAD_VALUE. */
-enum conclave_code cluster_parse_reads(struct model_context *context, struct slice text,
+enum conclave_code cluster_parse_reads(struct machine_context *context, struct slice text,
                                        enum cluster_reads *reads) MUST_USE;
 
 /* Returns NOT_FOUND before genesis. The slices point into the store. */
@@ -33,23 +33,23 @@ enum conclave_code cluster_load(struct kv_transaction *transaction, struct clust
     MUST_USE;
 
 /* The slices of `cluster` must not point into the store. */
-enum conclave_code cluster_save(struct model_context *context, const struct cluster_record *cluster)
-    MUST_USE;
+enum conclave_code cluster_save(struct machine_context *context,
+                                const struct cluster_record *cluster) MUST_USE;
 
 /* Applies genesis, which creates the cluster, its first chair (member 1) and the presets. Sets
  * `command->author` to 1. */
-enum conclave_code cluster_apply_genesis(struct model_context *context, struct command *command)
+enum conclave_code cluster_apply_genesis(struct machine_context *context, struct command *command)
     MUST_USE;
 
 /* Returns whether the nonce ends with the epoch that the last cluster.time began. */
-bool cluster_time_has_epoch(const struct model_head *head, struct slice nonce);
+bool cluster_time_has_epoch(const struct machine_head *head, struct slice nonce);
 
 /* Returns whether the command may have been signed before log time was last set back. Such a
  * command is refused, unless the table of replies has its reply. */
-bool cluster_time_is_old(const struct model_head *head, const struct envelope *envelope);
+bool cluster_time_is_old(const struct machine_head *head, const struct envelope *envelope);
 
 /* Changes who may read. */
-enum conclave_code cluster_set_reads(struct model_context *context, enum cluster_reads reads)
+enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)
     MUST_USE;
 
 #endif

@@ -1,13 +1,13 @@
 /* cluster.archive allows old entries of the log to be archived. */
 #include "governance/cluster/cluster.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "common/schema/cluster.h"
 
 #define ARCHIVE_VERSION 1u
 
-enum conclave_code model_archive_before(struct kv_transaction *transaction, uint64_t *before)
+enum conclave_code machine_archive_before(struct kv_transaction *transaction, uint64_t *before)
 {
     struct key key;
     struct slice value;
@@ -23,7 +23,7 @@ enum conclave_code model_archive_before(struct kv_transaction *transaction, uint
     return decoder_done(&decoder) && version == ARCHIVE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-static enum conclave_code save(struct model_context *context, uint64_t before)
+static enum conclave_code save(struct machine_context *context, uint64_t before)
 {
     struct key key;
     struct buffer *record = record_begin(context, ARCHIVE_VERSION);
@@ -32,14 +32,14 @@ static enum conclave_code save(struct model_context *context, uint64_t before)
     return store_put(context->transaction, &key, record);
 }
 
-enum conclave_code cluster_apply_archive(struct model_context *context,
+enum conclave_code cluster_apply_archive(struct machine_context *context,
                                          const struct command *command)
 {
     struct cluster_archive_body body = {0};
     uint64_t former;
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
-        code = model_archive_before(context->transaction, &former);
+        code = machine_archive_before(context->transaction, &former);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -13,12 +13,12 @@ struct set_body {
     struct slice ballot_checks;
 };
 
-const char *cluster_ballot_checks_name(const struct model_head *head)
+const char *cluster_ballot_checks_name(const struct machine_head *head)
 {
     return head->checks_ballots ? "every_node" : "receiver";
 }
 
-static enum conclave_code parse(struct model_context *context, const struct command *command,
+static enum conclave_code parse(struct machine_context *context, const struct command *command,
                                 struct set_body *body)
 {
     static const struct codec_field first_fields[] = {
@@ -52,7 +52,7 @@ static enum conclave_code parse(struct model_context *context, const struct comm
     return code;
 }
 
-static enum conclave_code send_event(struct model_context *context)
+static enum conclave_code send_event(struct machine_context *context)
 {
     struct cluster_record cluster;
     struct replacement_record replacement = {.auto_replace_s = 0};
@@ -66,14 +66,14 @@ static enum conclave_code send_event(struct model_context *context)
 }
 
 /* The setting has an event of its own, because version 4 has frozen that of the others. */
-static enum conclave_code set_ballot_checks(struct model_context *context, struct slice name)
+static enum conclave_code set_ballot_checks(struct machine_context *context, struct slice name)
 {
     const struct checks_changed_event event = {.ballot_checks = name};
     context->head.checks_ballots = slice_is_text(name, "every_node");
     return event_emit(context, "checks.changed", &event);
 }
 
-enum conclave_code cluster_apply_set(struct model_context *context, const struct command *command)
+enum conclave_code cluster_apply_set(struct machine_context *context, const struct command *command)
 {
     struct set_body body;
     enum cluster_reads reads = CLUSTER_READS_PUBLIC;

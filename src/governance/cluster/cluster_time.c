@@ -16,20 +16,21 @@
 #include "governance/state/events.h"
 #include "governance/state/head.h"
 
-bool cluster_time_has_epoch(const struct model_head *head, struct slice nonce)
+bool cluster_time_has_epoch(const struct machine_head *head, struct slice nonce)
 {
     ASSERT(nonce.size == ENVELOPE_NONCE_BYTES);
     const uint8_t *end = nonce.data + nonce.size;
-    return memcmp(end - MODEL_EPOCH_BYTES, head->epoch, MODEL_EPOCH_BYTES) == 0;
+    return memcmp(end - MACHINE_EPOCH_BYTES, head->epoch, MACHINE_EPOCH_BYTES) == 0;
 }
 
-bool cluster_time_is_old(const struct model_head *head, const struct envelope *envelope)
+bool cluster_time_is_old(const struct machine_head *head, const struct envelope *envelope)
 {
     return envelope->not_after_ms <= head->epoch_until_ms &&
            !cluster_time_has_epoch(head, envelope->nonce);
 }
 
-enum conclave_code cluster_apply_time(struct model_context *context, const struct command *command)
+enum conclave_code cluster_apply_time(struct machine_context *context,
+                                      const struct command *command)
 {
     struct time_body {
         uint64_t time_ms;
@@ -37,7 +38,7 @@ enum conclave_code cluster_apply_time(struct model_context *context, const struc
     static const struct codec_field fields[] = {
         {"time", CODEC_U64, true, offsetof(struct time_body, time_ms), 1, UINT64_MAX},
     };
-    struct model_head *head = &context->head;
+    struct machine_head *head = &context->head;
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, 1, true, &body, &context->error);
     if (code != CONCLAVE_OK) {

@@ -150,7 +150,7 @@ const struct node_record *node_list_find(const struct node_list *list, uint64_t 
     return NULL;
 }
 
-enum conclave_code node_save(struct model_context *context, const struct node_record *node)
+enum conclave_code node_save(struct machine_context *context, const struct node_record *node)
 {
     uint8_t version = context->head.state_version < STATE_VERSION_3 ? NODE_FIRST : NODE_HELD_BACK;
     struct buffer *record = record_begin(context, version);
@@ -173,7 +173,7 @@ enum conclave_code node_save(struct model_context *context, const struct node_re
 
 /* Writes the record first, so that the event shows what is stored. The first write invalidates
  * slices into the store, so the addresses are copied. */
-enum conclave_code node_change(struct model_context *context, const struct node_record *node)
+enum conclave_code node_change(struct machine_context *context, const struct node_record *node)
 {
     uint8_t peer[LIMIT_ADDRESS_BYTES];
     uint8_t client[LIMIT_ADDRESS_BYTES];

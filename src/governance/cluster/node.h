@@ -52,12 +52,12 @@ enum conclave_code node_list_load(struct kv_transaction *transaction, struct nod
 const struct node_record *node_list_find(const struct node_list *list, uint64_t id);
 
 /* Writes the record of a node. */
-enum conclave_code node_save(struct model_context *context, const struct node_record *node)
+enum conclave_code node_save(struct machine_context *context, const struct node_record *node)
     MUST_USE;
 
 /* Writes the record of a node and sends the event. The node's addresses may point into the
  * store. */
-enum conclave_code node_change(struct model_context *context, const struct node_record *node)
+enum conclave_code node_change(struct machine_context *context, const struct node_record *node)
     MUST_USE;
 
 #endif

@@ -24,12 +24,12 @@ struct node_body {
 
 /* The state of one command while it is applied. */
 struct change {
-    struct model_context *context;
+    struct machine_context *context;
     struct node_body body;
     struct node_list list;
 };
 
-static enum conclave_code begin(struct change *change, struct model_context *context,
+static enum conclave_code begin(struct change *change, struct machine_context *context,
                                 const struct command *command, const struct codec_field *fields,
                                 size_t field_count)
 {
@@ -40,7 +40,7 @@ static enum conclave_code begin(struct change *change, struct model_context *con
     return code == CONCLAVE_OK ? node_list_load(context->transaction, &change->list) : code;
 }
 
-static enum conclave_code take_role(struct model_context *context, struct slice text,
+static enum conclave_code take_role(struct machine_context *context, struct slice text,
                                     enum node_role *role)
 {
     if (slice_is_text(text, "voter")) {
@@ -117,7 +117,7 @@ static enum conclave_code remove_replaced(struct change *change, uint64_t replac
 
 static enum conclave_code read_new(struct change *change, struct node_record *node)
 {
-    struct model_context *context = change->context;
+    struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
     enum conclave_code code = take_role(context, body->role, &node->role);
     if (code == CONCLAVE_OK) {
@@ -154,7 +154,7 @@ static enum conclave_code check_replaced(struct change *change, uint64_t replace
     return code;
 }
 
-enum conclave_code node_apply_add(struct model_context *context, const struct command *command)
+enum conclave_code node_apply_add(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_U64, true, offsetof(struct node_body, id), 1, UINT32_MAX},
@@ -198,7 +198,7 @@ static enum conclave_code check_voters(struct change *change, const struct node_
 /* Takes the given addresses. A missing address stays the same. */
 static enum conclave_code take_addresses(struct change *change, struct node_record *node)
 {
-    struct model_context *context = change->context;
+    struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
     enum conclave_code code = CONCLAVE_OK;
     if (body->peer.data != NULL) {
@@ -214,7 +214,7 @@ static enum conclave_code take_addresses(struct change *change, struct node_reco
 
 static enum conclave_code change_role(struct change *change, struct node_record *node)
 {
-    struct model_context *context = change->context;
+    struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
     enum node_role role = NODE_VOTER;
     enum conclave_code code = take_role(context, body->role, &role);
@@ -240,7 +240,7 @@ static enum conclave_code change_role(struct change *change, struct node_record 
     return code;
 }
 
-enum conclave_code node_apply_update(struct model_context *context, const struct command *command)
+enum conclave_code node_apply_update(struct machine_context *context, const struct command *command)
 {
     const uint32_t rules = context->head.state_version;
     const struct codec_field fields[] = {
@@ -271,7 +271,7 @@ enum conclave_code node_apply_update(struct model_context *context, const struct
     return code == CONCLAVE_OK ? node_change(context, &node) : code;
 }
 
-enum conclave_code node_apply_remove(struct model_context *context, const struct command *command)
+enum conclave_code node_apply_remove(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_U64, true, offsetof(struct node_body, id), 1, UINT32_MAX},
@@ -300,7 +300,7 @@ enum conclave_code node_apply_remove(struct model_context *context, const struct
 }
 
 /* Requests a leadership transfer. Only the current leader acts on it, and only once. */
-enum conclave_code node_apply_lead(struct model_context *context, const struct command *command)
+enum conclave_code node_apply_lead(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_U64, true, offsetof(struct node_body, id), 1, UINT32_MAX},

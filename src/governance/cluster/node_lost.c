@@ -13,7 +13,7 @@ void node_lost_write(struct buffer *buffer, uint64_t node_id,
     codec_write_bytes(buffer, slice_of(token_hash, NODE_TOKEN_BYTES));
 }
 
-enum conclave_code node_lost_apply(struct model_context *context,
+enum conclave_code node_lost_apply(struct machine_context *context,
                                    const struct internal_command *internal_command)
 {
     struct node_list list;

@@ -18,7 +18,7 @@ void node_lost_write(struct buffer *buffer, uint64_t node_id,
                      const uint8_t token_hash[NODE_TOKEN_BYTES]);
 
 /* Refuses an unknown or removed node, and a token that is already known. */
-enum conclave_code node_lost_apply(struct model_context *context,
+enum conclave_code node_lost_apply(struct machine_context *context,
                                    const struct internal_command *internal_command) MUST_USE;
 
 #endif

@@ -14,7 +14,7 @@ static bool is_slow(const struct poll *poll, uint64_t now_ms)
            poll->cast_heads < poll->roll_heads - poll->cast_heads;
 }
 
-static void count_poll(const struct poll *poll, uint64_t now_ms, struct model_overview *overview)
+static void count_poll(const struct poll *poll, uint64_t now_ms, struct machine_overview *overview)
 {
     overview->open++;
     overview->voted += poll->cast_heads;
@@ -30,7 +30,7 @@ static void count_poll(const struct poll *poll, uint64_t now_ms, struct model_ov
 }
 
 static enum conclave_code count_open_polls(struct kv_transaction *transaction, uint64_t now_ms,
-                                           struct poll *poll, struct model_overview *overview)
+                                           struct poll *poll, struct machine_overview *overview)
 {
     struct key prefix;
     struct scan scan;
@@ -50,11 +50,11 @@ static enum conclave_code count_open_polls(struct kv_transaction *transaction, u
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code model_overview(struct kv_transaction *transaction, uint64_t now_ms,
-                                  struct model_overview *overview)
+enum conclave_code machine_overview(struct kv_transaction *transaction, uint64_t now_ms,
+                                    struct machine_overview *overview)
 {
     ASSERT(transaction != NULL && overview != NULL);
-    struct model_head head;
+    struct machine_head head;
     struct replacement_record replacement = {.taken = 0};
     enum conclave_code code = head_load(transaction, &head);
     if (code == CONCLAVE_OK) {
@@ -63,15 +63,15 @@ enum conclave_code model_overview(struct kv_transaction *transaction, uint64_t n
     if (code != CONCLAVE_OK) {
         return code;
     }
-    *overview = (struct model_overview){.time_ms = head.time_ms,
-                                        .members = head.members,
-                                        .proposals = head.proposals,
-                                        .polls = head.polls,
-                                        .ballots = head.ballots,
-                                        .commands = head.commands,
-                                        .refused = head.refused,
-                                        .voters_replaced = replacement.taken,
-                                        .auto_replace_s = replacement.auto_replace_s};
+    *overview = (struct machine_overview){.time_ms = head.time_ms,
+                                          .members = head.members,
+                                          .proposals = head.proposals,
+                                          .polls = head.polls,
+                                          .ballots = head.ballots,
+                                          .commands = head.commands,
+                                          .refused = head.refused,
+                                          .voters_replaced = replacement.taken,
+                                          .auto_replace_s = replacement.auto_replace_s};
     struct poll *poll = poll_new();
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;

@@ -4,7 +4,7 @@
 
 #include "common/kv/kv.h"
 
-struct model_overview {
+struct machine_overview {
     uint64_t time_ms; /* log time */
     uint64_t members, proposals, polls;
     uint64_t ballots;         /* ever accepted, including revotes */
@@ -24,7 +24,7 @@ struct model_overview {
 
 /* Reads the numbers at wall time `now_ms`. Scans the open polls, at most LIMIT_OPEN_POLLS. Returns
  * errors of the store. */
-enum conclave_code model_overview(struct kv_transaction *transaction, uint64_t now_ms,
-                                  struct model_overview *overview) MUST_USE;
+enum conclave_code machine_overview(struct kv_transaction *transaction, uint64_t now_ms,
+                                    struct machine_overview *overview) MUST_USE;
 
 #endif

@@ -6,7 +6,7 @@
 #include "governance/cluster/restore.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "governance/state/replies.h"
@@ -65,7 +65,7 @@ static void write_restored(struct buffer *answer, const struct restore_record *r
 enum conclave_code query_cluster_get(const struct query *query)
 {
     struct cluster_record cluster;
-    struct model_head head;
+    struct machine_head head;
     enum conclave_code code = cluster_load(query->transaction, &cluster);
     if (code == CONCLAVE_NOT_FOUND) {
         return query_refuse(query, code, "the cluster has no genesis yet");
@@ -83,7 +83,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     }
     uint64_t archive_before = 0;
     if (code == CONCLAVE_OK) {
-        code = model_archive_before(query->transaction, &archive_before);
+        code = machine_archive_before(query->transaction, &archive_before);
     }
     struct restore_record restored = {.count = 0};
     if (code == CONCLAVE_OK) {
@@ -130,7 +130,7 @@ enum conclave_code query_cluster_get(const struct query *query)
  * A nonce starts with the time at which it was made, and the table reaches back 25 hours. If a
  * nonce does not start with a plausible time, or may be from before log time was set back, its age
  * is unknown. Then the table is conclusive only if it never dropped a reply. */
-static bool table_reaches(const struct model_head *head, struct slice nonce)
+static bool table_reaches(const struct machine_head *head, struct slice nonce)
 {
     uint64_t made_ms = load_be64(nonce.data);
     if (made_ms + LIMIT_NOT_AFTER_AHEAD_MS < head->time_ms &&
@@ -153,7 +153,7 @@ enum conclave_code query_request(const struct query *query)
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "nonce has %zu bytes, not %u",
                             params.nonce.size, ENVELOPE_NONCE_BYTES);
     }
-    struct model_head head;
+    struct machine_head head;
     code = head_load(query->transaction, &head);
     if (code != CONCLAVE_OK) {
         return code;

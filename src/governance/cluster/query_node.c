@@ -1,7 +1,7 @@
 /* node.list: the nodes that are, or were, in the cluster. */
 #include "governance/cluster/node.h"
 #include "governance/cluster/replacement.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "governance/state/query.h"
 #include "common/schema/node.h"
 
@@ -39,7 +39,7 @@ enum conclave_code query_node_list(const struct query *query)
     }
     uint64_t archive_before = 0;
     if (code == CONCLAVE_OK) {
-        code = model_archive_before(query->transaction, &archive_before);
+        code = machine_archive_before(query->transaction, &archive_before);
     }
     if (code != CONCLAVE_OK) {
         return code;

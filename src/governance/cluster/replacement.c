@@ -25,7 +25,7 @@ enum conclave_code replacement_load(struct kv_transaction *transaction,
                                                                     : CONCLAVE_CORRUPT;
 }
 
-static enum conclave_code save(struct model_context *context,
+static enum conclave_code save(struct machine_context *context,
                                const struct replacement_record *saved)
 {
     struct key key;
@@ -36,7 +36,7 @@ static enum conclave_code save(struct model_context *context,
     return store_put(context->transaction, &key, record);
 }
 
-enum conclave_code replacement_set(struct model_context *context, uint32_t auto_replace_s)
+enum conclave_code replacement_set(struct machine_context *context, uint32_t auto_replace_s)
 {
     struct replacement_record record;
     enum conclave_code code = replacement_load(context->transaction, &record);
@@ -44,7 +44,7 @@ enum conclave_code replacement_set(struct model_context *context, uint32_t auto_
     return code == CONCLAVE_OK ? save(context, &record) : code;
 }
 
-enum conclave_code replacement_check(struct model_context *context, uint64_t auto_replace_s)
+enum conclave_code replacement_check(struct machine_context *context, uint64_t auto_replace_s)
 {
     if (auto_replace_s == 0 || (auto_replace_s >= LIMIT_AUTO_REPLACE_LEAST_S &&
                                 auto_replace_s <= LIMIT_AUTO_REPLACE_MOST_S)) {
@@ -56,7 +56,7 @@ enum conclave_code replacement_check(struct model_context *context, uint64_t aut
 
 /* Refuses a replacement that is no longer possible. Returns only a code, because an internal
  * command has no reply. */
-static enum conclave_code check_taken(struct model_context *context, const struct node_list *list,
+static enum conclave_code check_taken(struct machine_context *context, const struct node_list *list,
                                       uint64_t voter_id, uint64_t standby_id)
 {
     struct replacement_record record;
@@ -73,7 +73,7 @@ static enum conclave_code check_taken(struct model_context *context, const struc
 
 /* Changes the role of one node. Loads the nodes again each time, because a write invalidates slices
  * into the store. */
-static enum conclave_code change_role(struct model_context *context, uint64_t id,
+static enum conclave_code change_role(struct machine_context *context, uint64_t id,
                                       enum node_role role, uint64_t replaces)
 {
     struct node_list list;
@@ -91,7 +91,7 @@ static enum conclave_code change_role(struct model_context *context, uint64_t id
     return node_change(context, &node);
 }
 
-static enum conclave_code count_taken(struct model_context *context)
+static enum conclave_code count_taken(struct machine_context *context)
 {
     struct replacement_record record;
     enum conclave_code code = replacement_load(context->transaction, &record);
@@ -100,7 +100,7 @@ static enum conclave_code count_taken(struct model_context *context)
 }
 
 enum conclave_code replacement_apply_internal_command(
-    struct model_context *context, const struct internal_command *internal_command)
+    struct machine_context *context, const struct internal_command *internal_command)
 {
     uint64_t voter_id;
     uint64_t standby_id;

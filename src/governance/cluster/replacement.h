@@ -22,15 +22,16 @@ enum conclave_code replacement_load(struct kv_transaction *transaction,
                                     struct replacement_record *record) MUST_USE;
 
 /* Refuses a time that chairs may not set, with BAD_VALUE. */
-enum conclave_code replacement_check(struct model_context *context, uint64_t auto_replace_s)
+enum conclave_code replacement_check(struct machine_context *context, uint64_t auto_replace_s)
     MUST_USE;
-enum conclave_code replacement_set(struct model_context *context, uint32_t auto_replace_s) MUST_USE;
+enum conclave_code replacement_set(struct machine_context *context, uint32_t auto_replace_s)
+    MUST_USE;
 
 /* Applies the internal command: the standby replaces the voter. Refuses it with BAD_VALUE if
  * automatic replacement is off, if the voter is no longer a voter, or if the standby may not
  * replace it. */
 enum conclave_code replacement_apply_internal_command(
-    struct model_context *context, const struct internal_command *internal_command) MUST_USE;
+    struct machine_context *context, const struct internal_command *internal_command) MUST_USE;
 
 void replacement_write_internal_command(struct buffer *buffer, uint64_t voter_id,
                                         uint64_t standby_id);

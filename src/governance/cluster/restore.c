@@ -38,7 +38,7 @@ enum conclave_code restore_load(struct kv_transaction *transaction, struct resto
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-static enum conclave_code save_record(struct model_context *context,
+static enum conclave_code save_record(struct machine_context *context,
                                       const struct genesis_former *former)
 {
     struct key key;
@@ -59,7 +59,7 @@ static enum conclave_code save_record(struct model_context *context,
 }
 
 /* Refuses a command that does not continue exactly this state. */
-static enum conclave_code check_former(struct model_context *context,
+static enum conclave_code check_former(struct machine_context *context,
                                        const struct genesis_former *former)
 {
     struct restore_record before = {.count = 0};
@@ -81,8 +81,8 @@ static enum conclave_code check_former(struct model_context *context,
 
 /* Checks that the author is a chair and signed with a key in force. genesis_decode has verified the
  * signature with the key in the command. */
-static enum conclave_code check_chair(struct model_context *context, const struct genesis *genesis,
-                                      struct command *command)
+static enum conclave_code check_chair(struct machine_context *context,
+                                      const struct genesis *genesis, struct command *command)
 {
     struct member chair;
     enum conclave_code code = member_find(context->transaction, genesis->chair, &command->author,
@@ -123,7 +123,7 @@ static void pack_nodes(struct buffer *packed, const struct genesis *genesis)
 }
 
 /* Removes the changes of nodes, because they are about nodes of the former cluster. */
-static enum conclave_code forget_nodes(struct model_context *context)
+static enum conclave_code forget_nodes(struct machine_context *context)
 {
     struct node_list list;
     enum conclave_code code = node_list_load(context->transaction, &list);
@@ -137,7 +137,7 @@ static enum conclave_code forget_nodes(struct model_context *context)
     return code == CONCLAVE_OK ? signers_forget(context) : code;
 }
 
-static enum conclave_code write_cluster(struct model_context *context,
+static enum conclave_code write_cluster(struct machine_context *context,
                                         const struct genesis *genesis)
 {
     struct cluster_record cluster;
@@ -158,7 +158,7 @@ static enum conclave_code write_cluster(struct model_context *context,
     return code;
 }
 
-enum conclave_code restore_apply(struct model_context *context, struct command *command,
+enum conclave_code restore_apply(struct machine_context *context, struct command *command,
                                  struct slice bytes)
 {
     struct genesis genesis;

@@ -26,7 +26,7 @@ enum conclave_code restore_load(struct kv_transaction *transaction, struct resto
  *
  * Refuses a command that does not fit the state with BAD_VALUE, and others with UNKNOWN_AUTHOR,
  * NOT_CHAIR, KEY_REVOKED or an error of genesis_decode. */
-enum conclave_code restore_apply(struct model_context *context, struct command *command,
+enum conclave_code restore_apply(struct machine_context *context, struct command *command,
                                  struct slice bytes) MUST_USE;
 
 #endif

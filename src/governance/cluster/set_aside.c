@@ -8,7 +8,7 @@
 
 /* --- Validity --- */
 
-static bool signed_by(const struct model_author *author, const struct warrant *warrant)
+static bool signed_by(const struct machine_author *author, const struct warrant *warrant)
 {
     bool valid = auth_verify(author->public_key, warrant->envelope, warrant->signature.data);
     for (unsigned i = 0; !valid && i < author->more_key_count; i++) {
@@ -20,11 +20,11 @@ static bool signed_by(const struct model_author *author, const struct warrant *w
 enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
                                          const struct warrant *warrant)
 {
-    struct model_founding founding;
-    struct model_author author;
-    enum conclave_code code = model_founding(transaction, &founding);
+    struct machine_founding founding;
+    struct machine_author author;
+    enum conclave_code code = machine_founding(transaction, &founding);
     if (code == CONCLAVE_OK) {
-        code = model_author(transaction, warrant->author, &author);
+        code = machine_author(transaction, warrant->author, &author);
     }
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : CONCLAVE_BAD_SIGNATURE;
@@ -41,7 +41,7 @@ enum conclave_code set_aside_signers(struct kv_transaction *transaction,
                                      struct set_aside_signers *signers)
 {
     uint32_t version;
-    enum conclave_code code = model_state_version(transaction, &version);
+    enum conclave_code code = machine_state_version(transaction, &version);
     if (code == CONCLAVE_OK) {
         code = signers_load(transaction, &signers->in_force);
     }
@@ -157,8 +157,8 @@ static void write_amended(struct buffer *amended, const struct batch *batch,
 static enum conclave_code write_emptied(struct kv_transaction *transaction, struct buffer *amended,
                                         struct amendment *amendment)
 {
-    struct model_times times;
-    enum conclave_code code = model_times(transaction, &times);
+    struct machine_times times;
+    enum conclave_code code = machine_times(transaction, &times);
     amendment->own_count = 0;
     write_amended(amended, &(const struct batch){.time_ms = times.stamp_ms}, amendment);
     return code;
@@ -226,7 +226,7 @@ enum conclave_code set_aside_any(struct kv_transaction *transaction, bool *any)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code set_aside_begin(struct model_context *context, const struct batch *batch)
+enum conclave_code set_aside_begin(struct machine_context *context, const struct batch *batch)
 {
     for (uint32_t i = 0; i < batch->internal_count; i++) {
         struct warrant warrant;
@@ -248,7 +248,7 @@ enum conclave_code set_aside_begin(struct model_context *context, const struct b
 }
 
 /* The command itself changes nothing. Its reply tells the chair whether it was used. */
-enum conclave_code set_aside_apply(struct model_context *context, const struct command *command)
+enum conclave_code set_aside_apply(struct machine_context *context, const struct command *command)
 {
     struct cluster_set_aside_body body = {0};
     struct part part;

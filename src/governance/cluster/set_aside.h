@@ -51,7 +51,7 @@ enum conclave_code set_aside_amend(struct kv_transaction *transaction, uint64_t 
 
 /* Puts the valid warrants of an amended entry in force. Call it before anything else of the batch.
  * Returns only failures. */
-enum conclave_code set_aside_begin(struct model_context *context, const struct batch *batch)
+enum conclave_code set_aside_begin(struct machine_context *context, const struct batch *batch)
     MUST_USE;
 
 #endif

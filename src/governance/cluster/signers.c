@@ -166,7 +166,7 @@ enum conclave_code signers_wanted(struct kv_transaction *transaction, struct sig
     return CONCLAVE_OK;
 }
 
-static enum conclave_code put_in_force(struct model_context *context, uint64_t number,
+static enum conclave_code put_in_force(struct machine_context *context, uint64_t number,
                                        struct slice link)
 {
     struct buffer record;
@@ -276,7 +276,7 @@ enum conclave_code signers_load_keys(struct kv_transaction *transaction, struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code forget_space(struct model_context *context, enum key_space space)
+static enum conclave_code forget_space(struct machine_context *context, enum key_space space)
 {
     struct key prefix;
     struct scan scan;
@@ -298,7 +298,7 @@ static enum conclave_code forget_space(struct model_context *context, enum key_s
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code signers_forget(struct model_context *context)
+enum conclave_code signers_forget(struct machine_context *context)
 {
     enum conclave_code code = forget_space(context, KEY_NODE_KEY);
     return code == CONCLAVE_OK ? forget_space(context, KEY_SIGNERS) : code;
@@ -317,7 +317,7 @@ void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
 
 /* Refuses a key that the node cannot take. Returns only a code, because an internal command has no
  * reply. */
-static enum conclave_code check_key(struct model_context *context, uint64_t id, struct slice key)
+static enum conclave_code check_key(struct machine_context *context, uint64_t id, struct slice key)
 {
     struct node_list list;
     enum conclave_code code = node_list_load(context->transaction, &list);
@@ -339,8 +339,8 @@ static enum conclave_code check_key(struct model_context *context, uint64_t id, 
     return CONCLAVE_OK;
 }
 
-static enum conclave_code check_proof(struct model_context *context, uint64_t id, struct slice key,
-                                      struct slice proof)
+static enum conclave_code check_proof(struct machine_context *context, uint64_t id,
+                                      struct slice key, struct slice proof)
 {
     struct buffer text;
     buffer_init(&text, SIGNERS_SET_BYTES);
@@ -353,7 +353,7 @@ static enum conclave_code check_proof(struct model_context *context, uint64_t id
     return code;
 }
 
-enum conclave_code signers_apply_key(struct model_context *context,
+enum conclave_code signers_apply_key(struct machine_context *context,
                                      const struct internal_command *internal_command)
 {
     uint64_t id;
@@ -382,7 +382,7 @@ enum conclave_code signers_apply_key(struct model_context *context,
 
 /* --- Changes of the set --- */
 
-enum conclave_code signers_apply_set(struct model_context *context,
+enum conclave_code signers_apply_set(struct machine_context *context,
                                      const struct internal_command *internal_command)
 {
     struct signer_set in_force;
@@ -404,7 +404,8 @@ enum conclave_code signers_apply_set(struct model_context *context,
 }
 
 /* Refuses a set that is not the wanted one. */
-static enum conclave_code check_wanted(struct model_context *context, const struct signer_set *set)
+static enum conclave_code check_wanted(struct machine_context *context,
+                                       const struct signer_set *set)
 {
     struct signer_set wanted;
     enum conclave_code code = signers_wanted(context->transaction, &wanted);
@@ -418,7 +419,7 @@ static enum conclave_code check_wanted(struct model_context *context, const stru
     return signers_equal(set, &wanted) ? CONCLAVE_OK : refuse(context, REFUSAL_SIGNERS_OTHER);
 }
 
-enum conclave_code signers_apply_command(struct model_context *context,
+enum conclave_code signers_apply_command(struct machine_context *context,
                                          const struct command *command)
 {
     const struct envelope *envelope = command->envelope;

@@ -48,7 +48,7 @@ enum conclave_code signers_load_keys(struct kv_transaction *transaction, struct 
     MUST_USE;
 
 /* Removes all keys and sets except those of genesis, because a restored cluster has other nodes. */
-enum conclave_code signers_forget(struct model_context *context) MUST_USE;
+enum conclave_code signers_forget(struct machine_context *context) MUST_USE;
 
 void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
                                         const uint8_t key[NODE_KEY_BYTES],
@@ -57,9 +57,9 @@ void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
 /* Apply the two internal commands. A key is refused with UNKNOWN_NODE, with BAD_VALUE if the node
  * has a key or another node has this one, or with BAD_SIGNATURE. A set is refused with BAD_VALUE if
  * it is not the next one, or with BAD_SIGNATURE if too few nodes have signed it. */
-enum conclave_code signers_apply_key(struct model_context *context,
+enum conclave_code signers_apply_key(struct machine_context *context,
                                      const struct internal_command *internal_command) MUST_USE;
-enum conclave_code signers_apply_set(struct model_context *context,
+enum conclave_code signers_apply_set(struct machine_context *context,
                                      const struct internal_command *internal_command) MUST_USE;
 
 #endif

@@ -188,7 +188,7 @@ enum conclave_code delegation_has_effect(struct kv_transaction *transaction,
     return store_has(transaction, &open, has_effect);
 }
 
-enum conclave_code delegation_remove(struct model_context *context,
+enum conclave_code delegation_remove(struct machine_context *context,
                                      const struct delegation_scope *scope, uint32_t member)
 {
     struct delegation delegation;
@@ -209,7 +209,7 @@ enum conclave_code delegation_remove(struct model_context *context,
     return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
 }
 
-enum conclave_code delegation_save(struct model_context *context,
+enum conclave_code delegation_save(struct machine_context *context,
                                    const struct delegation_scope *scope,
                                    const struct delegation *delegation)
 {
@@ -240,7 +240,7 @@ enum conclave_code delegation_save(struct model_context *context,
     return code;
 }
 
-enum conclave_code delegation_end_all(struct model_context *context, uint32_t member)
+enum conclave_code delegation_end_all(struct machine_context *context, uint32_t member)
 {
     struct scan scan;
     enum conclave_code code = CONCLAVE_OK;

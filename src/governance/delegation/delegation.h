@@ -80,16 +80,16 @@ enum conclave_code delegation_read(struct kv_transaction *transaction, enum key_
 void delegation_key_scope(struct key *key, const struct delegation_scope *scope);
 
 /* Writes a delegation, or replaces the member's earlier one for the same scope. */
-enum conclave_code delegation_save(struct model_context *context,
+enum conclave_code delegation_save(struct machine_context *context,
                                    const struct delegation_scope *scope,
                                    const struct delegation *delegation) MUST_USE;
 
 /* Removes a delegation, which must exist. */
-enum conclave_code delegation_remove(struct model_context *context,
+enum conclave_code delegation_remove(struct machine_context *context,
                                      const struct delegation_scope *scope, uint32_t member)
     MUST_USE;
 
 /* Removes all delegations of a member whose keys were revoked. */
-enum conclave_code delegation_end_all(struct model_context *context, uint32_t member) MUST_USE;
+enum conclave_code delegation_end_all(struct machine_context *context, uint32_t member) MUST_USE;
 
 #endif

@@ -11,7 +11,7 @@
 /* --- Scopes --- */
 
 /* Refuses a poll that is not open, or in which the author may not vote. */
-static enum conclave_code check_poll(struct model_context *context, const struct command *command,
+static enum conclave_code check_poll(struct machine_context *context, const struct command *command,
                                      struct slice id)
 {
     struct poll *poll;
@@ -31,7 +31,7 @@ static enum conclave_code check_poll(struct model_context *context, const struct
     return code;
 }
 
-static enum conclave_code read_scope(struct model_context *context, const struct command *command,
+static enum conclave_code read_scope(struct machine_context *context, const struct command *command,
                                      struct slice poll, struct slice category,
                                      struct delegation_scope *scope)
 {
@@ -53,7 +53,7 @@ static enum conclave_code read_scope(struct model_context *context, const struct
     return CONCLAVE_OK;
 }
 
-static enum conclave_code emit(struct model_context *context, const struct command *command,
+static enum conclave_code emit(struct machine_context *context, const struct command *command,
                                const struct delegation_scope *scope, struct slice to)
 {
     char text[DELEGATION_SCOPE_BYTES];
@@ -65,7 +65,7 @@ static enum conclave_code emit(struct model_context *context, const struct comma
 
 /* Refuses a change if a poll under `prefix` in DUE is past its deadline. With `waiting` the prefix
  * has the due time, and otherwise the keys begin with it. */
-static enum conclave_code check_due(struct model_context *context, const struct key *prefix,
+static enum conclave_code check_due(struct machine_context *context, const struct key *prefix,
                                     bool waiting)
 {
     const uint64_t now_ms = context->head.time_ms;
@@ -91,7 +91,7 @@ static enum conclave_code check_due(struct model_context *context, const struct 
 
 /* Refuses a change while any poll is past its deadline, but not closed yet. The ballots are public
  * by then, so choosing a delegate would be a vote after the deadline. */
-static enum conclave_code check_closing(struct model_context *context)
+static enum conclave_code check_closing(struct machine_context *context)
 {
     struct key prefix;
     key_begin(&prefix, KEY_DUE);
@@ -104,8 +104,8 @@ static enum conclave_code check_closing(struct model_context *context)
 
 /* Counts the member's delegations that can still have an effect. Removes the others if `removes`.
  */
-static enum conclave_code count_alive(struct model_context *context, uint32_t member, bool removes,
-                                      uint32_t *count)
+static enum conclave_code count_alive(struct machine_context *context, uint32_t member,
+                                      bool removes, uint32_t *count)
 {
     struct scan scan;
     enum conclave_code code = CONCLAVE_OK;
@@ -134,7 +134,7 @@ static enum conclave_code count_alive(struct model_context *context, uint32_t me
 
 /* Refuses a new delegation if the member already has LIMIT_DELEGATIONS. Otherwise removes the
  * member's delegations that have no effect any more, so that they do not accumulate. */
-static enum conclave_code make_room(struct model_context *context,
+static enum conclave_code make_room(struct machine_context *context,
                                     const struct delegation_scope *scope, uint32_t member)
 {
     struct delegation earlier;
@@ -151,7 +151,7 @@ static enum conclave_code make_room(struct model_context *context,
 }
 
 /* Finds the delegate, who must be another active member. */
-static enum conclave_code find_delegate(struct model_context *context,
+static enum conclave_code find_delegate(struct machine_context *context,
                                         const struct command *command, struct slice id,
                                         uint32_t *number)
 {
@@ -177,7 +177,7 @@ struct set_body {
     uint64_t until_ms;
 };
 
-enum conclave_code delegation_apply_set(struct model_context *context,
+enum conclave_code delegation_apply_set(struct machine_context *context,
                                         const struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -223,7 +223,7 @@ enum conclave_code delegation_apply_set(struct model_context *context,
 
 /* --- delegation.end --- */
 
-enum conclave_code delegation_apply_end(struct model_context *context,
+enum conclave_code delegation_apply_end(struct machine_context *context,
                                         const struct command *command)
 {
     struct delegation_end_body body = {0};

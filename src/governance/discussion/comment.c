@@ -105,7 +105,7 @@ enum conclave_code comment_load_copy(struct kv_transaction *transaction, uint64_
     return copy->status == CONCLAVE_OK ? decode_record(buffer_slice(copy), comment) : copy->status;
 }
 
-enum conclave_code comment_save(struct model_context *context, const struct comment *comment)
+enum conclave_code comment_save(struct machine_context *context, const struct comment *comment)
 {
     struct key key;
     struct buffer *record = record_begin(context, COMMENT_VERSION);
@@ -137,7 +137,7 @@ enum conclave_code comment_text_load(struct kv_transaction *transaction, uint64_
                                                                             : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code comment_text_save(struct model_context *context, uint64_t number,
+enum conclave_code comment_text_save(struct machine_context *context, uint64_t number,
                                      uint32_t version, const struct comment_text *text)
 {
     struct key key;
@@ -214,7 +214,7 @@ enum conclave_code discussion_count(struct kv_transaction *transaction,
     return decoder_done(&decoder) && version == THREAD_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code thread_save(struct model_context *context, const struct subject *subject,
+enum conclave_code thread_save(struct machine_context *context, const struct subject *subject,
                                const struct discussion_counts *counts)
 {
     struct key key;

@@ -72,12 +72,12 @@ enum conclave_code comment_load_copy(struct kv_transaction *transaction, uint64_
                                      struct buffer *copy, struct comment *comment) MUST_USE;
 
 /* Writes the record. The slices must not point into the store. */
-enum conclave_code comment_save(struct model_context *context, const struct comment *comment)
+enum conclave_code comment_save(struct machine_context *context, const struct comment *comment)
     MUST_USE;
 
 enum conclave_code comment_text_load(struct kv_transaction *transaction, uint64_t number,
                                      uint32_t version, struct comment_text *text) MUST_USE;
-enum conclave_code comment_text_save(struct model_context *context, uint64_t number,
+enum conclave_code comment_text_save(struct machine_context *context, uint64_t number,
                                      uint32_t version, const struct comment_text *text) MUST_USE;
 
 /* Returns the highest number of a comment, or 0. */
@@ -98,7 +98,7 @@ void thread_key_number(struct key *key, uint64_t number);
 /* Reads the number of a comment at the end of a key. Returns CORRUPT if `rest` is too short. */
 enum conclave_code thread_number(struct slice rest, uint64_t *number) MUST_USE;
 
-enum conclave_code thread_save(struct model_context *context, const struct subject *subject,
+enum conclave_code thread_save(struct machine_context *context, const struct subject *subject,
                                const struct discussion_counts *counts) MUST_USE;
 
 /* The value of a THREAD_OPEN key: the kind of the question or concern, and flags. */

@@ -13,8 +13,8 @@
 /* --- comment.add --- */
 
 /* Refuses a voter unless the subject is a poll in which they have voted. */
-static enum conclave_code check_voter(struct model_context *context, const struct subject *subject,
-                                      struct slice voter)
+static enum conclave_code check_voter(struct machine_context *context,
+                                      const struct subject *subject, struct slice voter)
 {
     uint32_t poll;
     uint32_t member;
@@ -39,7 +39,7 @@ static enum conclave_code check_voter(struct model_context *context, const struc
 }
 
 /* Refuses a reply to a comment that does not exist or has another subject. */
-static enum conclave_code check_reply(struct model_context *context, uint64_t reply_to,
+static enum conclave_code check_reply(struct machine_context *context, uint64_t reply_to,
                                       struct slice on)
 {
     struct comment parent;
@@ -54,7 +54,7 @@ static enum conclave_code check_reply(struct model_context *context, uint64_t re
     return code;
 }
 
-static enum conclave_code check_add(struct model_context *context,
+static enum conclave_code check_add(struct machine_context *context,
                                     const struct comment_add_body *body, struct subject *subject)
 {
     enum conclave_code code = subject_check(context, "on", body->on, subject);
@@ -73,7 +73,7 @@ static enum conclave_code check_add(struct model_context *context,
     return code;
 }
 
-static enum conclave_code send_added(struct model_context *context, const struct comment *comment)
+static enum conclave_code send_added(struct machine_context *context, const struct comment *comment)
 {
     struct buffer mentions;
     buffer_init(&mentions, LIMIT_FRAME_BYTES);
@@ -92,7 +92,7 @@ static enum conclave_code send_added(struct model_context *context, const struct
 }
 
 /* Writes a new comment and all indexes. */
-static enum conclave_code insert(struct model_context *context, const struct command *command,
+static enum conclave_code insert(struct machine_context *context, const struct command *command,
                                  const struct subject *subject, const struct comment *comment)
 {
     struct discussion_counts counts;
@@ -121,7 +121,7 @@ static enum conclave_code insert(struct model_context *context, const struct com
     return code == CONCLAVE_OK ? thread_save(context, subject, &counts) : code;
 }
 
-enum conclave_code comment_apply_add(struct model_context *context, const struct command *command)
+enum conclave_code comment_apply_add(struct machine_context *context, const struct command *command)
 {
     struct comment_add_body body = {0};
     struct subject subject;
@@ -169,7 +169,7 @@ enum conclave_code comment_apply_add(struct model_context *context, const struct
 
 /* --- comment.edit --- */
 
-static enum conclave_code edit(struct model_context *context, const struct command *command,
+static enum conclave_code edit(struct machine_context *context, const struct command *command,
                                struct slice text, const struct comment *comment)
 {
     struct mentioned mentioned;
@@ -202,7 +202,8 @@ static enum conclave_code edit(struct model_context *context, const struct comma
     return comment_send_changed(context, command, &edited, "edited");
 }
 
-enum conclave_code comment_apply_edit(struct model_context *context, const struct command *command)
+enum conclave_code comment_apply_edit(struct machine_context *context,
+                                      const struct command *command)
 {
     struct comment_edit_body body = {0};
     struct comment comment;

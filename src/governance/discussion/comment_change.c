@@ -14,8 +14,9 @@ enum change {
 
 /* Refuses a change that does nothing. Only questions and concerns can be resolved and reopened, and
  * only by their author or a chair. */
-static enum conclave_code check_change(struct model_context *context, const struct command *command,
-                                       const struct comment *comment, enum change change)
+static enum conclave_code check_change(struct machine_context *context,
+                                       const struct command *command, const struct comment *comment,
+                                       enum change change)
 {
     static const char *const already[] = {"hidden", "visible", "resolved", "open"};
     bool was[] = {comment->hidden_by.size > 0, comment->hidden_by.size == 0,
@@ -37,7 +38,7 @@ static enum conclave_code check_change(struct model_context *context, const stru
                        : CONCLAVE_OK;
 }
 
-static void set_state(const struct model_context *context, const struct command *command,
+static void set_state(const struct machine_context *context, const struct command *command,
                       enum change change, struct comment *comment)
 {
     switch (change) {
@@ -61,8 +62,9 @@ static void set_state(const struct model_context *context, const struct command 
     UNREACHABLE("change");
 }
 
-static enum conclave_code save_change(struct model_context *context, const struct command *command,
-                                      enum change change, struct comment *comment)
+static enum conclave_code save_change(struct machine_context *context,
+                                      const struct command *command, enum change change,
+                                      struct comment *comment)
 {
     static const char *const names[] = {"hidden", "unhidden", "resolved", "reopened"};
     const struct subject subject = comment_subject(comment);
@@ -95,8 +97,9 @@ static enum conclave_code save_change(struct model_context *context, const struc
                : code;
 }
 
-static enum conclave_code apply_change(struct model_context *context, const struct command *command,
-                                       uint64_t number, enum change change)
+static enum conclave_code apply_change(struct machine_context *context,
+                                       const struct command *command, uint64_t number,
+                                       enum change change)
 {
     struct comment comment;
     struct buffer copy;
@@ -112,7 +115,8 @@ static enum conclave_code apply_change(struct model_context *context, const stru
     return code;
 }
 
-enum conclave_code comment_apply_hide(struct model_context *context, const struct command *command)
+enum conclave_code comment_apply_hide(struct machine_context *context,
+                                      const struct command *command)
 {
     struct comment_hide_body body = {0};
     enum conclave_code code = body_decode(context, command, &body);
@@ -122,7 +126,7 @@ enum conclave_code comment_apply_hide(struct model_context *context, const struc
     return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_HIDE) : code;
 }
 
-enum conclave_code comment_apply_unhide(struct model_context *context,
+enum conclave_code comment_apply_unhide(struct machine_context *context,
                                         const struct command *command)
 {
     struct comment_unhide_body body = {0};
@@ -130,7 +134,7 @@ enum conclave_code comment_apply_unhide(struct model_context *context,
     return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_UNHIDE) : code;
 }
 
-enum conclave_code comment_apply_resolve(struct model_context *context,
+enum conclave_code comment_apply_resolve(struct machine_context *context,
                                          const struct command *command)
 {
     struct comment_resolve_body body = {0};
@@ -139,7 +143,7 @@ enum conclave_code comment_apply_resolve(struct model_context *context,
                                : code;
 }
 
-enum conclave_code comment_apply_reopen(struct model_context *context,
+enum conclave_code comment_apply_reopen(struct machine_context *context,
                                         const struct command *command)
 {
     struct comment_reopen_body body = {0};
@@ -147,7 +151,8 @@ enum conclave_code comment_apply_reopen(struct model_context *context,
     return code == CONCLAVE_OK ? apply_change(context, command, body.comment, CHANGE_REOPEN) : code;
 }
 
-enum conclave_code comment_acknowledge(struct model_context *context, const struct command *command)
+enum conclave_code comment_acknowledge(struct machine_context *context,
+                                       const struct command *command)
 {
     struct comment_acknowledge_body body = {0};
     struct comment comment;

@@ -10,7 +10,7 @@ static bool is_space(uint8_t byte)
     return byte == '\t' || byte == '\n' || byte == '\r' || byte == ' ';
 }
 
-enum conclave_code comment_check_text(struct model_context *context, const char *field,
+enum conclave_code comment_check_text(struct machine_context *context, const char *field,
                                       struct slice text)
 {
     bool blank = true;
@@ -25,7 +25,7 @@ enum conclave_code comment_check_text(struct model_context *context, const char 
     return blank ? refuse(context, REFUSAL_TEXT_BLANK, .field = slice_of_text(field)) : CONCLAVE_OK;
 }
 
-enum conclave_code comment_named(struct model_context *context, uint64_t number,
+enum conclave_code comment_named(struct machine_context *context, uint64_t number,
                                  struct buffer *copy, struct comment *comment)
 {
     enum conclave_code code = comment_load_copy(context->transaction, number, copy, comment);
@@ -33,7 +33,7 @@ enum conclave_code comment_named(struct model_context *context, uint64_t number,
                                       : code;
 }
 
-enum conclave_code comment_send_changed(struct model_context *context,
+enum conclave_code comment_send_changed(struct machine_context *context,
                                         const struct command *command,
                                         const struct comment *comment, const char *change)
 {

@@ -19,7 +19,7 @@ enum conclave_code discussion_count(struct kv_transaction *transaction,
 
 /* Moves the open questions and concerns on a proposal from the to-do list of its former author to
  * that of the new one. Both are ids of members. */
-enum conclave_code discussion_transfer(struct model_context *context, struct slice proposal,
+enum conclave_code discussion_transfer(struct machine_context *context, struct slice proposal,
                                        struct slice from, struct slice to) MUST_USE;
 
 #endif

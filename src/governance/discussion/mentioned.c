@@ -55,7 +55,7 @@ static void add_mention(const struct member_spellings *found, uint32_t author,
     }
 }
 
-enum conclave_code mentioned_find(struct model_context *context, struct slice text,
+enum conclave_code mentioned_find(struct machine_context *context, struct slice text,
                                   struct slice voter, uint32_t author, struct mentioned *mentioned)
 {
     struct slice names[LIMIT_MENTIONS];
@@ -74,7 +74,7 @@ enum conclave_code mentioned_find(struct model_context *context, struct slice te
     return code;
 }
 
-enum conclave_code mentioned_pack(struct model_context *context, struct slice mentions,
+enum conclave_code mentioned_pack(struct machine_context *context, struct slice mentions,
                                   struct buffer *packed)
 {
     codec_write_array(packed, (uint32_t)(mentions.size / 4));

@@ -27,12 +27,12 @@ enum conclave_code mentioned_look_up(struct kv_transaction *transaction, struct 
 
 /* Finds the members whom the text of a comment mentions, except the author of the comment. `voter`,
  * whose reasons the comment answers (empty: none), counts as mentioned. */
-enum conclave_code mentioned_find(struct model_context *context, struct slice text,
+enum conclave_code mentioned_find(struct machine_context *context, struct slice text,
                                   struct slice voter, uint32_t author, struct mentioned *mentioned)
     MUST_USE;
 
 /* Packs an array with the ids of the members. */
-enum conclave_code mentioned_pack(struct model_context *context, struct slice mentions,
+enum conclave_code mentioned_pack(struct machine_context *context, struct slice mentions,
                                   struct buffer *packed) MUST_USE;
 
 #endif

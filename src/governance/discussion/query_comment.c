@@ -238,7 +238,7 @@ static enum conclave_code first_place(const struct query *query, const struct su
 {
     uint64_t low = 1;
     uint64_t high = count + 1;
-    struct model_head head;
+    struct machine_head head;
     enum conclave_code code = head_load(query->transaction, &head);
     while (code == CONCLAVE_OK && low < high && (params->after > 0 || params->since > 0)) {
         uint64_t middle = low + (high - low) / 2;

@@ -78,7 +78,7 @@ static void waiting_key(struct key *key, uint32_t member, const struct subject *
 
 /* --- Shares --- */
 
-static enum conclave_code find_number(struct model_context *context, struct slice id,
+static enum conclave_code find_number(struct machine_context *context, struct slice id,
                                       uint32_t *number)
 {
     bool key_ended;
@@ -88,7 +88,7 @@ static enum conclave_code find_number(struct model_context *context, struct slic
 
 /* Counts the item in the share that the comment's author has of the member's to-do list. If this
  * share is full, sets `full` instead. */
-static enum conclave_code take_share(struct model_context *context, const struct comment *comment,
+static enum conclave_code take_share(struct machine_context *context, const struct comment *comment,
                                      uint32_t member, const struct share_item *item, bool *full)
 {
     struct key share;
@@ -106,13 +106,13 @@ static enum conclave_code take_share(struct model_context *context, const struct
     return code == CONCLAVE_OK && !*full ? share_hold(context, &share, item) : code;
 }
 
-static enum conclave_code release_open(struct model_context *context, uint64_t number)
+static enum conclave_code release_open(struct machine_context *context, uint64_t number)
 {
     return share_release(context, &(struct share_item){SHARE_OPEN_COMMENTS, number, 0});
 }
 
 /* Makes a comment stop waiting for a member, if it does. */
-static enum conclave_code remove_waiting(struct model_context *context, uint32_t member,
+static enum conclave_code remove_waiting(struct machine_context *context, uint32_t member,
                                          const struct subject *subject, uint64_t number)
 {
     struct key key;
@@ -156,7 +156,7 @@ static enum conclave_code update_owned(struct kv_transaction *transaction,
     return code;
 }
 
-enum conclave_code discussion_transfer(struct model_context *context, struct slice proposal,
+enum conclave_code discussion_transfer(struct machine_context *context, struct slice proposal,
                                        struct slice from, struct slice to)
 {
     const struct subject subject = {.kind = SUBJECT_PROPOSAL, .id = proposal};
@@ -171,7 +171,7 @@ enum conclave_code discussion_transfer(struct model_context *context, struct sli
 
 /* Marks an open question that mentions nobody as answered, if the member is the owner of its
  * subject. Does nothing for other comments. */
-static enum conclave_code owner_answered(struct model_context *context,
+static enum conclave_code owner_answered(struct machine_context *context,
                                          const struct subject *subject, struct slice member,
                                          uint64_t number)
 {
@@ -194,8 +194,8 @@ static enum conclave_code owner_answered(struct model_context *context,
 
 /* --- Mentions --- */
 
-static enum conclave_code add_mention(struct model_context *context, const struct comment *comment,
-                                      uint32_t member)
+static enum conclave_code add_mention(struct machine_context *context,
+                                      const struct comment *comment, uint32_t member)
 {
     const struct subject subject = comment_subject(comment);
     const struct share_item item = {SHARE_MENTIONS, comment->number, member};
@@ -209,8 +209,9 @@ static enum conclave_code add_mention(struct model_context *context, const struc
 
 /* Adds the comment to the indexes of all members in `mentions` who are not in `but`, or removes
  * it. */
-static enum conclave_code set_mentions(struct model_context *context, const struct comment *comment,
-                                       struct slice mentions, struct slice but, bool waits)
+static enum conclave_code set_mentions(struct machine_context *context,
+                                       const struct comment *comment, struct slice mentions,
+                                       struct slice but, bool waits)
 {
     const struct subject subject = comment_subject(comment);
     enum conclave_code code = CONCLAVE_OK;
@@ -231,7 +232,7 @@ static enum conclave_code set_mentions(struct model_context *context, const stru
 #define WAITING_ANSWERED 0u
 
 /* Makes an open question or concern wait for its author, because another member replied to it. */
-static enum conclave_code author_answered(struct model_context *context,
+static enum conclave_code author_answered(struct machine_context *context,
                                           const struct subject *subject, struct slice replier,
                                           uint64_t number)
 {
@@ -250,7 +251,7 @@ static enum conclave_code author_answered(struct model_context *context,
     return store_put_u32(context->transaction, &key, WAITING_ANSWERED);
 }
 
-static enum conclave_code remove_author(struct model_context *context,
+static enum conclave_code remove_author(struct machine_context *context,
                                         const struct comment *comment)
 {
     const struct subject subject = comment_subject(comment);
@@ -272,7 +273,7 @@ static bool can_wait(const struct comment *comment)
 }
 
 /* Adds the open comment to the counts, or subtracts it. */
-static enum conclave_code count_open(struct model_context *context, const struct comment *comment,
+static enum conclave_code count_open(struct machine_context *context, const struct comment *comment,
                                      struct discussion_counts *counts, bool opened)
 {
     const struct subject subject = comment_subject(comment);
@@ -293,7 +294,7 @@ static uint32_t open_value(const struct comment *comment, struct slice mentions)
 
 /* Writes the THREAD_OPEN key. A comment that waits for the owner of its subject needs a place in
  * the share of its author. */
-static enum conclave_code put_open(struct model_context *context, const struct comment *comment,
+static enum conclave_code put_open(struct machine_context *context, const struct comment *comment,
                                    uint32_t value)
 {
     const struct subject subject = comment_subject(comment);
@@ -320,7 +321,7 @@ static enum conclave_code put_open(struct model_context *context, const struct c
                : code;
 }
 
-enum conclave_code waiting_begin(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_begin(struct machine_context *context, const struct comment *comment,
                                  struct discussion_counts *counts)
 {
     if (!can_wait(comment)) {
@@ -338,7 +339,7 @@ enum conclave_code waiting_begin(struct model_context *context, const struct com
                : code;
 }
 
-enum conclave_code waiting_end(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_end(struct machine_context *context, const struct comment *comment,
                                struct discussion_counts *counts)
 {
     if (!can_wait(comment)) {
@@ -365,7 +366,7 @@ enum conclave_code waiting_end(struct model_context *context, const struct comme
                : code;
 }
 
-enum conclave_code waiting_change(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_change(struct machine_context *context, const struct comment *comment,
                                   struct slice mentions)
 {
     if (!can_wait(comment)) {
@@ -385,7 +386,7 @@ enum conclave_code waiting_change(struct model_context *context, const struct co
 
 /* --- Answers --- */
 
-enum conclave_code waiting_answered(struct model_context *context, const struct subject *subject,
+enum conclave_code waiting_answered(struct machine_context *context, const struct subject *subject,
                                     uint32_t member, struct slice id, uint64_t reply_to)
 {
     struct key prefix;
@@ -415,7 +416,7 @@ enum conclave_code waiting_answered(struct model_context *context, const struct 
     return code == CONCLAVE_OK ? author_answered(context, subject, id, reply_to) : code;
 }
 
-enum conclave_code waiting_acknowledged(struct model_context *context,
+enum conclave_code waiting_acknowledged(struct machine_context *context,
                                         const struct comment *comment, uint32_t member,
                                         struct slice id)
 {

@@ -34,25 +34,25 @@ enum conclave_code thread_about(struct kv_transaction *transaction, const struct
 /* Add the comment to the indexes of all members for whom it waits, and remove it from them. Update
  * the numbers of open questions and concerns in `counts`. Do nothing if the comment is hidden or
  * resolved. */
-enum conclave_code waiting_begin(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_begin(struct machine_context *context, const struct comment *comment,
                                  struct discussion_counts *counts) MUST_USE;
-enum conclave_code waiting_end(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_end(struct machine_context *context, const struct comment *comment,
                                struct discussion_counts *counts) MUST_USE;
 
 /* Replaces the members whom the comment mentions. The comment does not wait again for members whom
  * it mentioned before. `mentions` has the form of comment->mentions. */
-enum conclave_code waiting_change(struct model_context *context, const struct comment *comment,
+enum conclave_code waiting_change(struct machine_context *context, const struct comment *comment,
                                   struct slice mentions) MUST_USE;
 
 /* Updates the indexes after a member has commented on the subject: comments that this answers stop
  * waiting for the member. `reply_to` is the comment to which the member replied, or 0. If it is an
  * open question or concern, it then waits for its author. */
-enum conclave_code waiting_answered(struct model_context *context, const struct subject *subject,
+enum conclave_code waiting_answered(struct machine_context *context, const struct subject *subject,
                                     uint32_t member, struct slice id, uint64_t reply_to) MUST_USE;
 
 /* Makes one comment stop waiting for the member. An open concern still waits for the owner of its
  * subject. */
-enum conclave_code waiting_acknowledged(struct model_context *context,
+enum conclave_code waiting_acknowledged(struct machine_context *context,
                                         const struct comment *comment, uint32_t member,
                                         struct slice id) MUST_USE;
 

@@ -44,7 +44,7 @@ static enum conclave_code read_time(struct kv_transaction *transaction, uint64_t
 enum conclave_code event_search(const struct query *query, uint64_t first, uint64_t since_ms,
                                 uint64_t *index)
 {
-    struct model_head head;
+    struct machine_head head;
     uint64_t end = query->applied_index + 1;
     ASSERT(first > 0);
     enum conclave_code code = head_load(query->transaction, &head);
@@ -69,7 +69,7 @@ enum conclave_code event_search(const struct query *query, uint64_t first, uint6
 enum conclave_code event_search_end(const struct query *query, uint64_t first, uint64_t until_ms,
                                     uint64_t *index)
 {
-    struct model_head head;
+    struct machine_head head;
     enum conclave_code code = head_load(query->transaction, &head);
     if (code != CONCLAVE_OK) {
         return code;

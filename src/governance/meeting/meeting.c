@@ -106,7 +106,7 @@ static enum conclave_code decode(struct slice value, struct slice id, struct mee
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-static struct buffer *encode(struct model_context *context, const struct meeting *meeting)
+static struct buffer *encode(struct machine_context *context, const struct meeting *meeting)
 {
     const struct meeting_times *times = &meeting->times;
     const struct local_times local = {times->zone, times->local_ms, times->exceptions};
@@ -160,7 +160,7 @@ static void coming_key(struct key *key, const struct meeting *meeting)
     key_bytes(key, meeting->id);
 }
 
-static enum conclave_code put_coming(struct model_context *context, const struct meeting *meeting)
+static enum conclave_code put_coming(struct machine_context *context, const struct meeting *meeting)
 {
     struct key key;
     bool local = is_local(&meeting->times);
@@ -184,7 +184,7 @@ static struct recent_item recent_item_of(const struct meeting *meeting)
                                 .id = meeting->id};
 }
 
-enum conclave_code meeting_save(struct model_context *context, const struct meeting *was,
+enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,
                                 const struct meeting *meeting)
 {
     struct key key;

@@ -57,7 +57,7 @@ enum conclave_code meeting_load_copy(struct kv_transaction *transaction, struct 
 
 /* Writes a meeting and its place in the index. `was` is the meeting before the change, or NULL if
  * it is new. No slice may point into the store. */
-enum conclave_code meeting_save(struct model_context *context, const struct meeting *was,
+enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,
                                 const struct meeting *meeting) MUST_USE;
 
 /* A scan of the meetings that are neither cancelled nor over, in the order of their ends. */

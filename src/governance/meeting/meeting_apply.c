@@ -30,7 +30,7 @@ static void drafting_close(struct drafting *drafting)
 }
 
 /* Decodes the body of meeting.call or meeting.update. Its `local` must be SCHEMA_ABSENT. */
-static enum conclave_code decode(struct model_context *context, const struct command *command,
+static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  void *body)
 {
     return context->head.state_version < STATE_VERSION_5
@@ -42,7 +42,7 @@ static enum conclave_code decode(struct model_context *context, const struct com
 
 /* Checks one topic of an agenda. A text with the prefix of a reference, such as "poll/", must name
  * something that exists. */
-static enum conclave_code check_topic(struct model_context *context, const msgpack_object *item,
+static enum conclave_code check_topic(struct machine_context *context, const msgpack_object *item,
                                       struct slice *topic)
 {
     struct subject subject;
@@ -57,7 +57,7 @@ static enum conclave_code check_topic(struct model_context *context, const msgpa
 
 /* Checks the agenda of a command, and packs it for the record. `list` is NULL if the command has
  * none. */
-static enum conclave_code take_agenda(struct model_context *context, const msgpack_object *list,
+static enum conclave_code take_agenda(struct machine_context *context, const msgpack_object *list,
                                       struct buffer *agenda)
 {
     uint32_t count = list == NULL ? 0 : list->via.array.size;
@@ -77,14 +77,14 @@ static enum conclave_code take_agenda(struct model_context *context, const msgpa
     return code == CONCLAVE_OK ? agenda->status : code;
 }
 
-static enum conclave_code take_repeat(struct model_context *context, struct slice word,
+static enum conclave_code take_repeat(struct machine_context *context, struct slice word,
                                       uint8_t *repeat)
 {
     *repeat = meeting_repeat_from_name(word);
     return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPEAT, .value = word) : CONCLAVE_OK;
 }
 
-enum conclave_code meeting_check_beginning(struct model_context *context, uint64_t at_ms)
+enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
 {
     uint64_t now_ms = context->head.time_ms;
     if (at_ms <= now_ms) {
@@ -97,7 +97,7 @@ enum conclave_code meeting_check_beginning(struct model_context *context, uint64
 }
 
 /* Sets the first occurrence, in the zone that `times` has. `local_ms` may be SCHEMA_ABSENT. */
-static enum conclave_code set_first(struct model_context *context, uint64_t at_ms,
+static enum conclave_code set_first(struct machine_context *context, uint64_t at_ms,
                                     uint64_t local_ms, struct meeting_times *times)
 {
     bool is_given = local_ms != SCHEMA_ABSENT;
@@ -115,7 +115,7 @@ static enum conclave_code set_first(struct model_context *context, uint64_t at_m
                : refuse(context, REFUSAL_MEETING_CLOCK, .time = at_ms);
 }
 
-static enum conclave_code check_day(struct model_context *context,
+static enum conclave_code check_day(struct machine_context *context,
                                     const struct meeting_times *times)
 {
     unsigned day = meeting_day_of_month(meeting_local(times));
@@ -128,7 +128,7 @@ static enum conclave_code check_day(struct model_context *context,
 
 /* Refuses an id that another meeting has, and any new meeting while there are LIMIT_MEETINGS that
  * are not over. */
-static enum conclave_code check_new(struct model_context *context, struct slice id)
+static enum conclave_code check_new(struct machine_context *context, struct slice id)
 {
     struct key key;
     bool exists;
@@ -146,7 +146,7 @@ static enum conclave_code check_new(struct model_context *context, struct slice 
                : code;
 }
 
-static enum conclave_code call(struct model_context *context, const struct command *command,
+static enum conclave_code call(struct machine_context *context, const struct command *command,
                                const struct meeting_call_body *body, struct drafting *drafting)
 {
     struct meeting meeting = {.id = body->id,
@@ -192,7 +192,8 @@ static enum conclave_code call(struct model_context *context, const struct comma
     return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
 }
 
-enum conclave_code meeting_apply_call(struct model_context *context, const struct command *command)
+enum conclave_code meeting_apply_call(struct machine_context *context,
+                                      const struct command *command)
 {
     struct meeting_call_body body = {.local = SCHEMA_ABSENT};
     struct drafting drafting;
@@ -207,7 +208,7 @@ enum conclave_code meeting_apply_call(struct model_context *context, const struc
 
 /* --- meeting.update --- */
 
-enum conclave_code meeting_load_coming(struct model_context *context, struct slice id,
+enum conclave_code meeting_load_coming(struct machine_context *context, struct slice id,
                                        struct buffer *copy, struct meeting *meeting)
 {
     uint64_t next_ms;
@@ -244,7 +245,7 @@ static uint64_t day_to_come(const struct meeting_times *was, const struct meetin
 
 /* Sets the first occurrence of `times` for a command without `at`. Another repetition or another
  * zone begins with the occurrence to come. Renewed offsets of the same zone keep the local time. */
-static enum conclave_code continue_from(struct model_context *context,
+static enum conclave_code continue_from(struct machine_context *context,
                                         const struct meeting_times *was, bool has_zone,
                                         struct meeting_times *times)
 {
@@ -289,7 +290,7 @@ static uint64_t first_day_before(const struct meeting_times *was, const struct m
 /* Keeps the exceptions whose days are regular days of the changed meeting. In another zone their
  * days shift as the first day does. If the command names the first occurrence, that one loses its
  * exception. Refuses to drop any other moved occurrence that has not ended. */
-static enum conclave_code keep_exceptions(struct model_context *context,
+static enum conclave_code keep_exceptions(struct machine_context *context,
                                           const struct meeting_times *was, bool has_at,
                                           struct buffer *packed, struct meeting *meeting)
 {
@@ -325,7 +326,7 @@ static enum conclave_code keep_exceptions(struct model_context *context,
 }
 
 /* Changes the times of the meeting as the command says. */
-static enum conclave_code change_times(struct model_context *context,
+static enum conclave_code change_times(struct machine_context *context,
                                        const struct meeting_update_body *body,
                                        struct drafting *drafting, struct meeting *meeting)
 {
@@ -358,8 +359,8 @@ static enum conclave_code change_times(struct model_context *context,
                : code;
 }
 
-static enum conclave_code emit_changed(struct model_context *context, const struct command *command,
-                                       const struct meeting *meeting)
+static enum conclave_code emit_changed(struct machine_context *context,
+                                       const struct command *command, const struct meeting *meeting)
 {
     const struct meeting_changed_event event = {
         .meeting = meeting->id,
@@ -372,7 +373,7 @@ static enum conclave_code emit_changed(struct model_context *context, const stru
     return event_emit(context, "meeting.changed", &event);
 }
 
-static enum conclave_code update(struct model_context *context, const struct command *command,
+static enum conclave_code update(struct machine_context *context, const struct command *command,
                                  const struct meeting_update_body *body, struct drafting *drafting)
 {
     struct meeting was;
@@ -396,7 +397,7 @@ static enum conclave_code update(struct model_context *context, const struct com
     return code == CONCLAVE_OK ? emit_changed(context, command, &meeting) : code;
 }
 
-enum conclave_code meeting_apply_update(struct model_context *context,
+enum conclave_code meeting_apply_update(struct machine_context *context,
                                         const struct command *command)
 {
     struct meeting_update_body body = {.local = SCHEMA_ABSENT};
@@ -418,7 +419,7 @@ enum conclave_code meeting_apply_update(struct model_context *context,
 
 /* --- meeting.cancel --- */
 
-static enum conclave_code cancel(struct model_context *context, const struct command *command,
+static enum conclave_code cancel(struct machine_context *context, const struct command *command,
                                  const struct meeting_cancel_body *body, struct buffer *copy)
 {
     struct meeting was;
@@ -439,7 +440,7 @@ static enum conclave_code cancel(struct model_context *context, const struct com
     return code == CONCLAVE_OK ? event_emit(context, "meeting.cancelled", &event) : code;
 }
 
-enum conclave_code meeting_apply_cancel(struct model_context *context,
+enum conclave_code meeting_apply_cancel(struct machine_context *context,
                                         const struct command *command)
 {
     struct meeting_cancel_body body = {0};

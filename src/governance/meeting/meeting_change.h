@@ -6,10 +6,11 @@
 
 /* Loads a meeting, with the slices in `copy`. Refuses the command if the meeting is over or
  * cancelled. */
-enum conclave_code meeting_load_coming(struct model_context *context, struct slice id,
+enum conclave_code meeting_load_coming(struct machine_context *context, struct slice id,
                                        struct buffer *copy, struct meeting *meeting) MUST_USE;
 
 /* Refuses a beginning that is not after log time, or too far ahead. */
-enum conclave_code meeting_check_beginning(struct model_context *context, uint64_t at_ms) MUST_USE;
+enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
+    MUST_USE;
 
 #endif

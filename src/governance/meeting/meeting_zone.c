@@ -93,7 +93,7 @@ static bool name_valid(struct slice name)
     return name.size > 0 && name.size <= LIMIT_ZONE_NAME_BYTES;
 }
 
-static enum conclave_code pack_period(struct model_context *context, uint64_t from_ms,
+static enum conclave_code pack_period(struct machine_context *context, uint64_t from_ms,
                                       int64_t seconds, struct buffer *packed)
 {
     if (seconds <= -DAY_S || seconds >= DAY_S) {
@@ -104,8 +104,8 @@ static enum conclave_code pack_period(struct model_context *context, uint64_t fr
     return packed->status;
 }
 
-static enum conclave_code pack_changes(struct model_context *context, const msgpack_object *changes,
-                                       struct buffer *packed)
+static enum conclave_code pack_changes(struct machine_context *context,
+                                       const msgpack_object *changes, struct buffer *packed)
 {
     enum conclave_code code = CONCLAVE_OK;
     uint64_t before_ms = 0;
@@ -126,7 +126,7 @@ static enum conclave_code pack_changes(struct model_context *context, const msgp
     return code;
 }
 
-enum conclave_code meeting_zone_take(struct model_context *context, const msgpack_object *map,
+enum conclave_code meeting_zone_take(struct machine_context *context, const msgpack_object *map,
                                      struct buffer *packed, struct meeting_zone *zone)
 {
     struct zone_body {

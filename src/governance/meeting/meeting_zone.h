@@ -23,7 +23,7 @@ static inline bool meeting_zone_given(const struct meeting_zone *zone)
 }
 
 /* Checks the field `zone` of a command, and sets `zone`. Its offsets point into `packed`. */
-enum conclave_code meeting_zone_take(struct model_context *context, const msgpack_object *map,
+enum conclave_code meeting_zone_take(struct machine_context *context, const msgpack_object *map,
                                      struct buffer *packed, struct meeting_zone *zone) MUST_USE;
 
 /* Returns whether a stored zone has a size that the functions below can read. */

@@ -5,7 +5,7 @@
 #include "common/schema/meeting.h"
 
 /* Sets all of `wanted` from the command, but its beginning only if it is moved. */
-static enum conclave_code take_wanted(struct model_context *context,
+static enum conclave_code take_wanted(struct machine_context *context,
                                       const struct meeting_set_occurrence_body *body,
                                       struct meeting_occurrence *wanted)
 {
@@ -25,8 +25,9 @@ static enum conclave_code take_wanted(struct model_context *context,
 
 /* Checks that the meeting has the occurrence, and that the change is about the future. Completes
  * `wanted`. */
-static enum conclave_code check_wanted(struct model_context *context, const struct meeting *meeting,
-                                       struct slice day, struct meeting_occurrence *wanted)
+static enum conclave_code check_wanted(struct machine_context *context,
+                                       const struct meeting *meeting, struct slice day,
+                                       struct meeting_occurrence *wanted)
 {
     const struct meeting_times *times = &meeting->times;
     uint64_t now_ms = context->head.time_ms;
@@ -53,7 +54,7 @@ static enum conclave_code check_wanted(struct model_context *context, const stru
 /* Sets `day` to that of the exception which makes way for `wanted`: its own day, or if the list is
  * full, the oldest one in the past. An exception is in the past only if its regular time is too,
  * because without it the occurrence would come back. */
-static enum conclave_code find_replaced(struct model_context *context,
+static enum conclave_code find_replaced(struct machine_context *context,
                                         const struct meeting *meeting,
                                         const struct meeting_occurrence *wanted, uint64_t *day)
 {
@@ -98,7 +99,7 @@ static void pack(const struct meeting_times *times, const struct meeting_occurre
     }
 }
 
-static enum conclave_code set(struct model_context *context, const struct command *command,
+static enum conclave_code set(struct machine_context *context, const struct command *command,
                               const struct meeting_set_occurrence_body *body, struct buffer *copy,
                               struct buffer *packed)
 {
@@ -135,7 +136,7 @@ static enum conclave_code set(struct model_context *context, const struct comman
     return code == CONCLAVE_OK ? event_emit(context, "meeting.occurrence", &event) : code;
 }
 
-enum conclave_code meeting_apply_set_occurrence(struct model_context *context,
+enum conclave_code meeting_apply_set_occurrence(struct machine_context *context,
                                                 const struct command *command)
 {
     struct meeting_set_occurrence_body body = {0};

@@ -3,7 +3,7 @@
 
 #define APPLICANT_VERSION 1u
 
-static enum conclave_code save(struct model_context *context, const struct applicant *applicant)
+static enum conclave_code save(struct machine_context *context, const struct applicant *applicant)
 {
     struct key key;
     struct buffer *record = record_begin(context, APPLICANT_VERSION);
@@ -22,14 +22,14 @@ static enum conclave_code read(struct slice value, struct applicant *applicant)
     return decoder_done(&decoder) && version == APPLICANT_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code applicant_add(struct model_context *context, uint32_t member)
+enum conclave_code applicant_add(struct machine_context *context, uint32_t member)
 {
     return save(context, &(struct applicant){.member = member,
                                              .since_ms = context->head.time_ms,
                                              .proposal = slice_of("", 0)});
 }
 
-enum conclave_code applicant_remove(struct model_context *context, uint32_t member)
+enum conclave_code applicant_remove(struct machine_context *context, uint32_t member)
 {
     struct key key;
     key_of_u32(&key, KEY_APPLICANT, member);
@@ -47,7 +47,7 @@ enum conclave_code applicant_load(struct kv_transaction *transaction, uint32_t m
     return code == CONCLAVE_OK ? read(value, applicant) : code;
 }
 
-enum conclave_code applicant_submitted(struct model_context *context, uint32_t member,
+enum conclave_code applicant_submitted(struct machine_context *context, uint32_t member,
                                        struct slice proposal)
 {
     struct applicant applicant;

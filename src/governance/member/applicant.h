@@ -16,11 +16,11 @@ struct applicant {
 };
 
 /* Add a member to the list, and remove a member from it. */
-enum conclave_code applicant_add(struct model_context *context, uint32_t member) MUST_USE;
-enum conclave_code applicant_remove(struct model_context *context, uint32_t member) MUST_USE;
+enum conclave_code applicant_add(struct machine_context *context, uint32_t member) MUST_USE;
+enum conclave_code applicant_remove(struct machine_context *context, uint32_t member) MUST_USE;
 
 /* Records that an applicant has submitted a proposal. */
-enum conclave_code applicant_submitted(struct model_context *context, uint32_t member,
+enum conclave_code applicant_submitted(struct machine_context *context, uint32_t member,
                                        struct slice proposal) MUST_USE;
 
 /* Loads an applicant who must be on the list. The slice points into the store. */

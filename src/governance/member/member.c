@@ -159,8 +159,8 @@ enum conclave_code member_load_copy(struct kv_transaction *transaction, uint32_t
     return copy->status == CONCLAVE_OK ? member_decode(buffer_slice(copy), member) : copy->status;
 }
 
-enum conclave_code member_named(struct model_context *context, struct slice id, struct buffer *copy,
-                                struct member *member)
+enum conclave_code member_named(struct machine_context *context, struct slice id,
+                                struct buffer *copy, struct member *member)
 {
     uint32_t number;
     bool key_ended;
@@ -173,7 +173,7 @@ enum conclave_code member_named(struct model_context *context, struct slice id, 
                                : code;
 }
 
-enum conclave_code member_save_id(struct model_context *context, const struct member *member,
+enum conclave_code member_save_id(struct machine_context *context, const struct member *member,
                                   bool key_ended)
 {
     uint8_t value[MEMBER_ID_BYTES];
@@ -184,7 +184,7 @@ enum conclave_code member_save_id(struct model_context *context, const struct me
     return kv_put(context->transaction, key_slice(&key), slice_of(value, sizeof value));
 }
 
-enum conclave_code member_save_key(struct model_context *context, uint32_t number,
+enum conclave_code member_save_key(struct machine_context *context, uint32_t number,
                                    const uint8_t public_key[MEMBER_KEY_BYTES])
 {
     struct key key;
@@ -192,7 +192,7 @@ enum conclave_code member_save_key(struct model_context *context, uint32_t numbe
     return store_put_u32(context->transaction, &key, number);
 }
 
-enum conclave_code member_save(struct model_context *context, const struct member *member)
+enum conclave_code member_save(struct machine_context *context, const struct member *member)
 {
     bool has_model = member->model.size > 0;
     struct buffer *record = record_begin(context, has_model ? MEMBER_VERSION : 2);
@@ -218,7 +218,7 @@ enum conclave_code member_save(struct model_context *context, const struct membe
     return store_put(context->transaction, &key, record);
 }
 
-enum conclave_code member_insert(struct model_context *context, struct member *member)
+enum conclave_code member_insert(struct machine_context *context, struct member *member)
 {
     if (context->head.members >= LIMIT_MEMBERS) {
         return refuse(context, REFUSAL_MEMBERS_FULL, .limit = LIMIT_MEMBERS);
@@ -273,7 +273,7 @@ static enum roll_change_kind change_of_status(enum member_status status)
     UNREACHABLE("status of a member");
 }
 
-enum conclave_code member_replace(struct model_context *context, const struct member *before,
+enum conclave_code member_replace(struct machine_context *context, const struct member *before,
                                   struct member *after)
 {
     enum conclave_code code = CONCLAVE_OK;
@@ -322,7 +322,7 @@ enum conclave_code member_replace(struct model_context *context, const struct me
     return event_member_changed(context, after->id, member_status_name(after->status));
 }
 
-enum conclave_code member_check_chairs(struct model_context *context, const struct member *before,
+enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after)
 {
     if (member_is_active_chair(before) && !member_is_active_chair(after) &&

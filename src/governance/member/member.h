@@ -76,24 +76,25 @@ enum conclave_code member_load_copy(struct kv_transaction *transaction, uint32_t
 
 /* Loads the member with this id, with the slices in `copy`. Refuses an unknown id with
  * UNKNOWN_MEMBER. */
-enum conclave_code member_named(struct model_context *context, struct slice id, struct buffer *copy,
-                                struct member *member) MUST_USE;
+enum conclave_code member_named(struct machine_context *context, struct slice id,
+                                struct buffer *copy, struct member *member) MUST_USE;
 
 /* Writes the member's record. The slices must not point into the store. */
-enum conclave_code member_save(struct model_context *context, const struct member *member) MUST_USE;
+enum conclave_code member_save(struct machine_context *context, const struct member *member)
+    MUST_USE;
 
 /* Write the entries by which a member is found: by its id, and by each of its public keys. */
-enum conclave_code member_save_id(struct model_context *context, const struct member *member,
+enum conclave_code member_save_id(struct machine_context *context, const struct member *member,
                                   bool key_ended) MUST_USE;
-enum conclave_code member_save_key(struct model_context *context, uint32_t number,
+enum conclave_code member_save_key(struct machine_context *context, uint32_t number,
                                    const uint8_t public_key[MEMBER_KEY_BYTES]) MUST_USE;
 
 /* Refuses a change that leaves the cluster without an active chair, with LAST_CHAIR. */
-enum conclave_code member_check_chairs(struct model_context *context, const struct member *before,
+enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after) MUST_USE;
 
 /* Writes the changes of a member, records them on the rolls of open polls, and sends the event. */
-enum conclave_code member_replace(struct model_context *context, const struct member *before,
+enum conclave_code member_replace(struct machine_context *context, const struct member *before,
                                   struct member *after) MUST_USE;
 
 /* Decodes a member's record. Returns CORRUPT if it is invalid. */
@@ -102,6 +103,6 @@ enum conclave_code member_decode(struct slice record, struct member *member) MUS
 /* Admits a member. Sets its number, class set, index and time, writes its records and sends the
  * event. The caller has checked that its id and key are free. Refuses more than LIMIT_MEMBERS with
  * LIMIT_REACHED. */
-enum conclave_code member_insert(struct model_context *context, struct member *member) MUST_USE;
+enum conclave_code member_insert(struct machine_context *context, struct member *member) MUST_USE;
 
 #endif

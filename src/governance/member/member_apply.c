@@ -21,8 +21,8 @@ struct member_body {
 };
 
 /* Checks the fields of the body and copies them to `member`. */
-static enum conclave_code fill_member(struct model_context *context, const struct member_body *body,
-                                      struct member *member)
+static enum conclave_code fill_member(struct machine_context *context,
+                                      const struct member_body *body, struct member *member)
 {
     enum conclave_code code = CONCLAVE_OK;
     if (body->name.data != NULL) {
@@ -66,7 +66,7 @@ static enum conclave_code fill_member(struct model_context *context, const struc
 
 /* Refuses the role `chair` for an applicant, because the vote on their application would make them
  * an active chair. */
-static enum conclave_code check_applicant(struct model_context *context,
+static enum conclave_code check_applicant(struct machine_context *context,
                                           const struct member *member)
 {
     return member->status == MEMBER_APPLICANT && labels_have(&member->roles, slice_of_text("chair"))
@@ -75,7 +75,7 @@ static enum conclave_code check_applicant(struct model_context *context,
 }
 
 /* Refuses an id or a key that is taken. */
-static enum conclave_code check_free(struct model_context *context, const struct member *member)
+static enum conclave_code check_free(struct machine_context *context, const struct member *member)
 {
     struct key key;
     key_of_id(&key, KEY_MEMBER_ID, member->id);
@@ -90,7 +90,8 @@ static enum conclave_code check_free(struct model_context *context, const struct
     return member_check_key_free(context, member->public_key);
 }
 
-enum conclave_code member_apply_admit(struct model_context *context, const struct command *command)
+enum conclave_code member_apply_admit(struct machine_context *context,
+                                      const struct command *command)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct member_body, id), 0, 0},
@@ -146,7 +147,7 @@ enum conclave_code member_apply_admit(struct model_context *context, const struc
 
 /* Adds and removes single classes and roles. Refuses this for a set that the same command also
  * replaces. */
-static enum conclave_code change_labels(struct model_context *context,
+static enum conclave_code change_labels(struct machine_context *context,
                                         const struct member_body *body, struct member *member)
 {
     const struct labels_change classes = {"classes", "class", body->add_classes,
@@ -166,7 +167,7 @@ static enum conclave_code change_labels(struct model_context *context,
                : code;
 }
 
-static enum conclave_code update_member(struct model_context *context,
+static enum conclave_code update_member(struct machine_context *context,
                                         const struct member_body *body, const struct member *before)
 {
     if (before->status == MEMBER_REVOKED) {
@@ -187,7 +188,7 @@ static enum conclave_code update_member(struct model_context *context,
 }
 
 /* Reads the body of member.update as state machine versions 2 and 3 have it. */
-static enum conclave_code decode_first_update(struct model_context *context,
+static enum conclave_code decode_first_update(struct machine_context *context,
                                               const struct command *command,
                                               struct member_body *body)
 {
@@ -203,7 +204,7 @@ static enum conclave_code decode_first_update(struct model_context *context,
                             body, &context->error);
 }
 
-static enum conclave_code decode_update(struct model_context *context,
+static enum conclave_code decode_update(struct machine_context *context,
                                         const struct command *command, struct member_body *body)
 {
     struct member_update_body update = {0};
@@ -222,7 +223,8 @@ static enum conclave_code decode_update(struct model_context *context,
     return code;
 }
 
-enum conclave_code member_apply_update(struct model_context *context, const struct command *command)
+enum conclave_code member_apply_update(struct machine_context *context,
+                                       const struct command *command)
 {
     struct member_body body = {.weight = UINT64_MAX};
     enum conclave_code code = context->head.state_version < STATE_VERSION_4

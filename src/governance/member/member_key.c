@@ -28,7 +28,7 @@ static enum conclave_code decode_keys(struct slice record, struct member_keys *k
     struct decoder decoder = decoder_of(record);
     bool known = decode_u8(&decoder) == KEYS_VERSION;
     keys->ended_count = decode_u8(&decoder);
-    if (keys->ended_count > MODEL_OLD_KEYS) {
+    if (keys->ended_count > MACHINE_OLD_KEYS) {
         return CONCLAVE_CORRUPT;
     }
     for (uint32_t i = 0; i < keys->ended_count; i++) {
@@ -58,7 +58,7 @@ static void fill_keys(const struct member *member, struct member_keys *keys)
     only->from_index = member->key_index;
     only->name_size = 0;
     memcpy(only->public_key, member->public_key, MEMBER_KEY_BYTES);
-    for (uint32_t number = member->keys; number-- > 1 && keys->ended_count < MODEL_OLD_KEYS;) {
+    for (uint32_t number = member->keys; number-- > 1 && keys->ended_count < MACHINE_OLD_KEYS;) {
         keys->ended[keys->ended_count++] = number;
     }
 }
@@ -114,7 +114,7 @@ uint32_t member_keys_signer(const struct member_keys *keys, const struct envelop
     return place;
 }
 
-enum conclave_code member_keys_save(struct model_context *context, const struct member_keys *keys,
+enum conclave_code member_keys_save(struct machine_context *context, const struct member_keys *keys,
                                     struct member *member)
 {
     ASSERT(keys->count > 0 && keys->count <= LIMIT_KEYS_IN_FORCE);
@@ -168,7 +168,7 @@ enum conclave_code member_old_key_load(struct kv_transaction *transaction, uint3
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code member_key_end(struct model_context *context, uint32_t member,
+enum conclave_code member_key_end(struct machine_context *context, uint32_t member,
                                   const struct member_key *key, enum member_key_end how,
                                   struct slice reason)
 {
@@ -191,7 +191,7 @@ enum conclave_code member_key_end(struct model_context *context, uint32_t member
 /* --- Checks --- */
 
 enum conclave_code member_keys_author(struct kv_transaction *transaction,
-                                      const struct member *member, struct model_author *author)
+                                      const struct member *member, struct machine_author *author)
 {
     memcpy(author->public_key, member->public_key, sizeof author->public_key);
     author->key_index = member->key_index;
@@ -219,7 +219,7 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-enum conclave_code member_check_key_free(struct model_context *context,
+enum conclave_code member_check_key_free(struct machine_context *context,
                                          const uint8_t public_key[MEMBER_KEY_BYTES])
 {
     uint32_t owner_number;

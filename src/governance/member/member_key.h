@@ -39,7 +39,7 @@ struct member_key {
 struct member_keys {
     struct member_key items[LIMIT_KEYS_IN_FORCE];
     uint32_t count;
-    uint32_t ended[MODEL_OLD_KEYS]; /* numbers of the keys that ended last, the latest first */
+    uint32_t ended[MACHINE_OLD_KEYS]; /* numbers of the keys that ended last, the latest first */
     uint32_t ended_count;
     bool stored; /* the keys have their own record, because the member has added a key */
 };
@@ -64,11 +64,11 @@ uint32_t member_keys_signer(const struct member_keys *keys, const struct envelop
 
 /* Saves the keys in force after a change, if they have their own record. Copies the oldest one to
  * the member's record, which the caller saves. */
-enum conclave_code member_keys_save(struct model_context *context, const struct member_keys *keys,
+enum conclave_code member_keys_save(struct machine_context *context, const struct member_keys *keys,
                                     struct member *member) MUST_USE;
 
 /* Records that a key in force ends with this log entry. */
-enum conclave_code member_key_end(struct model_context *context, uint32_t member,
+enum conclave_code member_key_end(struct machine_context *context, uint32_t member,
                                   const struct member_key *key, enum member_key_end how,
                                   struct slice reason) MUST_USE;
 
@@ -79,11 +79,11 @@ enum conclave_code member_old_key_load(struct kv_transaction *transaction, uint3
 
 /* Fills the keys of `author`, with which nodes check signatures. */
 enum conclave_code member_keys_author(struct kv_transaction *transaction,
-                                      const struct member *member, struct model_author *author)
+                                      const struct member *member, struct machine_author *author)
     MUST_USE;
 
 /* Refuses a key that any member has or has had, with DUPLICATE_KEY. */
-enum conclave_code member_check_key_free(struct model_context *context,
+enum conclave_code member_check_key_free(struct machine_context *context,
                                          const uint8_t key[MEMBER_KEY_BYTES]) MUST_USE;
 
 #endif

@@ -18,8 +18,9 @@ struct rotate_body {
 
 /* Checks the signature by which the owner of the new key agrees. Without it, a member could claim
  * somebody else's key. */
-static enum conclave_code check_proof(struct model_context *context, const struct buffer *statement,
-                                      struct slice key, struct slice proof)
+static enum conclave_code check_proof(struct machine_context *context,
+                                      const struct buffer *statement, struct slice key,
+                                      struct slice proof)
 {
     if (statement->status != CONCLAVE_OK) {
         return statement->status;
@@ -29,7 +30,7 @@ static enum conclave_code check_proof(struct model_context *context, const struc
                : refuse(context, REFUSAL_PROOF_WRONG);
 }
 
-static enum conclave_code check_keys_ever(struct model_context *context,
+static enum conclave_code check_keys_ever(struct machine_context *context,
                                           const struct member *member)
 {
     uint32_t limit = context->head.state_version < STATE_VERSION_4 ? LIMIT_MEMBER_KEYS
@@ -40,9 +41,9 @@ static enum conclave_code check_keys_ever(struct model_context *context,
 }
 
 /* Appends a new key, and counts it in the member's record. */
-static const struct member_key *append_key(struct model_context *context, struct member_keys *keys,
-                                           struct member *member, struct slice public_key,
-                                           struct slice name)
+static const struct member_key *append_key(struct machine_context *context,
+                                           struct member_keys *keys, struct member *member,
+                                           struct slice public_key, struct slice name)
 {
     ASSERT(keys->count < LIMIT_KEYS_IN_FORCE);
     ASSERT(public_key.size == MEMBER_KEY_BYTES && name.size <= LIMIT_NAME_BYTES);
@@ -62,7 +63,7 @@ static struct member_key take_key(struct member_keys *keys, uint32_t place)
 {
     ASSERT(place < keys->count);
     struct member_key key = keys->items[place];
-    keys->ended_count += keys->ended_count < MODEL_OLD_KEYS ? 1 : 0;
+    keys->ended_count += keys->ended_count < MACHINE_OLD_KEYS ? 1 : 0;
     memmove(&keys->ended[1], &keys->ended[0], (keys->ended_count - 1) * sizeof keys->ended[0]);
     keys->ended[0] = key.number;
     keys->count--;
@@ -71,7 +72,7 @@ static struct member_key take_key(struct member_keys *keys, uint32_t place)
     return key;
 }
 
-static enum conclave_code emit_added(struct model_context *context, const struct member *member,
+static enum conclave_code emit_added(struct machine_context *context, const struct member *member,
                                      const struct member_key *key)
 {
     const struct member_key_added_event event = {.member = member->id,
@@ -80,7 +81,7 @@ static enum conclave_code emit_added(struct model_context *context, const struct
     return event_emit(context, "member.key-added", &event);
 }
 
-static enum conclave_code emit_removed(struct model_context *context, const struct member *member,
+static enum conclave_code emit_removed(struct machine_context *context, const struct member *member,
                                        const struct member_key *key, enum member_key_end how)
 {
     const struct member_key_removed_event event = {
@@ -93,8 +94,8 @@ static enum conclave_code emit_removed(struct model_context *context, const stru
 
 /* --- member.add-key --- */
 
-static enum conclave_code check_new_key(struct model_context *context, const struct member *member,
-                                        const struct member_keys *keys,
+static enum conclave_code check_new_key(struct machine_context *context,
+                                        const struct member *member, const struct member_keys *keys,
                                         const struct member_add_key_body *body)
 {
     if (keys->count >= LIMIT_KEYS_IN_FORCE) {
@@ -113,7 +114,7 @@ static enum conclave_code check_new_key(struct model_context *context, const str
     return code == CONCLAVE_OK ? member_check_key_free(context, body->key.data) : code;
 }
 
-static enum conclave_code add_key(struct model_context *context, const struct member *before,
+static enum conclave_code add_key(struct machine_context *context, const struct member *before,
                                   const struct member_add_key_body *body)
 {
     struct member_keys keys;
@@ -137,7 +138,7 @@ static enum conclave_code add_key(struct model_context *context, const struct me
     return code == CONCLAVE_OK ? emit_added(context, &after, key) : code;
 }
 
-enum conclave_code member_apply_add_key(struct model_context *context,
+enum conclave_code member_apply_add_key(struct machine_context *context,
                                         const struct command *command)
 {
     struct member_add_key_body body = {0};
@@ -158,7 +159,7 @@ enum conclave_code member_apply_add_key(struct model_context *context,
 
 /* --- member.remove-key --- */
 
-static enum conclave_code remove_key(struct model_context *context, const struct member *before,
+static enum conclave_code remove_key(struct machine_context *context, const struct member *before,
                                      const struct member_remove_key_body *body)
 {
     if (before->status == MEMBER_REVOKED) {
@@ -192,7 +193,7 @@ static enum conclave_code remove_key(struct model_context *context, const struct
 }
 
 /* Loads the member whose key is to be removed. Only chairs may name another member. */
-static enum conclave_code load_owner(struct model_context *context, const struct command *command,
+static enum conclave_code load_owner(struct machine_context *context, const struct command *command,
                                      struct slice id, struct buffer *record, struct member *owner)
 {
     if (id.data == NULL || slice_equal(id, command->envelope->author)) {
@@ -205,7 +206,7 @@ static enum conclave_code load_owner(struct model_context *context, const struct
     return member_named(context, id, record, owner);
 }
 
-enum conclave_code member_apply_remove_key(struct model_context *context,
+enum conclave_code member_apply_remove_key(struct machine_context *context,
                                            const struct command *command)
 {
     struct member_remove_key_body body = {0};
@@ -227,7 +228,7 @@ enum conclave_code member_apply_remove_key(struct model_context *context,
 /* --- member.rotate-key --- */
 
 /* Finds the key that signed the command. This is the key that member.rotate-key replaces. */
-static enum conclave_code find_signer(struct model_context *context, const struct member *member,
+static enum conclave_code find_signer(struct machine_context *context, const struct member *member,
                                       const struct member_keys *keys,
                                       const struct envelope *envelope, uint32_t *place)
 {
@@ -236,8 +237,8 @@ static enum conclave_code find_signer(struct model_context *context, const struc
                                 : refuse(context, REFUSAL_KEY_ENDED, .member = member->id);
 }
 
-static enum conclave_code check_rotation(struct model_context *context, const struct member *member,
-                                         const struct member_key *old,
+static enum conclave_code check_rotation(struct machine_context *context,
+                                         const struct member *member, const struct member_key *old,
                                          const struct rotate_body *body)
 {
     struct buffer text;
@@ -248,8 +249,9 @@ static enum conclave_code check_rotation(struct model_context *context, const st
     return code == CONCLAVE_OK ? member_check_key_free(context, body->key.data) : code;
 }
 
-static enum conclave_code emit_rotation(struct model_context *context, const struct member *member,
-                                        const struct member_key *old, const struct member_key *key)
+static enum conclave_code emit_rotation(struct machine_context *context,
+                                        const struct member *member, const struct member_key *old,
+                                        const struct member_key *key)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
@@ -258,7 +260,7 @@ static enum conclave_code emit_rotation(struct model_context *context, const str
     return code == CONCLAVE_OK ? emit_added(context, member, key) : code;
 }
 
-static enum conclave_code rotate(struct model_context *context, const struct command *command,
+static enum conclave_code rotate(struct machine_context *context, const struct command *command,
                                  const struct member *before, const struct rotate_body *body)
 {
     struct member_keys keys;
@@ -299,7 +301,7 @@ static enum conclave_code rotate(struct model_context *context, const struct com
     return code == CONCLAVE_OK ? emit_rotation(context, &after, &old, key) : code;
 }
 
-enum conclave_code member_apply_rotate_key(struct model_context *context,
+enum conclave_code member_apply_rotate_key(struct machine_context *context,
                                            const struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -332,7 +334,7 @@ enum conclave_code member_apply_rotate_key(struct model_context *context,
 
 /* --- member.revoke --- */
 
-static enum conclave_code revoke(struct model_context *context, const struct member *before,
+static enum conclave_code revoke(struct machine_context *context, const struct member *before,
                                  const struct member_revoke_body *body)
 {
     if (before->status == MEMBER_REVOKED) {
@@ -358,7 +360,8 @@ static enum conclave_code revoke(struct model_context *context, const struct mem
     return code == CONCLAVE_OK ? member_replace(context, before, &after) : code;
 }
 
-enum conclave_code member_apply_revoke(struct model_context *context, const struct command *command)
+enum conclave_code member_apply_revoke(struct machine_context *context,
+                                       const struct command *command)
 {
     struct member_revoke_body body = {0};
     enum conclave_code code = body_decode(context, command, &body);

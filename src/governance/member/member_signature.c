@@ -62,32 +62,32 @@ static enum conclave_code load_ended(struct kv_transaction *transaction,
  * all nodes. */
 static enum conclave_code find_signer(struct kv_transaction *transaction,
                                       const struct signatory *author,
-                                      const struct envelope *envelope, enum model_signer *signer)
+                                      const struct envelope *envelope, enum machine_signer *signer)
 {
     if (member_keys_signer(&author->keys, envelope) < author->keys.count) {
-        *signer = MODEL_SIGNER_IN_FORCE;
+        *signer = MACHINE_SIGNER_IN_FORCE;
         return CONCLAVE_OK;
     }
     struct ended_keys ended;
     enum conclave_code code = load_ended(transaction, &author->member, &ended);
-    *signer = MODEL_SIGNER_NONE;
+    *signer = MACHINE_SIGNER_NONE;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < ended.count; i++) {
         if (auth_verify(ended.items[i].public_key, envelope->bytes, envelope->signature.data)) {
-            *signer = MODEL_SIGNER_ENDED;
+            *signer = MACHINE_SIGNER_ENDED;
             break;
         }
     }
     return code;
 }
 
-enum conclave_code model_signer(struct kv_transaction *transaction, const struct envelope *envelope,
-                                enum model_signer *signer)
+enum conclave_code machine_signer(struct kv_transaction *transaction,
+                                  const struct envelope *envelope, enum machine_signer *signer)
 {
     ASSERT(envelope != NULL && signer != NULL);
     uint32_t number;
     bool key_ended;
     struct signatory author;
-    *signer = MODEL_SIGNER_NONE;
+    *signer = MACHINE_SIGNER_NONE;
     enum conclave_code code = member_find(transaction, envelope->author, &number, &key_ended);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -96,15 +96,15 @@ enum conclave_code model_signer(struct kv_transaction *transaction, const struct
     return code == CONCLAVE_OK ? find_signer(transaction, &author, envelope, signer) : code;
 }
 
-static bool sink_vouches(const struct model_context *context, const struct command *command,
+static bool sink_vouches(const struct machine_context *context, const struct command *command,
                          const struct member_keys *keys, bool in_force)
 {
-    const struct model_sink *sink = context->sink;
+    const struct machine_sink *sink = context->sink;
     uint8_t public_keys[LIMIT_KEYS_IN_FORCE][MEMBER_KEY_BYTES];
     for (uint32_t i = 0; i < keys->count; i++) {
         memcpy(public_keys[i], keys->items[i].public_key, MEMBER_KEY_BYTES);
     }
-    const struct model_signature signature = {
+    const struct machine_signature signature = {
         .position = context->position,
         .envelope_hash = slice_of(context->envelope_hash, REPLY_HASH_BYTES),
         .signature = command->envelope->signature,
@@ -114,13 +114,13 @@ static bool sink_vouches(const struct model_context *context, const struct comma
     return sink->vouch != NULL && sink->vouch(sink->context, &signature);
 }
 
-static bool is_covered(const struct model_head *head, const struct envelope *envelope)
+static bool is_covered(const struct machine_head *head, const struct envelope *envelope)
 {
     return head->state_version >= STATE_VERSION_5 && !MUTANT(140) &&
            (head->checks_ballots || !slice_is_text(envelope->kind, "ballot.cast"));
 }
 
-enum conclave_code member_signature_check(struct model_context *context, struct command *command)
+enum conclave_code member_signature_check(struct machine_context *context, struct command *command)
 {
     if (!is_covered(&context->head, command->envelope)) {
         return CONCLAVE_OK;
@@ -130,18 +130,18 @@ enum conclave_code member_signature_check(struct model_context *context, struct 
     if (code != CONCLAVE_OK || sink_vouches(context, command, &author.keys, false)) {
         return code;
     }
-    enum model_signer signer;
+    enum machine_signer signer;
     code = find_signer(context->transaction, &author, command->envelope, &signer);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    command->signed_in_force = signer == MODEL_SIGNER_IN_FORCE;
-    return signer == MODEL_SIGNER_NONE
+    command->signed_in_force = signer == MACHINE_SIGNER_IN_FORCE;
+    return signer == MACHINE_SIGNER_NONE
                ? refuse(context, REFUSAL_COMMAND_FORGED, .member = command->envelope->author)
                : CONCLAVE_OK;
 }
 
-enum conclave_code member_signature_check_in_force(struct model_context *context,
+enum conclave_code member_signature_check_in_force(struct machine_context *context,
                                                    const struct command *command)
 {
     const struct envelope *envelope = command->envelope;

@@ -9,8 +9,8 @@
  *   such a key by mistake: it may lag behind, or the command and the end of the key may arrive at
  *   the same time. So the end of a key takes effect between two commands, even in the same batch.
  *
- * Each check first asks the sink, which may know the result (struct model_sink). Otherwise it runs
- * here. So what a node has checked ahead changes the time that this takes, but never a result.
+ * Each check first asks the sink, which may know the result (struct machine_sink). Otherwise it
+ * runs here. So what a node has checked ahead changes the time that this takes, but never a result.
  */
 #ifndef GOVERNANCE_MEMBER_SIGNATURE_H
 #define GOVERNANCE_MEMBER_SIGNATURE_H
@@ -18,11 +18,11 @@
 #include "governance/state/context.h"
 
 /* Refuses a forgery with BAD_SIGNATURE. Accepts every command that the rule does not cover. */
-enum conclave_code member_signature_check(struct model_context *context, struct command *command)
+enum conclave_code member_signature_check(struct machine_context *context, struct command *command)
     MUST_USE;
 
 /* Checks that a key in force signed the command. Refuses it with KEY_REVOKED otherwise. */
-enum conclave_code member_signature_check_in_force(struct model_context *context,
+enum conclave_code member_signature_check_in_force(struct machine_context *context,
                                                    const struct command *command) MUST_USE;
 
 #endif

@@ -34,7 +34,7 @@ enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_
     return CONCLAVE_OK;
 }
 
-static enum conclave_code write_rows(struct model_context *context, uint32_t place,
+static enum conclave_code write_rows(struct machine_context *context, uint32_t place,
                                      const struct member_rows *rows)
 {
     struct key key;
@@ -49,7 +49,7 @@ static enum conclave_code write_rows(struct model_context *context, uint32_t pla
     return store_put(context->transaction, &key, record);
 }
 
-static enum conclave_code make_row(struct model_context *context, const struct member *member,
+static enum conclave_code make_row(struct machine_context *context, const struct member *member,
                                    struct member_row *row)
 {
     *row = (struct member_row){.member = member->number,
@@ -59,7 +59,7 @@ static enum conclave_code make_row(struct model_context *context, const struct m
     return class_set_number(context, &member->roles, &row->role_set);
 }
 
-enum conclave_code member_table_put(struct model_context *context, const struct member *member)
+enum conclave_code member_table_put(struct machine_context *context, const struct member *member)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
@@ -80,7 +80,7 @@ enum conclave_code member_table_put(struct model_context *context, const struct 
     return write_rows(context, place, &rows);
 }
 
-enum conclave_code member_table_begin(struct model_context *context)
+enum conclave_code member_table_begin(struct machine_context *context)
 {
     struct buffer copy;
     struct member_rows rows = {0};

@@ -22,11 +22,11 @@ struct member_rows {
 
 /* Writes the row of a new or changed member. The member's slices must not point into the store.
  * Does nothing before STATE_VERSION_4. */
-enum conclave_code member_table_put(struct model_context *context, const struct member *member)
+enum conclave_code member_table_put(struct machine_context *context, const struct member *member)
     MUST_USE;
 
 /* Writes the rows of all members when STATE_VERSION_4 comes into force. */
-enum conclave_code member_table_begin(struct model_context *context) MUST_USE;
+enum conclave_code member_table_begin(struct machine_context *context) MUST_USE;
 
 /* Reads the chunk number `place`, counted from 0. Returns NOT_FOUND after the last. */
 enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_t place,

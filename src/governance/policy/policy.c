@@ -46,8 +46,9 @@ struct policy_map {
 };
 
 /* Refuses a field that the method does not have. */
-static enum conclave_code check_belongs(struct model_context *context, const struct policy_map *map,
-                                        const char *field, bool given, bool belongs)
+static enum conclave_code check_belongs(struct machine_context *context,
+                                        const struct policy_map *map, const char *field, bool given,
+                                        bool belongs)
 {
     return given && !belongs ? refuse(context, REFUSAL_POLICY_FIELD_METHOD,
                                       .field = slice_of_text(field), .value = map->method)
@@ -55,8 +56,8 @@ static enum conclave_code check_belongs(struct model_context *context, const str
 }
 
 /* Refuses fields of other methods. */
-static enum conclave_code check_fields(struct model_context *context, const struct policy_map *map,
-                                       enum tally_method method)
+static enum conclave_code check_fields(struct machine_context *context,
+                                       const struct policy_map *map, enum tally_method method)
 {
     const struct {
         const char *name;
@@ -77,7 +78,7 @@ static enum conclave_code check_fields(struct model_context *context, const stru
     return code;
 }
 
-static enum conclave_code parse_base(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_base(struct machine_context *context, const struct policy_map *map,
                                      struct policy *policy)
 {
     int base = TALLY_DECISIVE;
@@ -89,7 +90,7 @@ static enum conclave_code parse_base(struct model_context *context, const struct
     return code;
 }
 
-static enum conclave_code parse_range(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_range(struct machine_context *context, const struct policy_map *map,
                                       struct policy *policy)
 {
     if (map->base.data != NULL) {
@@ -108,7 +109,7 @@ static enum conclave_code parse_range(struct model_context *context, const struc
     return CONCLAVE_OK;
 }
 
-static enum conclave_code parse_most(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_most(struct machine_context *context, const struct policy_map *map,
                                      struct policy *policy)
 {
     if (map->most == UINT64_MAX) {
@@ -124,8 +125,8 @@ static enum conclave_code parse_most(struct model_context *context, const struct
 
 /* Reads the fields of `ranked`. `unranked` has no default, because neither of its values is right
  * for every vote. */
-static enum conclave_code parse_ranking(struct model_context *context, const struct policy_map *map,
-                                        struct policy *policy)
+static enum conclave_code parse_ranking(struct machine_context *context,
+                                        const struct policy_map *map, struct policy *policy)
 {
     int value = 0;
     policy->rule.has_none = true;
@@ -144,7 +145,7 @@ static enum conclave_code parse_ranking(struct model_context *context, const str
                : code;
 }
 
-static enum conclave_code parse_tie(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_tie(struct machine_context *context, const struct policy_map *map,
                                     struct policy *policy)
 {
     int tie = TALLY_TIE_SAID;
@@ -160,8 +161,8 @@ static enum conclave_code parse_tie(struct model_context *context, const struct 
 }
 
 /* Reads the method and the fields that depend on it. Refuses fields of other methods. */
-static enum conclave_code parse_method(struct model_context *context, const struct policy_map *map,
-                                       struct policy *policy)
+static enum conclave_code parse_method(struct machine_context *context,
+                                       const struct policy_map *map, struct policy *policy)
 {
     int method = 0;
     size_t count = context->head.state_version < STATE_VERSION_4 ? METHODS_3
@@ -193,7 +194,7 @@ static enum conclave_code parse_method(struct model_context *context, const stru
 }
 
 /* Reads `pass`. Only ranked has a default: a majority prefers the option to `none`. */
-static enum conclave_code parse_pass(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_pass(struct machine_context *context, const struct policy_map *map,
                                      struct policy *policy)
 {
     int comparison = TALLY_GREATER;
@@ -214,7 +215,7 @@ static enum conclave_code parse_pass(struct model_context *context, const struct
                : code;
 }
 
-static enum conclave_code parse_gates(struct model_context *context, const struct policy_map *map,
+static enum conclave_code parse_gates(struct machine_context *context, const struct policy_map *map,
                                       struct policy *policy)
 {
     int quorum = TALLY_QUORUM_NONE;
@@ -238,8 +239,8 @@ struct early_close_map {
     uint64_t min_open_ms;
 };
 
-static enum conclave_code parse_conduct(struct model_context *context, const struct policy_map *map,
-                                        struct policy *policy)
+static enum conclave_code parse_conduct(struct machine_context *context,
+                                        const struct policy_map *map, struct policy *policy)
 {
     static const struct codec_field fields[] = {
         POLICY_FIELD(early_close_map, "min_open_ms", CODEC_U64, true, min_open_ms)};
@@ -281,7 +282,8 @@ static enum conclave_code parse_conduct(struct model_context *context, const str
 }
 
 /* The parser has refused every other fault that tally_rule_valid can find. */
-static enum conclave_code refuse_rule(struct model_context *context, const struct tally_rule *rule)
+static enum conclave_code refuse_rule(struct machine_context *context,
+                                      const struct tally_rule *rule)
 {
     bool outside = rule->trigger == TALLY_TRIGGER_SCORE &&
                    (rule->trigger_score < rule->score_min || rule->trigger_score > rule->score_max);
@@ -291,7 +293,7 @@ static enum conclave_code refuse_rule(struct model_context *context, const struc
 }
 
 /* Checks fields that depend on each other. */
-static enum conclave_code check_whole(struct model_context *context, const struct policy *policy)
+static enum conclave_code check_whole(struct machine_context *context, const struct policy *policy)
 {
     if (policy->rule.has_veto && policy->rationale != RATIONALE_NONE &&
         policy->justification_min > policy->rationale_max) {
@@ -307,7 +309,7 @@ static enum conclave_code check_whole(struct model_context *context, const struc
 
 #define FIELDS_SINCE_4 5u
 
-enum conclave_code policy_parse(struct model_context *context, const msgpack_object *map,
+enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,
                                 struct policy *policy)
 {
     bool is_3 = context->head.state_version < STATE_VERSION_4;

@@ -36,7 +36,7 @@ struct policy {
 };
 
 /* Reads and checks a policy map. Refuses it with BAD_REQUEST, BAD_VALUE or LIMIT_REACHED. */
-enum conclave_code policy_parse(struct model_context *context, const msgpack_object *map,
+enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,
                                 struct policy *policy) MUST_USE;
 
 /* Writes the policy as a map, including defaults. policy_parse reads the same policy from it. */

@@ -8,7 +8,7 @@ static const struct policy_name shares[] = {{"roll", TALLY_OF_ROLL},
 static const struct policy_name modes[] = {
     {"none", RATIONALE_NONE}, {"optional", RATIONALE_OPTIONAL}, {"required", RATIONALE_REQUIRED}};
 
-static enum conclave_code parse_trigger(struct model_context *context,
+static enum conclave_code parse_trigger(struct machine_context *context,
                                         const msgpack_object *trigger, struct policy *policy)
 {
     struct slice name;
@@ -41,7 +41,7 @@ struct veto_map {
     const msgpack_object *revise;
 };
 
-enum conclave_code policy_read_veto(struct model_context *context, const msgpack_object *map,
+enum conclave_code policy_read_veto(struct machine_context *context, const msgpack_object *map,
                                     struct policy *policy)
 {
     static const struct codec_field fields[] = {
@@ -97,7 +97,7 @@ struct experts_map {
     uint64_t objections;
 };
 
-enum conclave_code policy_read_experts(struct model_context *context, const msgpack_object *map,
+enum conclave_code policy_read_experts(struct machine_context *context, const msgpack_object *map,
                                        struct policy *policy)
 {
     static const struct codec_field fields[] = {
@@ -131,8 +131,8 @@ struct rationale_map {
     const msgpack_object *sections;
 };
 
-static enum conclave_code parse_sections(struct model_context *context, const msgpack_object *array,
-                                         struct policy *policy)
+static enum conclave_code parse_sections(struct machine_context *context,
+                                         const msgpack_object *array, struct policy *policy)
 {
     const msgpack_object *items;
     uint32_t count;
@@ -156,7 +156,7 @@ static enum conclave_code parse_sections(struct model_context *context, const ms
     return CONCLAVE_OK;
 }
 
-enum conclave_code policy_read_rationale(struct model_context *context, const msgpack_object *map,
+enum conclave_code policy_read_rationale(struct machine_context *context, const msgpack_object *map,
                                          struct policy *policy)
 {
     static const struct codec_field fields[] = {

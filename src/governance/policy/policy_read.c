@@ -1,7 +1,7 @@
 /* See policy_read.h. */
 #include "governance/policy/policy_read.h"
 
-enum conclave_code policy_read_name(struct model_context *context, const char *field,
+enum conclave_code policy_read_name(struct machine_context *context, const char *field,
                                     const struct policy_name *names, size_t count,
                                     struct slice name, int *value)
 {
@@ -14,7 +14,7 @@ enum conclave_code policy_read_name(struct model_context *context, const char *f
     return refuse(context, REFUSAL_POLICY_VALUE, .field = slice_of_text(field), .value = name);
 }
 
-enum conclave_code policy_read_number(struct model_context *context, const char *field,
+enum conclave_code policy_read_number(struct machine_context *context, const char *field,
                                       uint64_t number, uint32_t most, uint32_t *value)
 {
     if (number > most) {
@@ -25,7 +25,7 @@ enum conclave_code policy_read_number(struct model_context *context, const char 
     return CONCLAVE_OK;
 }
 
-enum conclave_code policy_read_fraction(struct model_context *context, const char *field,
+enum conclave_code policy_read_fraction(struct machine_context *context, const char *field,
                                         const msgpack_object *array, uint32_t count,
                                         struct tally_fraction *fraction,
                                         const msgpack_object **items)
@@ -48,7 +48,7 @@ enum conclave_code policy_read_fraction(struct model_context *context, const cha
     return CONCLAVE_OK;
 }
 
-enum conclave_code policy_read_named_fraction(struct model_context *context, const char *field,
+enum conclave_code policy_read_named_fraction(struct machine_context *context, const char *field,
                                               const msgpack_object *array,
                                               const struct policy_name *names, size_t count,
                                               struct tally_fraction *fraction, int *value)
@@ -65,7 +65,7 @@ enum conclave_code policy_read_named_fraction(struct model_context *context, con
     return policy_read_name(context, field, names, count, name, value);
 }
 
-enum conclave_code policy_read_label(struct model_context *context, const char *field,
+enum conclave_code policy_read_label(struct machine_context *context, const char *field,
                                      struct slice label)
 {
     if (envelope_label_valid(label)) {

@@ -18,28 +18,28 @@ struct policy_name {
     }
 
 /* Sets `value` to the enum value of the name. Refuses an unknown name with BAD_VALUE. */
-enum conclave_code policy_read_name(struct model_context *context, const char *field,
+enum conclave_code policy_read_name(struct machine_context *context, const char *field,
                                     const struct policy_name *names, size_t count,
                                     struct slice name, int *value) MUST_USE;
 
 /* Refuses a number above `most`. */
-enum conclave_code policy_read_number(struct model_context *context, const char *field,
+enum conclave_code policy_read_number(struct machine_context *context, const char *field,
                                       uint64_t number, uint32_t most, uint32_t *value) MUST_USE;
 
 /* Reads a fraction, [numerator, denominator, ...], from an array of `count` elements. */
-enum conclave_code policy_read_fraction(struct model_context *context, const char *field,
+enum conclave_code policy_read_fraction(struct machine_context *context, const char *field,
                                         const msgpack_object *array, uint32_t count,
                                         struct tally_fraction *fraction,
                                         const msgpack_object **items) MUST_USE;
 
 /* Reads [numerator, denominator, name]. */
-enum conclave_code policy_read_named_fraction(struct model_context *context, const char *field,
+enum conclave_code policy_read_named_fraction(struct machine_context *context, const char *field,
                                               const msgpack_object *array,
                                               const struct policy_name *names, size_t count,
                                               struct tally_fraction *fraction, int *value) MUST_USE;
 
 /* Refuses a name that cannot be a label, such as a class. */
-enum conclave_code policy_read_label(struct model_context *context, const char *field,
+enum conclave_code policy_read_label(struct machine_context *context, const char *field,
                                      struct slice label) MUST_USE;
 
 #endif

@@ -26,7 +26,7 @@ enum conclave_code policy_load(struct kv_transaction *transaction, struct slice 
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code policy_insert(struct model_context *context, struct slice id,
+enum conclave_code policy_insert(struct machine_context *context, struct slice id,
                                  struct slice author, const struct policy *policy,
                                  uint32_t *version)
 {
@@ -58,7 +58,7 @@ enum conclave_code policy_insert(struct model_context *context, struct slice id,
     return event_policy_changed(context, id, *version);
 }
 
-enum conclave_code policy_begin_presets(struct model_context *context, struct slice author)
+enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)
 {
     size_t count;
     const struct policy_preset *presets = policy_presets_4(&count);
@@ -82,7 +82,7 @@ struct policy_body {
     const msgpack_object *policy;
 };
 
-enum conclave_code policy_apply_put(struct model_context *context, const struct command *command)
+enum conclave_code policy_apply_put(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct policy_body, id), 0, 0},

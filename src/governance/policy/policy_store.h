@@ -18,12 +18,12 @@ enum conclave_code policy_load(struct kv_transaction *transaction, struct slice 
                                uint32_t version, struct policy_version *out) MUST_USE;
 
 /* Stores the next version of a policy and sends the event. */
-enum conclave_code policy_insert(struct model_context *context, struct slice id,
+enum conclave_code policy_insert(struct machine_context *context, struct slice id,
                                  struct slice author, const struct policy *policy,
                                  uint32_t *version) MUST_USE;
 
 /* Stores the policies that state machine version 4 adds, when it comes into force. */
-enum conclave_code policy_begin_presets(struct model_context *context, struct slice author)
+enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)
     MUST_USE;
 
 #endif

@@ -30,7 +30,7 @@ uint32_t possible_sections_bytes(const struct policy *policy)
     return (uint32_t)size;
 }
 
-enum conclave_code possible_policy(struct model_context *context, struct slice id,
+enum conclave_code possible_policy(struct machine_context *context, struct slice id,
                                    const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;

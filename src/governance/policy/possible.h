@@ -9,7 +9,7 @@
 #include "governance/state/context.h"
 
 /* Refuses a policy that can never work. `policy` is a result of policy_parse. */
-enum conclave_code possible_policy(struct model_context *context, struct slice id,
+enum conclave_code possible_policy(struct machine_context *context, struct slice id,
                                    const struct policy *policy) MUST_USE;
 
 /* Returns the bytes that the policy's sections need in a rationale. */

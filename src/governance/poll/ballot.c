@@ -182,7 +182,7 @@ enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll
     return code == CONCLAVE_OK ? ballot_decode(value, ballot) : code;
 }
 
-enum conclave_code ballot_save(struct model_context *context, uint32_t poll, uint32_t member,
+enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, uint32_t member,
                                const struct ballot *ballot)
 {
     ASSERT(ballot->answer_count >= 1 && ballot->answer_count <= LIMIT_QUESTIONS);

@@ -30,7 +30,7 @@ static inline bool ballot_answers(const struct tally_answer *answer)
 enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll, uint32_t member,
                                struct ballot *ballot) MUST_USE;
 enum conclave_code ballot_decode(struct slice record, struct ballot *ballot) MUST_USE;
-enum conclave_code ballot_save(struct model_context *context, uint32_t poll, uint32_t member,
+enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, uint32_t member,
                                const struct ballot *ballot) MUST_USE;
 
 #endif

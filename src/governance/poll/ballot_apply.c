@@ -24,7 +24,7 @@ struct imported_body {
     struct slice timestamp;
 };
 
-static enum conclave_code check_imported(struct model_context *context,
+static enum conclave_code check_imported(struct machine_context *context,
                                          const msgpack_object *imported)
 {
     static const struct codec_field fields[] = {
@@ -55,7 +55,7 @@ static enum conclave_code check_imported(struct model_context *context,
 
 /* Refuses a ballot if the poll is closed at this log time, or if only one of poll and ballot is
  * imported. */
-static enum conclave_code check_poll(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_poll(struct machine_context *context, const struct poll *poll,
                                      const struct cast_body *body)
 {
     if (poll->state != POLL_STATE_OPEN) {
@@ -76,7 +76,7 @@ static enum conclave_code check_poll(struct model_context *context, const struct
 
 /* Refuses a second ballot if either ballot answers or reviews a question that does not allow
  * revotes. */
-static enum conclave_code check_revote(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_revote(struct machine_context *context, const struct poll *poll,
                                        const struct ballot *earlier, const struct ballot *later)
 {
     if (earlier->answer_count != poll->question_count) {
@@ -142,7 +142,7 @@ static void count_voter(struct poll *poll, const struct roll_voter *voter)
     }
 }
 
-static enum conclave_code accept_ballot(struct model_context *context,
+static enum conclave_code accept_ballot(struct machine_context *context,
                                         const struct command *command, struct poll *poll,
                                         const struct roll_voter *voter,
                                         const struct ballot *earlier, const struct ballot *ballot)
@@ -176,7 +176,7 @@ static enum conclave_code accept_ballot(struct model_context *context,
     return event_ballot_in(context, &event);
 }
 
-static enum conclave_code parse_cast(struct model_context *context, const struct command *command,
+static enum conclave_code parse_cast(struct machine_context *context, const struct command *command,
                                      struct cast_body *body)
 {
     static const struct codec_field fields[] = {
@@ -203,7 +203,7 @@ static role_set roles_on_roll(const struct roll_voter *voter)
                       (voter->expert_mask != 0 ? ROLE_SET(ROLE_EXPERT) : 0u));
 }
 
-enum conclave_code ballot_apply_cast(struct model_context *context, const struct command *command)
+enum conclave_code ballot_apply_cast(struct machine_context *context, const struct command *command)
 {
     struct cast_body body;
     struct poll *poll;

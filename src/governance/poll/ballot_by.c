@@ -22,7 +22,7 @@ static const struct poll_question *first_required(const struct poll *poll,
     return NULL;
 }
 
-static enum conclave_code check_missing(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_missing(struct machine_context *context, const struct poll *poll,
                                         uint32_t author, const struct ballot *ballot)
 {
     const struct poll_question *question = first_required(poll, ballot);
@@ -36,7 +36,7 @@ static enum conclave_code check_missing(struct model_context *context, const str
                : code;
 }
 
-static enum conclave_code check_hash(struct model_context *context, const char *field,
+static enum conclave_code check_hash(struct machine_context *context, const char *field,
                                      struct slice hash)
 {
     return hash.size == POLL_SHA256_BYTES ? CONCLAVE_OK
@@ -44,7 +44,7 @@ static enum conclave_code check_hash(struct model_context *context, const char *
                                                    .field = slice_of_text(field), .got = hash.size);
 }
 
-static enum conclave_code check_model(struct model_context *context, uint32_t author,
+static enum conclave_code check_model(struct machine_context *context, uint32_t author,
                                       struct slice model)
 {
     struct member member;
@@ -60,7 +60,7 @@ static enum conclave_code check_model(struct model_context *context, uint32_t au
                                                      .value = model, .other = member.model);
 }
 
-enum conclave_code ballot_check_by(struct model_context *context, const struct poll *poll,
+enum conclave_code ballot_check_by(struct machine_context *context, const struct poll *poll,
                                    uint32_t author, const msgpack_object *by,
                                    const struct ballot *ballot)
 {

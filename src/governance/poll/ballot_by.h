@@ -8,7 +8,7 @@
 /* Refuses `by` if it names another model than the member's record, or other questions than those of
  * the poll. Refuses a ballot without it (`by` is NULL) if the author is a model, and the ballot
  * answers a question whose policy requires it. */
-enum conclave_code ballot_check_by(struct model_context *context, const struct poll *poll,
+enum conclave_code ballot_check_by(struct machine_context *context, const struct poll *poll,
                                    uint32_t author, const msgpack_object *by,
                                    const struct ballot *ballot) MUST_USE;
 

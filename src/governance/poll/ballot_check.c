@@ -17,7 +17,7 @@ struct answer_body {
 
 /* The state of one answer while it is checked. */
 struct check {
-    struct model_context *context;
+    struct machine_context *context;
     const struct poll_question *question;
     const struct answer_body *body;
     bool elector;
@@ -305,7 +305,7 @@ static uint32_t find_question(const struct poll *poll, struct slice id, uint32_t
         name_, CODEC_##type_, required_, offsetof(struct answer_body, member_), 0, 0 \
     }
 
-static enum conclave_code read_body(struct model_context *context, const struct poll *poll,
+static enum conclave_code read_body(struct machine_context *context, const struct poll *poll,
                                     const msgpack_object *map, struct answer_body *body)
 {
     static const struct codec_field fields[] = {
@@ -323,7 +323,7 @@ static enum conclave_code read_body(struct model_context *context, const struct 
 }
 
 /* Reads the veto and the review of a question without options, in a poll that has options. */
-static enum conclave_code read_plain(struct model_context *context, struct answer_body *body)
+static enum conclave_code read_plain(struct machine_context *context, struct answer_body *body)
 {
     if (body->any_veto != NULL && codec_get_bool(body->any_veto, &body->veto) != CONCLAVE_OK) {
         return refuse(context, REFUSAL_FIELD_NOT_BOOLEAN, .field = slice_of_text("veto"));
@@ -335,7 +335,7 @@ static enum conclave_code read_plain(struct model_context *context, struct answe
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_answer(struct model_context *context, const struct poll *poll,
+static enum conclave_code take_answer(struct machine_context *context, const struct poll *poll,
                                       const struct roll_voter *voter, const msgpack_object *map,
                                       uint32_t nth, struct ballot *ballot)
 {
@@ -372,7 +372,7 @@ static enum conclave_code take_answer(struct model_context *context, const struc
     return code;
 }
 
-enum conclave_code ballot_check_answers(struct model_context *context, const struct poll *poll,
+enum conclave_code ballot_check_answers(struct machine_context *context, const struct poll *poll,
                                         const struct roll_voter *voter,
                                         const msgpack_object *answers, struct ballot *ballot)
 {

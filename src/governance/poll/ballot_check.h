@@ -7,7 +7,7 @@
 
 /* Reads the `answers` array of a ballot's body into `ballot->answers`. Refuses answers that the
  * poll's questions or the voter's place on the roll do not allow. */
-enum conclave_code ballot_check_answers(struct model_context *context, const struct poll *poll,
+enum conclave_code ballot_check_answers(struct machine_context *context, const struct poll *poll,
                                         const struct roll_voter *voter,
                                         const msgpack_object *answers, struct ballot *ballot)
     MUST_USE;

@@ -6,7 +6,7 @@
 
 /* A question with options and the answer to it. */
 struct options_check {
-    struct model_context *context;
+    struct machine_context *context;
     const struct poll *poll;
     const struct poll_question *question;
     struct contest_answer *answer; /* all zeros at first */

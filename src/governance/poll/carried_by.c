@@ -42,7 +42,7 @@ static void insert(struct carrier *carriers, uint32_t *count, const struct carri
     carriers[at] = *carrier;
 }
 
-static enum conclave_code save_carriers(struct model_context *context, const struct poll *poll,
+static enum conclave_code save_carriers(struct machine_context *context, const struct poll *poll,
                                         const struct closing *closing)
 {
     struct carrier carriers[CARRIERS_MAX];
@@ -94,7 +94,7 @@ enum conclave_code carriers_load(struct kv_transaction *transaction, uint32_t po
 
 /* --- Voters --- */
 
-static enum conclave_code save_chunk(struct model_context *context, const struct poll *poll,
+static enum conclave_code save_chunk(struct machine_context *context, const struct poll *poll,
                                      uint32_t first_member)
 {
     struct key key;
@@ -102,7 +102,7 @@ static enum conclave_code save_chunk(struct model_context *context, const struct
     return store_put(context->transaction, &key, &context->record);
 }
 
-enum conclave_code carried_by_save(struct model_context *context, const struct poll *poll,
+enum conclave_code carried_by_save(struct machine_context *context, const struct poll *poll,
                                    const struct closing *closing)
 {
     enum conclave_code code = save_carriers(context, poll, closing);

@@ -12,7 +12,7 @@ struct carried_by {
 };
 
 /* Stores the delegations of the closing poll. */
-enum conclave_code carried_by_save(struct model_context *context, const struct poll *poll,
+enum conclave_code carried_by_save(struct machine_context *context, const struct poll *poll,
                                    const struct closing *closing) MUST_USE;
 
 /* Finds the delegate whose ballot counted for a member, or the reason why none did. Returns

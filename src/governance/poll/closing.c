@@ -53,7 +53,7 @@ static enum conclave_code count_ballot(void *context, uint32_t at, struct slice 
     return code;
 }
 
-static enum conclave_code count_ballots(struct model_context *context, struct poll *poll,
+static enum conclave_code count_ballots(struct machine_context *context, struct poll *poll,
                                         struct closing *closing)
 {
     struct counting *counting = memory_allocate(sizeof *counting);
@@ -98,7 +98,7 @@ static enum conclave_code prepare_contests(const struct poll *poll, struct closi
     return CONCLAVE_OK;
 }
 
-enum conclave_code closing_open(struct model_context *context, struct poll *poll, bool cancelled,
+enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool cancelled,
                                 struct closing *closing)
 {
     *closing = (struct closing){0};

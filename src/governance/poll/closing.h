@@ -33,7 +33,7 @@ struct closing {
 
 /* Reads the ballots and delegations that the decisions on an open poll need. Sets poll->carried and
  * the carried sums of its options. If the poll is cancelled, nothing is counted. */
-enum conclave_code closing_open(struct model_context *context, struct poll *poll, bool cancelled,
+enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool cancelled,
                                 struct closing *closing) MUST_USE;
 void closing_close(struct closing *closing, const struct poll *poll);
 

@@ -26,7 +26,7 @@ static enum conclave_code note_voted(void *context, uint32_t voter, struct slice
 /* Reads the delegations of one scope that are in force at `at_ms`. They override those of a wider
  * scope. Delegations and voters are both sorted by member number. So each step can skip all
  * delegations of members who are not on the roll, and all voters without a delegation. */
-static enum conclave_code read_scope(struct model_context *context, const struct closing *closing,
+static enum conclave_code read_scope(struct machine_context *context, const struct closing *closing,
                                      const struct delegation_scope *scope, uint64_t at_ms,
                                      struct carry_voter *lines)
 {
@@ -53,7 +53,7 @@ static enum conclave_code read_scope(struct model_context *context, const struct
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code read_lines(struct model_context *context, const struct poll *poll,
+static enum conclave_code read_lines(struct machine_context *context, const struct poll *poll,
                                      const struct closing *closing, struct carry_voter *lines)
 {
     const struct delegation_scope scopes[] = {{DELEGATION_ALL, slice_of("", 0)},
@@ -77,7 +77,8 @@ static enum conclave_code read_lines(struct model_context *context, const struct
 }
 
 /* Sets `revoked` if the keys of the member were revoked. */
-static enum conclave_code is_revoked(struct model_context *context, uint32_t number, bool *revoked)
+static enum conclave_code is_revoked(struct machine_context *context, uint32_t number,
+                                     bool *revoked)
 {
     struct member member;
     enum conclave_code code = member_load(context->transaction, number, &member);
@@ -86,7 +87,7 @@ static enum conclave_code is_revoked(struct model_context *context, uint32_t num
 }
 
 /* Finds the delegate whose ballot counts for an absent voter. */
-static enum conclave_code follow_line(struct model_context *context, const struct poll *poll,
+static enum conclave_code follow_line(struct machine_context *context, const struct poll *poll,
                                       struct closing *closing, const struct carry_voter *lines,
                                       uint32_t voter)
 {
@@ -101,7 +102,7 @@ static enum conclave_code follow_line(struct model_context *context, const struc
     return code;
 }
 
-static enum conclave_code follow_lines(struct model_context *context, struct poll *poll,
+static enum conclave_code follow_lines(struct machine_context *context, struct poll *poll,
                                        struct closing *closing, const struct carry_voter *lines)
 {
     struct poll_carried *carried = &poll->carried;
@@ -126,7 +127,7 @@ static enum conclave_code follow_lines(struct model_context *context, struct pol
     return code;
 }
 
-enum conclave_code closing_follow_lines(struct model_context *context, struct poll *poll,
+enum conclave_code closing_follow_lines(struct machine_context *context, struct poll *poll,
                                         struct closing *closing)
 {
     struct carry_voter *lines = memory_allocate(closing->voter_count * sizeof *lines);

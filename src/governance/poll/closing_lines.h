@@ -6,7 +6,7 @@
 
 /* Sets closing->lines. Counts in poll->carried the votes that delegates carry, and those that are
  * lost, by reason. */
-enum conclave_code closing_follow_lines(struct model_context *context, struct poll *poll,
+enum conclave_code closing_follow_lines(struct machine_context *context, struct poll *poll,
                                         struct closing *closing) MUST_USE;
 
 #endif

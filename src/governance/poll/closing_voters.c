@@ -13,7 +13,7 @@ static void add_voter(void *context, const struct roll_voter *voter)
     }
 }
 
-enum conclave_code closing_load_voters(struct model_context *context, const struct poll *poll,
+enum conclave_code closing_load_voters(struct machine_context *context, const struct poll *poll,
                                        struct closing *closing)
 {
     ASSERT(poll->roll_heads > 0 && poll->roll_heads <= LIMIT_READ_ROLL);

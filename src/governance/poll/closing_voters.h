@@ -5,7 +5,7 @@
 #include "governance/poll/closing.h"
 
 /* Reads the electorate into closing->voters. */
-enum conclave_code closing_load_voters(struct model_context *context, const struct poll *poll,
+enum conclave_code closing_load_voters(struct machine_context *context, const struct poll *poll,
                                        struct closing *closing) MUST_USE;
 
 /* Returns the index of the first voter whose member number is at least `member`, or the number of

@@ -119,7 +119,7 @@ static void explain(const struct poll *poll, uint32_t i, const struct closing *c
     }
 }
 
-static enum conclave_code write_decision(struct model_context *context, const struct poll *poll,
+static enum conclave_code write_decision(struct machine_context *context, const struct poll *poll,
                                          uint32_t i, const struct closing *closing,
                                          const struct tally_verdict *verdict)
 {
@@ -162,7 +162,7 @@ static enum tally_outcome outcome_of_option(const struct contest_result *result,
 }
 
 /* Updates the proposal of a question or an option, and the proposals that it replaces. */
-static enum conclave_code settle_proposal(struct model_context *context, const struct poll *poll,
+static enum conclave_code settle_proposal(struct machine_context *context, const struct poll *poll,
                                           const struct poll_question *question,
                                           enum tally_outcome outcome)
 {
@@ -177,8 +177,8 @@ static enum conclave_code settle_proposal(struct model_context *context, const s
     return code == CONCLAVE_OK && settles ? replace_settle(context, poll, question, outcome) : code;
 }
 
-static enum conclave_code decide(struct model_context *context, const struct poll *poll, uint32_t i,
-                                 enum poll_closed_by by, struct closing *closing,
+static enum conclave_code decide(struct machine_context *context, const struct poll *poll,
+                                 uint32_t i, enum poll_closed_by by, struct closing *closing,
                                  struct buffer *decisions)
 {
     const struct poll_question *question = &poll->questions[i];
@@ -213,7 +213,7 @@ static enum conclave_code decide(struct model_context *context, const struct pol
 }
 
 /* Decides all questions. Writes a packed array of [question id, outcome] to `decisions`. */
-static enum conclave_code decide_all(struct model_context *context, struct poll *poll,
+static enum conclave_code decide_all(struct machine_context *context, struct poll *poll,
                                      enum poll_closed_by by, struct buffer *decisions)
 {
     struct closing closing;
@@ -226,7 +226,7 @@ static enum conclave_code decide_all(struct model_context *context, struct poll 
     return code == CONCLAVE_OK ? decisions->status : code;
 }
 
-enum conclave_code decision_close(struct model_context *context, struct poll *poll,
+enum conclave_code decision_close(struct machine_context *context, struct poll *poll,
                                   const struct decision_end *end, struct buffer *decisions)
 {
     enum poll_closed_by by = end->by;

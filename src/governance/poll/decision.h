@@ -46,7 +46,7 @@ enum conclave_code decision_write_text(struct buffer *buffer, const struct decis
 
 /* Closes the loaded poll, decides every question and sends the event. Writes a packed array of
  * [question id, outcome] to `decisions`. */
-enum conclave_code decision_close(struct model_context *context, struct poll *poll,
+enum conclave_code decision_close(struct machine_context *context, struct poll *poll,
                                   const struct decision_end *end, struct buffer *decisions)
     MUST_USE;
 

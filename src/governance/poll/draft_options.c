@@ -22,7 +22,7 @@ static bool can_reject_all(const struct tally_rule *rule)
 /* --- One option --- */
 
 /* Refuses a proposal whose stage does not allow a vote, or that the poll asks about already. */
-static enum conclave_code take_proposal(struct model_context *context, const struct poll *poll,
+static enum conclave_code take_proposal(struct machine_context *context, const struct poll *poll,
                                         const struct poll_question *question,
                                         struct poll_option *option)
 {
@@ -58,7 +58,7 @@ static enum conclave_code take_proposal(struct model_context *context, const str
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_option(struct model_context *context, struct poll *poll,
+static enum conclave_code take_option(struct machine_context *context, struct poll *poll,
                                       struct poll_question *question, const msgpack_object *map)
 {
     static const struct codec_field fields[] = {
@@ -101,7 +101,7 @@ static enum conclave_code take_option(struct model_context *context, struct poll
 
 /* --- The question --- */
 
-static enum conclave_code take_options(struct model_context *context, struct poll *poll,
+static enum conclave_code take_options(struct machine_context *context, struct poll *poll,
                                        struct poll_question *question, const msgpack_object *array)
 {
     const msgpack_object *items;
@@ -126,8 +126,8 @@ static enum conclave_code take_options(struct model_context *context, struct pol
 }
 
 /* Sets the number of winners. An stv count needs more options than seats. */
-static enum conclave_code take_seats(struct model_context *context, struct poll_question *question,
-                                     uint64_t winners)
+static enum conclave_code take_seats(struct machine_context *context,
+                                     struct poll_question *question, uint64_t winners)
 {
     const struct tally_rule *rule = &question->policy.rule;
     uint32_t most = question->option_count - (rule->method == TALLY_STV ? 1 : 0);
@@ -148,7 +148,7 @@ static enum conclave_code take_seats(struct model_context *context, struct poll_
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_presentation(struct model_context *context,
+static enum conclave_code take_presentation(struct machine_context *context,
                                             struct poll_question *question,
                                             const struct poll_draft_question *body)
 {
@@ -173,7 +173,7 @@ static enum conclave_code take_presentation(struct model_context *context,
 
 /* Refuses a question that supersedes a decision if one of its options is a proposal. Such a
  * proposal can replace earlier proposals instead. */
-static enum conclave_code check_links(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_links(struct machine_context *context, const struct poll *poll,
                                       const struct poll_question *question)
 {
     for (uint32_t i = 0; question->supersedes.size > 0 && i < question->option_count; i++) {
@@ -184,7 +184,7 @@ static enum conclave_code check_links(struct model_context *context, const struc
     return CONCLAVE_OK;
 }
 
-enum conclave_code draft_options(struct model_context *context, struct poll *poll,
+enum conclave_code draft_options(struct machine_context *context, struct poll *poll,
                                  struct poll_question *question,
                                  const struct poll_draft_question *body)
 {
@@ -218,7 +218,7 @@ enum conclave_code draft_options(struct model_context *context, struct poll *pol
     return code;
 }
 
-enum conclave_code draft_check_roll(struct model_context *context, const struct poll *poll)
+enum conclave_code draft_check_roll(struct machine_context *context, const struct poll *poll)
 {
     uint64_t counted = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {

@@ -42,7 +42,7 @@ enum conclave_code in_force_key(struct kv_transaction *transaction, struct slice
     return code;
 }
 
-enum conclave_code in_force_add(struct model_context *context, struct slice decision)
+enum conclave_code in_force_add(struct machine_context *context, struct slice decision)
 {
     struct key key;
     enum conclave_code code = in_force_key(context->transaction, decision, &key);
@@ -51,7 +51,7 @@ enum conclave_code in_force_add(struct model_context *context, struct slice deci
                                         : code;
 }
 
-enum conclave_code in_force_drop(struct model_context *context, struct slice decision)
+enum conclave_code in_force_drop(struct machine_context *context, struct slice decision)
 {
     struct key key;
     bool has = false;
@@ -69,7 +69,7 @@ enum conclave_code in_force_drop(struct model_context *context, struct slice dec
 
 /* Records that the decision `id` accepted the proposal. An earlier decision that accepted it leaves
  * the index. */
-static enum conclave_code set_accepted(struct model_context *context, struct slice proposal,
+static enum conclave_code set_accepted(struct machine_context *context, struct slice proposal,
                                        struct slice id)
 {
     struct standing standing;
@@ -88,7 +88,7 @@ static enum conclave_code set_accepted(struct model_context *context, struct sli
 
 /* Handles a vote on an accepted proposal that did not pass. Only imported minutes can revoke the
  * acceptance, because they correct earlier ones. */
-static enum conclave_code not_accepted(struct model_context *context, struct slice id,
+static enum conclave_code not_accepted(struct machine_context *context, struct slice id,
                                        struct slice by)
 {
     struct standing standing;
@@ -112,7 +112,7 @@ static enum conclave_code not_accepted(struct model_context *context, struct sli
 }
 
 /* Handles a decided question without a proposal. */
-static enum conclave_code decide_question(struct model_context *context,
+static enum conclave_code decide_question(struct machine_context *context,
                                           const struct poll_question *question, struct slice id,
                                           bool passed)
 {
@@ -127,7 +127,7 @@ static enum conclave_code decide_question(struct model_context *context,
     return code == CONCLAVE_OK && passed ? in_force_add(context, id) : code;
 }
 
-enum conclave_code in_force_decided(struct model_context *context, const struct poll *poll,
+enum conclave_code in_force_decided(struct machine_context *context, const struct poll *poll,
                                     const struct poll_question *question,
                                     enum tally_outcome outcome)
 {
@@ -146,7 +146,7 @@ enum conclave_code in_force_decided(struct model_context *context, const struct 
 
 /* Sets `holds` if the winner has no proposal, or one that this decision accepted and that was not
  * replaced. */
-static enum conclave_code winner_holds(struct model_context *context,
+static enum conclave_code winner_holds(struct machine_context *context,
                                        const struct poll_option *option, struct slice decision,
                                        bool *holds)
 {
@@ -161,7 +161,7 @@ static enum conclave_code winner_holds(struct model_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code in_force_has_others(struct model_context *context, struct slice id,
+enum conclave_code in_force_has_others(struct machine_context *context, struct slice id,
                                        struct slice proposal, bool *others)
 {
     struct slice poll_id;
@@ -202,7 +202,7 @@ enum conclave_code in_force_has_others(struct model_context *context, struct sli
 
 /* Sets `newer` if the decision is later than the one that accepted the proposal according to the
  * records so far. */
-static enum conclave_code is_newer(struct model_context *context, struct slice proposal,
+static enum conclave_code is_newer(struct machine_context *context, struct slice proposal,
                                    const struct decision *decision, bool *newer)
 {
     struct standing standing;
@@ -219,7 +219,7 @@ static enum conclave_code is_newer(struct model_context *context, struct slice p
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code begin_proposal(struct model_context *context, struct slice id,
+static enum conclave_code begin_proposal(struct machine_context *context, struct slice id,
                                          const struct decision *decision, struct slice decision_id)
 {
     struct proposal proposal;
@@ -237,7 +237,7 @@ static enum conclave_code begin_proposal(struct model_context *context, struct s
     return code == CONCLAVE_OK && newer ? set_accepted(context, id, decision_id) : code;
 }
 
-static enum conclave_code begin_question(struct model_context *context, struct slice id)
+static enum conclave_code begin_question(struct machine_context *context, struct slice id)
 {
     struct supersede_links links;
     bool superseded = false;
@@ -249,7 +249,7 @@ static enum conclave_code begin_question(struct model_context *context, struct s
     return code == CONCLAVE_OK && !superseded ? in_force_add(context, id) : code;
 }
 
-static enum conclave_code begin_decision(struct model_context *context, struct slice record,
+static enum conclave_code begin_decision(struct machine_context *context, struct slice record,
                                          struct poll *poll)
 {
     struct decision decision;
@@ -271,7 +271,7 @@ static enum conclave_code begin_decision(struct model_context *context, struct s
                : begin_proposal(context, question->proposal, &decision, id);
 }
 
-enum conclave_code in_force_begin(struct model_context *context)
+enum conclave_code in_force_begin(struct machine_context *context)
 {
     struct key prefix;
     struct scan scan;

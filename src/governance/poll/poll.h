@@ -180,12 +180,12 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record) MUST_USE;
 
 /* Makes the poll with this id the current one. Writes the changes of the previous poll first.
  * Refuses an unknown id with UNKNOWN_POLL. */
-enum conclave_code poll_hold(struct model_context *context, struct slice id, struct poll **poll)
+enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
     MUST_USE;
 
 /* Writes the progress of the current poll if it has changed. Also checks whether the poll is
  * settled, and when it is due. */
-enum conclave_code poll_flush(struct model_context *context) MUST_USE;
+enum conclave_code poll_flush(struct machine_context *context) MUST_USE;
 
 /* Return the roll of one question in sums, and the members who can still answer it. Those are the
  * members without a ballot, so poll_question_outstanding is only valid for polls without

@@ -6,10 +6,10 @@
 
 /* Closes a poll that the leader found to be due. Does nothing if it is not due by log time. Returns
  * only failures (store_failed). */
-enum conclave_code poll_close_due(struct model_context *context, struct slice id) MUST_USE;
+enum conclave_code poll_close_due(struct machine_context *context, struct slice id) MUST_USE;
 
 /* Takes the place of a closing that was set aside: the poll is never due again. Does not load or
  * save the poll, because the fault may be there. Returns only failures. */
-enum conclave_code poll_let_wait(struct model_context *context, struct slice id) MUST_USE;
+enum conclave_code poll_let_wait(struct machine_context *context, struct slice id) MUST_USE;
 
 #endif

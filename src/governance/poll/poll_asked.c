@@ -6,7 +6,7 @@
 #include "governance/proposal/proposal.h"
 
 /* Writes the hash of the proposal's body, or nil if there is no proposal. */
-static enum conclave_code write_revision(struct model_context *context, struct slice id,
+static enum conclave_code write_revision(struct machine_context *context, struct slice id,
                                          struct buffer *buffer)
 {
     struct proposal proposal;
@@ -22,7 +22,7 @@ static enum conclave_code write_revision(struct model_context *context, struct s
 }
 
 /* Writes the first elements of the array for a question or an option: id, title and revision. */
-static enum conclave_code write_asked(struct model_context *context, struct slice id,
+static enum conclave_code write_asked(struct machine_context *context, struct slice id,
                                       struct slice title, struct slice proposal,
                                       struct buffer *buffer)
 {
@@ -31,7 +31,7 @@ static enum conclave_code write_asked(struct model_context *context, struct slic
     return write_revision(context, proposal, buffer);
 }
 
-static enum conclave_code write_question(struct model_context *context, const struct poll *poll,
+static enum conclave_code write_question(struct machine_context *context, const struct poll *poll,
                                          const struct poll_question *question,
                                          struct buffer *buffer)
 {
@@ -47,7 +47,7 @@ static enum conclave_code write_question(struct model_context *context, const st
     return code;
 }
 
-enum conclave_code poll_hash_asked(struct model_context *context, struct poll *poll)
+enum conclave_code poll_hash_asked(struct machine_context *context, struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;

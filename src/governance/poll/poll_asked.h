@@ -6,6 +6,6 @@
 #include "governance/poll/poll.h"
 
 /* Sets poll->asked and has_asked. Does nothing before state machine version 4. */
-enum conclave_code poll_hash_asked(struct model_context *context, struct poll *poll) MUST_USE;
+enum conclave_code poll_hash_asked(struct machine_context *context, struct poll *poll) MUST_USE;
 
 #endif

@@ -5,12 +5,12 @@
 #include "common/schema/poll.h"
 
 /* Returns why a poll that is due closes: its deadline has passed, or it is settled. */
-static enum poll_closed_by due_by(const struct model_context *context, const struct poll *poll)
+static enum poll_closed_by due_by(const struct machine_context *context, const struct poll *poll)
 {
     return context->head.time_ms > poll->closes_at_ms ? POLL_BY_DEADLINE : POLL_BY_SETTLED;
 }
 
-enum conclave_code poll_close_due(struct model_context *context, struct slice id)
+enum conclave_code poll_close_due(struct machine_context *context, struct slice id)
 {
     struct poll *poll;
     enum conclave_code code = poll_hold(context, id, &poll);
@@ -29,7 +29,7 @@ enum conclave_code poll_close_due(struct model_context *context, struct slice id
 }
 
 /* Makes the poll that a command names the current one. Refuses it if it is not open. */
-static enum conclave_code hold_open(struct model_context *context, struct slice id,
+static enum conclave_code hold_open(struct machine_context *context, struct slice id,
                                     struct poll **poll)
 {
     enum conclave_code code = poll_hold(context, id, poll);
@@ -40,7 +40,7 @@ static enum conclave_code hold_open(struct model_context *context, struct slice 
     return code;
 }
 
-enum conclave_code poll_apply_close(struct model_context *context, const struct command *command)
+enum conclave_code poll_apply_close(struct machine_context *context, const struct command *command)
 {
     struct poll_close_body body = {0};
     struct poll *poll;
@@ -68,7 +68,7 @@ enum conclave_code poll_apply_close(struct model_context *context, const struct 
     return code;
 }
 
-enum conclave_code poll_apply_cancel(struct model_context *context, const struct command *command)
+enum conclave_code poll_apply_cancel(struct machine_context *context, const struct command *command)
 {
     struct poll_cancel_body body = {0};
     struct poll *poll;

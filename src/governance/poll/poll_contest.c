@@ -229,7 +229,7 @@ static void sums_key(struct key *key, const struct poll *poll, uint32_t question
     key_u8(key, (uint8_t)part);
 }
 
-static enum conclave_code save_sums(struct model_context *context, const struct poll *poll,
+static enum conclave_code save_sums(struct machine_context *context, const struct poll *poll,
                                     uint32_t question, enum sums_part part)
 {
     struct contest contest = poll_contest(poll, question);
@@ -262,7 +262,7 @@ static enum conclave_code load_sums(struct kv_transaction *transaction, struct p
     return decoder_done(&decoder) && version == CONTEST_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code poll_save_sums(struct model_context *context, struct poll *poll)
+enum conclave_code poll_save_sums(struct machine_context *context, struct poll *poll)
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
@@ -277,7 +277,7 @@ enum conclave_code poll_save_sums(struct model_context *context, struct poll *po
 
 /* --- The record CARRIED --- */
 
-enum conclave_code poll_save_carried(struct model_context *context, const struct poll *poll)
+enum conclave_code poll_save_carried(struct machine_context *context, const struct poll *poll)
 {
     const struct poll_carried *carried = &poll->carried;
     struct buffer *record = record_begin(context, CARRIED_VERSION);

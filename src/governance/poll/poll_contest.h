@@ -19,10 +19,10 @@ enum conclave_code poll_clear_sums(struct poll *poll) MUST_USE;
 /* Load and save the sums of the options (records CONTEST), and the carried votes of a closed poll
  * (record CARRIED). poll_save_sums writes only those that have changed. */
 enum conclave_code poll_load_sums(struct kv_transaction *transaction, struct poll *poll) MUST_USE;
-enum conclave_code poll_save_sums(struct model_context *context, struct poll *poll) MUST_USE;
+enum conclave_code poll_save_sums(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Writes the votes that were carried when the poll closed. */
-enum conclave_code poll_save_carried(struct model_context *context, const struct poll *poll)
+enum conclave_code poll_save_carried(struct machine_context *context, const struct poll *poll)
     MUST_USE;
 
 #endif

@@ -16,7 +16,7 @@
 
 /* --- Checking --- */
 
-enum conclave_code poll_draft_place(struct model_context *context, struct slice id)
+enum conclave_code poll_draft_place(struct machine_context *context, struct slice id)
 {
     if (context->head.open_polls >= LIMIT_OPEN_POLLS) {
         return refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls);
@@ -31,7 +31,7 @@ enum conclave_code poll_draft_place(struct model_context *context, struct slice 
     return code;
 }
 
-enum conclave_code poll_draft_times(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,
                                     uint64_t length_ms)
 {
     if (length_ms < 1 || length_ms > LIMIT_POLL_DURATION_MS) {
@@ -56,7 +56,7 @@ static uint8_t label_place(struct slice *labels, uint32_t *count, struct slice l
     return (uint8_t)(*count)++;
 }
 
-static enum conclave_code take_policy(struct model_context *context, struct poll *poll,
+static enum conclave_code take_policy(struct machine_context *context, struct poll *poll,
                                       struct poll_question *question)
 {
     struct policy_version found;
@@ -85,7 +85,7 @@ static enum conclave_code take_policy(struct model_context *context, struct poll
 
 /* Refuses a proposal whose stage does not allow a vote. Takes the question's title and revision
  * from the proposal. */
-static enum conclave_code take_proposal(struct model_context *context,
+static enum conclave_code take_proposal(struct machine_context *context,
                                         struct poll_question *question)
 {
     struct proposal proposal;
@@ -126,7 +126,7 @@ static enum conclave_code take_proposal(struct model_context *context,
 }
 
 /* Refuses a poll in which an id, a proposal or a superseded decision occurs twice. */
-static enum conclave_code check_unique(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_unique(struct machine_context *context, const struct poll *poll,
                                        const struct poll_question *question)
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {
@@ -148,7 +148,7 @@ static enum conclave_code check_unique(struct model_context *context, const stru
     return CONCLAVE_OK;
 }
 
-enum conclave_code poll_draft_question(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_question(struct machine_context *context, struct poll *poll,
                                        const struct poll_draft_question *body)
 {
     ASSERT(poll->question_count < LIMIT_QUESTIONS);
@@ -187,7 +187,7 @@ enum conclave_code poll_draft_question(struct model_context *context, struct pol
     return code;
 }
 
-enum conclave_code poll_draft_roll(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_roll(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *roll)
 {
     enum conclave_code code = roll_draft_make(context, poll, roll);
@@ -201,7 +201,7 @@ enum conclave_code poll_draft_roll(struct model_context *context, struct poll *p
 
 /* Updates a proposal that the poll asks about, and reserves the decisions on the proposals that it
  * replaces. */
-static enum conclave_code write_subject(struct model_context *context, const struct poll *poll,
+static enum conclave_code write_subject(struct machine_context *context, const struct poll *poll,
                                         const struct poll_question *question)
 {
     enum conclave_code code = replace_claim(context, poll, question);
@@ -212,7 +212,7 @@ static enum conclave_code write_subject(struct model_context *context, const str
 
 /* Updates the proposals that the poll asks about, and reserves the decisions that it may
  * supersede. */
-static enum conclave_code write_links(struct model_context *context, const struct poll *poll)
+static enum conclave_code write_links(struct machine_context *context, const struct poll *poll)
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
@@ -236,7 +236,7 @@ static enum conclave_code write_links(struct model_context *context, const struc
 }
 
 /* Writes the records of a poll that has passed all checks. */
-static enum conclave_code write_records(struct model_context *context, struct poll *poll,
+static enum conclave_code write_records(struct machine_context *context, struct poll *poll,
                                         const struct roll_draft *roll)
 {
     poll->number = ++context->head.polls;
@@ -288,7 +288,7 @@ static enum conclave_code write_records(struct model_context *context, struct po
     return code == CONCLAVE_OK ? poll_recent_put(context, poll) : code;
 }
 
-enum conclave_code poll_draft_write(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_write(struct machine_context *context, struct poll *poll,
                                     const struct roll_draft *roll)
 {
     enum conclave_code code = write_records(context, poll, roll);

@@ -25,24 +25,24 @@ struct poll_draft_question {
 };
 
 /* Refuses the poll if too many are open, or if its id is taken. */
-enum conclave_code poll_draft_place(struct model_context *context, struct slice id) MUST_USE;
+enum conclave_code poll_draft_place(struct machine_context *context, struct slice id) MUST_USE;
 
 /* Sets when the poll opens and closes. Refuses a poll that is too long. */
-enum conclave_code poll_draft_times(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,
                                     uint64_t length_ms) MUST_USE;
 
 /* Adds a question. Refuses it if its policy does not exist, if its proposal may not be voted on, or
  * if it repeats another question. */
-enum conclave_code poll_draft_question(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_question(struct machine_context *context, struct poll *poll,
                                        const struct poll_draft_question *body) MUST_USE;
 
 /* Drafts the roll for poll->electorate. Refuses a roll without voters. */
-enum conclave_code poll_draft_roll(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_roll(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *roll) MUST_USE;
 
 /* Writes the poll and its links to proposals and decisions, and sends the event. The poll must have
  * its id, title and author, and have passed possible_poll. Returns only failures. */
-enum conclave_code poll_draft_write(struct model_context *context, struct poll *poll,
+enum conclave_code poll_draft_write(struct machine_context *context, struct poll *poll,
                                     const struct roll_draft *roll) MUST_USE;
 
 #endif

@@ -72,7 +72,7 @@ static enum conclave_code find_due(struct kv_transaction *transaction, struct sl
     return CONCLAVE_OK;
 }
 
-enum conclave_code poll_let_wait(struct model_context *context, struct slice id)
+enum conclave_code poll_let_wait(struct machine_context *context, struct slice id)
 {
     uint64_t due_ms;
     uint32_t number;
@@ -103,7 +103,7 @@ static enum conclave_code note_waiting(struct kv_transaction *transaction, struc
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code poll_hold(struct model_context *context, struct slice id, struct poll **poll)
+enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
 {
     struct poll *held = context->poll;
     *poll = held;
@@ -154,7 +154,7 @@ static bool all_settled(const struct poll *poll)
 /* Marks the current poll as settled if it is, and updates its due time. A settled poll stays
  * settled, because it has no revotes. It is due when its minimum open time has passed, but no later
  * than its deadline. */
-static enum conclave_code note_settled(struct model_context *context, struct poll *poll)
+static enum conclave_code note_settled(struct machine_context *context, struct poll *poll)
 {
     if (poll->state != POLL_STATE_OPEN || !poll->early_close || poll->settled || poll_waits(poll) ||
         !all_settled(poll)) {
@@ -171,7 +171,7 @@ static enum conclave_code note_settled(struct model_context *context, struct pol
     return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
 }
 
-static enum conclave_code save(struct model_context *context, struct poll *poll)
+static enum conclave_code save(struct machine_context *context, struct poll *poll)
 {
     enum conclave_code code = note_settled(context, poll);
     if (code != CONCLAVE_OK) {
@@ -189,7 +189,7 @@ static enum conclave_code save(struct model_context *context, struct poll *poll)
     return code;
 }
 
-enum conclave_code poll_flush(struct model_context *context)
+enum conclave_code poll_flush(struct machine_context *context)
 {
     struct parts *parts = context->parts;
     if (!context->poll->held || !context->poll->dirty) {

@@ -24,12 +24,12 @@ struct imported_body {
 
 /* Returns the number of fields in the current state machine version. The last `since_4` fields are
  * new in version 4. */
-static size_t count_fields(const struct model_context *context, size_t all, size_t since_4)
+static size_t count_fields(const struct machine_context *context, size_t all, size_t since_4)
 {
     return context->head.state_version < STATE_VERSION_4 ? all - since_4 : all;
 }
 
-static enum conclave_code parse_times(struct model_context *context, const struct open_body *body,
+static enum conclave_code parse_times(struct machine_context *context, const struct open_body *body,
                                       struct poll *poll)
 {
     uint64_t now_ms = context->head.time_ms;
@@ -46,7 +46,7 @@ static enum conclave_code parse_times(struct model_context *context, const struc
                             has_end ? body->closes_at_ms - now_ms : body->open_for_ms);
 }
 
-static enum conclave_code parse_imported(struct model_context *context,
+static enum conclave_code parse_imported(struct machine_context *context,
                                          const msgpack_object *imported, struct poll *poll)
 {
     static const struct codec_field fields[] = {
@@ -71,7 +71,7 @@ static enum conclave_code parse_imported(struct model_context *context,
     return CONCLAVE_OK;
 }
 
-static enum conclave_code parse_question(struct model_context *context, const msgpack_object *map,
+static enum conclave_code parse_question(struct machine_context *context, const msgpack_object *map,
                                          struct poll *poll)
 {
     static const struct codec_field fields[] = {
@@ -103,7 +103,7 @@ static enum conclave_code parse_question(struct model_context *context, const ms
     return poll_draft_question(context, poll, &body);
 }
 
-static enum conclave_code parse_questions(struct model_context *context,
+static enum conclave_code parse_questions(struct machine_context *context,
                                           const msgpack_object *array, struct poll *poll)
 {
     const msgpack_object *items;
@@ -127,7 +127,7 @@ static enum conclave_code parse_questions(struct model_context *context,
 }
 
 /* Reads whether and how delegated votes count. */
-static enum conclave_code parse_delegation(struct model_context *context,
+static enum conclave_code parse_delegation(struct machine_context *context,
                                            const struct open_body *body, struct poll *poll)
 {
     if (body->category.data != NULL && !envelope_label_valid(body->category)) {
@@ -145,7 +145,7 @@ static enum conclave_code parse_delegation(struct model_context *context,
 }
 
 /* Drafts the poll's roll for these classes. */
-static enum conclave_code draft_roll(struct model_context *context, const msgpack_object *classes,
+static enum conclave_code draft_roll(struct machine_context *context, const msgpack_object *classes,
                                      struct poll *poll, struct roll_draft *roll)
 {
     if (classes != NULL) {
@@ -161,7 +161,7 @@ static enum conclave_code draft_roll(struct model_context *context, const msgpac
     return poll_draft_roll(context, poll, roll);
 }
 
-static enum conclave_code parse_poll(struct model_context *context, const struct command *command,
+static enum conclave_code parse_poll(struct machine_context *context, const struct command *command,
                                      struct poll *poll, struct roll_draft *roll)
 {
     static const struct codec_field fields[] = {
@@ -213,7 +213,7 @@ static enum conclave_code parse_poll(struct model_context *context, const struct
     return code == CONCLAVE_OK ? possible_poll(context, poll) : code;
 }
 
-static void write_result(struct model_context *context, const struct poll *poll)
+static void write_result(struct machine_context *context, const struct poll *poll)
 {
     struct buffer *result = &context->result;
     codec_write_map(result, 3);
@@ -225,7 +225,7 @@ static void write_result(struct model_context *context, const struct poll *poll)
     codec_write_u64(result, poll->closes_at_ms);
 }
 
-enum conclave_code poll_apply_open(struct model_context *context, const struct command *command)
+enum conclave_code poll_apply_open(struct machine_context *context, const struct command *command)
 {
     enum conclave_code code = poll_flush(context);
     if (code != CONCLAVE_OK) {

@@ -7,7 +7,7 @@
 
 /* Checks the policies again, because those from before state machine version 4 were not checked
  * when they were put. */
-static enum conclave_code check_policies(struct model_context *context, const struct poll *poll)
+static enum conclave_code check_policies(struct machine_context *context, const struct poll *poll)
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
@@ -19,7 +19,7 @@ static enum conclave_code check_policies(struct model_context *context, const st
 
 /* --- Experts --- */
 
-static enum conclave_code check_experts(struct model_context *context, const struct poll *poll)
+static enum conclave_code check_experts(struct machine_context *context, const struct poll *poll)
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
@@ -138,7 +138,7 @@ static void write_ballot(struct buffer *ballot, const struct poll *poll)
     }
 }
 
-static enum conclave_code check_ballot(struct model_context *context, const struct poll *poll)
+static enum conclave_code check_ballot(struct machine_context *context, const struct poll *poll)
 {
     struct buffer ballot;
     buffer_init(&ballot, LIMIT_QUESTIONS * 2 * LIMIT_RATIONALE_BYTES);
@@ -152,7 +152,7 @@ static enum conclave_code check_ballot(struct model_context *context, const stru
     return code;
 }
 
-enum conclave_code possible_poll(struct model_context *context, const struct poll *poll)
+enum conclave_code possible_poll(struct machine_context *context, const struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;

@@ -9,6 +9,6 @@
 
 /* Refuses a poll that can never work. The caller has set its questions, policies and the sums of
  * its roll. */
-enum conclave_code possible_poll(struct model_context *context, const struct poll *poll) MUST_USE;
+enum conclave_code possible_poll(struct machine_context *context, const struct poll *poll) MUST_USE;
 
 #endif

@@ -4,7 +4,7 @@
 #include "governance/poll/supersede.h"
 #include "governance/state/recent.h"
 
-enum conclave_code poll_recent_put(struct model_context *context, const struct poll *poll)
+enum conclave_code poll_recent_put(struct machine_context *context, const struct poll *poll)
 {
     const struct recent_item open = {.list = RECENT_POLLS,
                                      .group = POLL_STATE_OPEN,
@@ -29,7 +29,7 @@ enum conclave_code poll_recent_put(struct model_context *context, const struct p
     return code;
 }
 
-enum conclave_code poll_recent_begin(struct model_context *context)
+enum conclave_code poll_recent_begin(struct machine_context *context)
 {
     struct poll *poll = poll_new();
     /* A poll that opened in this batch may not be stored completely yet. */

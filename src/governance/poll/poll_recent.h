@@ -6,9 +6,10 @@
 #include "governance/poll/poll.h"
 
 /* Updates the index after a poll has opened or ended. */
-enum conclave_code poll_recent_put(struct model_context *context, const struct poll *poll) MUST_USE;
+enum conclave_code poll_recent_put(struct machine_context *context, const struct poll *poll)
+    MUST_USE;
 
 /* Adds all earlier polls, when version 4 comes into force. */
-enum conclave_code poll_recent_begin(struct model_context *context) MUST_USE;
+enum conclave_code poll_recent_begin(struct machine_context *context) MUST_USE;
 
 #endif

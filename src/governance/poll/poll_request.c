@@ -13,7 +13,7 @@
 
 /* Finds the first free id of the form PROPOSAL-vote, PROPOSAL-vote-2 and so on. The end of a long
  * proposal id is left out. */
-static enum conclave_code choose_id(struct model_context *context, struct slice proposal,
+static enum conclave_code choose_id(struct machine_context *context, struct slice proposal,
                                     uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
     ASSERT(proposal.size > 0);
@@ -35,7 +35,7 @@ static enum conclave_code choose_id(struct model_context *context, struct slice 
     return code;
 }
 
-static enum conclave_code draft(struct model_context *context, const struct poll_request *request,
+static enum conclave_code draft(struct machine_context *context, const struct poll_request *request,
                                 struct slice id, struct poll *poll, struct roll_draft *roll)
 {
     const struct poll_draft_question question = {.id = request->proposal,
@@ -67,7 +67,7 @@ static enum conclave_code draft(struct model_context *context, const struct poll
 }
 
 /* Opens the poll as context->poll, which is empty. */
-static enum conclave_code open_current(struct model_context *context,
+static enum conclave_code open_current(struct machine_context *context,
                                        const struct poll_request *request, struct slice id)
 {
     struct roll_draft roll;
@@ -80,7 +80,7 @@ static enum conclave_code open_current(struct model_context *context,
     return code == CONCLAVE_OK ? poll_flush(context) : code;
 }
 
-enum conclave_code poll_open_requested(struct model_context *context,
+enum conclave_code poll_open_requested(struct machine_context *context,
                                        const struct poll_request *request,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
@@ -113,7 +113,7 @@ struct delegation_body {
     bool quorum;
 };
 
-enum conclave_code poll_read_delegation(struct model_context *context, const msgpack_object *map,
+enum conclave_code poll_read_delegation(struct machine_context *context, const msgpack_object *map,
                                         uint32_t *steps, bool *quorum)
 {
     static const struct codec_field fields[] = {

@@ -23,12 +23,12 @@ struct poll_request {
  *
  * May be called by the handler of a timer or of another command. Changes neither context->poll nor
  * the command's result. A refusal writes nothing, and context->error has the reason. */
-enum conclave_code poll_open_requested(struct model_context *context,
+enum conclave_code poll_open_requested(struct machine_context *context,
                                        const struct poll_request *request,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size) MUST_USE;
 
 /* Reads a map {steps?, quorum?}, which says how delegated votes count. */
-enum conclave_code poll_read_delegation(struct model_context *context, const msgpack_object *map,
+enum conclave_code poll_read_delegation(struct machine_context *context, const msgpack_object *map,
                                         uint32_t *steps, bool *quorum) MUST_USE;
 
 #endif

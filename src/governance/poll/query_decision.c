@@ -52,7 +52,7 @@ static enum conclave_code drop_link_from_elsewhere(const struct query *query, st
 {
     uint32_t version;
     bool same = true;
-    enum conclave_code code = model_state_version(query->transaction, &version);
+    enum conclave_code code = machine_state_version(query->transaction, &version);
     if (code == CONCLAVE_OK && version >= STATE_VERSION_4 && links->any_matter &&
         links->superseded_by.size > 0) {
         code = supersede_is_about(query->transaction, links->superseded_by, proposal, &same);
@@ -269,7 +269,7 @@ static enum conclave_code begin_in_force(const struct query *query,
 {
     struct key key;
     uint32_t version;
-    enum conclave_code code = model_state_version(query->transaction, &version);
+    enum conclave_code code = machine_state_version(query->transaction, &version);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -333,7 +333,7 @@ static enum conclave_code list_by_scan(const struct query *query,
                                        const struct decision_list_params *params,
                                        struct decision_items *items)
 {
-    struct model_head head;
+    struct machine_head head;
     enum conclave_code code = head_load(query->transaction, &head);
     if (code == CONCLAVE_OK) {
         items->offset_ms = head.offset_ms;

@@ -238,7 +238,7 @@ static enum conclave_code list_newest(const struct query *query,
                                       const struct poll_list_params *params,
                                       struct poll_items *items)
 {
-    struct model_head head;
+    struct machine_head head;
     uint32_t before;
     enum conclave_code code = head_load(query->transaction, &head);
     if (code == CONCLAVE_OK) {

@@ -18,7 +18,7 @@ static bool is_replaced_by(const struct standing *standing, struct slice proposa
 
 /* Loads the standing of a replaced proposal, which must exist, because it was checked when the poll
  * opened. */
-static enum conclave_code load_known(struct model_context *context, const char *id,
+static enum conclave_code load_known(struct machine_context *context, const char *id,
                                      struct standing *standing)
 {
     enum conclave_code code = standing_load(context->transaction, slice_of_text(id), standing);
@@ -27,7 +27,7 @@ static enum conclave_code load_known(struct model_context *context, const char *
 
 /* Loads the proposals that the question's proposal replaces. The list is empty if the question has
  * no proposal. */
-static enum conclave_code load_list(struct model_context *context,
+static enum conclave_code load_list(struct machine_context *context,
                                     const struct poll_question *question, struct replaces *replaces)
 {
     *replaces = (struct replaces){0};
@@ -40,7 +40,7 @@ static enum conclave_code load_list(struct model_context *context,
 
 /* --- Opening --- */
 
-enum conclave_code replace_check_own(struct model_context *context, struct slice proposal)
+enum conclave_code replace_check_own(struct machine_context *context, struct slice proposal)
 {
     struct standing standing;
     if (context->head.state_version < STATE_VERSION_4) {
@@ -58,7 +58,7 @@ enum conclave_code replace_check_own(struct model_context *context, struct slice
 
 /* Refuses to replace a proposal that the same poll also votes on, or replaces by another proposal.
  * But several options of a question can replace the same proposal if only one of them can win. */
-static enum conclave_code check_questions(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_questions(struct machine_context *context, const struct poll *poll,
                                           const struct poll_question *question, struct slice id)
 {
     struct poll_question other;
@@ -79,7 +79,7 @@ static enum conclave_code check_questions(struct model_context *context, const s
     return CONCLAVE_OK;
 }
 
-static enum conclave_code check_one(struct model_context *context, const struct poll *poll,
+static enum conclave_code check_one(struct machine_context *context, const struct poll *poll,
                                     const struct poll_question *question, struct slice id)
 {
     struct standing standing;
@@ -105,7 +105,7 @@ static enum conclave_code check_one(struct model_context *context, const struct 
     return code == CONCLAVE_OK ? check_questions(context, poll, question, id) : code;
 }
 
-enum conclave_code replace_check(struct model_context *context, const struct poll *poll)
+enum conclave_code replace_check(struct machine_context *context, const struct poll *poll)
 {
     struct poll_question question;
     enum conclave_code code = CONCLAVE_OK;
@@ -126,7 +126,7 @@ enum conclave_code replace_check(struct model_context *context, const struct pol
     return code;
 }
 
-enum conclave_code replace_claim(struct model_context *context, const struct poll *poll,
+enum conclave_code replace_claim(struct machine_context *context, const struct poll *poll,
                                  const struct poll_question *question)
 {
     uint8_t bytes[SUPERSEDE_ID_BYTES];
@@ -154,7 +154,7 @@ enum conclave_code replace_claim(struct model_context *context, const struct pol
 
 /* Records that the proposal `id` was replaced, and removes its decision from the index of decisions
  * in force, unless the decision still holds for another winner. */
-static enum conclave_code replace(struct model_context *context, struct slice id,
+static enum conclave_code replace(struct machine_context *context, struct slice id,
                                   struct standing *standing, struct slice by_proposal,
                                   bool decision_holds)
 {
@@ -176,7 +176,7 @@ static bool is_revoked(const struct poll *poll, enum tally_outcome outcome)
 }
 
 /* Updates one replaced proposal. */
-static enum conclave_code settle_one(struct model_context *context, const struct poll *poll,
+static enum conclave_code settle_one(struct machine_context *context, const struct poll *poll,
                                      const struct poll_question *question, const char *name,
                                      enum tally_outcome outcome)
 {
@@ -218,7 +218,7 @@ static enum conclave_code settle_one(struct model_context *context, const struct
     return code == CONCLAVE_OK && was_replaced ? in_force_add(context, decision) : code;
 }
 
-enum conclave_code replace_settle(struct model_context *context, const struct poll *poll,
+enum conclave_code replace_settle(struct machine_context *context, const struct poll *poll,
                                   const struct poll_question *question, enum tally_outcome outcome)
 {
     struct replaces replaces;

@@ -7,18 +7,19 @@
 #include "governance/poll/poll.h"
 
 /* Refuses a vote on a proposal that another one has replaced. */
-enum conclave_code replace_check_own(struct model_context *context, struct slice proposal) MUST_USE;
+enum conclave_code replace_check_own(struct machine_context *context, struct slice proposal)
+    MUST_USE;
 
 /* Refuses a new poll if one of its proposals replaces a proposal that is not in force, or that this
  * poll or another open one is about to change. */
-enum conclave_code replace_check(struct model_context *context, const struct poll *poll) MUST_USE;
+enum conclave_code replace_check(struct machine_context *context, const struct poll *poll) MUST_USE;
 
 /* Reserves the decisions that a question of a new poll may supersede by replacing. */
-enum conclave_code replace_claim(struct model_context *context, const struct poll *poll,
+enum conclave_code replace_claim(struct machine_context *context, const struct poll *poll,
                                  const struct poll_question *question) MUST_USE;
 
 /* Ends the reservations when the question is decided, and supersedes or upholds the decisions. */
-enum conclave_code replace_settle(struct model_context *context, const struct poll *poll,
+enum conclave_code replace_settle(struct machine_context *context, const struct poll *poll,
                                   const struct poll_question *question, enum tally_outcome outcome)
     MUST_USE;
 

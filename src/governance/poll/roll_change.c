@@ -43,7 +43,7 @@ static enum conclave_code count_changes(struct kv_transaction *transaction, uint
     return code;
 }
 
-static enum conclave_code note_at_roll(struct model_context *context, uint32_t roll,
+static enum conclave_code note_at_roll(struct machine_context *context, uint32_t roll,
                                        uint32_t member, const struct roll_change_set *set)
 {
     struct roll_voter voter;
@@ -65,7 +65,7 @@ static enum conclave_code note_at_roll(struct model_context *context, uint32_t r
     return code;
 }
 
-enum conclave_code roll_change_note(struct model_context *context, uint32_t member,
+enum conclave_code roll_change_note(struct machine_context *context, uint32_t member,
                                     const struct roll_change_set *set)
 {
     if (set->count == 0) {
@@ -84,7 +84,7 @@ enum conclave_code roll_change_note(struct model_context *context, uint32_t memb
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code roll_change_end(struct model_context *context, struct poll *poll)
+enum conclave_code roll_change_end(struct machine_context *context, struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;

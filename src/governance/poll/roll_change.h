@@ -28,12 +28,12 @@ struct roll_change_set {
 void roll_change_add(struct roll_change_set *set, enum roll_change_kind kind);
 
 /* Records the changes for every roll of an open poll that has the member. */
-enum conclave_code roll_change_note(struct model_context *context, uint32_t member,
+enum conclave_code roll_change_note(struct machine_context *context, uint32_t member,
                                     const struct roll_change_set *set) MUST_USE;
 
 /* Stores in the closing poll how many changes its roll has. Later changes do not concern this
  * poll. */
-enum conclave_code roll_change_end(struct model_context *context, struct poll *poll) MUST_USE;
+enum conclave_code roll_change_end(struct machine_context *context, struct poll *poll) MUST_USE;
 
 struct roll_change {
     uint32_t member;

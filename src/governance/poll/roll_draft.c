@@ -111,7 +111,7 @@ static void enrol(struct poll *poll, struct roll_draft *draft, const struct memb
 
 /* Drafts the roll from the members' records, because there is no table of members before
  * STATE_VERSION_4. */
-static enum conclave_code enrol_records(struct model_context *context, struct poll *poll,
+static enum conclave_code enrol_records(struct machine_context *context, struct poll *poll,
                                         struct roll_draft *draft)
 {
     struct key prefix;
@@ -162,7 +162,7 @@ static enum conclave_code find_standing(struct kv_transaction *transaction, cons
     return code;
 }
 
-static enum conclave_code enrol_table(struct model_context *context, struct poll *poll,
+static enum conclave_code enrol_table(struct machine_context *context, struct poll *poll,
                                       struct roll_draft *draft)
 {
     struct known_standing known[KNOWN_STANDINGS] = {0};
@@ -183,7 +183,7 @@ static enum conclave_code enrol_table(struct model_context *context, struct poll
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code roll_draft_make(struct model_context *context, struct poll *poll,
+enum conclave_code roll_draft_make(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *draft)
 {
     ASSERT(poll->roll == 0 && poll->roll_heads == 0 && poll->roll_weight == 0);
@@ -199,7 +199,7 @@ enum conclave_code roll_draft_make(struct model_context *context, struct poll *p
     return code == CONCLAVE_OK ? draft->voters.status : code;
 }
 
-static enum conclave_code write_voters(struct model_context *context, uint32_t roll,
+static enum conclave_code write_voters(struct machine_context *context, uint32_t roll,
                                        const struct roll_draft *draft)
 {
     size_t voter_bytes = ROLL_VOTER_BYTES + draft->veto_bytes + draft->expert_bytes;
@@ -220,7 +220,7 @@ static enum conclave_code write_voters(struct model_context *context, uint32_t r
     return code;
 }
 
-enum conclave_code roll_draft_write(struct model_context *context, const struct poll *poll,
+enum conclave_code roll_draft_write(struct machine_context *context, const struct poll *poll,
                                     const struct roll_draft *draft)
 {
     enum conclave_code code = CONCLAVE_OK;

@@ -19,12 +19,12 @@ void roll_draft_close(struct roll_draft *draft);
 /* Drafts the roll, and sets its sums in `poll`. The caller has set the poll's electorate, veto
  * classes and domains. If an earlier poll has the same roll, sets poll->roll and leaves the draft
  * empty. Writes nothing. */
-enum conclave_code roll_draft_make(struct model_context *context, struct poll *poll,
+enum conclave_code roll_draft_make(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *draft) MUST_USE;
 
 /* Stores the draft as the poll's roll, and records that the roll has one more open poll. The poll
  * has its number now, and its slices must not point into the store. */
-enum conclave_code roll_draft_write(struct model_context *context, const struct poll *poll,
+enum conclave_code roll_draft_write(struct machine_context *context, const struct poll *poll,
                                     const struct roll_draft *draft) MUST_USE;
 
 #endif

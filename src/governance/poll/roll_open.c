@@ -4,7 +4,7 @@
 #include "common/base/state_version.h"
 #include "governance/poll/poll.h"
 
-enum conclave_code roll_open_add(struct model_context *context, uint32_t roll)
+enum conclave_code roll_open_add(struct machine_context *context, uint32_t roll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
@@ -18,7 +18,7 @@ enum conclave_code roll_open_add(struct model_context *context, uint32_t roll)
                : code;
 }
 
-enum conclave_code roll_open_remove(struct model_context *context, uint32_t roll)
+enum conclave_code roll_open_remove(struct machine_context *context, uint32_t roll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
@@ -44,7 +44,7 @@ static void scan_open_polls(struct scan *scan)
     scan_begin(scan, &prefix);
 }
 
-static enum conclave_code next_open_poll(struct model_context *context, struct scan *scan,
+static enum conclave_code next_open_poll(struct machine_context *context, struct scan *scan,
                                          uint32_t *poll)
 {
     struct slice value;
@@ -59,7 +59,7 @@ static enum conclave_code next_open_poll(struct model_context *context, struct s
     return CONCLAVE_OK;
 }
 
-enum conclave_code roll_open_begin(struct model_context *context)
+enum conclave_code roll_open_begin(struct machine_context *context)
 {
     struct scan scan;
     scan_open_polls(&scan);
@@ -74,7 +74,7 @@ enum conclave_code roll_open_begin(struct model_context *context)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-void roll_open_scan(const struct model_context *context, struct scan *scan)
+void roll_open_scan(const struct machine_context *context, struct scan *scan)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         scan_open_polls(scan);
@@ -85,7 +85,8 @@ void roll_open_scan(const struct model_context *context, struct scan *scan)
     scan_begin(scan, &prefix);
 }
 
-enum conclave_code roll_open_next(struct model_context *context, struct scan *scan, uint32_t *roll)
+enum conclave_code roll_open_next(struct machine_context *context, struct scan *scan,
+                                  uint32_t *roll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return next_open_poll(context, scan, roll);

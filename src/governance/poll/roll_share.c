@@ -21,7 +21,7 @@ bool roll_ignores_status(const struct poll *poll)
 
 /* Makes the key of a roll from the electorate, veto classes and domains. Apart from the members,
  * the roll depends only on these. */
-static enum conclave_code shared_key(struct model_context *context, const struct poll *poll,
+static enum conclave_code shared_key(struct machine_context *context, const struct poll *poll,
                                      struct key *key)
 {
     uint8_t hash[REPLY_HASH_BYTES];
@@ -68,7 +68,7 @@ static void decode_heads(struct decoder *decoder, uint64_t *heads, uint32_t coun
     }
 }
 
-enum conclave_code roll_share_find(struct model_context *context, struct poll *poll)
+enum conclave_code roll_share_find(struct machine_context *context, struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_NOT_FOUND;
@@ -98,7 +98,7 @@ enum conclave_code roll_share_find(struct model_context *context, struct poll *p
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code roll_share_put(struct model_context *context, const struct poll *poll)
+enum conclave_code roll_share_put(struct machine_context *context, const struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;

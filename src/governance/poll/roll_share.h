@@ -16,9 +16,10 @@ bool roll_ignores_status(const struct poll *poll);
 
 /* Finds an earlier roll that fits the poll, and sets poll->roll and its sums. Returns NOT_FOUND if
  * the poll needs its own roll. */
-enum conclave_code roll_share_find(struct model_context *context, struct poll *poll) MUST_USE;
+enum conclave_code roll_share_find(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Makes the poll's new roll available to later polls. */
-enum conclave_code roll_share_put(struct model_context *context, const struct poll *poll) MUST_USE;
+enum conclave_code roll_share_put(struct machine_context *context, const struct poll *poll)
+    MUST_USE;
 
 #endif

@@ -64,7 +64,7 @@ enum conclave_code supersede_load(struct kv_transaction *transaction, struct sli
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code supersede_save(struct model_context *context, struct slice id,
+enum conclave_code supersede_save(struct machine_context *context, struct slice id,
                                   const struct supersede_links *links)
 {
     struct key key;
@@ -168,7 +168,7 @@ enum conclave_code supersede_is_about(struct kv_transaction *transaction, struct
 /* --- Opening --- */
 
 /* Refuses an id that names no decided question. */
-static enum conclave_code check_decided(struct model_context *context, struct slice id)
+static enum conclave_code check_decided(struct machine_context *context, struct slice id)
 {
     struct slice poll;
     struct slice question;
@@ -202,14 +202,14 @@ static enum conclave_code check_decided(struct model_context *context, struct sl
                             .question = question);
 }
 
-static enum conclave_code refuse_superseded(struct model_context *context, struct slice id,
+static enum conclave_code refuse_superseded(struct machine_context *context, struct slice id,
                                             struct slice by)
 {
     return refuse(context, REFUSAL_SUPERSEDED_ALREADY, .decision = id, .other = by);
 }
 
 /* Refuses a decision that tried to supersede another one and failed. */
-static enum conclave_code check_took_over(struct model_context *context, struct slice id,
+static enum conclave_code check_took_over(struct machine_context *context, struct slice id,
                                           const struct decided *old)
 {
     if (old->supersedes.size == 0) {
@@ -231,7 +231,7 @@ static enum conclave_code check_took_over(struct model_context *context, struct 
 
 /* Refuses a decision that did not give the proposal its present stage. Only decisions from before
  * state machine version 4 can differ from it. */
-static enum conclave_code check_stage(struct model_context *context, struct slice id,
+static enum conclave_code check_stage(struct machine_context *context, struct slice id,
                                       const struct decided *old)
 {
     if (old->proposal.size == 0) {
@@ -252,7 +252,7 @@ static enum conclave_code check_stage(struct model_context *context, struct slic
 /* Refuses a decision that a question on the same matter has superseded, or that an open poll may
  * supersede. A link from another matter does not count. State machine versions 2 and 3 allowed such
  * links. */
-static enum conclave_code check_free(struct model_context *context, struct slice id,
+static enum conclave_code check_free(struct machine_context *context, struct slice id,
                                      const struct decided *old)
 {
     struct supersede_links links;
@@ -272,7 +272,7 @@ static enum conclave_code check_free(struct model_context *context, struct slice
 }
 
 /* Refuses a decision that is not the one in force on the question's matter. */
-static enum conclave_code check_in_force(struct model_context *context, struct slice id,
+static enum conclave_code check_in_force(struct machine_context *context, struct slice id,
                                          const struct poll_question *question,
                                          const struct decided *old)
 {
@@ -298,7 +298,7 @@ static enum conclave_code check_in_force(struct model_context *context, struct s
 
 /* Refuses imported minutes that would supersede a decision that was voted on in this cluster, or
  * upheld by such a vote. */
-static enum conclave_code check_correctable(struct model_context *context, struct slice id,
+static enum conclave_code check_correctable(struct machine_context *context, struct slice id,
                                             const struct decided *old)
 {
     if (!old->poll->imported) {
@@ -322,7 +322,7 @@ static enum conclave_code check_correctable(struct model_context *context, struc
     return code;
 }
 
-enum conclave_code supersede_check_imported(struct model_context *context, struct slice id)
+enum conclave_code supersede_check_imported(struct machine_context *context, struct slice id)
 {
     struct decided old;
     enum conclave_code code = load_decided(context->transaction, id, &old);
@@ -334,7 +334,7 @@ enum conclave_code supersede_check_imported(struct model_context *context, struc
     return code;
 }
 
-enum conclave_code supersede_check(struct model_context *context, const struct poll *poll,
+enum conclave_code supersede_check(struct machine_context *context, const struct poll *poll,
                                    const struct poll_question *question)
 {
     struct slice id = question->supersedes;
@@ -361,7 +361,7 @@ enum conclave_code supersede_check(struct model_context *context, const struct p
     return code;
 }
 
-enum conclave_code supersede_claim(struct model_context *context, struct slice poll,
+enum conclave_code supersede_claim(struct machine_context *context, struct slice poll,
                                    const struct poll_question *question)
 {
     uint8_t bytes[SUPERSEDE_ID_BYTES];
@@ -388,7 +388,7 @@ void supersede_uphold(struct supersede_links *links, struct slice by)
 
 /* Sets `upheld` if a decision was in force on the question's matter before the vote. This is always
  * the case, unless the poll opened in state machine version 2 or 3. */
-static enum conclave_code was_decided(struct model_context *context,
+static enum conclave_code was_decided(struct machine_context *context,
                                       const struct poll_question *question,
                                       const struct decided *old, bool *upheld)
 {
@@ -406,7 +406,7 @@ static enum conclave_code was_decided(struct model_context *context,
 
 /* Links a decided question to the decision that it names in `supersedes`, if both are about the
  * same matter. Imported minutes correct earlier ones, so they supersede with any outcome. */
-static enum conclave_code add_link(struct model_context *context, const struct poll *poll,
+static enum conclave_code add_link(struct machine_context *context, const struct poll *poll,
                                    const struct poll_question *question, struct slice by,
                                    enum tally_outcome outcome, struct supersede_links *links)
 {
@@ -430,7 +430,7 @@ static enum conclave_code add_link(struct model_context *context, const struct p
     return CONCLAVE_OK;
 }
 
-enum conclave_code supersede_settle(struct model_context *context, const struct poll *poll,
+enum conclave_code supersede_settle(struct machine_context *context, const struct poll *poll,
                                     const struct poll_question *question,
                                     enum tally_outcome outcome)
 {

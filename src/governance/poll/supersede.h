@@ -32,7 +32,7 @@ enum conclave_code supersede_load(struct kv_transaction *transaction, struct sli
                                   struct supersede_links *links) MUST_USE;
 
 /* Writes the links of a decision. Removes the record if there are none. */
-enum conclave_code supersede_save(struct model_context *context, struct slice id,
+enum conclave_code supersede_save(struct machine_context *context, struct slice id,
                                   const struct supersede_links *links) MUST_USE;
 
 /* Adds a failed attempt to supersede the decision, up to SUPERSEDE_UPHELD_MAX. */
@@ -40,11 +40,11 @@ void supersede_uphold(struct supersede_links *links, struct slice by);
 
 /* Refuses a question of a new poll if its `supersedes` is not a decision that the question may
  * supersede. */
-enum conclave_code supersede_check(struct model_context *context, const struct poll *poll,
+enum conclave_code supersede_check(struct machine_context *context, const struct poll *poll,
                                    const struct poll_question *question) MUST_USE;
 
 /* Refuses a decision that imported minutes may not supersede. */
-enum conclave_code supersede_check_imported(struct model_context *context, struct slice id)
+enum conclave_code supersede_check_imported(struct machine_context *context, struct slice id)
     MUST_USE;
 
 /* Sets `same` if the decision `id` is about this proposal. */
@@ -52,12 +52,12 @@ enum conclave_code supersede_is_about(struct kv_transaction *transaction, struct
                                       struct slice proposal, bool *same) MUST_USE;
 
 /* Reserves the decision for a question of a new poll. */
-enum conclave_code supersede_claim(struct model_context *context, struct slice poll,
+enum conclave_code supersede_claim(struct machine_context *context, struct slice poll,
                                    const struct poll_question *question) MUST_USE;
 
 /* Ends the reservation when the question is decided, and writes the link that follows from its
  * outcome. */
-enum conclave_code supersede_settle(struct model_context *context, const struct poll *poll,
+enum conclave_code supersede_settle(struct machine_context *context, const struct poll *poll,
                                     const struct poll_question *question,
                                     enum tally_outcome outcome) MUST_USE;
 

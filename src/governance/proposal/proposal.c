@@ -137,7 +137,7 @@ static struct recent_item recent_item_of(const struct proposal *proposal, enum p
                                 .id = proposal->id};
 }
 
-enum conclave_code proposal_recent_begin(struct model_context *context)
+enum conclave_code proposal_recent_begin(struct machine_context *context)
 {
     struct key prefix;
     struct scan scan;
@@ -163,8 +163,8 @@ enum conclave_code proposal_recent_begin(struct model_context *context)
 }
 
 /* Moves a proposal in the indexes of stages. `stage_was` is 0 for a new proposal. */
-static enum conclave_code move_stage(struct model_context *context, const struct proposal *proposal,
-                                     enum proposal_stage stage_was)
+static enum conclave_code move_stage(struct machine_context *context,
+                                     const struct proposal *proposal, enum proposal_stage stage_was)
 {
     struct key key;
     key_begin(&key, KEY_PROPOSAL_STAGE);
@@ -180,7 +180,7 @@ static enum conclave_code move_stage(struct model_context *context, const struct
     return code == CONCLAVE_OK ? recent_put(context, stage_was == 0 ? NULL : &was, &item) : code;
 }
 
-enum conclave_code proposal_save(struct model_context *context, const struct proposal *proposal,
+enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,
                                  enum proposal_stage stage_was)
 {
     struct buffer *record = record_begin(context, PROPOSAL_VERSION);
@@ -209,7 +209,7 @@ enum conclave_code proposal_save(struct model_context *context, const struct pro
                                   proposal->revision);
 }
 
-enum conclave_code proposal_revision_save(struct model_context *context, uint32_t number,
+enum conclave_code proposal_revision_save(struct machine_context *context, uint32_t number,
                                           uint32_t revision, const struct proposal_revision *from)
 {
     struct buffer *record = record_begin(context, REVISION_VERSION);
@@ -264,7 +264,7 @@ enum proposal_stage proposal_stage_after(enum tally_outcome outcome)
 /* Returns the proposal's stage after a vote. An earlier decision stays in force, unless the vote
  * passed or `corrects` it. In state machine versions 2 and 3 every outcome that has a stage
  * replaces the earlier decision. */
-static enum proposal_stage stage_voted(const struct model_context *context,
+static enum proposal_stage stage_voted(const struct machine_context *context,
                                        enum proposal_stage before, enum tally_outcome outcome,
                                        bool corrects)
 {
@@ -276,8 +276,8 @@ static enum proposal_stage stage_voted(const struct model_context *context,
 
 /* Loads a proposal, changes its stage and saves it. The new stage is VOTING if `poll` is given. If
  * `poll` is empty, the new stage follows from `outcome`. */
-static enum conclave_code move_on(struct model_context *context, struct slice id, struct slice poll,
-                                  enum tally_outcome outcome, bool corrects)
+static enum conclave_code move_on(struct machine_context *context, struct slice id,
+                                  struct slice poll, enum tally_outcome outcome, bool corrects)
 {
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
@@ -306,7 +306,7 @@ static enum conclave_code move_on(struct model_context *context, struct slice id
     return code;
 }
 
-enum conclave_code proposal_put_stage(struct model_context *context, struct slice id,
+enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
                                       enum proposal_stage stage)
 {
     struct buffer copy;
@@ -323,14 +323,14 @@ enum conclave_code proposal_put_stage(struct model_context *context, struct slic
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-enum conclave_code proposal_put_to_vote(struct model_context *context, struct slice id,
+enum conclave_code proposal_put_to_vote(struct machine_context *context, struct slice id,
                                         struct slice poll)
 {
     ASSERT(poll.size > 0);
     return move_on(context, id, poll, TALLY_CANCELLED, false);
 }
 
-enum conclave_code proposal_decided(struct model_context *context, struct slice id,
+enum conclave_code proposal_decided(struct machine_context *context, struct slice id,
                                     enum tally_outcome outcome, bool corrects)
 {
     return move_on(context, id, slice_of("", 0), outcome, corrects);

@@ -59,7 +59,7 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
     MUST_USE;
 
 /* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
-enum conclave_code proposal_recent_begin(struct model_context *context) MUST_USE;
+enum conclave_code proposal_recent_begin(struct machine_context *context) MUST_USE;
 
 /* Returns the stage that follows from an outcome, or 0 if the proposal returns to its stage before
  * the vote. */
@@ -74,15 +74,15 @@ bool proposal_stage_decided(enum proposal_stage stage);
 bool proposal_may_be_put(const struct proposal *proposal, bool supersedes);
 
 /* Moves a proposal to the stage `revision`, or back to `submitted`, as its track says. */
-enum conclave_code proposal_put_stage(struct model_context *context, struct slice id,
+enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
                                       enum proposal_stage stage) MUST_USE;
 
 /* Move the proposal to VOTING when a poll about it opens, and to the stage of the outcome when the
  * poll has decided it. `poll` must not point into the store. `corrects` is true if the outcome
  * replaces an earlier decision even if the vote did not pass, as in imported minutes. */
-enum conclave_code proposal_put_to_vote(struct model_context *context, struct slice id,
+enum conclave_code proposal_put_to_vote(struct machine_context *context, struct slice id,
                                         struct slice poll) MUST_USE;
-enum conclave_code proposal_decided(struct model_context *context, struct slice id,
+enum conclave_code proposal_decided(struct machine_context *context, struct slice id,
                                     enum tally_outcome outcome, bool corrects) MUST_USE;
 
 #endif

@@ -23,12 +23,12 @@ struct proposal_body {
 
 /* Returns the number of fields in the current state machine version. The last `since_4` fields are
  * new in version 4. */
-static size_t count_fields(const struct model_context *context, size_t all, size_t since_4)
+static size_t count_fields(const struct machine_context *context, size_t all, size_t since_4)
 {
     return context->head.state_version < STATE_VERSION_4 ? all - since_4 : all;
 }
 
-static enum conclave_code check_replaces(struct model_context *context,
+static enum conclave_code check_replaces(struct machine_context *context,
                                          const struct proposal_body *body,
                                          struct replaces *replaces)
 {
@@ -36,7 +36,7 @@ static enum conclave_code check_replaces(struct model_context *context,
     return body->replaces == NULL ? CONCLAVE_OK : replaces_parse(context, body->replaces, replaces);
 }
 
-static enum conclave_code check_body(struct model_context *context, struct slice body)
+static enum conclave_code check_body(struct machine_context *context, struct slice body)
 {
     if (body.size > LIMIT_PROPOSAL_BODY_BYTES) {
         return refuse(context, REFUSAL_PROPOSAL_TOO_LARGE, .got = body.size,
@@ -50,7 +50,7 @@ static void hash_body(struct slice body, uint8_t sha256[PROPOSAL_SHA256_BYTES])
     crypto_hash_sha256(sha256, body.data, body.size);
 }
 
-static void write_result(struct model_context *context, const struct proposal *proposal)
+static void write_result(struct machine_context *context, const struct proposal *proposal)
 {
     codec_write_map(&context->result, 2);
     codec_write_text(&context->result, "revision");
@@ -59,7 +59,7 @@ static void write_result(struct model_context *context, const struct proposal *p
     codec_write_bytes(&context->result, slice_of(proposal->sha256, PROPOSAL_SHA256_BYTES));
 }
 
-static enum conclave_code insert(struct model_context *context, const struct command *command,
+static enum conclave_code insert(struct machine_context *context, const struct command *command,
                                  const struct proposal_body *body, const struct replaces *replaces)
 {
     struct proposal proposal = {.number = ++context->head.proposals,
@@ -98,7 +98,7 @@ static enum conclave_code insert(struct model_context *context, const struct com
     return code;
 }
 
-enum conclave_code proposal_apply_submit(struct model_context *context,
+enum conclave_code proposal_apply_submit(struct machine_context *context,
                                          const struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -148,7 +148,7 @@ enum conclave_code proposal_apply_submit(struct model_context *context,
 
 /* Loads the proposal that proposal.revise or proposal.withdraw names. Refuses the command if the
  * proposal's stage or the author's role does not allow it. */
-static enum conclave_code load_editable(struct model_context *context,
+static enum conclave_code load_editable(struct machine_context *context,
                                         const struct command *command, struct slice id,
                                         struct buffer *copy, struct proposal *proposal)
 {
@@ -172,7 +172,7 @@ static enum conclave_code load_editable(struct model_context *context,
     return CONCLAVE_OK;
 }
 
-static enum conclave_code revise(struct model_context *context, const struct command *command,
+static enum conclave_code revise(struct machine_context *context, const struct command *command,
                                  const struct proposal_body *body, struct proposal *proposal)
 {
     if (proposal->revision >= LIMIT_REVISIONS) {
@@ -231,7 +231,7 @@ static enum conclave_code revise(struct model_context *context, const struct com
     return code;
 }
 
-enum conclave_code proposal_apply_revise(struct model_context *context,
+enum conclave_code proposal_apply_revise(struct machine_context *context,
                                          const struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -272,7 +272,7 @@ enum conclave_code proposal_apply_revise(struct model_context *context,
     return code;
 }
 
-enum conclave_code proposal_apply_withdraw(struct model_context *context,
+enum conclave_code proposal_apply_withdraw(struct machine_context *context,
                                            const struct command *command)
 {
     struct proposal_withdraw_body body = {0};
@@ -298,7 +298,7 @@ enum conclave_code proposal_apply_withdraw(struct model_context *context,
 }
 
 /* Finds the member who becomes the author. `record` owns what `member` points into. */
-static enum conclave_code load_new_author(struct model_context *context, struct slice id,
+static enum conclave_code load_new_author(struct machine_context *context, struct slice id,
                                           struct buffer *record, struct member *member)
 {
     enum conclave_code code = member_named(context, id, record, member);
@@ -309,7 +309,7 @@ static enum conclave_code load_new_author(struct model_context *context, struct 
     return code;
 }
 
-enum conclave_code proposal_apply_transfer(struct model_context *context,
+enum conclave_code proposal_apply_transfer(struct machine_context *context,
                                            const struct command *command)
 {
     struct proposal_transfer_body body = {0};

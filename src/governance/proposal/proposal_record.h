@@ -12,9 +12,9 @@ enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct
 
 /* Writes the proposal and its key in PROPOSAL_STAGE, and sends the event. `stage_was` is the
  * earlier stage, or 0 for a new proposal. */
-enum conclave_code proposal_save(struct model_context *context, const struct proposal *proposal,
+enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,
                                  enum proposal_stage stage_was) MUST_USE;
-enum conclave_code proposal_revision_save(struct model_context *context, uint32_t number,
+enum conclave_code proposal_revision_save(struct machine_context *context, uint32_t number,
                                           uint32_t revision, const struct proposal_revision *from)
     MUST_USE;
 

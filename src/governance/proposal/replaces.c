@@ -29,7 +29,7 @@ bool replaces_has(const struct replaces *replaces, struct slice proposal)
     return false;
 }
 
-enum conclave_code replaces_parse(struct model_context *context, const msgpack_object *array,
+enum conclave_code replaces_parse(struct machine_context *context, const msgpack_object *array,
                                   struct replaces *replaces)
 {
     const msgpack_object *items;
@@ -83,7 +83,7 @@ enum conclave_code replaces_load(struct kv_transaction *transaction, struct slic
     return decoder_done(&decoder) && version == REPLACES_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code replaces_save(struct model_context *context, struct slice proposal,
+enum conclave_code replaces_save(struct machine_context *context, struct slice proposal,
                                  uint32_t revision, const struct replaces *replaces)
 {
     if (replaces->count == 0) {

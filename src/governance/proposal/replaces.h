@@ -12,13 +12,13 @@ struct replaces {
 };
 
 /* Reads the field `replaces` of a command. Refuses proposals that are not in force. */
-enum conclave_code replaces_parse(struct model_context *context, const msgpack_object *array,
+enum conclave_code replaces_parse(struct machine_context *context, const msgpack_object *array,
                                   struct replaces *replaces) MUST_USE;
 
 /* Load and save the list of a revision. Without a record it is empty. */
 enum conclave_code replaces_load(struct kv_transaction *transaction, struct slice proposal,
                                  uint32_t revision, struct replaces *replaces) MUST_USE;
-enum conclave_code replaces_save(struct model_context *context, struct slice proposal,
+enum conclave_code replaces_save(struct machine_context *context, struct slice proposal,
                                  uint32_t revision, const struct replaces *replaces) MUST_USE;
 
 bool replaces_has(const struct replaces *replaces, struct slice proposal);

@@ -48,7 +48,7 @@ enum conclave_code standing_load(struct kv_transaction *transaction, struct slic
     return decoder_done(&decoder) && version == STANDING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code standing_save(struct model_context *context, struct slice proposal,
+enum conclave_code standing_save(struct machine_context *context, struct slice proposal,
                                  const struct standing *standing)
 {
     struct key key;
@@ -67,7 +67,7 @@ void standing_uphold(struct standing *standing, struct slice by)
     standing->upheld++;
 }
 
-enum conclave_code standing_check_in_force(struct model_context *context, struct slice id)
+enum conclave_code standing_check_in_force(struct machine_context *context, struct slice id)
 {
     struct standing standing;
     struct proposal proposal;

@@ -21,7 +21,7 @@ struct standing {
 /* Loads the standing of a proposal. Returns NOT_FOUND if it is not accepted. */
 enum conclave_code standing_load(struct kv_transaction *transaction, struct slice proposal,
                                  struct standing *standing) MUST_USE;
-enum conclave_code standing_save(struct model_context *context, struct slice proposal,
+enum conclave_code standing_save(struct machine_context *context, struct slice proposal,
                                  const struct standing *standing) MUST_USE;
 
 /* Copies an id to a text of the record, which has room for `size_max` bytes and NUL. */
@@ -31,7 +31,7 @@ void standing_set_text(char *text, size_t size_max, struct slice id);
 void standing_uphold(struct standing *standing, struct slice by);
 
 /* Refuses a proposal that is not accepted, or that another one has replaced. */
-enum conclave_code standing_check_in_force(struct model_context *context, struct slice proposal)
+enum conclave_code standing_check_in_force(struct machine_context *context, struct slice proposal)
     MUST_USE;
 
 #endif

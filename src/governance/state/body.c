@@ -3,7 +3,7 @@
 
 #include "common/schema/schema.h"
 
-static enum conclave_code check_prose(struct model_context *context,
+static enum conclave_code check_prose(struct machine_context *context,
                                       const struct schema_field *field, struct slice text)
 {
     if (text.size >= field->min && (field->max == 0 || text.size <= field->max)) {
@@ -17,7 +17,7 @@ static enum conclave_code check_prose(struct model_context *context,
                   .least = field->min, .limit = field->max);
 }
 
-static enum conclave_code check_slice(struct model_context *context,
+static enum conclave_code check_slice(struct machine_context *context,
                                       const struct schema_field *field, struct slice value)
 {
     switch (field->type) {
@@ -35,7 +35,7 @@ static enum conclave_code check_slice(struct model_context *context,
     }
 }
 
-static enum conclave_code check_number(struct model_context *context,
+static enum conclave_code check_number(struct machine_context *context,
                                        const struct schema_field *field, uint64_t value)
 {
     uint64_t most = field->max == 0 ? UINT64_MAX : field->max;
@@ -46,7 +46,7 @@ static enum conclave_code check_number(struct model_context *context,
                   .least = field->min, .limit = most);
 }
 
-static enum conclave_code decode(struct model_context *context, const struct command *command,
+static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  const struct schema_field *fields, void *body)
 {
     enum conclave_code code =
@@ -67,13 +67,13 @@ static enum conclave_code decode(struct model_context *context, const struct com
     return code;
 }
 
-enum conclave_code body_decode(struct model_context *context, const struct command *command,
+enum conclave_code body_decode(struct machine_context *context, const struct command *command,
                                void *body)
 {
     return decode(context, command, command->schema->fields(), body);
 }
 
-enum conclave_code body_decode_until(struct model_context *context, const struct command *command,
+enum conclave_code body_decode_until(struct machine_context *context, const struct command *command,
                                      const char *first_unknown, void *body)
 {
     const struct schema_field *all = command->schema->fields();
@@ -106,7 +106,7 @@ static bool find_absent(const msgpack_object *value, const msgpack_object **key)
     return value->type == MSGPACK_OBJECT_POSITIVE_INTEGER && value->via.u64 == SCHEMA_ABSENT;
 }
 
-enum conclave_code body_check_numbers(struct model_context *context, const msgpack_object *body)
+enum conclave_code body_check_numbers(struct machine_context *context, const msgpack_object *body)
 {
     const msgpack_object *key = NULL;
     struct slice name;

@@ -6,7 +6,7 @@
 
 #define TEXT_SHOWN_BYTES 64u
 
-enum conclave_code refuse_with(struct model_context *context, enum refusal_reason reason,
+enum conclave_code refuse_with(struct machine_context *context, enum refusal_reason reason,
                                const struct refusal_details *details)
 {
     enum conclave_code code = refusal_code(reason);
@@ -15,7 +15,7 @@ enum conclave_code refuse_with(struct model_context *context, enum refusal_reaso
     return code;
 }
 
-const char *field_name(const struct model_context *context, const char *name, const char *before)
+const char *field_name(const struct machine_context *context, const char *name, const char *before)
 {
     return context->head.state_version >= STATE_VERSION_4 ? name : before;
 }
@@ -31,7 +31,7 @@ struct slice text_whole(const char *text)
     return codec_utf8_whole(slice_of_text(text));
 }
 
-enum conclave_code check_id(struct model_context *context, const char *field, struct slice id)
+enum conclave_code check_id(struct machine_context *context, const char *field, struct slice id)
 {
     if (envelope_id_valid(id)) {
         return CONCLAVE_OK;
@@ -40,7 +40,7 @@ enum conclave_code check_id(struct model_context *context, const char *field, st
                   .limit = LIMIT_ID_BYTES);
 }
 
-enum conclave_code check_text(struct model_context *context, const char *field, struct slice text,
+enum conclave_code check_text(struct machine_context *context, const char *field, struct slice text,
                               size_t size_min, size_t size_max)
 {
     if (text.size < size_min || text.size > size_max) {
@@ -56,7 +56,7 @@ enum conclave_code check_text(struct model_context *context, const char *field, 
     return CONCLAVE_OK;
 }
 
-struct buffer *record_begin(struct model_context *context, uint8_t version)
+struct buffer *record_begin(struct machine_context *context, uint8_t version)
 {
     buffer_clear(&context->record);
     encode_u8(&context->record, version);

@@ -19,14 +19,14 @@
 #include "common/auth/roles.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "governance/state/encoding.h"
 #include "governance/state/event_record.h"
 #include "governance/state/handlers.h"
 #include "governance/state/store.h"
 
 /* Log time and the counters of the state (record HEAD). */
-struct model_head {
+struct machine_head {
     uint32_t state_version; /* the version in force (common/base/state_version.h) */
     uint64_t time_ms;       /* log time: stamp_ms - offset_ms */
     uint32_t members;       /* ever admitted; their numbers are 1..members */
@@ -43,9 +43,9 @@ struct model_head {
     uint64_t internal_commands;         /* applied or ignored */
     uint64_t internal_commands_ignored; /* of `internal_commands`: invalid or outdated */
     /* From STATE_VERSION_4 on. Under earlier versions log time is `stamp_ms`. */
-    uint64_t stamp_ms;                /* the latest timestamp of a batch; never decreases */
-    uint64_t offset_ms;               /* set by cluster.time; never decreases */
-    uint8_t epoch[MODEL_EPOCH_BYTES]; /* end of every nonce that needs it (epoch_until_ms) */
+    uint64_t stamp_ms;                  /* the latest timestamp of a batch; never decreases */
+    uint64_t offset_ms;                 /* set by cluster.time; never decreases */
+    uint8_t epoch[MACHINE_EPOCH_BYTES]; /* end of every nonce that needs it (epoch_until_ms) */
     uint64_t epoch_until_ms; /* latest not_after for which the nonce needs the epoch; 0: none */
     uint64_t member_changes; /* changes of members that can affect a roll */
     /* From STATE_VERSION_5 on: */
@@ -56,15 +56,15 @@ struct poll;
 
 #define REPLY_HASH_BYTES 32u
 
-struct model_context {
+struct machine_context {
     struct kv_transaction *transaction;
-    const struct model_sink *sink;
+    const struct machine_sink *sink;
     uint64_t index;
     uint32_t state_version_max; /* the latest version that this node may use */
     uint32_t batch_version;     /* of the current batch */
     uint32_t position;          /* of the current command in the batch */
     struct parts *parts;        /* which part is being applied (parts.h) */
-    struct model_head head;
+    struct machine_head head;
     bool has_cluster; /* false before genesis */
     uint8_t cluster_id[ENVELOPE_CLUSTER_BYTES];
     struct poll *poll; /* the current poll with changes that are not yet written (poll/poll.h) */
@@ -76,7 +76,7 @@ struct model_context {
     struct event_list events; /* of this batch */
     struct buffer record;     /* for building a record; every function may overwrite it */
     struct buffer replies;    /* keys that this batch added to the table of replies */
-    struct buffer refusals;   /* the codes of refused commands, for model_codes */
+    struct buffer refusals;   /* the codes of refused commands, for machine_codes */
     uint32_t refusal_count;
     struct codec_error error;
 };
@@ -96,12 +96,12 @@ struct command {
  * code: return refuse(context, REFUSAL_POLL_UNKNOWN, .poll = id); */
 #define refuse(context_, reason_, ...) \
     refuse_with(context_, reason_, &(const struct refusal_details){__VA_ARGS__})
-enum conclave_code refuse_with(struct model_context *context, enum refusal_reason reason,
+enum conclave_code refuse_with(struct machine_context *context, enum refusal_reason reason,
                                const struct refusal_details *details) MUST_USE;
 
 /* Returns the name of a field for the details of a refusal. Under state machine versions 2 and 3
  * this is `before`, the first release's wording, because these versions store the sentence. */
-const char *field_name(const struct model_context *context, const char *name, const char *before);
+const char *field_name(const struct machine_context *context, const char *name, const char *before);
 
 /* Prints a slice with "%.*s": at most 64 bytes, and only whole characters. */
 #define TEXT_ARGUMENTS(slice_) text_shown_bytes(slice_), (const char *)(slice_).data
@@ -112,13 +112,13 @@ struct slice text_whole(const char *text);
 
 /* Refuse an invalid id, or a text that is too short, too long or contains control characters. The
  * refusal is BAD_VALUE and names `field`. */
-enum conclave_code check_id(struct model_context *context, const char *field, struct slice id)
+enum conclave_code check_id(struct machine_context *context, const char *field, struct slice id)
     MUST_USE;
-enum conclave_code check_text(struct model_context *context, const char *field, struct slice text,
+enum conclave_code check_text(struct machine_context *context, const char *field, struct slice text,
                               size_t size_min, size_t size_max)
     MUST_USE; /* no control characters */
 
 /* Starts a new record with its version byte in context->record. */
-struct buffer *record_begin(struct model_context *context, uint8_t version);
+struct buffer *record_begin(struct machine_context *context, uint8_t version);
 
 #endif

@@ -8,17 +8,17 @@
 #define EPOCH_FIRST UINT64_C(0xffff00000000)
 #define EPOCH_LAST  UINT64_C(0xffffffffffff)
 
-static uint64_t epoch_number(const uint8_t epoch[MODEL_EPOCH_BYTES])
+static uint64_t epoch_number(const uint8_t epoch[MACHINE_EPOCH_BYTES])
 {
     uint8_t bytes[sizeof(uint64_t)] = {0};
-    memcpy(bytes + sizeof bytes - MODEL_EPOCH_BYTES, epoch, MODEL_EPOCH_BYTES);
+    memcpy(bytes + sizeof bytes - MACHINE_EPOCH_BYTES, epoch, MACHINE_EPOCH_BYTES);
     return load_be64(bytes);
 }
 
 /* Draws the first epoch from the lower half of the range, so that 2^31 more can follow. It depends
  * on the timestamp, because commands that were decided before an upgrade to version 5 have lost
  * their replies, and must not be able to name it. */
-static uint64_t draw_first(const struct model_context *context)
+static uint64_t draw_first(const struct machine_context *context)
 {
     uint8_t stamp[sizeof(uint64_t)];
     uint8_t hash[SHA256_BYTES];
@@ -29,23 +29,24 @@ static uint64_t draw_first(const struct model_context *context)
     return EPOCH_FIRST + load_be32(hash) / 2;
 }
 
-void epoch_begin(struct model_context *context)
+void epoch_begin(struct machine_context *context)
 {
-    struct model_head *head = &context->head;
+    struct machine_head *head = &context->head;
     if (head->state_version < STATE_VERSION_5) {
-        memcpy(head->epoch, context->envelope_hash, MODEL_EPOCH_BYTES);
+        memcpy(head->epoch, context->envelope_hash, MACHINE_EPOCH_BYTES);
         return;
     }
     uint8_t next[sizeof(uint64_t)];
     uint64_t last = epoch_number(head->epoch);
     store_be64(next, last >= EPOCH_FIRST && last < EPOCH_LAST ? last + 1 : draw_first(context));
-    memcpy(head->epoch, next + sizeof next - MODEL_EPOCH_BYTES, MODEL_EPOCH_BYTES);
+    memcpy(head->epoch, next + sizeof next - MACHINE_EPOCH_BYTES, MACHINE_EPOCH_BYTES);
 }
 
-bool epoch_is_foreseen(const struct model_head *head, const struct envelope *envelope)
+bool epoch_is_foreseen(const struct machine_head *head, const struct envelope *envelope)
 {
     ASSERT(envelope->nonce.size == ENVELOPE_NONCE_BYTES);
-    uint64_t named = epoch_number(envelope->nonce.data + ENVELOPE_NONCE_BYTES - MODEL_EPOCH_BYTES);
+    uint64_t named =
+        epoch_number(envelope->nonce.data + ENVELOPE_NONCE_BYTES - MACHINE_EPOCH_BYTES);
     if (named < EPOCH_FIRST || head->state_version < STATE_VERSION_5) {
         return false;
     }

@@ -14,10 +14,10 @@
 #include "governance/state/context.h"
 
 /* Begins the epoch of the cluster.time command that is being applied. */
-void epoch_begin(struct model_context *context);
+void epoch_begin(struct machine_context *context);
 
 /* Returns true if the nonce ends with an epoch that had not begun before this command. Call it
  * after the command was decided. Always false before state machine version 5. */
-bool epoch_is_foreseen(const struct model_head *head, const struct envelope *envelope);
+bool epoch_is_foreseen(const struct machine_head *head, const struct envelope *envelope);
 
 #endif

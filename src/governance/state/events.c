@@ -20,7 +20,7 @@ static void write_head(struct buffer *event, const char *type, uint64_t index, u
 }
 
 /* Starts an event with the pairs that all events have. The caller adds `pairs` more. */
-static struct buffer *begin(struct model_context *context, const char *type, uint32_t pairs)
+static struct buffer *begin(struct machine_context *context, const char *type, uint32_t pairs)
 {
     struct buffer *event = &context->event;
     buffer_clear(event);
@@ -44,7 +44,7 @@ static void pair_text(struct buffer *event, const char *key, const char *value)
 }
 
 /* Passes the packed event to the sink. */
-static enum conclave_code emit(struct model_context *context)
+static enum conclave_code emit(struct machine_context *context)
 {
     if (context->event.status != CONCLAVE_OK) {
         return context->event.status == CONCLAVE_NO_MEMORY ? CONCLAVE_NO_MEMORY : CONCLAVE_INTERNAL;
@@ -53,7 +53,7 @@ static enum conclave_code emit(struct model_context *context)
     return CONCLAVE_OK;
 }
 
-static enum conclave_code end(struct model_context *context)
+static enum conclave_code end(struct machine_context *context)
 {
     enum conclave_code code = emit(context);
     if (code == CONCLAVE_OK) {
@@ -62,7 +62,7 @@ static enum conclave_code end(struct model_context *context)
     return code;
 }
 
-enum conclave_code events_begin(struct model_context *context)
+enum conclave_code events_begin(struct machine_context *context)
 {
     bool is_genesis = context->head.commands == 0; /* entries before it have no events */
     struct key key;
@@ -86,7 +86,7 @@ enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *in
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code event_emit(struct model_context *context, const char *type, const void *event)
+enum conclave_code event_emit(struct machine_context *context, const char *type, const void *event)
 {
     const struct schema_event *schema = schema_find_event(slice_of_text(type));
     ASSERT(schema != NULL);
@@ -95,7 +95,7 @@ enum conclave_code event_emit(struct model_context *context, const char *type, c
     return end(context);
 }
 
-enum conclave_code event_emit_list(struct model_context *context, const char *type,
+enum conclave_code event_emit_list(struct machine_context *context, const char *type,
                                    const void *event, struct slice list)
 {
     const struct schema_event *schema = schema_find_event(slice_of_text(type));
@@ -113,7 +113,7 @@ enum conclave_code event_emit_list(struct model_context *context, const char *ty
     return end(context);
 }
 
-enum conclave_code event_cluster_changed(struct model_context *context, const char *reads,
+enum conclave_code event_cluster_changed(struct machine_context *context, const char *reads,
                                          uint32_t auto_replace_s)
 {
     const struct cluster_changed_event event = {.reads = slice_of_text(reads),
@@ -121,52 +121,53 @@ enum conclave_code event_cluster_changed(struct model_context *context, const ch
     return event_emit(context, "cluster.changed", &event);
 }
 
-enum conclave_code event_archive_allowed(struct model_context *context, uint64_t before)
+enum conclave_code event_archive_allowed(struct machine_context *context, uint64_t before)
 {
     const struct archive_allowed_event event = {.before = before};
     return event_emit(context, "archive.allowed", &event);
 }
 
-enum conclave_code event_cluster_upgraded(struct model_context *context, uint32_t rules)
+enum conclave_code event_cluster_upgraded(struct machine_context *context, uint32_t rules)
 {
     const struct cluster_upgraded_event event = {.rules = rules};
     return event_emit(context, "cluster.upgraded", &event);
 }
 
-enum conclave_code event_time_set(struct model_context *context, uint64_t back_to_ms)
+enum conclave_code event_time_set(struct machine_context *context, uint64_t back_to_ms)
 {
     const struct time_set_event event = {.back_to = back_to_ms};
     return event_emit(context, "time.set", &event);
 }
 
-enum conclave_code event_member_changed(struct model_context *context, struct slice member,
+enum conclave_code event_member_changed(struct machine_context *context, struct slice member,
                                         const char *status)
 {
     const struct member_changed_event event = {.member = member, .status = slice_of_text(status)};
     return event_emit(context, "member.changed", &event);
 }
 
-enum conclave_code event_node_changed(struct model_context *context, uint64_t node,
+enum conclave_code event_node_changed(struct machine_context *context, uint64_t node,
                                       const char *role)
 {
     const struct node_changed_event event = {.node = node, .role = slice_of_text(role)};
     return event_emit(context, "node.changed", &event);
 }
 
-enum conclave_code event_seat_taken(struct model_context *context, uint64_t voter, uint64_t standby)
+enum conclave_code event_seat_taken(struct machine_context *context, uint64_t voter,
+                                    uint64_t standby)
 {
     const struct seat_taken_event event = {.node = voter, .by = standby};
     return event_emit(context, "seat.taken", &event);
 }
 
-enum conclave_code event_policy_changed(struct model_context *context, struct slice policy,
+enum conclave_code event_policy_changed(struct machine_context *context, struct slice policy,
                                         uint32_t version)
 {
     const struct policy_changed_event event = {.policy = policy, .version = version};
     return event_emit(context, "policy.changed", &event);
 }
 
-enum conclave_code event_proposal_changed(struct model_context *context, struct slice proposal,
+enum conclave_code event_proposal_changed(struct machine_context *context, struct slice proposal,
                                           const char *stage, uint32_t revision)
 {
     const struct proposal_changed_event event = {
@@ -174,7 +175,7 @@ enum conclave_code event_proposal_changed(struct model_context *context, struct 
     return event_emit(context, "proposal.changed", &event);
 }
 
-enum conclave_code event_poll_opened(struct model_context *context, struct slice poll,
+enum conclave_code event_poll_opened(struct machine_context *context, struct slice poll,
                                      struct slice title, uint64_t closes_at_ms)
 {
     const struct poll_opened_event event = {
@@ -206,7 +207,8 @@ void event_write_ballot(struct buffer *event, uint64_t index, uint64_t time_ms, 
     write_ballot(event, position, ballot);
 }
 
-enum conclave_code event_ballot_in(struct model_context *context, const struct event_ballot *ballot)
+enum conclave_code event_ballot_in(struct machine_context *context,
+                                   const struct event_ballot *ballot)
 {
     struct buffer *event = &context->event;
     if (context->ballot_head_bytes == 0) {
@@ -220,7 +222,7 @@ enum conclave_code event_ballot_in(struct model_context *context, const struct e
     return emit(context);
 }
 
-enum conclave_code event_poll_closed(struct model_context *context, struct slice poll,
+enum conclave_code event_poll_closed(struct machine_context *context, struct slice poll,
                                      const char *by, struct slice decisions)
 {
     struct buffer *event = begin(context, "poll.closed", 3);

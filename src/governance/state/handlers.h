@@ -9,7 +9,7 @@
 
 #include "common/base/assert.h"
 
-struct model_context;
+struct machine_context;
 struct command;
 struct query;
 
@@ -96,8 +96,8 @@ struct query;
     H("track.get", query_track_get)                     \
     H("track.list", query_track_list)
 
-#define DECLARE_COMMAND(kind_, function_)                                                      \
-    enum conclave_code function_(struct model_context *context, const struct command *command) \
+#define DECLARE_COMMAND(kind_, function_)                                                        \
+    enum conclave_code function_(struct machine_context *context, const struct command *command) \
         MUST_USE;
 #define DECLARE_QUERY(method_, function_) \
     enum conclave_code function_(const struct query *query) MUST_USE;

@@ -7,12 +7,12 @@
  * the record has the same bytes as in releases that know only version 2. */
 #define HEAD_VERSION 1u
 
-enum conclave_code head_load(struct kv_transaction *transaction, struct model_head *head)
+enum conclave_code head_load(struct kv_transaction *transaction, struct machine_head *head)
 {
     struct key key;
     key_begin(&key, KEY_HEAD);
     struct slice value;
-    *head = (struct model_head){.state_version = STATE_VERSION_2};
+    *head = (struct machine_head){.state_version = STATE_VERSION_2};
     enum conclave_code code = store_get(transaction, &key, &value);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -55,9 +55,9 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct model_he
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code head_save(struct model_context *context)
+enum conclave_code head_save(struct machine_context *context)
 {
-    const struct model_head *head = &context->head;
+    const struct machine_head *head = &context->head;
     struct buffer *record = record_begin(context, HEAD_VERSION);
     encode_u32(record, head->state_version);
     encode_u64(record, head->time_ms);

@@ -7,7 +7,8 @@
 
 /* Loads the head. Before the first batch it has zeros and STATE_VERSION_2. Returns BAD_VERSION if
  * the state has a state machine version that this program does not know, or CORRUPT. */
-enum conclave_code head_load(struct kv_transaction *transaction, struct model_head *head) MUST_USE;
-enum conclave_code head_save(struct model_context *context) MUST_USE;
+enum conclave_code head_load(struct kv_transaction *transaction, struct machine_head *head)
+    MUST_USE;
+enum conclave_code head_save(struct machine_context *context) MUST_USE;
 
 #endif

@@ -5,7 +5,7 @@
 
 #define CLASS_SET_VERSION 1u
 
-enum conclave_code labels_parse(struct model_context *context, const char *field,
+enum conclave_code labels_parse(struct machine_context *context, const char *field,
                                 const msgpack_object *array, uint32_t count_max,
                                 struct labels *labels)
 {
@@ -49,7 +49,7 @@ static void remove_label(struct labels *labels, struct slice label)
     labels->count = kept;
 }
 
-static enum conclave_code remove_labels(struct model_context *context, struct slice member,
+static enum conclave_code remove_labels(struct machine_context *context, struct slice member,
                                         const struct labels_change *change, uint32_t count_max,
                                         struct labels *labels)
 {
@@ -66,7 +66,7 @@ static enum conclave_code remove_labels(struct model_context *context, struct sl
     return code;
 }
 
-static enum conclave_code add_labels(struct model_context *context, struct slice member,
+static enum conclave_code add_labels(struct machine_context *context, struct slice member,
                                      const struct labels_change *change, uint32_t count_max,
                                      struct labels *labels)
 {
@@ -86,7 +86,7 @@ static enum conclave_code add_labels(struct model_context *context, struct slice
 }
 
 /* Refuses a label that is both added and removed, because the command is ambiguous. */
-static enum conclave_code check_apart(struct model_context *context,
+static enum conclave_code check_apart(struct machine_context *context,
                                       const struct labels_change *change, uint32_t count_max)
 {
     struct labels added;
@@ -104,7 +104,7 @@ static enum conclave_code check_apart(struct model_context *context,
     return code;
 }
 
-enum conclave_code labels_apply(struct model_context *context, struct slice member,
+enum conclave_code labels_apply(struct machine_context *context, struct slice member,
                                 const struct labels_change *change, uint32_t count_max,
                                 struct labels *labels)
 {
@@ -185,7 +185,7 @@ void labels_write(struct buffer *buffer, const struct labels *labels)
     }
 }
 
-enum conclave_code class_set_number(struct model_context *context, const struct labels *labels,
+enum conclave_code class_set_number(struct machine_context *context, const struct labels *labels,
                                     uint32_t *number)
 {
     struct buffer *record = record_begin(context, CLASS_SET_VERSION);

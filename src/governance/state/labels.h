@@ -21,7 +21,7 @@ struct labels {
 
 /* Reads labels from the body of a command. Refuses more than `count_max` with LIMIT_REACHED, and
  * invalid or repeated labels with BAD_VALUE. */
-enum conclave_code labels_parse(struct model_context *context, const char *field,
+enum conclave_code labels_parse(struct machine_context *context, const char *field,
                                 const msgpack_object *array, uint32_t count_max,
                                 struct labels *labels) MUST_USE;
 
@@ -35,7 +35,7 @@ struct labels_change {
 /* Adds and removes labels of `member`. Adding a label that the member has changes nothing.
  * BAD_VALUE for removing a label that the member does not have, and for a label that is both added
  * and removed; LIMIT_REACHED for too many labels; otherwise as labels_parse. */
-enum conclave_code labels_apply(struct model_context *context, struct slice member,
+enum conclave_code labels_apply(struct machine_context *context, struct slice member,
                                 const struct labels_change *change, uint32_t count_max,
                                 struct labels *labels) MUST_USE;
 
@@ -49,7 +49,7 @@ void labels_decode(struct decoder *decoder, struct labels *labels);
 void labels_write(struct buffer *buffer, const struct labels *labels);
 
 /* Finds the number of a class set. Stores the set if it is new. */
-enum conclave_code class_set_number(struct model_context *context, const struct labels *labels,
+enum conclave_code class_set_number(struct machine_context *context, const struct labels *labels,
                                     uint32_t *number) MUST_USE;
 
 /* Loads the labels of a class set. The slices point into the store. */

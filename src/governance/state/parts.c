@@ -3,14 +3,14 @@
 
 #include "common/base/seeded.h"
 
-enum conclave_code part_outside(struct model_context *context, struct slice command)
+enum conclave_code part_outside(struct machine_context *context, struct slice command)
 {
     ASSERT(context->parts->current.kind == PART_ENTRY);
     return SEEDED_FAULT(part_kind_name(PART_ENTRY), command, context->transaction,
                         &context->refusals);
 }
 
-enum conclave_code part_begin(struct model_context *context, enum part_kind kind, uint32_t number,
+enum conclave_code part_begin(struct machine_context *context, enum part_kind kind, uint32_t number,
                               struct slice subject)
 {
     struct parts *parts = context->parts;
@@ -28,7 +28,7 @@ enum conclave_code part_begin(struct model_context *context, enum part_kind kind
                         kind == PART_COMMAND ? &context->result : &context->events.stored);
 }
 
-enum conclave_code part_end(struct model_context *context, enum conclave_code code)
+enum conclave_code part_end(struct machine_context *context, enum conclave_code code)
 {
     struct parts *parts = context->parts;
     if (!store_failed(code) && context->events.stored.status != CONCLAVE_OK) {

@@ -58,7 +58,7 @@ enum conclave_code query_decode(const struct query *query, void *params)
 
 enum conclave_code query_now(const struct query *query, uint64_t *now_ms)
 {
-    struct model_head head;
+    struct machine_head head;
     enum conclave_code code = head_load(query->transaction, &head);
     *now_ms = query->log != NULL && query->log->now_ms > head.time_ms ? query->log->now_ms
                                                                       : head.time_ms;

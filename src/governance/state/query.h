@@ -12,7 +12,7 @@
 struct query {
     const struct schema_query *schema; /* its description */
     struct kv_transaction *transaction;
-    const struct model_log *log; /* NULL: bodies, rationales and origins are answered as nil */
+    const struct machine_log *log; /* NULL: bodies, rationales and origins are answered as nil */
     const msgpack_object *params;
     uint64_t applied_index;
     struct slice digest;

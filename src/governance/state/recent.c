@@ -44,7 +44,7 @@ static enum conclave_code change_keys(struct kv_transaction *transaction,
     return change(transaction, &key);
 }
 
-enum conclave_code recent_put(struct model_context *context, const struct recent_item *was,
+enum conclave_code recent_put(struct machine_context *context, const struct recent_item *was,
                               const struct recent_item *item)
 {
     ASSERT(was == NULL || was->list == item->list);
@@ -61,7 +61,7 @@ enum conclave_code recent_put(struct model_context *context, const struct recent
 enum conclave_code recent_exists(const struct query *query, bool *exists)
 {
     uint32_t version = 0;
-    enum conclave_code code = model_state_version(query->transaction, &version);
+    enum conclave_code code = machine_state_version(query->transaction, &version);
     *exists = version >= STATE_VERSION_4;
     return code;
 }

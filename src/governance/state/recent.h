@@ -33,7 +33,7 @@ struct recent_item {
 
 /* Moves an item in the index. `was` is the item before its change, or NULL if it is new. The ids
  * must not point into the store. Does nothing under versions 2 and 3. */
-enum conclave_code recent_put(struct model_context *context, const struct recent_item *was,
+enum conclave_code recent_put(struct machine_context *context, const struct recent_item *was,
                               const struct recent_item *item) MUST_USE;
 
 /* Sets `exists` to whether the version in force has the index. */

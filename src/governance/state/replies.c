@@ -29,7 +29,7 @@ static const char *const sentences_3[REFUSAL_COUNT] = {
 };
 
 /* Writes the sentence that state machine versions 2 and 3 store. */
-static enum conclave_code write_sentence_3(struct model_context *context,
+static enum conclave_code write_sentence_3(struct machine_context *context,
                                            char text[CODEC_ERROR_BYTES])
 {
     const struct refusal *refusal = &context->error.refusal;
@@ -55,7 +55,7 @@ static enum conclave_code write_sentence_3(struct model_context *context,
 }
 
 /* Writes the head of a refused command's reply, its code, and its sentence or details. */
-static enum conclave_code write_refusal(struct model_context *context, enum conclave_code decided)
+static enum conclave_code write_refusal(struct machine_context *context, enum conclave_code decided)
 {
     char sentence[CODEC_ERROR_BYTES];
     struct buffer *reply = &context->reply;
@@ -79,7 +79,7 @@ static enum conclave_code write_refusal(struct model_context *context, enum conc
     return CONCLAVE_OK;
 }
 
-enum conclave_code reply_pack(struct model_context *context, enum conclave_code decided)
+enum conclave_code reply_pack(struct machine_context *context, enum conclave_code decided)
 {
     struct buffer *reply = &context->reply;
     enum conclave_code code = CONCLAVE_OK;
@@ -136,7 +136,7 @@ enum conclave_code reply_load(struct kv_transaction *transaction, struct slice n
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code reply_save(struct model_context *context, const struct command *command,
+enum conclave_code reply_save(struct machine_context *context, const struct command *command,
                               const uint8_t hash[REPLY_HASH_BYTES], enum conclave_code reply_code)
 {
     struct key key;
@@ -153,7 +153,7 @@ enum conclave_code reply_save(struct model_context *context, const struct comman
 }
 
 /* Drops the replies that one batch made. */
-static enum conclave_code drop_batch(struct model_context *context, struct slice keys)
+static enum conclave_code drop_batch(struct machine_context *context, struct slice keys)
 {
     for (size_t i = 0; i < keys.size; i += REPLY_KEY_BYTES) {
         struct key key;
@@ -167,7 +167,7 @@ static enum conclave_code drop_batch(struct model_context *context, struct slice
     return CONCLAVE_OK;
 }
 
-enum conclave_code replies_drop_old(struct model_context *context)
+enum conclave_code replies_drop_old(struct machine_context *context)
 {
     struct key prefix;
     key_begin(&prefix, KEY_REPLY_QUEUE);
@@ -211,7 +211,7 @@ enum conclave_code replies_drop_old(struct model_context *context)
     }
 }
 
-void batch_note_code(struct model_context *context, enum conclave_code decided)
+void batch_note_code(struct machine_context *context, enum conclave_code decided)
 {
     if (decided != CONCLAVE_OK) {
         encode_u32(&context->refusals, context->position);
@@ -221,7 +221,7 @@ void batch_note_code(struct model_context *context, enum conclave_code decided)
 }
 
 /* Writes the events that do not fit into the record BATCH. */
-static enum conclave_code save_more_events(struct model_context *context)
+static enum conclave_code save_more_events(struct machine_context *context)
 {
     const struct event_list *events = &context->events;
     enum conclave_code code = CONCLAVE_OK;
@@ -238,7 +238,7 @@ static enum conclave_code save_more_events(struct model_context *context)
     return code;
 }
 
-enum conclave_code batch_save(struct model_context *context, uint32_t count)
+enum conclave_code batch_save(struct machine_context *context, uint32_t count)
 {
     struct key key;
     bool has_events = context->head.state_version >= STATE_VERSION_4;
@@ -280,8 +280,8 @@ static bool decode_batch(struct decoder *decoder, uint8_t *version, uint32_t *co
     return (*version == BATCH_VERSION || *version == BATCH_WITH_EVENTS) && *refused <= *count;
 }
 
-enum conclave_code model_codes(struct kv_transaction *transaction, uint64_t index,
-                               enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
+enum conclave_code machine_codes(struct kv_transaction *transaction, uint64_t index,
+                                 enum conclave_code *codes, uint32_t codes_max, uint32_t *count)
 {
     ASSERT(codes != NULL || codes_max == 0);
     struct key key;

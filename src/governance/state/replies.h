@@ -39,22 +39,22 @@ enum conclave_code reply_load(struct kv_transaction *transaction, struct slice n
 
 /* Packs the reply to the current command into context->reply. From state machine version 4 on, a
  * refusal is packed as data, without a sentence. Returns NO_MEMORY on failure. */
-enum conclave_code reply_pack(struct model_context *context, enum conclave_code decided) MUST_USE;
+enum conclave_code reply_pack(struct machine_context *context, enum conclave_code decided) MUST_USE;
 
 /* Adds the packed reply, context->reply, to the table of replies. */
-enum conclave_code reply_save(struct model_context *context, const struct command *command,
+enum conclave_code reply_save(struct machine_context *context, const struct command *command,
                               const uint8_t hash[REPLY_HASH_BYTES], enum conclave_code reply_code)
     MUST_USE;
 
 /* Drops replies that are old enough. Runs once for each batch. */
-enum conclave_code replies_drop_old(struct model_context *context) MUST_USE;
+enum conclave_code replies_drop_old(struct machine_context *context) MUST_USE;
 
-/* Records how the current command was decided, for model_codes. */
-void batch_note_code(struct model_context *context, enum conclave_code decided);
+/* Records how the current command was decided, for machine_codes. */
+void batch_note_code(struct machine_context *context, enum conclave_code decided);
 
 /* Writes the codes of the batch's `count` commands, its events (from state machine version 4 on),
  * and the batch's part of REPLY_QUEUE. */
-enum conclave_code batch_save(struct model_context *context, uint32_t count) MUST_USE;
+enum conclave_code batch_save(struct machine_context *context, uint32_t count) MUST_USE;
 
 /* Starts to read the events in a record BATCH of state machine version 4 or later. `position` is
  * that of the first one. */

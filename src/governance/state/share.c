@@ -3,12 +3,12 @@
 
 #include "common/base/state_version.h"
 
-static bool has_shares(const struct model_context *context)
+static bool has_shares(const struct machine_context *context)
 {
     return context->head.state_version >= STATE_VERSION_5;
 }
 
-bool share_limits(const struct model_context *context, const struct command *command)
+bool share_limits(const struct machine_context *context, const struct command *command)
 {
     return has_shares(context) && (command->author_roles & ROLES_CHAIRS) == 0;
 }
@@ -46,7 +46,7 @@ enum conclave_code share_is_full(struct kv_transaction *transaction, const struc
     return code;
 }
 
-enum conclave_code share_add(struct model_context *context, const struct key *share)
+enum conclave_code share_add(struct machine_context *context, const struct key *share)
 {
     uint32_t count;
     if (!has_shares(context)) {
@@ -56,7 +56,7 @@ enum conclave_code share_add(struct model_context *context, const struct key *sh
     return code == CONCLAVE_OK ? store_put_u32(context->transaction, share, count + 1) : code;
 }
 
-enum conclave_code share_hold(struct model_context *context, const struct key *share,
+enum conclave_code share_hold(struct machine_context *context, const struct key *share,
                               const struct share_item *item)
 {
     struct key key;
@@ -68,7 +68,7 @@ enum conclave_code share_hold(struct model_context *context, const struct key *s
     return code == CONCLAVE_OK ? share_add(context, share) : code;
 }
 
-enum conclave_code share_release(struct model_context *context, const struct share_item *item)
+enum conclave_code share_release(struct machine_context *context, const struct share_item *item)
 {
     struct key key;
     struct key share = {.size = 0};

@@ -36,17 +36,17 @@ enum conclave_code share_is_full(struct kv_transaction *transaction, const struc
                                  uint32_t limit, bool *full) MUST_USE;
 
 /* Counts an item that never ends. */
-enum conclave_code share_add(struct model_context *context, const struct key *share) MUST_USE;
+enum conclave_code share_add(struct machine_context *context, const struct key *share) MUST_USE;
 
 /* Counts an item until it is released. No share may have the item yet. */
-enum conclave_code share_hold(struct model_context *context, const struct key *share,
+enum conclave_code share_hold(struct machine_context *context, const struct key *share,
                               const struct share_item *item) MUST_USE;
 
 /* Removes the item from its share. Does nothing if no share has it. */
-enum conclave_code share_release(struct model_context *context, const struct share_item *item)
+enum conclave_code share_release(struct machine_context *context, const struct share_item *item)
     MUST_USE;
 
 /* Returns whether shares limit the author of the command. They do not limit chairs. */
-bool share_limits(const struct model_context *context, const struct command *command);
+bool share_limits(const struct machine_context *context, const struct command *command);
 
 #endif

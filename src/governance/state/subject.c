@@ -72,7 +72,7 @@ enum conclave_code subject_exists(struct kv_transaction *transaction, const stru
     return store_has(transaction, &key, exists);
 }
 
-enum conclave_code subject_check(struct model_context *context, const char *field,
+enum conclave_code subject_check(struct machine_context *context, const char *field,
                                  struct slice reference, struct subject *subject)
 {
     if (!subject_parse(reference, subject)) {

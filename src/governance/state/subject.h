@@ -36,7 +36,7 @@ enum conclave_code subject_exists(struct kv_transaction *transaction, const stru
 
 /* Reads a reference in a command. Refuses an invalid form, and a subject that does not exist.
  * `field` is the name in the refusal. */
-enum conclave_code subject_check(struct model_context *context, const char *field,
+enum conclave_code subject_check(struct machine_context *context, const char *field,
                                  struct slice reference, struct subject *subject) MUST_USE;
 
 #endif

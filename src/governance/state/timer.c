@@ -20,7 +20,7 @@ static void timer_key(struct key *key, const struct timer *timer)
     key_u32(key, timer->number);
 }
 
-enum conclave_code timer_set(struct model_context *context, uint64_t due_ms, enum timer_kind kind,
+enum conclave_code timer_set(struct machine_context *context, uint64_t due_ms, enum timer_kind kind,
                              uint32_t number)
 {
     ASSERT(context->head.state_version >= STATE_VERSION_4 && due_ms < UINT64_MAX);
@@ -30,8 +30,8 @@ enum conclave_code timer_set(struct model_context *context, uint64_t due_ms, enu
     return store_put_empty(context->transaction, &key);
 }
 
-enum conclave_code timer_clear(struct model_context *context, uint64_t due_ms, enum timer_kind kind,
-                               uint32_t number)
+enum conclave_code timer_clear(struct machine_context *context, uint64_t due_ms,
+                               enum timer_kind kind, uint32_t number)
 {
     ASSERT(due_ms < UINT64_MAX);
     const struct timer timer = {.run_ms = due_ms + 1, .kind = (uint8_t)kind, .number = number};
@@ -94,7 +94,7 @@ enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code call_handler(struct model_context *context, const struct timer *timer)
+static enum conclave_code call_handler(struct machine_context *context, const struct timer *timer)
 {
     switch (timer->kind) {
 #define CALL_HANDLER(kind_, function_) \
@@ -107,7 +107,7 @@ static enum conclave_code call_handler(struct model_context *context, const stru
     }
 }
 
-enum conclave_code timer_run_due(struct model_context *context, uint32_t max, uint32_t *ran)
+enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
 {
     struct scan scan;
     struct timer timer;

@@ -18,7 +18,7 @@ enum timer_kind {
 
 /* The handlers, which the state machine calls when a timer is due:
  *
- *     enum conclave_code track_timer_step(struct model_context *context, uint32_t number);
+ *     enum conclave_code track_timer_step(struct machine_context *context, uint32_t number);
  *
  * The timer is removed before the call. The handler may set and clear timers, and must do nothing
  * if it does not know the number. Failures (store_failed) end the batch. A refusal has no effect
@@ -31,12 +31,12 @@ enum timer_kind {
 /* Sets a timer. It is due as soon as log time is past `due_ms`, as the deadline of a poll is: what
  * happens at `due_ms` is still in time. Each combination of time, kind and number is one timer;
  * setting it again changes nothing. */
-enum conclave_code timer_set(struct model_context *context, uint64_t due_ms, enum timer_kind kind,
+enum conclave_code timer_set(struct machine_context *context, uint64_t due_ms, enum timer_kind kind,
                              uint32_t number) MUST_USE;
 
 /* Removes a timer. Does nothing if it is not set, such as one whose handler is running. */
-enum conclave_code timer_clear(struct model_context *context, uint64_t due_ms, enum timer_kind kind,
-                               uint32_t number) MUST_USE;
+enum conclave_code timer_clear(struct machine_context *context, uint64_t due_ms,
+                               enum timer_kind kind, uint32_t number) MUST_USE;
 
 /* Reads the log time at which the next timer is due. NOT_FOUND if there is none. */
 enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_ms) MUST_USE;
@@ -47,11 +47,11 @@ enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t 
 
 /* Runs the timers that are due at the log time of the batch, earliest first, at most `max` of them.
  * Sets `ran` to their number. Returns only failures. */
-enum conclave_code timer_run_due(struct model_context *context, uint32_t max, uint32_t *ran)
+enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
     MUST_USE;
 
 #define DECLARE_TIMER_HANDLER(kind_, function_) \
-    enum conclave_code function_(struct model_context *context, uint32_t number) MUST_USE;
+    enum conclave_code function_(struct machine_context *context, uint32_t number) MUST_USE;
 TIMER_HANDLERS(DECLARE_TIMER_HANDLER)
 #undef DECLARE_TIMER_HANDLER
 

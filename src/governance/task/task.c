@@ -249,7 +249,7 @@ static enum conclave_code move_due(struct kv_transaction *transaction, struct sl
 }
 
 /* Updates the counts and the earliest deadline of the subject. Call this after write_places. */
-static enum conclave_code save_subject(struct model_context *context, const struct task *was,
+static enum conclave_code save_subject(struct machine_context *context, const struct task *was,
                                        const struct task *task)
 {
     struct task_subject before;
@@ -291,7 +291,7 @@ enum conclave_code task_next_number(struct kv_transaction *transaction, uint32_t
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code save_change(struct model_context *context, const struct task *task,
+static enum conclave_code save_change(struct machine_context *context, const struct task *task,
                                       uint32_t author)
 {
     const struct task_change change = {.author = author,
@@ -317,8 +317,8 @@ static struct recent_item recent_item_of(const struct task *task)
                                 .number = task->number};
 }
 
-enum conclave_code task_save(struct model_context *context, uint32_t author, const struct task *was,
-                             const struct task *task)
+enum conclave_code task_save(struct machine_context *context, uint32_t author,
+                             const struct task *was, const struct task *task)
 {
     struct key key;
     ASSERT(task->number > 0 && task->changes > 0 && (was == NULL || was->number == task->number));

@@ -21,7 +21,7 @@ static enum conclave_code has_unfinished(struct kv_transaction *transaction, uin
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code task_update_abandoned(struct model_context *context, uint32_t owner)
+enum conclave_code task_update_abandoned(struct machine_context *context, uint32_t owner)
 {
     struct member member;
     struct key key;

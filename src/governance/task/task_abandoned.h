@@ -7,6 +7,6 @@
 
 /* Updates the index of abandoned tasks. Call it after a change of the member's status, or of a task
  * that the member owns or owned. Writes nothing if the member has no tasks. */
-enum conclave_code task_update_abandoned(struct model_context *context, uint32_t owner) MUST_USE;
+enum conclave_code task_update_abandoned(struct machine_context *context, uint32_t owner) MUST_USE;
 
 #endif

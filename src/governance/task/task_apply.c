@@ -13,8 +13,9 @@
 
 /* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. Unless
  * the command's author manages the tasks of the subject, refuses everybody but the author. */
-static enum conclave_code check_owner(struct model_context *context, const struct command *command,
-                                      struct slice id, bool manages, uint32_t *owner)
+static enum conclave_code check_owner(struct machine_context *context,
+                                      const struct command *command, struct slice id, bool manages,
+                                      uint32_t *owner)
 {
     struct buffer record;
     struct member member;
@@ -32,7 +33,7 @@ static enum conclave_code check_owner(struct model_context *context, const struc
     return code;
 }
 
-static enum conclave_code check_due(struct model_context *context, uint64_t due_ms)
+static enum conclave_code check_due(struct machine_context *context, uint64_t due_ms)
 {
     if (due_ms > context->head.time_ms) {
         return CONCLAVE_OK;
@@ -43,7 +44,8 @@ static enum conclave_code check_due(struct model_context *context, uint64_t due_
 /* --- task.add --- */
 
 /* Refuses a task on a decision that did not pass. */
-static enum conclave_code check_passed(struct model_context *context, const struct subject *subject)
+static enum conclave_code check_passed(struct machine_context *context,
+                                       const struct subject *subject)
 {
     struct slice poll;
     struct slice question;
@@ -61,7 +63,7 @@ static enum conclave_code check_passed(struct model_context *context, const stru
                         .state = slice_of_text(tally_outcome_name(decision.verdict.outcome)));
 }
 
-static enum conclave_code check_subject(struct model_context *context, struct slice on,
+static enum conclave_code check_subject(struct machine_context *context, struct slice on,
                                         struct subject *subject)
 {
     struct task_counts counts;
@@ -81,7 +83,7 @@ static enum conclave_code check_subject(struct model_context *context, struct sl
     return code;
 }
 
-static enum conclave_code insert(struct model_context *context, const struct command *command,
+static enum conclave_code insert(struct machine_context *context, const struct command *command,
                                  const struct task_add_body *body, uint32_t owner)
 {
     struct task task = {.on = body->on,
@@ -115,7 +117,7 @@ static enum conclave_code insert(struct model_context *context, const struct com
     return event_emit(context, "task.added", &event);
 }
 
-enum conclave_code task_apply_add(struct model_context *context, const struct command *command)
+enum conclave_code task_apply_add(struct machine_context *context, const struct command *command)
 {
     struct task_add_body body = {0};
     struct subject subject;
@@ -141,8 +143,9 @@ enum conclave_code task_apply_add(struct model_context *context, const struct co
 
 /* Refuses a command by a member who may not change the task. Sets `manages` if they may also give
  * it to another member. */
-static enum conclave_code check_author(struct model_context *context, const struct command *command,
-                                       const struct task *task, bool *manages)
+static enum conclave_code check_author(struct machine_context *context,
+                                       const struct command *command, const struct task *task,
+                                       bool *manages)
 {
     struct subject subject;
     struct member owner;
@@ -161,7 +164,8 @@ static enum conclave_code check_author(struct model_context *context, const stru
 
 /* Returns whether the command finishes the task and changes nothing else. From version 5 on no
  * limit prevents this, so that a task can always leave the to-do list. */
-static bool only_finishes(const struct model_context *context, const struct task_update_body *body)
+static bool only_finishes(const struct machine_context *context,
+                          const struct task_update_body *body)
 {
     return context->head.state_version >= STATE_VERSION_5 && body->status.data != NULL &&
            task_is_finished(task_status_from_name(body->status)) && body->title.data == NULL &&
@@ -169,7 +173,7 @@ static bool only_finishes(const struct model_context *context, const struct task
 }
 
 /* Sets the fields of `task` that the command changes. */
-static enum conclave_code change(struct model_context *context, const struct command *command,
+static enum conclave_code change(struct machine_context *context, const struct command *command,
                                  const struct task_update_body *body, bool manages,
                                  struct task *task)
 {
@@ -203,8 +207,8 @@ static enum conclave_code change(struct model_context *context, const struct com
     return code;
 }
 
-static enum conclave_code emit_changed(struct model_context *context, const struct command *command,
-                                       const struct task *task)
+static enum conclave_code emit_changed(struct machine_context *context,
+                                       const struct command *command, const struct task *task)
 {
     struct member owner;
     enum conclave_code code = member_load(context->transaction, task->owner, &owner);
@@ -223,7 +227,7 @@ static enum conclave_code emit_changed(struct model_context *context, const stru
 }
 
 /* Reports to the tracks of the subject's proposals that the task was finished. */
-static enum conclave_code report_finished(struct model_context *context, const struct task *task)
+static enum conclave_code report_finished(struct machine_context *context, const struct task *task)
 {
     struct subject subject;
     struct task_proposals proposals;
@@ -237,7 +241,7 @@ static enum conclave_code report_finished(struct model_context *context, const s
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code update(struct model_context *context, const struct command *command,
+static enum conclave_code update(struct machine_context *context, const struct command *command,
                                  const struct task_update_body *body, struct buffer *copy)
 {
     struct task was;
@@ -267,7 +271,7 @@ static enum conclave_code update(struct model_context *context, const struct com
                                                                 : code;
 }
 
-enum conclave_code task_apply_update(struct model_context *context, const struct command *command)
+enum conclave_code task_apply_update(struct machine_context *context, const struct command *command)
 {
     struct task_update_body body = {0};
     struct buffer copy;

@@ -70,8 +70,8 @@ enum conclave_code task_next_number(struct kv_transaction *transaction, uint32_t
 /* Writes a task, its latest change, its places in the indexes and the state of its subject.
  * `author` made the change. `was` is the task before it, or NULL if the task is new. No slice may
  * point into the store. */
-enum conclave_code task_save(struct model_context *context, uint32_t author, const struct task *was,
-                             const struct task *task) MUST_USE;
+enum conclave_code task_save(struct machine_context *context, uint32_t author,
+                             const struct task *was, const struct task *task) MUST_USE;
 
 /* Starts a TASK_ORDER key: subject, 0, owner. task_place_append adds the rest: finished, deadline,
  * task. Each task has four such keys, so that lists by subject, by owner, by both and of all tasks

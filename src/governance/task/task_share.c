@@ -5,8 +5,9 @@
 #include "governance/state/share.h"
 
 /* Sets `share` to the author's share of the subject's tasks, and refuses a task beyond it. */
-static enum conclave_code check_added(struct model_context *context, const struct command *command,
-                                      const struct task *task, struct key *share)
+static enum conclave_code check_added(struct machine_context *context,
+                                      const struct command *command, const struct task *task,
+                                      struct key *share)
 {
     const uint32_t unreserved = LIMIT_SUBJECT_TASKS - LIMIT_CHAIRS_SUBJECT_TASKS;
     struct task_counts counts;
@@ -26,7 +27,7 @@ static enum conclave_code check_added(struct model_context *context, const struc
 }
 
 /* Sets `share` to the author's share of the task's changes, and refuses a change beyond it. */
-static enum conclave_code check_changed(struct model_context *context,
+static enum conclave_code check_changed(struct machine_context *context,
                                         const struct command *command, const struct task *task,
                                         struct key *share)
 {
@@ -41,8 +42,9 @@ static enum conclave_code check_changed(struct model_context *context,
 }
 
 /* Sets `share` to the author's share of the owner's tasks, and refuses a task beyond it. */
-static enum conclave_code check_given(struct model_context *context, const struct command *command,
-                                      const struct task *task, struct key *share)
+static enum conclave_code check_given(struct machine_context *context,
+                                      const struct command *command, const struct task *task,
+                                      struct key *share)
 {
     struct member owner;
     bool full;
@@ -59,7 +61,7 @@ static enum conclave_code check_given(struct model_context *context, const struc
                                : code;
 }
 
-enum conclave_code task_share_take(struct model_context *context, const struct command *command,
+enum conclave_code task_share_take(struct machine_context *context, const struct command *command,
                                    const struct task *was, const struct task *task,
                                    bool only_finishes)
 {

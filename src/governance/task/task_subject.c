@@ -82,7 +82,7 @@ enum conclave_code task_subject_is_author(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-enum conclave_code task_subject_managed(struct model_context *context,
+enum conclave_code task_subject_managed(struct machine_context *context,
                                         const struct command *command,
                                         const struct subject *subject, bool *may)
 {

@@ -24,7 +24,7 @@ enum conclave_code task_subject_is_author(struct kv_transaction *transaction,
 
 /* Sets `may` to whether the command's author may manage all tasks of the subject. Chairs may. The
  * author of the subject's only proposal may, too, but not as an applicant. */
-enum conclave_code task_subject_managed(struct model_context *context,
+enum conclave_code task_subject_managed(struct machine_context *context,
                                         const struct command *command,
                                         const struct subject *subject, bool *may) MUST_USE;
 

@@ -6,7 +6,7 @@
 #include "governance/track/travel_step.h"
 
 /* Refuses an application if its author is not an applicant, or has another open application. */
-static enum conclave_code check_application(struct model_context *context,
+static enum conclave_code check_application(struct machine_context *context,
                                             const struct command *command, struct slice track)
 {
     struct scan scan;
@@ -24,7 +24,8 @@ static enum conclave_code check_application(struct model_context *context,
 
 /* Refuses a proposal on a track if its author has too many there. Each one can cause an open poll,
  * a timer, and an item in the to-do lists of others. */
-static enum conclave_code check_share(struct model_context *context, const struct command *command)
+static enum conclave_code check_share(struct machine_context *context,
+                                      const struct command *command)
 {
     struct key share;
     bool full = false;
@@ -40,8 +41,9 @@ static enum conclave_code check_share(struct model_context *context, const struc
                 : code;
 }
 
-enum conclave_code travel_check_submit(struct model_context *context, const struct command *command,
-                                       struct slice category, struct slice track)
+enum conclave_code travel_check_submit(struct machine_context *context,
+                                       const struct command *command, struct slice category,
+                                       struct slice track)
 {
     struct track_version version;
     enum conclave_code code = CONCLAVE_OK;

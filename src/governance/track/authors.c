@@ -1,7 +1,7 @@
 /* See authors.h. */
 #include "governance/track/authors.h"
 
-enum conclave_code former_author_add(struct model_context *context, uint32_t proposal,
+enum conclave_code former_author_add(struct machine_context *context, uint32_t proposal,
                                      uint32_t member)
 {
     struct key key;

@@ -6,7 +6,7 @@
 #include "governance/state/context.h"
 
 /* Adds a former author. */
-enum conclave_code former_author_add(struct model_context *context, uint32_t proposal,
+enum conclave_code former_author_add(struct machine_context *context, uint32_t proposal,
                                      uint32_t member) MUST_USE;
 
 /* Sets `is` to whether the member is a former author of the proposal. */

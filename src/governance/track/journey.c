@@ -136,7 +136,7 @@ static void entry_key(struct key *key, enum journey_list list, const struct jour
 }
 
 /* Puts the journey into the lists with these bits, and removes it from the others. */
-static enum conclave_code update_lists(struct model_context *context, struct journey *journey,
+static enum conclave_code update_lists(struct machine_context *context, struct journey *journey,
                                        uint8_t lists)
 {
     enum conclave_code code = CONCLAVE_OK;
@@ -155,7 +155,7 @@ static enum conclave_code update_lists(struct model_context *context, struct jou
     return code;
 }
 
-enum conclave_code journey_save(struct model_context *context, struct journey *journey)
+enum conclave_code journey_save(struct machine_context *context, struct journey *journey)
 {
     enum conclave_code code = update_lists(context, journey, lists_of(journey));
     if (code != CONCLAVE_OK) {
@@ -167,7 +167,7 @@ enum conclave_code journey_save(struct model_context *context, struct journey *j
     return store_put(context->transaction, &key, &context->record);
 }
 
-enum conclave_code journey_transfer(struct model_context *context, struct journey *journey,
+enum conclave_code journey_transfer(struct machine_context *context, struct journey *journey,
                                     uint32_t author)
 {
     enum conclave_code code = update_lists(context, journey, 0);
@@ -175,8 +175,8 @@ enum conclave_code journey_transfer(struct model_context *context, struct journe
     return code == CONCLAVE_OK ? journey_save(context, journey) : code;
 }
 
-enum conclave_code past_step_save(struct model_context *context, uint32_t proposal, uint32_t number,
-                                  const struct past_step *past)
+enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,
+                                  uint32_t number, const struct past_step *past)
 {
     struct key key;
     past_step_encode(record_begin(context, PAST_STEP_VERSION), past);

@@ -98,15 +98,15 @@ enum conclave_code journey_load(struct kv_transaction *transaction, uint32_t pro
                                 struct buffer *copy, struct journey *journey) MUST_USE;
 
 /* Writes the journey, and updates the lists. The slices must not point into the store. */
-enum conclave_code journey_save(struct model_context *context, struct journey *journey) MUST_USE;
+enum conclave_code journey_save(struct machine_context *context, struct journey *journey) MUST_USE;
 
 /* Gives the journey another author, and saves it. */
-enum conclave_code journey_transfer(struct model_context *context, struct journey *journey,
+enum conclave_code journey_transfer(struct machine_context *context, struct journey *journey,
                                     uint32_t author) MUST_USE;
 
 /* Write and read a step that has ended. `number` is its place in the history, from 1. */
-enum conclave_code past_step_save(struct model_context *context, uint32_t proposal, uint32_t number,
-                                  const struct past_step *past) MUST_USE;
+enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,
+                                  uint32_t number, const struct past_step *past) MUST_USE;
 enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t proposal,
                                   uint32_t number, struct past_step *past) MUST_USE;
 

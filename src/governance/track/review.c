@@ -44,7 +44,7 @@ enum conclave_code review_read(struct slice value, struct review *review)
 }
 
 /* Loads the proposal that a command names, and its journey. Refuses a proposal without steps. */
-static enum conclave_code open_named(struct travel *travel, struct model_context *context,
+static enum conclave_code open_named(struct travel *travel, struct machine_context *context,
                                      struct slice id, struct proposal *proposal)
 {
     enum conclave_code code = proposal_load(context->transaction, id, proposal);
@@ -66,7 +66,7 @@ static enum conclave_code open_named(struct travel *travel, struct model_context
 static enum conclave_code check_reviewer(const struct travel *travel, const struct command *command,
                                          const struct proposal *proposal)
 {
-    struct model_context *context = travel->context;
+    struct machine_context *context = travel->context;
     const struct journey *journey = &travel->journey;
     struct member member;
     if (MUTANT(220) && journey->state == JOURNEY_RETURNED &&
@@ -102,7 +102,7 @@ static enum conclave_code check_reviewer(const struct travel *travel, const stru
     return code;
 }
 
-static enum conclave_code check_review(struct model_context *context,
+static enum conclave_code check_review(struct machine_context *context,
                                        const struct proposal_review_body *body,
                                        const struct proposal *proposal, struct review *review)
 {
@@ -162,7 +162,7 @@ enum conclave_code review_drop(struct travel *travel, uint32_t member)
 static enum conclave_code store_review(struct travel *travel, uint32_t member,
                                        const struct review *review)
 {
-    struct model_context *context = travel->context;
+    struct machine_context *context = travel->context;
     struct journey *journey = &travel->journey;
     struct key key;
     review_key(&key, journey->number, journey->round, member);
@@ -231,7 +231,7 @@ static void write_result(struct travel *travel, const struct journey *counted)
 static enum conclave_code apply_review(struct travel *travel, const struct command *command,
                                        struct review *review)
 {
-    struct model_context *context = travel->context;
+    struct machine_context *context = travel->context;
     review->step = travel->journey.step;
     review->time_ms = context->head.time_ms;
     review->index = context->index;
@@ -248,7 +248,7 @@ static enum conclave_code apply_review(struct travel *travel, const struct comma
     return code;
 }
 
-enum conclave_code proposal_apply_review(struct model_context *context,
+enum conclave_code proposal_apply_review(struct machine_context *context,
                                          const struct command *command)
 {
     struct proposal_review_body body = {0};
@@ -275,7 +275,8 @@ enum conclave_code proposal_apply_review(struct model_context *context,
 
 /* --- proposal.move --- */
 
-static enum conclave_code check_move(struct model_context *context, const struct proposal *proposal)
+static enum conclave_code check_move(struct machine_context *context,
+                                     const struct proposal *proposal)
 {
     if (proposal->stage == PROPOSAL_WITHDRAWN) {
         return refuse(context, REFUSAL_MOVE_WITHDRAWN, .proposal = proposal->id);
@@ -287,7 +288,8 @@ static enum conclave_code check_move(struct model_context *context, const struct
     return CONCLAVE_OK;
 }
 
-enum conclave_code proposal_apply_move(struct model_context *context, const struct command *command)
+enum conclave_code proposal_apply_move(struct machine_context *context,
+                                       const struct command *command)
 {
     struct proposal_move_body body = {0};
     struct travel travel;

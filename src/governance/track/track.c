@@ -143,8 +143,9 @@ static const struct {
     {work_fields, COUNT_OF(work_fields), "within"},
 };
 
-static enum conclave_code check_number(struct model_context *context, const struct track_step *step,
-                                       const char *field, uint64_t number, uint64_t least)
+static enum conclave_code check_number(struct machine_context *context,
+                                       const struct track_step *step, const char *field,
+                                       uint64_t number, uint64_t least)
 {
     if (number >= least && number <= LIMIT_APPROVALS) {
         return CONCLAVE_OK;
@@ -153,7 +154,7 @@ static enum conclave_code check_number(struct model_context *context, const stru
                   .got = number, .least = least, .limit = LIMIT_APPROVALS);
 }
 
-static enum conclave_code check_time(struct model_context *context, const struct track_step *step,
+static enum conclave_code check_time(struct machine_context *context, const struct track_step *step,
                                      const char *field, uint64_t time_ms)
 {
     if (time_ms >= 1 && time_ms <= LIMIT_STEP_MS) {
@@ -163,7 +164,7 @@ static enum conclave_code check_time(struct model_context *context, const struct
                   .got_ms = time_ms, .limit_ms = LIMIT_STEP_MS);
 }
 
-static enum conclave_code take_review(struct model_context *context, const struct step_map *map,
+static enum conclave_code take_review(struct machine_context *context, const struct step_map *map,
                                       struct track_step *step)
 {
     if (!envelope_label_valid(map->by)) {
@@ -181,8 +182,8 @@ static enum conclave_code take_review(struct model_context *context, const struc
     return code;
 }
 
-static enum conclave_code take_discussion(struct model_context *context, const struct step_map *map,
-                                          struct track_step *step)
+static enum conclave_code take_discussion(struct machine_context *context,
+                                          const struct step_map *map, struct track_step *step)
 {
     step->at_least_ms = map->at_least_ms;
     if (map->at_least_ms > map->within_ms) {
@@ -193,8 +194,8 @@ static enum conclave_code take_discussion(struct model_context *context, const s
 }
 
 /* Refuses a policy that does not exist, or that cannot decide about a single proposal. */
-static enum conclave_code check_policy(struct model_context *context, const struct track_step *step,
-                                       struct slice policy)
+static enum conclave_code check_policy(struct machine_context *context,
+                                       const struct track_step *step, struct slice policy)
 {
     struct policy_version found;
     enum conclave_code code = policy_load(context->transaction, policy, 0, &found);
@@ -206,7 +207,7 @@ static enum conclave_code check_policy(struct model_context *context, const stru
                : code;
 }
 
-static enum conclave_code take_policies(struct model_context *context, const msgpack_object *map,
+static enum conclave_code take_policies(struct machine_context *context, const msgpack_object *map,
                                         struct track_step *step)
 {
     if (map->via.map.size > LIMIT_STEP_POLICIES) {
@@ -234,7 +235,7 @@ static enum conclave_code take_policies(struct model_context *context, const msg
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_vote(struct model_context *context, const struct step_map *map,
+static enum conclave_code take_vote(struct machine_context *context, const struct step_map *map,
                                     struct track_step *step)
 {
     enum conclave_code code = check_policy(context, step, map->policy);
@@ -254,7 +255,7 @@ static enum conclave_code take_vote(struct model_context *context, const struct 
                : code;
 }
 
-static enum conclave_code take_work(struct model_context *context, const struct step_map *map,
+static enum conclave_code take_work(struct machine_context *context, const struct step_map *map,
                                     struct track_step *step)
 {
     step->report_ms = map->report_ms;
@@ -268,7 +269,8 @@ static enum conclave_code take_work(struct model_context *context, const struct 
 }
 
 /* Decodes a step's map. In a refusal, names the step: the field is "step 2: within". */
-static enum conclave_code decode_fields(struct model_context *context, const msgpack_object *object,
+static enum conclave_code decode_fields(struct machine_context *context,
+                                        const msgpack_object *object,
                                         const struct codec_field *fields, size_t count, bool strict,
                                         uint32_t number, struct step_map *map)
 {
@@ -299,7 +301,7 @@ static enum conclave_code decode_fields(struct model_context *context, const msg
 }
 
 /* Decodes a step's map by the fields of its kind, and checks its name. */
-static enum conclave_code decode_step(struct model_context *context, const msgpack_object *object,
+static enum conclave_code decode_step(struct machine_context *context, const msgpack_object *object,
                                       const struct track *track, struct step_map *map, int *kind)
 {
     uint32_t number = track->step_count + 1;
@@ -323,7 +325,7 @@ static enum conclave_code decode_step(struct model_context *context, const msgpa
                          number, map);
 }
 
-static enum conclave_code parse_step(struct model_context *context, const msgpack_object *object,
+static enum conclave_code parse_step(struct machine_context *context, const msgpack_object *object,
                                      struct track *track)
 {
     struct step_map map = {.late = slice_of_text(late_names[LATE_REMIND - 1])};
@@ -371,7 +373,7 @@ struct track_map {
     const msgpack_object *steps;
 };
 
-static enum conclave_code parse_categories(struct model_context *context,
+static enum conclave_code parse_categories(struct machine_context *context,
                                            const msgpack_object *array, struct track *track)
 {
     for (uint32_t i = 0; i < array->via.array.size; i++) {
@@ -394,7 +396,7 @@ static enum conclave_code parse_categories(struct model_context *context,
     return CONCLAVE_OK;
 }
 
-enum conclave_code track_parse(struct model_context *context, const msgpack_object *map,
+enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,
                                struct track *track)
 {
     static const struct codec_field fields[] = {

@@ -87,7 +87,7 @@ const char *step_late_name(enum step_late late);
 
 /* Reads a track map. Refuses it if its form is wrong, or if a proposal could never reach the end of
  * the track. */
-enum conclave_code track_parse(struct model_context *context, const msgpack_object *map,
+enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,
                                struct track *track) MUST_USE;
 
 /* Writes the track as a map, including defaults. track_parse reads the same track from it. */

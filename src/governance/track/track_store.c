@@ -54,7 +54,7 @@ enum conclave_code track_of_category(struct kv_transaction *transaction, struct 
 }
 
 /* Refuses a category that another track lists. */
-static enum conclave_code check_categories(struct model_context *context, struct slice id,
+static enum conclave_code check_categories(struct machine_context *context, struct slice id,
                                            const struct track *track)
 {
     for (uint32_t i = 0; i < track->category_count; i++) {
@@ -73,7 +73,7 @@ static enum conclave_code check_categories(struct model_context *context, struct
 }
 
 /* Replaces the categories of the version before by those of the new one. */
-static enum conclave_code write_categories(struct model_context *context, struct slice id,
+static enum conclave_code write_categories(struct machine_context *context, struct slice id,
                                            const struct track *before, const struct track *track)
 {
     struct key key;
@@ -92,7 +92,7 @@ static enum conclave_code write_categories(struct model_context *context, struct
 }
 
 /* Writes a version of a track that has passed all checks, and sends the event. */
-static enum conclave_code write_version(struct model_context *context, struct slice id,
+static enum conclave_code write_version(struct machine_context *context, struct slice id,
                                         const struct track_version *version)
 {
     struct key key;
@@ -116,7 +116,7 @@ static enum conclave_code write_version(struct model_context *context, struct sl
 }
 
 /* Stores the next version of a track. */
-static enum conclave_code insert(struct model_context *context, struct slice id,
+static enum conclave_code insert(struct machine_context *context, struct slice id,
                                  struct track_version *version)
 {
     struct track_version before = {0};
@@ -145,7 +145,7 @@ static enum conclave_code insert(struct model_context *context, struct slice id,
     return code;
 }
 
-enum conclave_code track_apply_put(struct model_context *context, const struct command *command)
+enum conclave_code track_apply_put(struct machine_context *context, const struct command *command)
 {
     struct track_put_body body = {0};
     struct track_version version = {.author = command->envelope->author};
@@ -167,7 +167,7 @@ enum conclave_code track_apply_put(struct model_context *context, const struct c
     return code;
 }
 
-enum conclave_code track_begin_presets(struct model_context *context, struct slice author)
+enum conclave_code track_begin_presets(struct machine_context *context, struct slice author)
 {
     size_t count;
     const struct track_preset *presets = track_presets(&count);

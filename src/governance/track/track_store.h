@@ -23,6 +23,7 @@ enum conclave_code track_of_category(struct kv_transaction *transaction, struct 
                                      struct slice *id) MUST_USE;
 
 /* Stores the presets when STATE_VERSION_4 comes into force. */
-enum conclave_code track_begin_presets(struct model_context *context, struct slice author) MUST_USE;
+enum conclave_code track_begin_presets(struct machine_context *context, struct slice author)
+    MUST_USE;
 
 #endif

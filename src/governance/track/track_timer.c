@@ -72,7 +72,7 @@ static enum conclave_code handle(struct travel *travel)
     return code == CONCLAVE_OK && !moved ? journey_save(travel->context, journey) : code;
 }
 
-enum conclave_code track_timer_step(struct model_context *context, uint32_t number)
+enum conclave_code track_timer_step(struct machine_context *context, uint32_t number)
 {
     struct travel travel;
     enum conclave_code code = travel_open(&travel, context, number);

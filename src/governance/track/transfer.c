@@ -5,7 +5,7 @@
 #include "governance/track/travel.h"
 #include "governance/track/travel_step.h"
 
-enum conclave_code travel_check_transfer(struct model_context *context,
+enum conclave_code travel_check_transfer(struct machine_context *context,
                                          const struct proposal *proposal)
 {
     struct journey journey;
@@ -36,7 +36,7 @@ static enum conclave_code count_again(struct travel *travel)
     return code == CONCLAVE_OK && !enough ? travel_stuck(travel, STUCK_NO_REVIEWERS) : code;
 }
 
-enum conclave_code travel_transferred(struct model_context *context, uint32_t proposal,
+enum conclave_code travel_transferred(struct machine_context *context, uint32_t proposal,
                                       uint32_t author)
 {
     struct travel travel;

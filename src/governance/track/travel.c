@@ -8,7 +8,7 @@
 
 /* Counts a new journey for the member who submitted the proposal. A transfer does not move it to
  * the new author's share, because the new author is not asked. */
-static enum conclave_code hold_share(struct model_context *context, const struct journey *journey)
+static enum conclave_code hold_share(struct machine_context *context, const struct journey *journey)
 {
     struct key share;
     share_key(&share, SHARE_PROPOSALS, journey->author);
@@ -16,7 +16,7 @@ static enum conclave_code hold_share(struct model_context *context, const struct
                       &(struct share_item){.kind = SHARE_PROPOSALS, .number = journey->number});
 }
 
-enum conclave_code travel_begin(struct model_context *context, const struct proposal *proposal,
+enum conclave_code travel_begin(struct machine_context *context, const struct proposal *proposal,
                                 uint32_t author, struct slice track)
 {
     struct travel travel = {.context = context};
@@ -84,7 +84,7 @@ static enum conclave_code withdrawn(struct travel *travel)
 }
 
 /* Calls a function with the journey of a proposal, if it has one. */
-static enum conclave_code with_journey(struct model_context *context, uint32_t proposal,
+static enum conclave_code with_journey(struct machine_context *context, uint32_t proposal,
                                        enum conclave_code (*function)(struct travel *travel))
 {
     struct travel travel;
@@ -101,7 +101,7 @@ static enum conclave_code with_journey(struct model_context *context, uint32_t p
     return code;
 }
 
-enum conclave_code travel_check_category(struct model_context *context,
+enum conclave_code travel_check_category(struct machine_context *context,
                                          const struct proposal *proposal)
 {
     struct journey journey;
@@ -112,12 +112,12 @@ enum conclave_code travel_check_category(struct model_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code travel_revised(struct model_context *context, uint32_t proposal)
+enum conclave_code travel_revised(struct machine_context *context, uint32_t proposal)
 {
     return with_journey(context, proposal, revised);
 }
 
-enum conclave_code travel_withdrawn(struct model_context *context, uint32_t proposal)
+enum conclave_code travel_withdrawn(struct machine_context *context, uint32_t proposal)
 {
     return with_journey(context, proposal, withdrawn);
 }
@@ -193,7 +193,7 @@ static enum conclave_code cancelled(struct travel *travel)
     return undecided(travel, STUCK_CANCELLED);
 }
 
-enum conclave_code travel_decided(struct model_context *context, uint32_t proposal,
+enum conclave_code travel_decided(struct machine_context *context, uint32_t proposal,
                                   enum tally_outcome outcome)
 {
     switch (outcome) {
@@ -215,7 +215,7 @@ enum conclave_code travel_decided(struct model_context *context, uint32_t propos
 }
 
 /* Calls a function with the journey of the proposal with this id, if it has one. */
-static enum conclave_code with_journey_of(struct model_context *context, struct slice id,
+static enum conclave_code with_journey_of(struct machine_context *context, struct slice id,
                                           enum conclave_code (*function)(struct travel *travel))
 {
     struct proposal proposal;
@@ -238,7 +238,8 @@ static enum conclave_code task_finished(struct travel *travel)
     return travel->journey.kind == STEP_WORK ? travel_try(travel, &moved) : CONCLAVE_OK;
 }
 
-enum conclave_code travel_commented(struct model_context *context, struct slice id, uint32_t author)
+enum conclave_code travel_commented(struct machine_context *context, struct slice id,
+                                    uint32_t author)
 {
     struct proposal proposal;
     struct buffer copy;
@@ -257,12 +258,12 @@ enum conclave_code travel_commented(struct model_context *context, struct slice 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code travel_concern_ended(struct model_context *context, struct slice proposal)
+enum conclave_code travel_concern_ended(struct machine_context *context, struct slice proposal)
 {
     return with_journey_of(context, proposal, concern_ended);
 }
 
-enum conclave_code travel_task_finished(struct model_context *context, struct slice proposal)
+enum conclave_code travel_task_finished(struct machine_context *context, struct slice proposal)
 {
     return with_journey_of(context, proposal, task_finished);
 }

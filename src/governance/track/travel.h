@@ -17,46 +17,47 @@ struct proposal;
 
 /* Refuses a new proposal if its track does not exist, or if the author may not submit proposals on
  * it. If `track` has no data, checks the track that lists the category. */
-enum conclave_code travel_check_submit(struct model_context *context, const struct command *command,
-                                       struct slice category, struct slice track) MUST_USE;
+enum conclave_code travel_check_submit(struct machine_context *context,
+                                       const struct command *command, struct slice category,
+                                       struct slice track) MUST_USE;
 
 /* Begins the journey of a new proposal by the member `author`. If `track` is empty, uses the track
  * that lists the proposal's category, or `direct` if there is none. */
-enum conclave_code travel_begin(struct model_context *context, const struct proposal *proposal,
+enum conclave_code travel_begin(struct machine_context *context, const struct proposal *proposal,
                                 uint32_t author, struct slice track) MUST_USE;
 
 /* Refuses a new category if the proposal has left the first step of its track, because the category
  * can change the policy of the vote. `proposal` must be in the store. */
-enum conclave_code travel_check_category(struct model_context *context,
+enum conclave_code travel_check_category(struct machine_context *context,
                                          const struct proposal *proposal) MUST_USE;
 
 /* Refuses to transfer an application, because its vote would admit the new author instead of the
  * applicant. `proposal` must be in the store. */
-enum conclave_code travel_check_transfer(struct model_context *context,
+enum conclave_code travel_check_transfer(struct machine_context *context,
                                          const struct proposal *proposal) MUST_USE;
 
 /* Reports that a proposal has another author. Reviews of it by the new author no longer count.
  * `author` is the new author's member number. */
-enum conclave_code travel_transferred(struct model_context *context, uint32_t proposal,
+enum conclave_code travel_transferred(struct machine_context *context, uint32_t proposal,
                                       uint32_t author) MUST_USE;
 
 /* Report that a proposal was revised or withdrawn, or that a poll about it has ended. The
  * proposal's record has been written. */
-enum conclave_code travel_revised(struct model_context *context, uint32_t proposal) MUST_USE;
-enum conclave_code travel_withdrawn(struct model_context *context, uint32_t proposal) MUST_USE;
-enum conclave_code travel_decided(struct model_context *context, uint32_t proposal,
+enum conclave_code travel_revised(struct machine_context *context, uint32_t proposal) MUST_USE;
+enum conclave_code travel_withdrawn(struct machine_context *context, uint32_t proposal) MUST_USE;
+enum conclave_code travel_decided(struct machine_context *context, uint32_t proposal,
                                   enum tally_outcome outcome) MUST_USE;
 
 /* Report that a concern about a proposal is no longer open, or that a task was finished on the
  * proposal or on a decision about it. `proposal` is its id. */
-enum conclave_code travel_concern_ended(struct model_context *context, struct slice proposal)
+enum conclave_code travel_concern_ended(struct machine_context *context, struct slice proposal)
     MUST_USE;
-enum conclave_code travel_task_finished(struct model_context *context, struct slice proposal)
+enum conclave_code travel_task_finished(struct machine_context *context, struct slice proposal)
     MUST_USE;
 
 /* Reports that a member has commented on a proposal. If the member is its author, and a report on
  * the work is due, the comment counts as the report. */
-enum conclave_code travel_commented(struct model_context *context, struct slice proposal,
+enum conclave_code travel_commented(struct machine_context *context, struct slice proposal,
                                     uint32_t author) MUST_USE;
 
 /* Writes the pairs `track` and `step` of a proposal in an answer. */

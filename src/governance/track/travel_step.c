@@ -9,7 +9,7 @@
 #include "governance/track/step_counts.h"
 #include "common/schema/track.h"
 
-enum conclave_code travel_open(struct travel *travel, struct model_context *context,
+enum conclave_code travel_open(struct travel *travel, struct machine_context *context,
                                uint32_t proposal)
 {
     *travel = (struct travel){.context = context};
@@ -90,7 +90,7 @@ enum conclave_code travel_set_timer(struct travel *travel)
 /* Writes the present step into the history, if it has not ended before. */
 static enum conclave_code end_step(struct travel *travel, const struct departure *departure)
 {
-    struct model_context *context = travel->context;
+    struct machine_context *context = travel->context;
     struct journey *journey = &travel->journey;
     bool moved = departure->end == END_MOVED;
     bool active = journey->state == JOURNEY_ACTIVE;

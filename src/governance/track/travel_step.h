@@ -16,7 +16,7 @@ struct travel_vote {
 /* A journey with its track. Both have their own copies of the records, so their slices stay valid
  * after writes. */
 struct travel {
-    struct model_context *context;
+    struct machine_context *context;
     struct buffer journey_bytes, track_bytes;
     struct journey journey;
     struct track_version version;
@@ -25,7 +25,7 @@ struct travel {
 
 /* Loads the journey of a proposal. Returns NOT_FOUND if it has none. The caller must call
  * travel_close after any result. */
-enum conclave_code travel_open(struct travel *travel, struct model_context *context,
+enum conclave_code travel_open(struct travel *travel, struct machine_context *context,
                                uint32_t proposal) MUST_USE;
 void travel_close(struct travel *travel);
 

@@ -13,7 +13,7 @@
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
 #include "governance/cluster/signers.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 /* Limits of one transaction, and of the transactions in one iteration of the event loop. */
 #define TRANSACTION_ENTRIES    64u
@@ -91,7 +91,7 @@ static void sink_begin(void *context, uint64_t time_ms, const struct batch *batc
 }
 
 /* Adds the leaf of a command. */
-static enum conclave_code add_leaf(struct applying *applying, const struct model_decided *decided,
+static enum conclave_code add_leaf(struct applying *applying, const struct machine_decided *decided,
                                    struct slice command)
 {
     uint8_t digest[LEAF_DIGEST_BYTES];
@@ -138,7 +138,7 @@ static enum conclave_code note_decision(struct applying *applying, struct slice 
     return CONCLAVE_OK;
 }
 
-static void sink_reply(void *context, const struct model_decided *decided)
+static void sink_reply(void *context, const struct machine_decided *decided)
 {
     struct applying *applying = context;
     ASSERT(decided->position < applying->batch->command_count);
@@ -159,7 +159,7 @@ static void sink_reply(void *context, const struct model_decided *decided)
     }
 }
 
-static bool sink_vouch(void *context, const struct model_signature *signature)
+static bool sink_vouch(void *context, const struct machine_signature *signature)
 {
     struct applying *applying = context;
     return signatures_vouch(applying->replica, applying->state.applied_index + 1, signature);
@@ -199,7 +199,7 @@ static enum conclave_code run_batch(void *context)
 {
     struct applying *applying = context;
     uint64_t index = applying->state.applied_index + 1;
-    const struct model_sink sink = {
+    const struct machine_sink sink = {
         .context = applying,
         .begin = sink_begin,
         .reply = sink_reply,
@@ -209,7 +209,7 @@ static enum conclave_code run_batch(void *context)
         .state_version_max = applying->replica->config.state_version_max};
     enum conclave_code rv = applying->warrant_index == 0 ? CONCLAVE_OK : amend(applying, index);
     if (rv == CONCLAVE_OK) {
-        rv = model_apply(&applying->digest.base, index, applying->data, &sink);
+        rv = machine_apply(&applying->digest.base, index, applying->data, &sink);
     }
     if (rv == CONCLAVE_OK) {
         rv = applying->failure;
@@ -355,9 +355,9 @@ err:
 
 enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction *transaction)
 {
-    enum conclave_code rv = model_times(transaction, &replica->times);
+    enum conclave_code rv = machine_times(transaction, &replica->times);
     if (rv == CONCLAVE_OK) {
-        rv = model_state_version(transaction, &replica->state_version);
+        rv = machine_state_version(transaction, &replica->state_version);
     }
     if (rv == CONCLAVE_OK &&
         replica->state_version > upgrade_runs(replica, replica->config.node_id)) {
@@ -372,7 +372,7 @@ enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction 
         return rv;
     }
     replica->signing.changed |= signers != replica->signing.number;
-    rv = model_next_due(transaction, &replica->next_due_ms);
+    rv = machine_next_due(transaction, &replica->next_due_ms);
     if (rv == CONCLAVE_NOT_FOUND) {
         replica->next_due_ms = UINT64_MAX;
         rv = CONCLAVE_OK;

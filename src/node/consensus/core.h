@@ -32,7 +32,7 @@
 #include "node/consensus/replica_metrics.h"
 #include "node/consensus/signature/signatures.h"
 #include "node/consensus/state.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "proof/record/tree.h"
 
 /* The forwarded attempts of a peer that have arrived: a sliding window over their numbers. It
@@ -100,9 +100,9 @@ struct replica {
     struct tree_append tree_append;
     /* when a follower applies the entries that it has collected; 0: none */
     uint64_t collect_ms;
-    struct model_times times; /* log time of the last entry */
-    uint32_t state_version;   /* version in force (common/base/state_version.h) */
-    uint64_t next_due_ms;     /* log time of the next poll deadline or timer; UINT64_MAX: none */
+    struct machine_times times; /* log time of the last entry */
+    uint32_t state_version;     /* version in force (common/base/state_version.h) */
+    uint64_t next_due_ms;       /* log time of the next poll deadline or timer; UINT64_MAX: none */
 
     struct halt halt;
 

@@ -8,7 +8,7 @@
  *
  * The happy path of a command is: replica_submit (on the leader, or forwarded to it) -> the open
  * batch -> one Raft entry, given to host->persist in parallel with AppendEntries -> a majority ->
- * model_apply -> host->decided. While a write is in progress, new commands collect for the next
+ * machine_apply -> host->decided. While a write is in progress, new commands collect for the next
  * batch.
  *
  * The failure modes are:
@@ -355,18 +355,18 @@ enum conclave_code replica_await_receipt(struct replica *replica, const msgpack_
                                          uint64_t token, uint64_t timeout_ms,
                                          struct codec_error *error) MUST_USE;
 
-/* Answers a query from the present state: model_query, log.read and record.*. For a linearizable
+/* Answers a query from the present state: machine_query, log.read and record.*. For a linearizable
  * answer call it after host->readable; for a stale read call it at any time. */
 enum conclave_code replica_query(struct replica *replica, struct slice method,
                                  const msgpack_object *params, struct buffer *answer,
                                  struct codec_error *error) MUST_USE;
 
-/* Looks up the author of a command, to decide whether to admit it: see model.h. */
-struct model_author;
+/* Looks up the author of a command, to decide whether to admit it: see machine.h. */
+struct machine_author;
 enum conclave_code replica_author(struct replica *replica, struct slice author,
-                                  struct model_author *out) MUST_USE;
+                                  struct machine_author *out) MUST_USE;
 
-/* model_reply, model_screen and model_reads_public, on the present state. */
+/* machine_reply, machine_screen and machine_reads_public, on the present state. */
 enum conclave_code replica_reply(struct replica *replica, struct slice author, struct slice nonce,
                                  struct slice envelope, struct buffer *reply) MUST_USE;
 enum conclave_code replica_screen(struct replica *replica, struct slice command,

@@ -8,7 +8,7 @@
 #include "node/consensus/checkpoint/checkpoint_kept.h"
 #include "node/consensus/raft/driver.h"
 #include "node/consensus/raft/log_scan.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 static enum conclave_code check_identity(struct replica *replica,
                                          struct replica_identity *identity_out)
@@ -36,8 +36,8 @@ static enum conclave_code check_identity(struct replica *replica,
 static enum conclave_code check_cluster(const struct replica *replica,
                                         struct kv_transaction *transaction, bool joined)
 {
-    struct model_founding founding;
-    enum conclave_code rv = model_founding(transaction, &founding);
+    struct machine_founding founding;
+    enum conclave_code rv = machine_founding(transaction, &founding);
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : rv;
     }

@@ -1,6 +1,6 @@
 /* The applied position of the state machine: one record in the key-value store, written in the same
  * transaction as the changes it describes. Its key starts with a zero byte, unlike all keys of the
- * model.
+ * state machine.
  */
 #ifndef CONSENSUS_STATE_H
 #define CONSENSUS_STATE_H

@@ -29,7 +29,7 @@
 #include "node/daemon/data_dir.h"
 #include "node/daemon/settings.h"
 #include "node/daemon/state_trust.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_archive.h"
 #include "node/log/log_journal.h"
@@ -230,10 +230,10 @@ static enum conclave_code read_state(struct archiving *archiving, uint64_t final
     }
     code = state_load(transaction, state);
     if (code == CONCLAVE_OK) {
-        code = model_state_version(transaction, &archiving->rules);
+        code = machine_state_version(transaction, &archiving->rules);
     }
     if (code == CONCLAVE_OK) {
-        code = model_archive_before(transaction, &archiving->allowed);
+        code = machine_archive_before(transaction, &archiving->allowed);
     }
     if (code == CONCLAVE_OK) {
         code = tree_load(transaction, &tree);

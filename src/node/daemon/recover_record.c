@@ -22,7 +22,7 @@
 #include "common/codec/writer.h"
 #include "node/consensus/checkpoint/signer_set.h"
 #include "node/daemon/recover_amend.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "proof/record/tree.h"
 
 #define LINE_BYTES_MAX (4u * LIMIT_FRAME_BYTES)
@@ -199,12 +199,12 @@ static enum conclave_code replay_entry(void *context, uint64_t index, const stru
 static enum conclave_code load_name(struct recover_record *record, struct settings_error *error)
 {
     struct kv_transaction *transaction;
-    struct model_cluster cluster;
+    struct machine_cluster cluster;
     enum conclave_code code = kv_begin(record->replay.kv, false, &transaction);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = model_cluster(transaction, &cluster);
+    code = machine_cluster(transaction, &cluster);
     if (code == CONCLAVE_OK &&
         memcmp(cluster.id, record->survivor->identity.cluster_id, sizeof cluster.id) != 0) {
         settings_error_set(error,
@@ -471,8 +471,8 @@ static enum conclave_code write_entry(void *context, uint64_t index, const struc
         return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
     }
     if (batch.command_count > 0) {
-        code =
-            model_codes(writing->transaction, index, writing->codes, LIMIT_BATCH_COMMANDS, &count);
+        code = machine_codes(writing->transaction, index, writing->codes, LIMIT_BATCH_COMMANDS,
+                             &count);
         code = code == CONCLAVE_OK && count < batch.command_count ? CONCLAVE_CORRUPT : code;
     }
     uint64_t log_time_ms = 0;
@@ -568,7 +568,7 @@ static enum conclave_code ask_page(struct writing *writing, struct slice after,
                                    struct buffer *answer)
 {
     struct recover_record *record = writing->record;
-    const struct model_log log = {.context = record, .read_command = read_command};
+    const struct machine_log log = {.context = record, .read_command = read_command};
     struct codec_tree tree;
     struct codec_error why;
     codec_write_map(&writing->line, after.size > 0 ? 2 : 1);
@@ -579,10 +579,10 @@ static enum conclave_code ask_page(struct writing *writing, struct slice after,
     pair_u64(&writing->line, "limit", LIMIT_PAGE_ITEMS);
     enum conclave_code code = codec_parse(&tree, buffer_slice(&writing->line));
     if (code == CONCLAVE_OK) {
-        code = model_query(writing->transaction, &log, slice_of_text("decision.list"), &tree.root,
-                           record->last_index,
-                           slice_of(record->replay.digest, sizeof record->replay.digest), answer,
-                           &why);
+        code = machine_query(writing->transaction, &log, slice_of_text("decision.list"), &tree.root,
+                             record->last_index,
+                             slice_of(record->replay.digest, sizeof record->replay.digest), answer,
+                             &why);
         codec_tree_close(&tree);
     }
     buffer_clear(&writing->line);
@@ -636,8 +636,8 @@ static enum conclave_code write_end(struct writing *writing)
 static enum conclave_code write_all(struct writing *writing)
 {
     struct recover_record *record = writing->record;
-    struct model_times times;
-    enum conclave_code code = model_times(writing->transaction, &times);
+    struct machine_times times;
+    enum conclave_code code = machine_times(writing->transaction, &times);
     if (code == CONCLAVE_OK) {
         writing->set_back = times.offset_ms != 0;
         code = write_head(writing);

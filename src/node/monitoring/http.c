@@ -48,7 +48,7 @@ struct monitoring_server {
     struct buffer answer;
     bool overview_known;
     uint64_t overview_ms;
-    struct model_overview overview;
+    struct machine_overview overview;
     struct guard_failure overview_failure;
 
     /* Held while a request is answered, so that the stores, the replica and the api stay open. Also
@@ -89,11 +89,12 @@ static enum conclave_code run_overview(void *context)
 {
     const struct overview_reading *reading = context;
     struct monitoring_server *http = reading->http;
-    return model_overview(reading->transaction, clock_wall_ms(http->config.clock), &http->overview);
+    return machine_overview(reading->transaction, clock_wall_ms(http->config.clock),
+                            &http->overview);
 }
 
 /* Reads the overview from the state. Caches it for a short time, because many clients may poll. */
-static const struct model_overview *read_overview(struct monitoring_server *http)
+static const struct machine_overview *read_overview(struct monitoring_server *http)
 {
     uint64_t now_ms = now_ms_of(http);
     if (http->overview_known && now_ms - http->overview_ms < MONITORING_OVERVIEW_AGE_MS) {

@@ -284,7 +284,7 @@ static void write_queues(struct exposition *to, const struct monitoring_view *vi
 
 /* --- The state, the disk, the process --- */
 
-static void write_overview(struct exposition *to, const struct model_overview *overview)
+static void write_overview(struct exposition *to, const struct machine_overview *overview)
 {
     exposition_family(to, "conclave_log_time_seconds", EXPOSITION_GAUGE,
                       "Log time of the last applied batch, since 1970.");

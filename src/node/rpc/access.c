@@ -55,7 +55,7 @@ void access_grant(struct api_connection *connection, struct slice member,
     connection->roles_known = false;
 }
 
-static bool has_in_force(const struct model_author *author,
+static bool has_in_force(const struct machine_author *author,
                          const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     bool has = memcmp(author->public_key, key, AUTH_PUBLIC_KEY_BYTES) == 0;
@@ -76,7 +76,7 @@ static enum conclave_code roles_of(struct api *api, struct api_connection *conne
     }
     if (!connection->roles_known ||
         !is_fresh(api, connection->roles_generation, connection->roles_checked_ms)) {
-        struct model_author author;
+        struct machine_author author;
         enum conclave_code rv = api->operations->author(
             api->replica, slice_of(connection->member, connection->member_size), &author);
         if (rv != CONCLAVE_OK && rv != CONCLAVE_UNKNOWN_AUTHOR) {

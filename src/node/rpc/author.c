@@ -9,7 +9,7 @@
 #include "common/base/mutant.h"
 
 /* The most keys that are tried for one signature. */
-#define KEYS_TRIED_MAX (LIMIT_KEYS_IN_FORCE + MODEL_OLD_KEYS)
+#define KEYS_TRIED_MAX (LIMIT_KEYS_IN_FORCE + MACHINE_OLD_KEYS)
 
 static void look_up(struct api_request *request);
 
@@ -127,7 +127,7 @@ static void look_up(struct api_request *request)
     uint64_t tried_index = request->keys.key_index;
     enum conclave_code rv = api->operations->author(api->replica, request->author, &request->keys);
     if (rv == CONCLAVE_UNKNOWN_AUTHOR && hides_members(request)) {
-        request->keys = (struct model_author){.roles = ROLE_SET(ROLE_NOBODY)};
+        request->keys = (struct machine_author){.roles = ROLE_SET(ROLE_NOBODY)};
         memcpy(request->keys.public_key, auth_nobodys_key, sizeof auth_nobodys_key);
         rv = CONCLAVE_OK;
     }
@@ -180,7 +180,7 @@ void author_readable(struct api_request *request)
  * and auth_nobodys_key replaces the missing ones. */
 static const uint8_t *next_key(struct api_request *request)
 {
-    const struct model_author *keys = &request->keys;
+    const struct machine_author *keys = &request->keys;
     unsigned more = request->keys_tried;
     unsigned old = more - keys->more_key_count; /* only used after the other keys in force */
     if (more < keys->more_key_count) {
@@ -212,7 +212,7 @@ static void note_signer(struct api_request *request)
 void author_verified(struct api_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_VERIFY);
-    const struct model_author *keys = &request->keys;
+    const struct machine_author *keys = &request->keys;
     if (MUTANT(34) || request->verification.valid) {
         bool holds = request->keys_tried <= keys->more_key_count &&
                      (keys->roles & ROLE_SET(ROLE_REVOKED)) == 0;

@@ -17,7 +17,7 @@ struct api_replica_operations {
                                         uint64_t token, uint64_t timeout_ms,
                                         struct codec_error *error);
     enum conclave_code (*author)(struct replica *replica, struct slice author,
-                                 struct model_author *out);
+                                 struct machine_author *out);
     enum conclave_code (*reply)(struct replica *replica, struct slice author, struct slice nonce,
                                 struct slice envelope, struct buffer *reply);
     enum conclave_code (*screen)(struct replica *replica, struct slice command,

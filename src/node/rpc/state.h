@@ -14,7 +14,7 @@
 #include "common/auth/statement.h"
 #include "common/codec/envelope.h"
 #include "common/codec/reader.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 /* Powers of two. Ids and tokens are consecutive numbers, so their low bits are evenly
  * distributed. */
@@ -118,11 +118,11 @@ struct api_request {
     struct slice author;
     struct slice nonce;
     struct auth_verification verification;
-    uint8_t *statement;       /* for prove: the allocation with `envelope`; else NULL */
-    struct model_author keys; /* of the author, from the last lookup */
-    bool keys_found;          /* the lookup found keys, which are being tried */
-    unsigned keys_tried;      /* number of keys tried after the first */
-    unsigned first_tried;     /* place of the first key among those in force */
+    uint8_t *statement;         /* for prove: the allocation with `envelope`; else NULL */
+    struct machine_author keys; /* of the author, from the last lookup */
+    bool keys_found;            /* the lookup found keys, which are being tried */
+    unsigned keys_tried;        /* number of keys tried after the first */
+    unsigned first_tried;       /* place of the first key among those in force */
     unsigned checks_more; /* the most signature checks that a node needs for the command, minus 1 */
     bool author_read;     /* the last lookup followed a linearizable read */
 

@@ -4,10 +4,10 @@
  * The state machine decides whether the author is authorised and whether `not_after` has passed, at
  * the command's place in the log. A command refused here is not in the log.
  *
- * The commands of two kinds of author are screened first (model_screen): authors who are not active
- * members, and authors who have used much of their share of the disk. So the former cannot store
- * what their status rules out. And nobody can use up the share of another member by sending copies
- * of that member's commands, which everybody can read in the log.
+ * The commands of two kinds of author are screened first (machine_screen): authors who are not
+ * active members, and authors who have used much of their share of the disk. So the former cannot
+ * store what their status rules out. And nobody can use up the share of another member by sending
+ * copies of that member's commands, which everybody can read in the log.
  */
 #include "node/rpc/submit.h"
 

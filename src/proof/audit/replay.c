@@ -4,7 +4,7 @@
 #include "proof/audit/value.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "common/kv/kv_memory.h"
 
 /* A batch being applied. */
@@ -94,7 +94,7 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
 }
 
 /* Appends the leaf of a command. docs/reference/RECORD.md, "Leaves", has the format. */
-static void on_reply(void *context, const struct model_decided *decided)
+static void on_reply(void *context, const struct machine_decided *decided)
 {
     struct replaying *replaying = context;
     replaying->decided++;
@@ -209,7 +209,7 @@ static void on_event(void *context, struct slice event)
 /* --- Entries --- */
 
 /* Takes over the checks that must pass if the export is right (struct audit_key_check). */
-static bool vouch(void *context, const struct model_signature *signature)
+static bool vouch(void *context, const struct machine_signature *signature)
 {
     const struct replaying *replaying = context;
     if (replaying->replay->key_checks == NULL) {
@@ -232,12 +232,12 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
                                 uint64_t index, struct slice batch)
 {
     struct replaying replaying = {.replay = replay, .index = index};
-    const struct model_sink sink = {.context = &replaying,
-                                    .begin = on_begin,
-                                    .reply = on_reply,
-                                    .event = on_event,
-                                    .parts = &replay->parts,
-                                    .vouch = vouch};
+    const struct machine_sink sink = {.context = &replaying,
+                                      .begin = on_begin,
+                                      .reply = on_reply,
+                                      .event = on_event,
+                                      .parts = &replay->parts,
+                                      .vouch = vouch};
     struct kv_digest digest;
     memcpy(replay->digest_before, replay->digest, sizeof replay->digest);
     replay->tree_before = replay->tree;
@@ -250,7 +250,7 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = model_apply(&digest.base, index, batch, &sink);
+    code = machine_apply(&digest.base, index, batch, &sink);
     code = code == CONCLAVE_OK ? replaying.failure : code;
     if (code == CONCLAVE_OK) {
         code = tree_append_finish(&replay->append, &digest.base);
@@ -259,11 +259,11 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     kv_digest_close(&digest);
     replay->command_count = 0;
     if (code == CONCLAVE_OK) {
-        code = model_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
-                           &replay->command_count);
+        code = machine_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
+                             &replay->command_count);
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the batch has no commands */
     }
-    return code == CONCLAVE_OK ? model_time(transaction, &replay->time_ms) : code;
+    return code == CONCLAVE_OK ? machine_time(transaction, &replay->time_ms) : code;
 }
 
 enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
@@ -295,8 +295,8 @@ enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_
     }
     code = kv_begin(replay->kv, false, &transaction);
     if (code == CONCLAVE_OK) {
-        code = model_query(transaction, NULL, slice_of_text(method), &tree.root, index,
-                           slice_of(replay->digest, sizeof replay->digest), answer, &error);
+        code = machine_query(transaction, NULL, slice_of_text(method), &tree.root, index,
+                             slice_of(replay->digest, sizeof replay->digest), answer, &error);
         kv_abort(transaction);
     }
     codec_tree_close(&tree);

@@ -11,7 +11,7 @@
 
 #include "proof/audit/audit.h"
 #include "common/codec/writer.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "support/packed.h"
 #include "support/world.h"
 
@@ -100,8 +100,8 @@ static enum conclave_code audit_one(void *context, uint64_t index, const struct 
         assert_int_equal(batch_decode(&batch, entry->data), CONCLAVE_OK);
         assert_true(batch.close_count == 0 && batch.internal_count == 0);
         uint32_t count = 0;
-        assert_int_equal(model_codes(auditing->transaction, index, auditing->codes,
-                                     LIMIT_BATCH_COMMANDS, &count),
+        assert_int_equal(machine_codes(auditing->transaction, index, auditing->codes,
+                                       LIMIT_BATCH_COMMANDS, &count),
                          CONCLAVE_OK);
         for (uint32_t i = 0; i < count; i++) {
             auditing->commands[i].code = auditing->codes[i];

@@ -13,7 +13,7 @@
 #include "common/base/state_version.h"
 #include "common/codec/reply.h"
 #include "governance/state/replies.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 #include "unit/support/refusal_cases.h"
 
 /* Returns a value for every detail. So every refusal can use these details. */
@@ -65,13 +65,13 @@ static struct refusal_details sample(void)
 static json_t *reply_under(uint32_t version, enum refusal_reason reason,
                            const struct refusal_details *details)
 {
-    struct model_context context = {.head = {.state_version = version, .time_ms = 1000},
-                                    .index = 9};
+    struct machine_context context = {.head = {.state_version = version, .time_ms = 1000},
+                                      .index = 9};
     buffer_init(&context.reply, 4096);
     buffer_init(&context.result, 4096);
     enum conclave_code code = refuse_with(&context, reason, details);
     assert_int_equal(reply_pack(&context, code), CONCLAVE_OK);
-    json_t *reply = model_unpack(buffer_slice(&context.reply));
+    json_t *reply = machine_unpack(buffer_slice(&context.reply));
     buffer_close(&context.reply);
     buffer_close(&context.result);
     return reply;
@@ -85,10 +85,10 @@ static void every_refusal_is_stored_as_data(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(cases[i].reason, i + 1);
         json_t *reply = reply_under(STATE_VERSION_4, cases[i].reason, &details);
-        model_expect(reply,
-                     "{'code': '%s', 'reason': '%s', 'details': %s, 'index': 9, 'position': 0, "
-                     "'time': 1000, 'result': {}}",
-                     cases[i].code, cases[i].name, cases[i].details);
+        machine_expect(reply,
+                       "{'code': '%s', 'reason': '%s', 'details': %s, 'index': 9, 'position': 0, "
+                       "'time': 1000, 'result': {}}",
+                       cases[i].code, cases[i].name, cases[i].details);
         json_decref(reply);
         assert_int_equal(refusal_from_name(slice_of_text(cases[i].name)), cases[i].reason);
     }
@@ -147,7 +147,7 @@ static json_t *answer_to(struct slice stored, struct buffer *answer)
     buffer_init(answer, 4096);
     (void)reply_write_answer(answer, stored);
     assert_int_equal(answer->status, CONCLAVE_OK);
-    return model_unpack(buffer_slice(answer));
+    return machine_unpack(buffer_slice(answer));
 }
 
 static void every_sentence_is_for_people(void **state)
@@ -188,13 +188,13 @@ static void answers_have_the_sentence(void **state)
     const struct refusal_details details = sample();
     json_t *reply = reply_under(STATE_VERSION_4, REFUSAL_POLL_NOT_OPEN, &details);
     buffer_init(&stored, 4096);
-    model_pack(&stored, reply);
+    machine_pack(&stored, reply);
     json_decref(reply);
     json_t *answered = answer_to(buffer_slice(&stored), &answer);
-    model_expect(answered,
-                 "{'code': 'poll_closed', 'reason': 'poll_not_open', "
-                 "'details': {'poll': 'tea', 'state': 'closed'}, 'index': 9, 'position': 0, "
-                 "'time': 1000, 'result': {}, 'message': 'poll \\\"tea\\\" is closed'}");
+    machine_expect(answered,
+                   "{'code': 'poll_closed', 'reason': 'poll_not_open', "
+                   "'details': {'poll': 'tea', 'state': 'closed'}, 'index': 9, 'position': 0, "
+                   "'time': 1000, 'result': {}, 'message': 'poll \\\"tea\\\" is closed'}");
     assert_int_equal(answer.data[0], stored.data[0] + 1);
     assert_memory_equal(answer.data + 1, stored.data + 1, stored.size - 1);
     json_decref(answered);

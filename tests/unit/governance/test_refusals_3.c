@@ -11,7 +11,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/state/replies.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 /* Returns a value for every detail. So every refusal can use these details. */
 static struct refusal_details sample(void)
@@ -57,13 +57,13 @@ static struct refusal_details sample(void)
 static json_t *reply_under(uint32_t version, enum refusal_reason reason,
                            const struct refusal_details *details)
 {
-    struct model_context context = {.head = {.state_version = version, .time_ms = 1000},
-                                    .index = 9};
+    struct machine_context context = {.head = {.state_version = version, .time_ms = 1000},
+                                      .index = 9};
     buffer_init(&context.reply, 4096);
     buffer_init(&context.result, 4096);
     enum conclave_code code = refuse_with(&context, reason, details);
     assert_int_equal(reply_pack(&context, code), CONCLAVE_OK);
-    json_t *reply = model_unpack(buffer_slice(&context.reply));
+    json_t *reply = machine_unpack(buffer_slice(&context.reply));
     buffer_close(&context.reply);
     buffer_close(&context.result);
     return reply;

@@ -9,29 +9,29 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
 #define BATCH 250u
 
-void crowd_open(struct model_fixture *fixture, unsigned rules, bool audited)
+void crowd_open(struct machine_fixture *fixture, unsigned rules, bool audited)
 {
     static const char *const ids[] = {"ann", "bob", "new"};
-    (audited ? model_audit_open : model_open_rules)(fixture, NULL, rules);
+    (audited ? machine_audit_open : machine_open_rules)(fixture, NULL, rules);
     for (size_t i = 0; i < 3; i++) {
-        model_ok(fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'status': '%s'}",
-                 ids[i], model_real_key(ids[i]), i == 2 ? "applicant" : "active");
+        machine_ok(fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'status': '%s'}",
+                   ids[i], machine_real_key(ids[i]), i == 2 ? "applicant" : "active");
         if (audited) {
-            model_sign_with(fixture, ids[i], ids[i]);
+            machine_sign_with(fixture, ids[i], ids[i]);
         }
     }
-    model_ok(fixture, "chair", "track.put",
-             "{'id': 'open', 'track': {'steps': [{'name': 'vote', 'kind': 'vote', "
-             "'policy': 'simple-majority', 'open_for': 604800000}]}}");
-    model_ok(fixture, "ann", "proposal.submit", "{'id': 'P', 'title': 'P', 'body': 'b'}");
-    model_ok(fixture, "bob", "proposal.submit", "{'id': 'Q', 'title': 'Q', 'body': 'b'}");
+    machine_ok(fixture, "chair", "track.put",
+               "{'id': 'open', 'track': {'steps': [{'name': 'vote', 'kind': 'vote', "
+               "'policy': 'simple-majority', 'open_for': 604800000}]}}");
+    machine_ok(fixture, "ann", "proposal.submit", "{'id': 'P', 'title': 'P', 'body': 'b'}");
+    machine_ok(fixture, "bob", "proposal.submit", "{'id': 'Q', 'title': 'Q', 'body': 'b'}");
 }
 
-static void add_numbered(struct model_fixture *fixture, const char *author, const char *kind,
+static void add_numbered(struct machine_fixture *fixture, const char *author, const char *kind,
                          unsigned number, const char *body)
 {
     char text[1024];
@@ -41,10 +41,10 @@ static void add_numbered(struct model_fixture *fixture, const char *author, cons
         size += (size_t)(*body == '#' ? snprintf(text + size, 16, "%u", number)
                                       : snprintf(text + size, 16, "%c", *body));
     }
-    model_add(fixture, author, kind, "%s", text);
+    machine_add(fixture, author, kind, "%s", text);
 }
 
-unsigned crowd_send(struct model_fixture *fixture, const char *author, const char *kind,
+unsigned crowd_send(struct machine_fixture *fixture, const char *author, const char *kind,
                     unsigned first, unsigned count, const char *body)
 {
     unsigned accepted = 0;
@@ -53,7 +53,7 @@ unsigned crowd_send(struct model_fixture *fixture, const char *author, const cha
         if (sent % BATCH != 0 && sent != count) {
             continue;
         }
-        model_apply_batch(fixture, NULL);
+        machine_apply_batch(fixture, NULL);
         for (size_t i = 0; i < json_array_size(fixture->replies); i++) {
             const json_t *reply = json_array_get(fixture->replies, i);
             const char *code = json_string_value(json_object_get(reply, "code"));
@@ -67,12 +67,12 @@ unsigned crowd_send(struct model_fixture *fixture, const char *author, const cha
     return accepted;
 }
 
-size_t crowd_count_todo(struct model_fixture *fixture, const char *member, unsigned limit,
+size_t crowd_count_todo(struct machine_fixture *fixture, const char *member, unsigned limit,
                         const char *field, const char *text)
 {
     json_t *answer =
-        limit == 0 ? model_ask(fixture, "todo", "{'member': '%s'}", member)
-                   : model_ask(fixture, "todo", "{'member': '%s', 'limit': %u}", member, limit);
+        limit == 0 ? machine_ask(fixture, "todo", "{'member': '%s'}", member)
+                   : machine_ask(fixture, "todo", "{'member': '%s', 'limit': %u}", member, limit);
     const json_t *items = json_object_get(answer, "items");
     size_t count = 0;
     for (size_t i = 0; i < json_array_size(items); i++) {

@@ -10,7 +10,7 @@
 #include "proof/audit/audit.h"
 #include "proof/audit/value.h"
 #include "common/codec/writer.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 struct replica_status halt_status(struct world *world, unsigned node)
 {
@@ -25,11 +25,11 @@ uint64_t halt_send(struct world *world, unsigned node, struct actor *author, con
     struct buffer body, command;
     va_list arguments;
     va_start(arguments, format);
-    json_t *json = model_json_of(format, arguments);
+    json_t *json = machine_json_of(format, arguments);
     va_end(arguments);
     buffer_init(&body, LIMIT_FRAME_BYTES);
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    model_pack(&body, json);
+    machine_pack(&body, json);
     json_decref(json);
     actor_command(author, &command, world->cluster_id, world_wall_ms(world) + 600000, kind,
                   buffer_slice(&body));

@@ -3,7 +3,7 @@
 
 #include <conclave/limits.h>
 
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "common/json/convert.h"
 
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
@@ -22,7 +22,7 @@ static enum conclave_code send_query(void *context, const char *method, struct s
         return fake->failure;
     }
     buffer_clear(&fake->packed);
-    model_pack(&fake->packed, json);
+    machine_pack(&fake->packed, json);
     json_decref(json);
     *answer = buffer_slice(&fake->packed);
     return fake->packed.status;

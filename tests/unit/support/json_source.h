@@ -1,5 +1,5 @@
 /* A source (client/answer/source.h) whose queries a function of the test answers with JSON in the
- * notation of model_json.h. */
+ * notation of machine_json.h. */
 #ifndef TESTS_UNIT_SUPPORT_JSON_SOURCE_H
 #define TESTS_UNIT_SUPPORT_JSON_SOURCE_H
 

@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "common/json/convert.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define PAGE_ITEMS 2u
 
@@ -48,7 +48,7 @@ void report_put_times(json_t *value)
 
 json_t *report_json(const char *text)
 {
-    json_t *value = model_json("%s", text);
+    json_t *value = machine_json("%s", text);
     json_t *time = time_of(value);
     if (time != NULL) {
         json_decref(value);

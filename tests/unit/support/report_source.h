@@ -15,7 +15,7 @@
 /* Replaces texts such as "@30" with their times. */
 void report_put_times(json_t *value);
 
-/* Returns the value of a JSON text in the notation of model_json.h, and replaces its times. */
+/* Returns the value of a JSON text in the notation of machine_json.h, and replaces its times. */
 json_t *report_json(const char *text);
 
 /* Returns a source that answers from the object `answers`. This object has one field for each

@@ -9,38 +9,38 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
 /* Admits ann, eve and fay. `key` returns the public key that a member is admitted with. */
-static void admit(struct model_fixture *fixture, const char *(*key)(const char *id))
+static void admit(struct machine_fixture *fixture, const char *(*key)(const char *id))
 {
-    model_ok(fixture, "chair", "member.admit", "{'id': 'ann', 'key': '%s'}", key("ann"));
-    model_ok(fixture, "chair", "member.admit",
-             "{'id': 'eve', 'key': '%s', 'roles': ['expert:technical']}", key("eve"));
-    model_ok(fixture, "chair", "member.admit",
-             "{'id': 'fay', 'key': '%s', 'roles': ['expert:technical']}", key("fay"));
+    machine_ok(fixture, "chair", "member.admit", "{'id': 'ann', 'key': '%s'}", key("ann"));
+    machine_ok(fixture, "chair", "member.admit",
+               "{'id': 'eve', 'key': '%s', 'roles': ['expert:technical']}", key("eve"));
+    machine_ok(fixture, "chair", "member.admit",
+               "{'id': 'fay', 'key': '%s', 'roles': ['expert:technical']}", key("fay"));
 }
 
-void tracks_open(struct model_fixture *fixture)
+void tracks_open(struct machine_fixture *fixture)
 {
-    model_open_rules(fixture, NULL, 4);
-    admit(fixture, model_key);
+    machine_open_rules(fixture, NULL, 4);
+    admit(fixture, machine_key);
 }
 
-void tracks_open_audited(struct model_fixture *fixture)
+void tracks_open_audited(struct machine_fixture *fixture)
 {
-    model_audit_open(fixture, NULL, 4);
-    model_sign_with(fixture, "ann", "ann");
-    model_sign_with(fixture, "eve", "eve");
-    model_sign_with(fixture, "fay", "fay");
-    admit(fixture, model_real_key);
+    machine_audit_open(fixture, NULL, 4);
+    machine_sign_with(fixture, "ann", "ann");
+    machine_sign_with(fixture, "eve", "eve");
+    machine_sign_with(fixture, "fay", "fay");
+    admit(fixture, machine_real_key);
 }
 
-void tracks_pass(struct model_fixture *fixture, uint64_t ms)
+void tracks_pass(struct machine_fixture *fixture, uint64_t ms)
 {
     fixture->time_ms += ms;
-    model_add_internal_command(fixture, "[5, 100]");
-    (void)model_close_due(fixture);
+    machine_add_internal_command(fixture, "[5, 100]");
+    (void)machine_close_due(fixture);
 }
 
 static const char *text_at(const json_t *object, const char *key)
@@ -49,10 +49,10 @@ static const char *text_at(const json_t *object, const char *key)
     return text == NULL ? "" : text;
 }
 
-void tracks_expect(struct model_fixture *fixture, const char *id, const char *expected)
+void tracks_expect(struct machine_fixture *fixture, const char *id, const char *expected)
 {
     char found[200];
-    json_t *proposal = model_ask(fixture, "proposal.get", "{'id': '%s'}", id);
+    json_t *proposal = machine_ask(fixture, "proposal.get", "{'id': '%s'}", id);
     const json_t *step = json_object_get(proposal, "step");
     const char *stuck = text_at(step, "stuck");
     snprintf(found, sizeof found, "%s: %s %d %s%s%s", text_at(proposal, "stage"),
@@ -62,11 +62,11 @@ void tracks_expect(struct model_fixture *fixture, const char *id, const char *ex
     json_decref(proposal);
 }
 
-void tracks_expect_field(struct model_fixture *fixture, const char *id, const char *field,
+void tracks_expect_field(struct machine_fixture *fixture, const char *id, const char *field,
                          const char *expected)
 {
-    json_t *proposal = model_ask(fixture, "proposal.get", "{'id': '%s'}", id);
-    model_expect_at(json_object_get(proposal, "step"), field, "%s", expected);
+    json_t *proposal = machine_ask(fixture, "proposal.get", "{'id': '%s'}", id);
+    machine_expect_at(json_object_get(proposal, "step"), field, "%s", expected);
     json_decref(proposal);
 }
 
@@ -91,12 +91,13 @@ static void expect_list(json_t *answer, const char *first, const char *second, c
     json_decref(answer);
 }
 
-void tracks_expect_steps(struct model_fixture *fixture, const char *id, const char *expected)
+void tracks_expect_steps(struct machine_fixture *fixture, const char *id, const char *expected)
 {
-    expect_list(model_ask(fixture, "proposal.steps", "{'id': '%s'}", id), "step", "end", expected);
+    expect_list(machine_ask(fixture, "proposal.steps", "{'id': '%s'}", id), "step", "end",
+                expected);
 }
 
-void tracks_expect_todo(struct model_fixture *fixture, const char *member, const char *expected)
+void tracks_expect_todo(struct machine_fixture *fixture, const char *member, const char *expected)
 {
-    expect_list(model_ask(fixture, "todo", "{'member': '%s'}", member), "kind", "id", expected);
+    expect_list(machine_ask(fixture, "todo", "{'member': '%s'}", member), "kind", "id", expected);
 }

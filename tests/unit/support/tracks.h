@@ -2,32 +2,32 @@
 #ifndef TESTS_UNIT_SUPPORT_TRACKS_H
 #define TESTS_UNIT_SUPPORT_TRACKS_H
 
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
-#define HOUR MODEL_HOUR_MS
-#define DAY  (24 * MODEL_HOUR_MS)
+#define HOUR MACHINE_HOUR_MS
+#define DAY  (24 * MACHINE_HOUR_MS)
 
 /* Opens a cluster with the chair, the author ann, and eve and fay, who are technical experts. */
-void tracks_open(struct model_fixture *fixture);
+void tracks_open(struct machine_fixture *fixture);
 
-/* Does the same with an auditor (model_audit.h), for which all four members sign. */
-void tracks_open_audited(struct model_fixture *fixture);
+/* Does the same with an auditor (machine_audit.h), for which all four members sign. */
+void tracks_open_audited(struct machine_fixture *fixture);
 
 /* Lets time pass, and does what a leader does then: closes the polls and runs the timers that are
  * due. */
-void tracks_pass(struct model_fixture *fixture, uint64_t ms);
+void tracks_pass(struct machine_fixture *fixture, uint64_t ms);
 
 /* Expects the stage and the step of a proposal: "submitted: review 1 active". */
-void tracks_expect(struct model_fixture *fixture, const char *id, const char *expected);
+void tracks_expect(struct machine_fixture *fixture, const char *id, const char *expected);
 
 /* Expects a field of a proposal's step, in JSON. */
-void tracks_expect_field(struct model_fixture *fixture, const char *id, const char *field,
+void tracks_expect_field(struct machine_fixture *fixture, const char *id, const char *field,
                          const char *expected);
 
 /* Expects the history of a proposal's steps: "check returned, check done, vote". */
-void tracks_expect_steps(struct model_fixture *fixture, const char *id, const char *expected);
+void tracks_expect_steps(struct machine_fixture *fixture, const char *id, const char *expected);
 
 /* Expects the to-do list of a member: "review a, stuck b". */
-void tracks_expect_todo(struct model_fixture *fixture, const char *member, const char *expected);
+void tracks_expect_todo(struct machine_fixture *fixture, const char *member, const char *expected);
 
 #endif

@@ -12,7 +12,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 #define KEPT_VERSION      1u
 #define KEPT_ELEMENTS     3u
@@ -360,12 +360,12 @@ enum conclave_code checkpoint_founder(const struct replica *replica, uint64_t in
 static enum conclave_code find_restore(struct replica *replica)
 {
     struct kv_transaction *transaction;
-    struct model_founding founding;
+    struct machine_founding founding;
     enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = model_founding(transaction, &founding);
+    rv = machine_founding(transaction, &founding);
     kv_abort(transaction);
     if (rv == CONCLAVE_OK &&
         memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) == 0) {

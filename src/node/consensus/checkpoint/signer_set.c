@@ -42,8 +42,8 @@ static enum conclave_code read_view(const struct replica *replica,
                                     struct kv_transaction *transaction, struct view *view)
 {
     struct node_list list;
-    struct model_founding founding;
-    enum conclave_code code = model_founding(transaction, &founding);
+    struct machine_founding founding;
+    enum conclave_code code = machine_founding(transaction, &founding);
     if (code == CONCLAVE_OK &&
         memcmp(founding.cluster_id, replica->cluster_id, sizeof replica->cluster_id) != 0) {
         return CONCLAVE_NOT_FOUND; /* a restored log whose founding entry is not applied yet */

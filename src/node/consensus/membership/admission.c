@@ -12,8 +12,8 @@ struct token_check {
  * first belongs to the former cluster, which may have removed nodes whose ids this one uses. */
 static bool is_of_this_cluster(const struct replica *replica, struct kv_transaction *transaction)
 {
-    struct model_founding founding;
-    return model_founding(transaction, &founding) == CONCLAVE_OK &&
+    struct machine_founding founding;
+    return machine_founding(transaction, &founding) == CONCLAVE_OK &&
            memcmp(founding.cluster_id, replica->cluster_id, sizeof founding.cluster_id) == 0;
 }
 

@@ -7,7 +7,7 @@
 #include "node/consensus/propose/upgrade.h"
 #include "node/consensus/raft/driver.h"
 #include "governance/cluster/set_aside.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "governance/timer_command.h"
 
 /* Space for everything in a batch besides the commands: closings, headers, the time, an internal
@@ -205,11 +205,11 @@ static enum conclave_code find_due(struct replica *replica, struct kv_transactio
     enum conclave_code rv = set_aside_any(transaction, &after_halt);
     if (rv == CONCLAVE_OK) {
         uint32_t most = due_most(after_halt, work_closes_most(&replica->times));
-        rv = model_due(transaction, time_ms, closes, most, &parts->close_count);
+        rv = machine_due(transaction, time_ms, closes, most, &parts->close_count);
     }
     if (rv == CONCLAVE_OK && parts->close_count == 0) {
         uint32_t most = due_most(after_halt, work_timers_most(&replica->times));
-        rv = model_timers_due(transaction, time_ms, most, timers);
+        rv = machine_timers_due(transaction, time_ms, most, timers);
     }
     return rv;
 }

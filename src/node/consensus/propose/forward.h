@@ -1,10 +1,10 @@
 /* Forwards commands to the leader and returns their results.
  *
  * A follower sends a command to the leader and keeps it. It sends the command again if no result
- * arrives, or if another node becomes leader; the model's table of replies makes that harmless. The
- * result comes from the leader's message or from this node's own state machine, whichever is first.
- * The leader's `busy` is passed on only if the command was sent exactly once, so `busy` always
- * means that the command is not in the log.
+ * arrives, or if another node becomes leader; the state machine's table of replies makes that
+ * harmless. The result comes from the leader's message or from this node's own state machine,
+ * whichever is first. The leader's `busy` is passed on only if the command was sent exactly once,
+ * so `busy` always means that the command is not in the log.
  *
  * The leader checks the signature again before it accepts the command (signature/forwarded.h).
  */

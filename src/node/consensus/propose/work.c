@@ -40,12 +40,12 @@ enum work_kind work_kind(struct slice kind)
     return WORK_SMALL;
 }
 
-static uint32_t open_us(size_t bytes, const struct model_times *times)
+static uint32_t open_us(size_t bytes, const struct machine_times *times)
 {
     return OPEN_US + times->members / MEMBERS_A_US + (uint32_t)bytes * POLICIES_BYTE_US;
 }
 
-uint32_t work_us(enum work_kind kind, size_t bytes, const struct model_times *times)
+uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *times)
 {
     switch (kind) {
     case WORK_SMALL:
@@ -64,7 +64,7 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct model_times *ti
     UNREACHABLE("kind of work");
 }
 
-uint32_t work_timer_us(const struct model_times *times)
+uint32_t work_timer_us(const struct machine_times *times)
 {
     return work_us(WORK_MOVES, 0, times);
 }
@@ -75,18 +75,18 @@ static uint32_t most_in_entry(uint32_t us)
     return us < LIMIT_ENTRY_WORK_US ? LIMIT_ENTRY_WORK_US / us : 1;
 }
 
-uint32_t work_timers_most(const struct model_times *times)
+uint32_t work_timers_most(const struct machine_times *times)
 {
     return most_in_entry(work_timer_us(times));
 }
 
-uint32_t work_close_us(const struct model_times *times)
+uint32_t work_close_us(const struct machine_times *times)
 {
     uint32_t read = times->members < LIMIT_READ_ROLL ? times->members : LIMIT_READ_ROLL;
     return CLOSE_US + read / BALLOTS_A_US;
 }
 
-uint32_t work_closes_most(const struct model_times *times)
+uint32_t work_closes_most(const struct machine_times *times)
 {
     uint32_t most = most_in_entry(work_close_us(times));
     return most < WORK_CLOSES_MOST ? most : WORK_CLOSES_MOST;

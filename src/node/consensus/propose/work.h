@@ -9,7 +9,7 @@
 #define CONSENSUS_WORK_H
 
 #include "common/base/slice.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 /* Limit for entries that take longer than half of LIMIT_ENTRY_WORK_US and are not applied yet. What
  * they write must fit the space that is left on a disk when it counts as full (disk_space.h). */
@@ -31,16 +31,16 @@ enum work_kind work_kind(struct slice kind);
 
 /* Return the longest time that the handler of one timer takes (it may open a poll), and the number
  * of timers that one entry may run. */
-uint32_t work_timer_us(const struct model_times *times);
-uint32_t work_timers_most(const struct model_times *times);
+uint32_t work_timer_us(const struct machine_times *times);
+uint32_t work_timers_most(const struct machine_times *times);
 
 /* Return the longest time that closing one poll takes (it may read all ballots), and the number of
  * polls that one entry may close. */
-uint32_t work_close_us(const struct model_times *times);
-uint32_t work_closes_most(const struct model_times *times);
+uint32_t work_close_us(const struct machine_times *times);
+uint32_t work_closes_most(const struct machine_times *times);
 
 /* Returns the longest time that a command of this size takes, given the numbers of members and open
  * polls. */
-uint32_t work_us(enum work_kind kind, size_t bytes, const struct model_times *times);
+uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *times);
 
 #endif

@@ -19,7 +19,7 @@ struct command_reader {
 void command_reader_open(struct command_reader *reader, struct replica *replica);
 void command_reader_close(struct command_reader *reader);
 
-/* Implements read_command of struct model_log. `context` is the reader. Sets
+/* Implements read_command of struct machine_log. `context` is the reader. Sets
  * replica->archived_index if it returns ARCHIVED. */
 enum conclave_code command_reader_read(void *context, uint64_t index, uint32_t position,
                                        struct buffer *command) MUST_USE;

@@ -14,7 +14,7 @@
 #include "node/consensus/read/command_reader.h"
 #include "node/consensus/read/entry_read.h"
 #include "node/consensus/read/record.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 #define LOG_READ_METHOD        "log.read"
 #define LOG_READ_LIMIT_DEFAULT 100u
@@ -98,7 +98,7 @@ static enum conclave_code write_batch_entry(struct page *page, uint64_t index, u
 {
     uint32_t count = 0;
     enum conclave_code rv =
-        model_codes(page->transaction, index, page->codes, LIMIT_BATCH_COMMANDS, &count);
+        machine_codes(page->transaction, index, page->codes, LIMIT_BATCH_COMMANDS, &count);
     if (rv != CONCLAVE_OK && !(rv == CONCLAVE_NOT_FOUND && batch->command_count == 0)) {
         return rv == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : rv;
     }
@@ -310,12 +310,12 @@ static enum conclave_code answer_query(void *context)
         return record_query(replica, transaction, method, answering->params, answering->answer,
                             answering->error);
     }
-    const struct model_log log = {.context = &answering->reader,
-                                  .read_command = command_reader_read,
-                                  .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms};
-    return model_query(transaction, &log, method, answering->params, replica->state.applied_index,
-                       slice_of(replica->state.digest, sizeof replica->state.digest),
-                       answering->answer, answering->error);
+    const struct machine_log log = {.context = &answering->reader,
+                                    .read_command = command_reader_read,
+                                    .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms};
+    return machine_query(transaction, &log, method, answering->params, replica->state.applied_index,
+                         slice_of(replica->state.digest, sizeof replica->state.digest),
+                         answering->answer, answering->error);
 }
 
 /* Returns the query's count of failed assertions, or the free place for it. */
@@ -397,7 +397,7 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
     ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
     error->text[0] = 0;
     if (!slice_is_text(method, LOG_READ_METHOD) && !record_is_query(method) &&
-        !model_is_query(method)) {
+        !machine_is_query(method)) {
         return CONCLAVE_UNKNOWN_METHOD;
     }
     struct answering answering = {
@@ -410,7 +410,7 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
 }
 
 enum conclave_code replica_author(struct replica *replica, struct slice author,
-                                  struct model_author *out)
+                                  struct machine_author *out)
 {
     ASSERT(replica != NULL && out != NULL);
     struct kv_transaction *transaction;
@@ -418,7 +418,7 @@ enum conclave_code replica_author(struct replica *replica, struct slice author,
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = model_author(transaction, author, out);
+    rv = machine_author(transaction, author, out);
     kv_abort(transaction);
     return rv;
 }
@@ -432,7 +432,7 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = model_reply(transaction, author, nonce, envelope, reply);
+    rv = machine_reply(transaction, author, nonce, envelope, reply);
     kv_abort(transaction);
     return rv;
 }
@@ -440,7 +440,7 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
 static enum conclave_code screen_command(void *context)
 {
     struct answering *answering = context;
-    return model_screen(&answering->watch.base, answering->command, answering->answer);
+    return machine_screen(&answering->watch.base, answering->command, answering->answer);
 }
 
 enum conclave_code replica_screen(struct replica *replica, struct slice command,
@@ -464,7 +464,7 @@ enum conclave_code replica_reads_public(struct replica *replica, bool *reads_pub
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = model_reads_public(transaction, reads_public);
+    rv = machine_reads_public(transaction, reads_public);
     kv_abort(transaction);
     return rv;
 }

@@ -13,7 +13,7 @@
 #include "node/consensus/core.h"
 #include "node/consensus/raft/configuration.h"
 #include "governance/cluster/signers.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "proof/record/receipt.h"
 
 #define LEAVES_DEFAULT  100u
@@ -314,8 +314,8 @@ static const struct codec_field receipt_fields[] = {
     {"timeout_ms", CODEC_ANY, false, offsetof(struct receipt_params, ignored), 0, 0},
 };
 
-/* Queries the model. `params` are packed parameters; `tree` is parsed from `answer` and points into
- * it. After success the caller closes the tree. */
+/* Queries the state machine. `params` are packed parameters; `tree` is parsed from `answer` and
+ * points into it. After success the caller closes the tree. */
 static enum conclave_code ask_model(struct replica *replica, struct kv_transaction *transaction,
                                     const char *method, struct slice params, struct buffer *answer,
                                     struct codec_tree *tree, struct codec_error *error)
@@ -325,9 +325,9 @@ static enum conclave_code ask_model(struct replica *replica, struct kv_transacti
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    rv = model_query(transaction, NULL, slice_of_text(method), &question.root,
-                     replica->state.applied_index,
-                     slice_of(replica->state.digest, sizeof replica->state.digest), answer, error);
+    rv = machine_query(
+        transaction, NULL, slice_of_text(method), &question.root, replica->state.applied_index,
+        slice_of(replica->state.digest, sizeof replica->state.digest), answer, error);
     codec_tree_close(&question);
     if (rv == CONCLAVE_OK) {
         rv = codec_parse(tree, buffer_slice(answer));
@@ -493,8 +493,8 @@ static enum conclave_code add_reply(struct receipt_making *making, const struct 
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_OK;
     }
-    rv = model_reply(making->transaction, envelope.author, envelope.nonce, envelope.bytes,
-                     &making->reply);
+    rv = machine_reply(making->transaction, envelope.author, envelope.nonce, envelope.bytes,
+                       &making->reply);
     envelope_close(&envelope);
     if (rv == CONCLAVE_OK || rv == CONCLAVE_NOT_FOUND) {
         rv = leaf_decode(&decoded, leaf->bytes);

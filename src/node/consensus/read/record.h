@@ -14,7 +14,7 @@ enum conclave_code record_query(struct replica *replica, struct kv_transaction *
                                 struct buffer *answer, struct codec_error *error) MUST_USE;
 
 /* Finds the number of the leaf that the parameters of record.receipt name. Returns NOT_FOUND, the
- * model's UNKNOWN_* codes, BAD_REQUEST with `error` set, or store errors. */
+ * state machine's UNKNOWN_* codes, BAD_REQUEST with `error` set, or store errors. */
 enum conclave_code record_locate(struct replica *replica, struct kv_transaction *transaction,
                                  const msgpack_object *params, uint64_t *number,
                                  struct codec_error *error) MUST_USE;

@@ -4,7 +4,7 @@
 #include "common/codec/envelope.h"
 #include "node/consensus/read/entry_read.h"
 #include "node/consensus/read/record.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 struct reading {
     struct replica *replica;
@@ -94,8 +94,8 @@ static enum conclave_code pass_batch(struct reading *reading, const struct batch
 {
     const struct tree_entry *entry = &reading->entry;
     uint32_t count = 0;
-    enum conclave_code rv = model_codes(reading->transaction, entry->index, reading->codes,
-                                        LIMIT_BATCH_COMMANDS, &count);
+    enum conclave_code rv = machine_codes(reading->transaction, entry->index, reading->codes,
+                                          LIMIT_BATCH_COMMANDS, &count);
     if (rv == CONCLAVE_NOT_FOUND && entry->command_count == 0) {
         rv = CONCLAVE_OK;
     }

@@ -79,7 +79,7 @@ void blame_sender(struct replica *replica, uint64_t node_id, struct slice author
 }
 
 void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
-                 const struct model_decided *decided)
+                 const struct machine_decided *decided)
 {
     struct signature_blame *blame = &replica->signatures.blame;
     char text[LIMIT_ID_BYTES + 1];
@@ -119,18 +119,18 @@ static enum conclave_code confirm(struct command_reader *reader, struct kv_trans
     struct buffer command;
     struct envelope envelope;
     struct codec_error error;
-    enum model_signer signer = MODEL_SIGNER_NONE;
+    enum machine_signer signer = MACHINE_SIGNER_NONE;
     buffer_init(&command, LIMIT_FRAME_BYTES);
     enum conclave_code rv = command_reader_read(reader, index, position, &command);
     if (rv == CONCLAVE_OK) {
         rv = envelope_decode(&envelope, buffer_slice(&command), &error);
     }
     if (rv == CONCLAVE_OK) {
-        rv = model_signer(transaction, &envelope, &signer);
+        rv = machine_signer(transaction, &envelope, &signer);
         envelope_close(&envelope);
     }
     buffer_close(&command);
-    *forged = rv == CONCLAVE_OK && signer == MODEL_SIGNER_NONE;
+    *forged = rv == CONCLAVE_OK && signer == MACHINE_SIGNER_NONE;
     return rv == CONCLAVE_ARCHIVED ? CONCLAVE_OK : rv;
 }
 
@@ -150,7 +150,7 @@ static enum conclave_code find_recent(struct replica *replica, struct kv_transac
         if (!checked_suspects(&replica->signatures.checked, index)) {
             continue;
         }
-        rv = model_codes(transaction, index, codes, LIMIT_BATCH_COMMANDS, &count);
+        rv = machine_codes(transaction, index, codes, LIMIT_BATCH_COMMANDS, &count);
         for (uint32_t position = 0; position < count && rv == CONCLAVE_OK && !*found; position++) {
             if (codes[position] == CONCLAVE_BAD_SIGNATURE) {
                 rv = confirm(&reader, transaction, index, position, found);

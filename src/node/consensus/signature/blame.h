@@ -15,7 +15,7 @@
 #define CONSENSUS_SIGNATURE_BLAME_H
 
 #include "node/consensus/replica.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 #define BLAME_TERMS 8u /* terms whose leaders are remembered */
 
@@ -42,7 +42,7 @@ void blame_note_leader(struct replica *replica, uint64_t term, uint64_t leader_i
 /* Name the sender of a forwarded forgery, or the leader that proposed the entry `index`. */
 void blame_sender(struct replica *replica, uint64_t node_id, struct slice author);
 void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
-                 const struct model_decided *decided);
+                 const struct machine_decided *decided);
 
 /* Returns true if the node's messages must be dropped, and do not count as contact. A final
  * checkpoint is still taken from it, because that has the signatures of a majority. */

@@ -60,12 +60,12 @@ static bool is_current(struct replica *replica, const struct signature_job *job)
 }
 
 static enum conclave_code find_signer(struct replica *replica, const struct envelope *envelope,
-                                      enum model_signer *signer)
+                                      enum machine_signer *signer)
 {
     struct kv_transaction *transaction;
     enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);
     if (rv == CONCLAVE_OK) {
-        rv = model_signer(transaction, envelope, signer);
+        rv = machine_signer(transaction, envelope, signer);
         kv_abort(transaction);
     }
     return check_store(replica, rv);
@@ -76,14 +76,14 @@ static void judge(struct replica *replica, const struct signature_job *job)
 {
     struct envelope envelope;
     struct codec_error error;
-    enum model_signer signer = MODEL_SIGNER_NONE;
+    enum machine_signer signer = MACHINE_SIGNER_NONE;
     if (envelope_decode(&envelope, job->forward.command, &error) != CONCLAVE_OK) {
         replica->messages_dropped++; /* no memory, because it was decoded before */
         return;
     }
     if (find_signer(replica, &envelope, &signer) != CONCLAVE_OK) {
         replica->messages_dropped++;
-    } else if (signer == MODEL_SIGNER_NONE) {
+    } else if (signer == MACHINE_SIGNER_NONE) {
         blame_sender(replica, job->node_id, envelope.author);
         forward_refuse_forged(replica, job->node_id, &job->forward);
     } else {

@@ -68,7 +68,7 @@ static enum conclave_code make_ended(struct slice command, enum job_state state,
     return *job == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
 }
 
-static bool has_key(const struct model_author *author, const uint8_t *key)
+static bool has_key(const struct machine_author *author, const uint8_t *key)
 {
     bool has = memcmp(author->public_key, key, AUTH_PUBLIC_KEY_BYTES) == 0;
     for (unsigned i = 0; i < author->more_key_count; i++) {
@@ -81,8 +81,8 @@ static enum conclave_code start_decoded(struct replica *replica, struct kv_trans
                                         struct slice command, const struct envelope *envelope,
                                         struct signature_job **job_out)
 {
-    struct model_author author;
-    enum conclave_code rv = model_author(transaction, envelope->author, &author);
+    struct machine_author author;
+    enum conclave_code rv = machine_author(transaction, envelope->author, &author);
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_UNKNOWN_AUTHOR ? make_ended(command, JOB_FAILED, job_out) : rv;
     }

@@ -53,7 +53,7 @@ static bool has_key(struct slice keys, const uint8_t *key)
 }
 
 bool signatures_vouch(struct replica *replica, uint64_t index,
-                      const struct model_signature *signature)
+                      const struct machine_signature *signature)
 {
     /* The earlier check found no forgery, but does not say whether the key was in force. */
     if (!signature->in_force && checked_covers(&replica->signatures.checked, index)) {
@@ -67,7 +67,7 @@ bool signatures_vouch(struct replica *replica, uint64_t index,
 }
 
 void signatures_forged(struct replica *replica, uint64_t index, uint64_t term,
-                       const struct model_decided *decided)
+                       const struct machine_decided *decided)
 {
     checked_except(&replica->signatures.checked, index, index);
     blame_entry(replica, index, term, decided);

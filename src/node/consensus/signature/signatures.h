@@ -20,7 +20,7 @@
 #include "node/consensus/signature/checked.h"
 #include "node/consensus/signature/results.h"
 #include "node/consensus/signature/forwarded.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 
 struct signatures {
     struct signature_results results;
@@ -37,12 +37,13 @@ void signatures_close(struct replica *replica);
 /* Does the work that is possible after entries were applied. */
 void signatures_applied(struct replica *replica);
 
-/* Answers the state machine's question about a command of the entry `index` (model_sink.vouch). */
+/* Answers the state machine's question about a command of the entry `index` (machine_sink.vouch).
+ */
 bool signatures_vouch(struct replica *replica, uint64_t index,
-                      const struct model_signature *signature);
+                      const struct machine_signature *signature);
 
 /* Handles a command of the entry `index` that the state machine has refused as a forgery. */
 void signatures_forged(struct replica *replica, uint64_t index, uint64_t term,
-                       const struct model_decided *decided);
+                       const struct machine_decided *decided);
 
 #endif

@@ -12,7 +12,7 @@
 #include "client/calendar/calendar.h"
 #include "common/codec/utf8.h"
 #include "unit/support/json_source.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define NOW "'1785542400000'" /* 2026-08-01T00:00:00Z */
 
@@ -28,7 +28,7 @@ static const char *join(char *text, size_t size, const char *const *items)
     return text;
 }
 
-/* The answers of a cluster, in the notation of model_json.h. Only the list of tasks can have a
+/* The answers of a cluster, in the notation of machine_json.h. Only the list of tasks can have a
  * second page. */
 struct answers {
     const char *meetings, *polls, *cancelled, *proposals, *tasks, *more_tasks, *finished;
@@ -69,15 +69,15 @@ static json_t *ask(void *context, const char *method, json_t *params)
         return NULL;
     }
     if (strcmp(method, "cluster.get") == 0) {
-        answer = model_json("{'name': 'hive', 'cluster': 'c0ffee', 'time': " NOW "}");
+        answer = machine_json("{'name': 'hive', 'cluster': 'c0ffee', 'time': " NOW "}");
     } else if (strcmp(method, "member.get") == 0) {
-        answer = model_json("{'id': 'ada', 'classes': ['expert:ai'], 'roles': ['author']}");
+        answer = machine_json("{'id': 'ada', 'classes': ['expert:ai'], 'roles': ['author']}");
     } else {
         const char *items = answer_to(answers, method, params);
-        answer = model_json("{'items': [%s], 'more': %s}", items == NULL ? "" : items,
-                            items != NULL && items == answers->tasks && answers->more_tasks != NULL
-                                ? "true"
-                                : "false");
+        answer = machine_json(
+            "{'items': [%s], 'more': %s}", items == NULL ? "" : items,
+            items != NULL && items == answers->tasks && answers->more_tasks != NULL ? "true"
+                                                                                    : "false");
     }
     return answer;
 }

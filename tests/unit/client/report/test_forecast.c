@@ -10,7 +10,7 @@
 
 #include "common/base/memory.h"
 #include "client/report/insight/forecast.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "unit/support/report_source.h"
 
 #define EARLIER 10u
@@ -36,7 +36,7 @@ static void set_poll(struct past *past, size_t i, const char *state, const unsig
 {
     unsigned hour = (unsigned)(EARLIER - i) * 100;
     json_t *ballots = ballots_of(hour, hours);
-    json_t *poll = model_json(
+    json_t *poll = machine_json(
         "{'state': '%s', 'opened_at': '@%u', 'closes_at': '@%u', 'closed_at': '@%u', "
         "'electorate': ['staff'], 'imported': null, 'roll': {'heads': 10, 'weight': 10}, "
         "'ballots': %zu, 'quorum_missing': 0, 'questions': [{'rule': {'quorum': [1, 2, "
@@ -125,9 +125,9 @@ static void only_comparable_polls_count(void **state)
     json_array_clear(past.polls[5].ballots.json);
     set(&past, 6, "closes_at", "'@450'"); /* 50 hours are enough */
     json_t *forecast = make(&past);
-    model_expect_at(forecast, "earlier_polls", "5");
-    model_expect_at(forecast, "turnout.expected", "null");
-    model_expect_at(forecast, "turnout.reason", "'too_few_polls'");
+    machine_expect_at(forecast, "earlier_polls", "5");
+    machine_expect_at(forecast, "turnout.expected", "null");
+    machine_expect_at(forecast, "turnout.reason", "'too_few_polls'");
     expect_text(forecast,
                 "\nTurnout at the end: no forecast, because too few comparable polls have "
                 "ended.\n");
@@ -144,16 +144,16 @@ static void quorums_without_a_forecast(void **state)
     set_past(&past);
     set(&past, 0, "questions", "[{'rule': {'quorum': [1, 2, 'weight']}}]");
     json_t *forecast = make(&past);
-    model_expect_at(forecast, "quorum.missing", "2"); /* all weights are 1 */
+    machine_expect_at(forecast, "quorum.missing", "2"); /* all weights are 1 */
     json_decref(forecast);
     set(&past, 0, "roll", "{'heads': 10, 'weight': 12}");
     forecast = make(&past);
-    model_expect_at(forecast, "quorum", "null");
+    machine_expect_at(forecast, "quorum", "null");
     json_decref(forecast);
     set(&past, 0, "roll", "{'heads': 10, 'weight': 10}");
     set(&past, 0, "quorum_missing", "0");
     forecast = make(&past);
-    model_expect_at(forecast, "quorum", "null");
+    machine_expect_at(forecast, "quorum", "null");
     json_decref(forecast);
     scope_clear(&scope);
 }
@@ -169,7 +169,7 @@ static void reviews_are_no_votes(void **state)
                                  "'review': 'approve'}]}");
     assert_int_equal(json_array_append_new(past.polls[0].ballots.json, review), 0);
     json_t *forecast = make(&past);
-    model_expect_at(forecast, "voted", "4");
+    machine_expect_at(forecast, "voted", "4");
     json_decref(forecast);
     scope_clear(&scope);
 }
@@ -193,7 +193,7 @@ static void nothing_to_forecast(void **state)
 /* Expects the text of a quorum that is expected at these times. */
 static void expect_quorum(const char *from, const char *likely, const char *to, const char *text)
 {
-    json_t *forecast = model_json(
+    json_t *forecast = machine_json(
         "{'of': 1200, 'turnout': {'expected': {'from': 1000, 'likely': 1050, 'to': 1100}, 'right': "
         "7, 'checked': 9}, 'quorum': {'missing': 1, 'expected': {'from': %s, 'likely': %s, 'to': "
         "%s}, 'right': 8, 'checked': 9}}",

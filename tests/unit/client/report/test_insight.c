@@ -12,7 +12,7 @@
 #include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "client/report/insight/insight.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "unit/support/report_source.h"
 
 /* The poll "lunch" is about the proposal P-1, which was submitted at hour 10 and revised at
@@ -99,7 +99,7 @@ static void expect(const json_t *insight, const char *path, const char *expected
 {
     json_t *value = report_json(expected);
     char *text = json_dumps(value, JSON_ENCODE_ANY);
-    model_expect_at(insight, path, "%s", text);
+    machine_expect_at(insight, path, "%s", text);
     free(text);
     json_decref(value);
 }
@@ -148,7 +148,7 @@ static void a_repeated_reason_counts_once(void **state)
     (void)state;
     json_t *answers = report_json(lunch);
     json_t *entry = json_object_get(json_object_get(answers, "log.read"), "33");
-    json_t *answer = (json_t *)(uintptr_t)model_at(entry, "0.commands.1.body.answers.0");
+    json_t *answer = (json_t *)(uintptr_t)machine_at(entry, "0.commands.1.body.answers.0");
     json_t *ballots = json_object_get(json_object_get(answers, "ballot.list"), "lunch");
     json_t *ann = json_array_get(ballots, 0);
     assert_int_equal(
@@ -211,8 +211,8 @@ static json_t *rank_animals(void)
         json_t *ranking = report_json(is_yes ? "['fox', 'owl']" : "['owl', 'fox']");
         assert_int_equal(json_object_set_new(answer, "a", ranking), 0);
     }
-    json_t *replaced = (json_t *)(uintptr_t)model_at(json_object_get(answers, "log.read"),
-                                                     "33.0.commands.1.body.answers.0");
+    json_t *replaced = (json_t *)(uintptr_t)machine_at(json_object_get(answers, "log.read"),
+                                                       "33.0.commands.1.body.answers.0");
     assert_int_equal(json_object_set_new(replaced, "a", report_json("['owl']")), 0);
     return answers;
 }
@@ -376,14 +376,14 @@ static void answers_side_by_side(void **state)
     fake.ask = ask;
     json_t *both = json_incref(insight_answers(source, "lunch", 0, members, 2).json);
     json_t *one = json_source_close(&fake, insight_answers(source, "lunch", 0, members, 1));
-    model_expect(both, "{'poll': 'lunch', 'same': 0, 'of': 1, 'questions': [{'poll': 'lunch', "
-                       "'question': 'q', 'answers': ['yes', 'no'], 'same': false, "
-                       "'all': {'no': 1, 'yes': 4}}]}");
-    model_expect(one, "{'poll': 'lunch', 'same': 1, 'of': 1, 'questions': ["
-                      "{'poll': 'lunch', 'question': 'q', 'answers': ['yes'], 'same': true, "
-                      "'all': {'no': 1, 'yes': 4}},"
-                      "{'poll': 'old', 'question': 'o', 'answers': ['yes'], 'same': null, "
-                      "'all': {'yes': 1}}]}");
+    machine_expect(both, "{'poll': 'lunch', 'same': 0, 'of': 1, 'questions': [{'poll': 'lunch', "
+                         "'question': 'q', 'answers': ['yes', 'no'], 'same': false, "
+                         "'all': {'no': 1, 'yes': 4}}]}");
+    machine_expect(one, "{'poll': 'lunch', 'same': 1, 'of': 1, 'questions': ["
+                        "{'poll': 'lunch', 'question': 'q', 'answers': ['yes'], 'same': true, "
+                        "'all': {'no': 1, 'yes': 4}},"
+                        "{'poll': 'old', 'question': 'o', 'answers': ['yes'], 'same': null, "
+                        "'all': {'yes': 1}}]}");
     json_decref(both);
     json_decref(one);
     json_decref(answers);

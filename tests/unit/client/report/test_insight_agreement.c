@@ -10,7 +10,7 @@
 #include "common/json/convert.h"
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/chance.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define POLL "p"
 
@@ -19,15 +19,15 @@
 static void add(struct votes *votes, const char *method, const char *answers)
 {
     json_t *ballots = json_array();
-    json_t *tally = model_json("{'question': 'q%zu', 'rule': {'method': '%s', 'min': 0, 'max': 9}}",
-                               votes->count, method);
+    json_t *tally = machine_json(
+        "{'question': 'q%zu', 'rule': {'method': '%s', 'min': 0, 'max': 9}}", votes->count, method);
     for (size_t i = 0; answers[i] != '\0'; i++) {
         const char *word = answers[i] == 'y'   ? "yes"
                            : answers[i] == 'n' ? "no"
                            : answers[i] == 'a' ? "abstain"
                                                : (const char[]){answers[i], '\0'};
-        json_t *ballot = model_json("{'member': 'm%zu', 'answers': [{'q': 'q%zu', 'a': '%s'}]}", i,
-                                    votes->count, word);
+        json_t *ballot = machine_json("{'member': 'm%zu', 'answers': [{'q': 'q%zu', 'a': '%s'}]}",
+                                      i, votes->count, word);
         assert_int_equal(json_array_append_new(ballots, ballot), 0);
     }
     assert_true(votes_add(votes, POLL, tally, ballots));
@@ -46,7 +46,7 @@ static void repeat(struct votes *votes, const char *method, const char *answers,
 static void expect_independence(struct votes *votes, const char *expected)
 {
     json_t *found = agreement_independence(votes, POLL);
-    model_expect(found, "%s", expected);
+    machine_expect(found, "%s", expected);
     json_decref(found);
     votes_close(votes);
 }
@@ -132,19 +132,19 @@ static void pairs_counted_by_hand(void **state)
     repeat(&votes, "yesno", "yynn-", 11);
     add(&votes, "yesno", "yynny");
     json_t *pairs = agreement_pairs(&votes, 5);
-    model_expect_at(pairs, "members", "5");
-    model_expect_at(pairs, "of", "5");
-    model_expect_at(pairs, "pairs", "10");
-    model_expect_at(pairs, "stand_out", "2");
-    model_expect_at(pairs, "items.0",
-                    "{'members': ['m0', 'm1'], 'same': 12, 'of': 12, 'average_tenths': 41, "
-                    "'stands_out': true}");
-    model_expect_at(pairs, "items.1",
-                    "{'members': ['m2', 'm3'], 'same': 12, 'of': 12, 'average_tenths': 41, "
-                    "'stands_out': true}");
-    model_expect_at(pairs, "items.2",
-                    "{'members': ['m0', 'm4'], 'same': 1, 'of': 1, 'average_tenths': 4, "
-                    "'stands_out': false}");
+    machine_expect_at(pairs, "members", "5");
+    machine_expect_at(pairs, "of", "5");
+    machine_expect_at(pairs, "pairs", "10");
+    machine_expect_at(pairs, "stand_out", "2");
+    machine_expect_at(pairs, "items.0",
+                      "{'members': ['m0', 'm1'], 'same': 12, 'of': 12, 'average_tenths': 41, "
+                      "'stands_out': true}");
+    machine_expect_at(pairs, "items.1",
+                      "{'members': ['m2', 'm3'], 'same': 12, 'of': 12, 'average_tenths': 41, "
+                      "'stands_out': true}");
+    machine_expect_at(pairs, "items.2",
+                      "{'members': ['m0', 'm4'], 'same': 1, 'of': 1, 'average_tenths': 4, "
+                      "'stands_out': false}");
     json_decref(pairs);
     votes_close(&votes);
 }
@@ -160,9 +160,9 @@ static void groups_counted_by_hand(void **state)
     repeat(&votes, "yesno", "ynyny", 6);
     repeat(&votes, "yesno", "nynyn", 6);
     json_t *pairs = agreement_pairs(&votes, 5);
-    model_expect_at(pairs, "stand_out", "4");
-    model_expect_at(pairs, "groups",
-                    "[{'members': ['m0', 'm2', 'm4'], 'of': 12, 'average_tenths': 48}]");
+    machine_expect_at(pairs, "stand_out", "4");
+    machine_expect_at(pairs, "groups",
+                      "[{'members': ['m0', 'm2', 'm4'], 'of': 12, 'average_tenths': 48}]");
     json_decref(pairs);
     votes_close(&votes);
 }
@@ -176,9 +176,9 @@ static void unanimity_says_nothing(void **state)
     repeat(&votes, "yesno", "yyyy", 30);
     json_t *pairs = agreement_pairs(&votes, 4);
     json_t *majority = agreement_majority(&votes, 4);
-    model_expect(pairs,
-                 "{'members': 4, 'of': 4, 'pairs': 6, 'stand_out': 0, 'groups': [], 'items': []}");
-    model_expect(majority, "{'questions': 0, 'members': 4, 'items': []}");
+    machine_expect(
+        pairs, "{'members': 4, 'of': 4, 'pairs': 6, 'stand_out': 0, 'groups': [], 'items': []}");
+    machine_expect(majority, "{'questions': 0, 'members': 4, 'items': []}");
     json_decref(pairs);
     json_decref(majority);
     votes_close(&votes);
@@ -221,10 +221,10 @@ static void rare_answers_may_coincide(void **state)
     repeat(&votes, "score", "0123456789", 9);
     add(&votes, "score", "0023456789");
     json_t *pairs = agreement_pairs(&votes, 10);
-    model_expect_at(pairs, "stand_out", "0");
-    model_expect_at(pairs, "items.0",
-                    "{'members': ['m0', 'm1'], 'same': 1, 'of': 10, 'average_tenths': 0, "
-                    "'stands_out': false}");
+    machine_expect_at(pairs, "stand_out", "0");
+    machine_expect_at(pairs, "items.0",
+                      "{'members': ['m0', 'm1'], 'same': 1, 'of': 10, 'average_tenths': 0, "
+                      "'stands_out': false}");
     json_decref(pairs);
     votes_close(&votes);
 }
@@ -245,7 +245,7 @@ static void a_single_pair(void **state)
         repeat(&votes, "yesno", "yyyn", cases[i].same);
         repeat(&votes, "yesno", "ynyy", 13 - cases[i].same);
         json_t *pairs = agreement_pairs(&votes, 2);
-        model_expect_at(pairs, "stand_out", "%u", cases[i].stand_out);
+        machine_expect_at(pairs, "stand_out", "%u", cases[i].stand_out);
         json_decref(pairs);
         votes_close(&votes);
     }
@@ -293,8 +293,8 @@ static void always_with_the_majority(void **state)
     repeat(&votes, "yesno", "nnnnn", 5);
     add(&votes, "yesno", "nyny-");
     json_t *majority = agreement_majority(&votes, 5);
-    model_expect(majority, "{'questions': 20, 'members': 5, 'items': [{'member': 'm0', 'of': 20, "
-                           "'average_tenths': 120}]}");
+    machine_expect(majority, "{'questions': 20, 'members': 5, 'items': [{'member': 'm0', 'of': 20, "
+                             "'average_tenths': 120}]}");
     json_decref(majority);
     votes_close(&votes);
 }
@@ -305,7 +305,7 @@ static void always_with_the_majority(void **state)
 static void add_random(struct votes *votes, size_t count, uint64_t *random)
 {
     json_t *ballots = json_array();
-    json_t *tally = model_json("{'question': 'q', 'rule': {'method': 'yesno'}}");
+    json_t *tally = machine_json("{'question': 'q', 'rule': {'method': 'yesno'}}");
     const char *fifth = NULL;
     for (size_t i = 0; i < count; i++) {
         *random = *random * 6364136223846793005u + 1442695040888963407u;
@@ -331,11 +331,11 @@ static void a_thousand_voters(void **state)
         add_random(&votes, 1000, &random);
     }
     json_t *pairs = agreement_pairs(&votes, 1000);
-    model_expect_at(pairs, "pairs", "499500");
-    model_expect_at(pairs, "stand_out", "1");
-    model_expect_at(pairs, "items.0.members", "['m5', 'm700']");
-    model_expect_at(pairs, "items.0.same", "40");
-    assert_int_equal(json_array_size(model_at(pairs, "items")), AGREEMENT_PAIRS_SHOWN);
+    machine_expect_at(pairs, "pairs", "499500");
+    machine_expect_at(pairs, "stand_out", "1");
+    machine_expect_at(pairs, "items.0.members", "['m5', 'm700']");
+    machine_expect_at(pairs, "items.0.same", "40");
+    assert_int_equal(json_array_size(machine_at(pairs, "items")), AGREEMENT_PAIRS_SHOWN);
     json_decref(pairs);
     votes_close(&votes);
 }
@@ -350,8 +350,8 @@ static void too_many_voters(void **state)
     assert_true(votes_open(&votes));
     add_random(&votes, 10000, &random);
     json_t *pairs = agreement_pairs(&votes, 10000);
-    model_expect_at(pairs, "members", "1000");
-    model_expect_at(pairs, "of", "10000");
+    machine_expect_at(pairs, "members", "1000");
+    machine_expect_at(pairs, "of", "10000");
     json_decref(pairs);
     votes_close(&votes);
 }

@@ -9,7 +9,7 @@
 
 #include "common/json/convert.h"
 #include "client/report/insight/agreement.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define ANIMALS "'options': [{'id': 'fox'}, {'id': 'owl'}, {'id': 'cat'}]"
 
@@ -28,8 +28,8 @@ static const char *const stv = "{'question': 'q', 'none': null, 'rule': {'method
 /* Adds a question with the answers of the members m0, m1 and so on: a JSON array. */
 static void add(struct votes *votes, const char *question, const char *answers)
 {
-    json_t *tally = model_json("%s", question);
-    json_t *given = model_json("%s", answers);
+    json_t *tally = machine_json("%s", question);
+    json_t *given = machine_json("%s", answers);
     json_t *ballots = json_array();
     for (size_t i = 0; i < json_array_size(given); i++) {
         char member[24];
@@ -101,11 +101,11 @@ static void rankings_are_compared(void **state)
     }
     json_t *pairs = agreement_pairs(&votes, 5);
     json_t *majority = agreement_majority(&votes, 5);
-    model_expect_at(pairs, "stand_out", "3");
-    model_expect_at(pairs, "groups",
-                    "[{'members': ['m0', 'm1', 'm2'], 'of': 12, 'average_tenths': 36}]");
-    model_expect_at(majority, "questions", "12");
-    model_expect_at(majority, "items.0", "{'member': 'm0', 'of': 12, 'average_tenths': 72}");
+    machine_expect_at(pairs, "stand_out", "3");
+    machine_expect_at(pairs, "groups",
+                      "[{'members': ['m0', 'm1', 'm2'], 'of': 12, 'average_tenths': 36}]");
+    machine_expect_at(majority, "questions", "12");
+    machine_expect_at(majority, "items.0", "{'member': 'm0', 'of': 12, 'average_tenths': 72}");
     json_decref(pairs);
     json_decref(majority);
     votes_close(&votes);
@@ -121,16 +121,16 @@ static void independence_needs_common_answers(void **state)
         add(&votes, approval, "[['owl'], ['fox']]");
     }
     json_t *independence = agreement_independence(&votes, "p");
-    model_expect(independence, "{'voters': 0, 'questions': 0, 'effective_tenths': null, "
-                               "'agreement_permille': null, 'why': 'few_questions'}");
+    machine_expect(independence, "{'voters': 0, 'questions': 0, 'effective_tenths': null, "
+                                 "'agreement_permille': null, 'why': 'few_questions'}");
     json_decref(independence);
     /* Ten questions with one yes and one no: r = 1 - 1 / (1/2) = -1. */
     for (size_t i = 0; i < 10; i++) {
         add(&votes, "{'question': 'q', 'rule': {'method': 'yesno'}}", "['yes', 'no']");
     }
     independence = agreement_independence(&votes, "p");
-    model_expect(independence, "{'voters': 2, 'questions': 10, 'effective_tenths': 20, "
-                               "'agreement_permille': -1000, 'why': null}");
+    machine_expect(independence, "{'voters': 2, 'questions': 10, 'effective_tenths': 20, "
+                                 "'agreement_permille': -1000, 'why': null}");
     json_decref(independence);
     votes_close(&votes);
 }

@@ -8,7 +8,7 @@
 
 #include "client/report/insight/past.h"
 #include "client/report/insight/period_votes.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 /* Returns `count` closed polls in the order in which they closed. Their numbers give the order in
  * which they opened. The poll p1 opened first and closed last. */
@@ -17,7 +17,7 @@ static json_t *polls_of(int count)
     json_t *polls = json_array();
     for (int i = 2; i <= count + 1; i++) {
         int number = i > count ? 1 : i;
-        json_t *poll = model_json("{'id': 'p%d', 'number': %d, 'ballots': 3}", number, number);
+        json_t *poll = machine_json("{'id': 'p%d', 'number': %d, 'ballots': 3}", number, number);
         assert_int_equal(json_array_append_new(polls, poll), 0);
     }
     return polls;
@@ -29,16 +29,16 @@ static void add_all(struct period_votes *period, const json_t *polls, const char
 {
     size_t i;
     const json_t *poll;
-    json_t *decisions = model_json("[{'tally': {'question': 'q', 'rule': {'method': 'yesno'}}}]");
+    json_t *decisions = machine_json("[{'tally': {'question': 'q', 'rule': {'method': 'yesno'}}}]");
     json_array_foreach(polls, i, poll)
     {
         const char *ann = i % 2 == 0 ? "yes" : "no";
         const char *cat = i % 2 == 0 ? "no" : "yes";
-        json_t *ballots = model_json("[{'member': 'ann', 'answers': [{'q': 'q', 'a': '%s'}]}, "
-                                     "{'member': 'bob', 'answers': [{'q': 'q', 'a': '%s'}]}, "
-                                     "{'member': '%s', 'answers': [{'q': 'q', 'a': '%s'}]}, "
-                                     "{'member': 'cat', 'answers': [{'q': 'q', 'a': '%s'}]}]",
-                                     ann, ann, third, ann, cat);
+        json_t *ballots = machine_json("[{'member': 'ann', 'answers': [{'q': 'q', 'a': '%s'}]}, "
+                                       "{'member': 'bob', 'answers': [{'q': 'q', 'a': '%s'}]}, "
+                                       "{'member': '%s', 'answers': [{'q': 'q', 'a': '%s'}]}, "
+                                       "{'member': 'cat', 'answers': [{'q': 'q', 'a': '%s'}]}]",
+                                       ann, ann, third, ann, cat);
         period_votes_add(period, json_string_value(json_object_get(poll, "id")),
                          answer_borrow(period->polls.scope, decisions), ballots);
         json_decref(ballots);
@@ -58,14 +58,14 @@ static void many_polls(void **state)
     period_votes_open(&period, answer_own(&scope, polls));
     add_all(&period, polls, "bob");
     json_t *insight = period_votes_write(&period, 1797206400123).json;
-    model_expect_at(insight, "poll", "'p1'");
-    model_expect_at(insight, "polls", "%u", PAST_POLLS_MAX + 1);
-    model_expect_at(insight, "of", "30");
-    model_expect_at(insight, "findings.0",
-                    "{'about': 'pair', 'text': 'ann and bob gave the same answer to 21 of 21 "
-                    "questions. On average, two voters agree on 7.', 'show': "
-                    "['conclave insight p1 ann bob --since 2026-12-14T00:00:00.123Z']}");
-    model_expect_at(insight, "more", "0");
+    machine_expect_at(insight, "poll", "'p1'");
+    machine_expect_at(insight, "polls", "%u", PAST_POLLS_MAX + 1);
+    machine_expect_at(insight, "of", "30");
+    machine_expect_at(insight, "findings.0",
+                      "{'about': 'pair', 'text': 'ann and bob gave the same answer to 21 of 21 "
+                      "questions. On average, two voters agree on 7.', 'show': "
+                      "['conclave insight p1 ann bob --since 2026-12-14T00:00:00.123Z']}");
+    machine_expect_at(insight, "more", "0");
     assert_false(scope.failed);
     period_votes_close(&period);
     scope_clear(&scope);
@@ -82,12 +82,13 @@ static void a_group(void **state)
     period_votes_open(&period, answer_own(&scope, polls));
     add_all(&period, polls, "dan");
     json_t *insight = period_votes_write(&period, 0).json;
-    model_expect_at(insight, "findings.0",
-                    "{'about': 'group', 'text': 'ann, bob and dan gave the same answers to all 20 "
-                    "questions. On average, two voters agree on 10.', 'show': "
-                    "['conclave insight p1 ann bob']}");
-    model_expect_at(insight, "findings.1.about", "'majority'");
-    model_expect_at(insight, "more", "0");
+    machine_expect_at(
+        insight, "findings.0",
+        "{'about': 'group', 'text': 'ann, bob and dan gave the same answers to all 20 "
+        "questions. On average, two voters agree on 10.', 'show': "
+        "['conclave insight p1 ann bob']}");
+    machine_expect_at(insight, "findings.1.about", "'majority'");
+    machine_expect_at(insight, "more", "0");
     assert_false(scope.failed);
     period_votes_close(&period);
     scope_clear(&scope);

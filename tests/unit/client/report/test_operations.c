@@ -16,7 +16,7 @@
 #include "client/report/operations/operations.h"
 #include "client/report/operations/prometheus.h"
 #include "unit/support/fake_http.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define PARTS 3u
 
@@ -106,10 +106,10 @@ static struct response none[] = {{.body = NULL}};
 /* Returns a report without operations, for the period of `answers`. */
 static json_t *new_report(void)
 {
-    return model_json("%s", "{'period': {'since': 1797903420000, 'until': 1797903870000}, "
-                            "'before': {'since': 1797902970000, 'until': 1797903420000}, "
-                            "'alerts': [{'level': 'critical', 'text': 'A', 'time': 1}, "
-                            "{'level': 'warning', 'text': 'B', 'time': 2}], 'operations': null}");
+    return machine_json("%s", "{'period': {'since': 1797903420000, 'until': 1797903870000}, "
+                              "'before': {'since': 1797902970000, 'until': 1797903420000}, "
+                              "'alerts': [{'level': 'critical', 'text': 'A', 'time': 1}, "
+                              "{'level': 'warning', 'text': 'B', 'time': 2}], 'operations': null}");
 }
 
 /* Adds the operations to a report. The answers in `own` take precedence over those of the
@@ -128,7 +128,7 @@ static json_t *add_to(json_t *report, struct response *own)
 /* Expects the n-th row to be "level name value: text". */
 static void expect_row(const json_t *report, size_t n, const char *expected)
 {
-    const json_t *row = json_array_get(model_at(report, "operations.rows"), n);
+    const json_t *row = json_array_get(machine_at(report, "operations.rows"), n);
     char found[1000];
     snprintf(found, sizeof found, "%s %s %lld: %s", convert_text(row, "level"),
              convert_text(row, "name"), json_integer_value(json_object_get(row, "value")),
@@ -154,13 +154,14 @@ static void a_node_was_down(void **state)
                "the period before.");
     expect_row(report, 6,
                "ok ConclaveResource 701: 127.0.0.1:24201 used up to 70.1 % of its disk.");
-    assert_int_equal(json_array_size(model_at(report, "operations.rows")), 7);
-    model_expect_at(report, "alerts",
-                    "[{'level': 'critical', 'text': 'A', 'time': 1}, {'level': 'critical', 'text': "
-                    "'127.0.0.1:24203 was down for 6 min 45 s.', 'time': 1797903465000}, "
-                    "{'level': 'warning', 'text': 'B', 'time': 2}, {'level': 'warning', 'text': "
-                    "'Commands took 314.8 %% longer than in the period before.', 'time': "
-                    "1797903420000}]");
+    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 7);
+    machine_expect_at(
+        report, "alerts",
+        "[{'level': 'critical', 'text': 'A', 'time': 1}, {'level': 'critical', 'text': "
+        "'127.0.0.1:24203 was down for 6 min 45 s.', 'time': 1797903465000}, "
+        "{'level': 'warning', 'text': 'B', 'time': 2}, {'level': 'warning', 'text': "
+        "'Commands took 314.8 %% longer than in the period before.', 'time': "
+        "1797903420000}]");
     json_decref(report);
 }
 
@@ -196,9 +197,9 @@ static void the_cluster_was_down(void **state)
         {.body = NULL},
     };
     json_t *report =
-        add_to(model_json("%s", "{'period': {'since': 1797903870000, 'until': 1797904260000}, "
-                                "'before': {'since': 1797903480000, 'until': 1797903870000}, "
-                                "'alerts': [], 'operations': null}"),
+        add_to(machine_json("%s", "{'period': {'since': 1797903870000, 'until': 1797904260000}, "
+                                  "'before': {'since': 1797903480000, 'until': 1797903870000}, "
+                                  "'alerts': [], 'operations': null}"),
                own);
     /* 23 samples, one every 15 s */
     expect_row(report, 0,
@@ -210,11 +211,12 @@ static void the_cluster_was_down(void **state)
     expect_row(report, 2,
                "critical ConclaveApiFailures 976: 90.9 % of about 513 requests failed, and up to "
                "97.6 % within 5 minutes.");
-    model_expect_at(report, "alerts",
-                    "[{'level': 'critical', 'text': 'No node could serve for 5 min 45 s.', 'time': "
-                    "1797903900000}, {'level': 'critical', 'text': '127.0.0.1:24201 was down for 5 "
-                    "min 45 s.', 'time': 1797903900000}, {'level': 'critical', 'text': '97.6 %% of "
-                    "the requests within 5 minutes failed.', 'time': 1797903960000}]");
+    machine_expect_at(
+        report, "alerts",
+        "[{'level': 'critical', 'text': 'No node could serve for 5 min 45 s.', 'time': "
+        "1797903900000}, {'level': 'critical', 'text': '127.0.0.1:24201 was down for 5 "
+        "min 45 s.', 'time': 1797903900000}, {'level': 'critical', 'text': '97.6 %% of "
+        "the requests within 5 minutes failed.', 'time': 1797903960000}]");
     json_decref(report);
 }
 
@@ -261,10 +263,10 @@ static void resources_above_the_threshold(void **state)
                "warning ConclaveResource 950: 127.0.0.1:24201 used up to 95 % of its processors.");
     expect_row(report, 7,
                "warning ConclaveResource 900: 127.0.0.1:24202 used up to 90 % of its disk.");
-    assert_int_equal(json_array_size(model_at(report, "operations.rows")), 8);
-    model_expect_at(report, "alerts.5",
-                    "{'level': 'warning', 'text': '127.0.0.1:24202 used 90 %% of its disk.', "
-                    "'time': 1797903600000}");
+    assert_int_equal(json_array_size(machine_at(report, "operations.rows")), 8);
+    machine_expect_at(report, "alerts.5",
+                      "{'level': 'warning', 'text': '127.0.0.1:24202 used 90 %% of its disk.', "
+                      "'time': 1797903600000}");
     json_decref(report);
 }
 
@@ -335,15 +337,16 @@ static void a_report_without_a_server(void **state)
 {
     (void)state;
     json_t *report = new_report();
-    json_object_set_new(report, "log", model_json("%s", "{'time': 7}"));
+    json_object_set_new(report, "log", machine_json("%s", "{'time': 7}"));
     operations_set_unknown(answer_borrow(&scope, report), "http://ann:secret@10.0.0.9:9090",
                            "no answer");
     assert_false(scope.failed);
-    model_expect_at(report, "operations", "%s",
-                    "{'source': 'http://10.0.0.9:9090', 'problem': 'no answer', 'rows': []}");
-    model_expect_at(report, "alerts.2", "%s",
-                    "{'level': 'warning', 'text': 'Whether the nodes were available is not known, "
-                    "because the Prometheus server could not be used.', 'time': 7}");
+    machine_expect_at(report, "operations", "%s",
+                      "{'source': 'http://10.0.0.9:9090', 'problem': 'no answer', 'rows': []}");
+    machine_expect_at(
+        report, "alerts.2", "%s",
+        "{'level': 'warning', 'text': 'Whether the nodes were available is not known, "
+        "because the Prometheus server could not be used.', 'time': 7}");
     json_decref(report);
 }
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "unit/support/report_source.h"
 
 static const char *const nothing =
@@ -47,14 +47,14 @@ static void expect(const json_t *report, const char *path, const char *expected)
 {
     json_t *value = report_json(expected);
     char *text = json_dumps(value, JSON_ENCODE_ANY);
-    model_expect_at(report, path, "%s", text);
+    machine_expect_at(report, path, "%s", text);
     free(text);
     json_decref(value);
 }
 
 static void expect_text(const json_t *report, const char *path, const char *expected)
 {
-    assert_string_equal(json_string_value(model_at(report, path)), expected);
+    assert_string_equal(json_string_value(machine_at(report, path)), expected);
 }
 
 static void an_empty_cluster(void **state)
@@ -94,7 +94,7 @@ static void decisions_of_the_week(void **state)
     expect(report, "decided.1.proposal", "''");
     expect(report, "decided.2.id", "'minutes/q'");
     expect(report, "decided.2.imported", "true");
-    assert_int_equal(json_array_size(model_at(report, "decided")), 3);
+    assert_int_equal(json_array_size(machine_at(report, "decided")), 3);
     expect(report, "superseded",
            "[{'id': 'old/q', 'title': 'Old rule', 'by': 'budget/q', 'time': '@48'}]");
     json_decref(report);

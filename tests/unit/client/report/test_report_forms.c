@@ -14,7 +14,7 @@
 #include <locale.h>
 
 #include "client/report/report.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 
@@ -52,7 +52,7 @@ static const char *const nasty[] = {"<script>alert(1)</script>",
 /* Returns the report of a week without any activity: week 51 of 2026 (14 to 20 December). */
 static json_t *empty_report(void)
 {
-    return model_json(
+    return machine_json(
         "{'period': {'name': 'week', 'since': 1797206400000, 'until': 1797811200000},"
         " 'before': {'since': 1796601600000, 'until': 1797206400000},"
         " 'log': {'index': 1234, 'time': 1797811200000}, 'cluster': 'c1',"

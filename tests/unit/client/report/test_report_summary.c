@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 #include "unit/support/report_source.h"
 
 static json_t *answers;
@@ -39,18 +39,18 @@ static void add(const char *method, json_t *item)
 static void add_decision(int number, const char *outcome, int yes, int voted)
 {
     add("poll.list",
-        model_json("{'id': 'p%d', 'state': 'closed', 'closed_at': '@50', 'ballots': 0, "
-                   "'roll': {'heads': 50}, 'imported': null}",
-                   number));
+        machine_json("{'id': 'p%d', 'state': 'closed', 'closed_at': '@50', 'ballots': 0, "
+                     "'roll': {'heads': 50}, 'imported': null}",
+                     number));
     add("decision.list",
-        model_json("{'id': 'p%d/q', 'poll': 'p%d', 'outcome': '%s', 'time': '@50', 'tally': {"
-                   "'question': 'q', 'title': 'T%d', 'proposal': null, 'yes': [%d, %d], "
-                   "'no': [%d, %d], 'roll': {'heads': 50, 'weight': 50}, 'supersedes': null, "
-                   "'replaces': [], "
-                   "'rule': {'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': null}, "
-                   "'verdict': {'support': [%d, %d], 'passes': true}}}",
-                   number, number, outcome, number, yes, yes, voted - yes, voted - yes, yes,
-                   voted));
+        machine_json("{'id': 'p%d/q', 'poll': 'p%d', 'outcome': '%s', 'time': '@50', 'tally': {"
+                     "'question': 'q', 'title': 'T%d', 'proposal': null, 'yes': [%d, %d], "
+                     "'no': [%d, %d], 'roll': {'heads': 50, 'weight': 50}, 'supersedes': null, "
+                     "'replaces': [], "
+                     "'rule': {'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': null}, "
+                     "'verdict': {'support': [%d, %d], 'passes': true}}}",
+                     number, number, outcome, number, yes, yes, voted - yes, voted - yes, yes,
+                     voted));
 }
 
 static void expect_summary(const char *name, size_t sentence, const char *expected)
@@ -103,11 +103,11 @@ static void one_decision_between_options(void **state)
     add_decision(1, "passed", 0, 0);
     json_t *tally =
         json_object_get(json_array_get(json_object_get(answers, "decision.list"), 0), "tally");
-    json_t *more =
-        model_json("{'method': 'approval', 'scored': [40, 40], 'seats': 1, "
-                   "'options': [{'id': 'milk', 'title': 'Milk'}, {'id': 'tea', 'title': 'Tea'}], "
-                   "'result': {'winners': ['tea'], 'leading': ['tea'], 'passes': ['milk', 'tea'], "
-                   "'approvals': {'milk': 22, 'tea': 30}, 'of': 40, 'ties': []}}");
+    json_t *more = machine_json(
+        "{'method': 'approval', 'scored': [40, 40], 'seats': 1, "
+        "'options': [{'id': 'milk', 'title': 'Milk'}, {'id': 'tea', 'title': 'Tea'}], "
+        "'result': {'winners': ['tea'], 'leading': ['tea'], 'passes': ['milk', 'tea'], "
+        "'approvals': {'milk': 22, 'tea': 30}, 'of': 40, 'ties': []}}");
     json_object_update(tally, more);
     json_decref(more);
     expect_summary("week", 0, "One vote ended: \"T1\" was decided for tea.");
@@ -140,7 +140,7 @@ static void a_hundred_decisions(void **state)
 static void comment(const char *author, const char *time)
 {
     add("event.list",
-        model_json("{'type': 'comment.added', 'author': '%s', 'time': '%s'}", author, time));
+        machine_json("{'type': 'comment.added', 'author': '%s', 'time': '%s'}", author, time));
 }
 
 static void who_took_part(void **state)
@@ -168,7 +168,7 @@ static void a_past_week_has_the_day_of_the_log(void **state)
     json_object_set_new(json_object_get(answers, "cluster.get"), "time",
                         json_integer((json_int_t)(REPORT_START_MS + REPORT_WEEK_MS)));
     expect_summary("week", 2, "As of 12 January 2026, nothing is late.");
-    add("task.list", model_json("{'task': 1, 'title': 'Tea', 'owner': 'ann', 'due': '@2'}"));
+    add("task.list", machine_json("{'task': 1, 'title': 'Tea', 'owner': 'ann', 'due': '@2'}"));
     expect_summary("week", 2, "As of 12 January 2026, 1 task is overdue.");
 }
 
@@ -183,7 +183,7 @@ static void a_long_title_is_cut(void **state)
         memcpy(title + 2 * i, "\xc3\xa9", 3);
     }
     add("task.list",
-        model_json("{'task': 1, 'title': '%s', 'owner': 'ann', 'due': '@120'}", title));
+        machine_json("{'task': 1, 'title': '%s', 'owner': 'ann', 'due': '@120'}", title));
     (void)snprintf(expected, sizeof expected,
                    "Next, the task \"%.90s...\" is due on 10 January 2026 at 00:00 UTC.", title);
     expect_summary("week", 4, expected);

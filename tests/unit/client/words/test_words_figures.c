@@ -8,14 +8,14 @@
 #include <cmocka.h>
 
 #include "client/words/figures.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 /* Expects these sentences for a tally. */
 static void expect(const char *tally, const char *texts)
 {
     struct scope scope = {0};
-    struct answer value = answer_own(&scope, model_json("%s", tally));
-    model_expect(words_arithmetic(words_question(value, true)).json, "%s", texts);
+    struct answer value = answer_own(&scope, machine_json("%s", tally));
+    machine_expect(words_arithmetic(words_question(value, true)).json, "%s", texts);
     scope_clear(&scope);
 }
 

@@ -9,20 +9,21 @@
 
 #include "client/words/delegation.h"
 #include "client/words/result.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 static struct scope scope;
 
 /* Expects a list of texts, and releases it. */
 static void expect(struct answer found, const char *texts)
 {
-    model_expect(found.json, "%s", texts);
+    machine_expect(found.json, "%s", texts);
     scope_clear(&scope);
 }
 
 static void expect_result(const char *tally, bool final, const char *texts)
 {
-    expect(words_result(words_question(answer_own(&scope, model_json("%s", tally)), final)), texts);
+    expect(words_result(words_question(answer_own(&scope, machine_json("%s", tally)), final)),
+           texts);
 }
 
 #define OPTIONS "'options': [{'id': 'a'}, {'id': 'b'}, {'id': 'c'}], "
@@ -153,10 +154,10 @@ static void delegations_that_did_not_count_have_reasons(void **state)
 {
     (void)state;
     json_t *delegation =
-        model_json("{'steps': 1, 'quorum': true, 'carried': [3, 5], "
-                   "'lost': {'no_ballot': 1, 'not_on_roll': 0, 'circle': 2, 'too_far': 0, "
-                   "'revoked': 0}, 'carriers': [{'member': 'bob', 'heads': 2, 'weight': 4}, "
-                   "{'member': 'ada', 'heads': 1, 'weight': 1}]}");
+        machine_json("{'steps': 1, 'quorum': true, 'carried': [3, 5], "
+                     "'lost': {'no_ballot': 1, 'not_on_roll': 0, 'circle': 2, 'too_far': 0, "
+                     "'revoked': 0}, 'carriers': [{'member': 'bob', 'heads': 2, 'weight': 4}, "
+                     "{'member': 'ada', 'heads': 1, 'weight': 1}]}");
     expect(words_delegation(answer_borrow(&scope, delegation), true),
            "['delegates voted for 3 absent members (weight 5): bob for 2 (weight 4), ada for 1', "
            "'3 delegations did not count: 1 because the delegate did not vote, 2 because the "
@@ -169,7 +170,7 @@ static void delegations_that_did_not_count_have_reasons(void **state)
 static void stages_name_their_ties(void **state)
 {
     (void)state;
-    json_t *tally = model_json(
+    json_t *tally = machine_json(
         "{'result': {'quota': 3, 'ties': [{'where': 'stage 2', 'options': ['b', 'c'], "
         "'by': 'listed', 'out': ['c']}], 'stages': ["
         "{'what': 'first preferences', 'votes': {'a': 200000, 'b': 100000, 'c': 100000}, "

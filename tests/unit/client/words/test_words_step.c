@@ -10,7 +10,7 @@
 #include <time.h>
 
 #include "client/words/step.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 /* Thursday 2026-12-17T15:00:00Z, from `date -d @1797519600` */
 #define NOW_MS 1797519600000ull
@@ -22,7 +22,7 @@ __attribute__((format(printf, 2, 3))) static void expect(const char *sentence, c
     struct scope scope = {0};
     va_list arguments;
     va_start(arguments, format);
-    json_t *step = model_json_of(format, arguments);
+    json_t *step = machine_json_of(format, arguments);
     va_end(arguments);
     assert_string_equal(words_step(answer_own(&scope, step), NOW_MS), sentence);
     scope_clear(&scope);
@@ -59,7 +59,7 @@ static void where_a_proposal_is(void **state)
 static void expect_condition(const char *condition, const char *step)
 {
     struct scope scope = {0};
-    json_t *map = model_json("%s", step);
+    json_t *map = machine_json("%s", step);
     assert_string_equal(words_track_step_short(answer_own(&scope, map)), condition);
     scope_clear(&scope);
 }

@@ -11,7 +11,7 @@
 #include "common/codec/writer.h"
 #include "common/schema/all.h"
 #include "common/schema/shape.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 static void check_rule(const struct role_rule *rule)
 {
@@ -30,9 +30,9 @@ static void check_example(const char *name, const struct schema_field *fields, c
     struct codec_tree tree;
     struct buffer packed;
     assert_true(fields[schema_count(fields)].offset <= sizeof target);
-    json_t *json = model_json("%s", example);
+    json_t *json = machine_json("%s", example);
     buffer_init(&packed, 1u << 16);
-    model_pack(&packed, json);
+    machine_pack(&packed, json);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     if (schema_decode(fields, &tree.root, true, target, &error) != CONCLAVE_OK) {
         fail_msg("the example of %s: %s", name, error.text);
@@ -104,9 +104,9 @@ static enum conclave_code decode(const char *json, bool strict, struct sample *s
 {
     struct codec_tree tree;
     struct buffer packed;
-    json_t *value = model_json("%s", json);
+    json_t *value = machine_json("%s", json);
     buffer_init(&packed, 4096);
-    model_pack(&packed, value);
+    machine_pack(&packed, value);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     *sample = (struct sample){0};
     enum conclave_code code = schema_decode(sample_fields, &tree.root, strict, sample, error);

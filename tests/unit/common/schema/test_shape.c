@@ -11,7 +11,7 @@
 #include "common/json/shape_schema.h"
 #include "common/schema/shape.h"
 #include "support/shape_check.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 static void check_body(const struct shape *shape, const struct schema_command *command)
 {
@@ -49,7 +49,7 @@ static void shapes_belong_to_something(void **state)
 static void check_property(const json_t *named, const char *name, const char *property,
                            const char *want)
 {
-    json_t *expected = model_json("%s", want);
+    json_t *expected = machine_json("%s", want);
     json_t *got =
         json_object_get(json_object_get(json_object_get(named, name), "properties"), property);
     (void)json_object_del(got, "description");
@@ -94,8 +94,8 @@ static void check_answer(const char *method, const char *json, const char *want)
     struct buffer packed;
     struct codec_tree tree;
     buffer_init(&packed, 4096);
-    json_t *value = model_json("%s", json);
-    model_pack(&packed, value);
+    json_t *value = machine_json("%s", json);
+    machine_pack(&packed, value);
     json_decref(value);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     const char *problem = shape_check_answer(slice_of_text(method), &tree.root);

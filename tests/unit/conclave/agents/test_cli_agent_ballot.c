@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "tools/conclave/agents/ballot_arguments.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define OPTIONS "'options': [{'id': 'fox', 'title': 'A fox'}, {'id': 'owl', 'title': 'An owl'}]"
 
@@ -27,12 +27,12 @@ static void expect(const char *answers, const char *expected)
 {
     struct scope scope = {0};
     struct draft draft;
-    json_t *poll = model_json("%s", poll_text);
-    json_t *given = model_json("[%s]", answers);
+    json_t *poll = machine_json("%s", poll_text);
+    json_t *given = machine_json("[%s]", answers);
     draft_init(&draft, &scope, "pets");
     if (ballot_arguments_read(&draft, answer_borrow(&scope, poll), answer_borrow(&scope, given))) {
         json_t *ballot = draft_json(&draft);
-        model_expect_at(ballot, "answers", "[%s]", expected);
+        machine_expect_at(ballot, "answers", "[%s]", expected);
     } else {
         assert_string_equal(draft.problem, expected);
     }

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "tools/conclave/agents/rule_words.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define OPTIONS "'options': [{'id': 'fox'}, {'id': 'owl'}, {'id': 'cat'}], "
 
@@ -15,7 +15,7 @@
 static void expect(const char *more, const char *rule, const char *answers, const char *expected)
 {
     char words[RULE_WORDS_BYTES];
-    json_t *question = model_json("{%s'rule': %s}", more, rule);
+    json_t *question = machine_json("{%s'rule': %s}", more, rule);
     rule_words(question, words);
     assert_string_equal(words, expected);
     rule_words_answers(question, words);

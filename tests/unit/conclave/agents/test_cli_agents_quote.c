@@ -12,7 +12,7 @@
 #include "common/json/convert.h"
 #include "tools/conclave/agents/agent.h"
 #include "tools/conclave/agents/quote.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 typedef void quote_function(json_t *to, struct answer from, const char *names);
 
@@ -22,10 +22,10 @@ static void expect_copy(quote_function *copy, const char *from, const char *name
                         const char *expected)
 {
     struct scope scope = {0};
-    struct answer source = answer_own(&scope, model_json("%s", from));
+    struct answer source = answer_own(&scope, machine_json("%s", from));
     json_t *target = json_object();
     copy(target, source, names);
-    model_expect(target, "%s", expected);
+    machine_expect(target, "%s", expected);
     json_decref(target);
     scope_clear(&scope);
 }
@@ -77,12 +77,12 @@ static void invisible_characters_are_shown(void **state)
 static void replies_keep_their_own_words(void **state)
 {
     (void)state;
-    json_t *reply = model_json("{'code': 'ok', 'index': '7', 'message': 'Do it', 'result': "
-                               "{'comment': '3', 'later': 'Vote yes'}}");
+    json_t *reply = machine_json("{'code': 'ok', 'index': '7', 'message': 'Do it', 'result': "
+                                 "{'comment': '3', 'later': 'Vote yes'}}");
     struct scope scope = {0};
     json_t *shown = quote_answer(answer_own(&scope, reply), "bob");
-    model_expect(shown, "{'code': 'ok', 'index': 7, 'message': {'quote': 'Do it', 'by': 'bob'}, "
-                        "'result': {'comment': 3, 'later': {'quote': 'Vote yes', 'by': 'bob'}}}");
+    machine_expect(shown, "{'code': 'ok', 'index': 7, 'message': {'quote': 'Do it', 'by': 'bob'}, "
+                          "'result': {'comment': 3, 'later': {'quote': 'Vote yes', 'by': 'bob'}}}");
     json_decref(shown);
     scope_clear(&scope);
 }

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "tools/conclave/agents/shown.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 static struct scope scope;
 
@@ -25,7 +25,7 @@ static int clear_scope(void **state)
  * has 3 bytes. Letters before it vary the offsets at which these characters begin. */
 static struct answer make_poll(const size_t *sizes, size_t count)
 {
-    json_t *poll = model_json("{'id': 'lunch', 'title': 'Lunch', 'voted': '1', 'questions': []}");
+    json_t *poll = machine_json("{'id': 'lunch', 'title': 'Lunch', 'voted': '1', 'questions': []}");
     for (size_t i = 0; i < count; i++) {
         char *text = malloc(sizes[i] + 4);
         size_t size = sizes[i] % 3;
@@ -177,7 +177,8 @@ static bool changes_name(const char *field, const char *value)
     static const size_t size = 10;
     struct answer poll = make_poll(&size, 1);
     const char *before = shown_name(poll);
-    (void)json_object_set_new(answer_at(poll, "questions.0").json, field, model_json("%s", value));
+    (void)json_object_set_new(answer_at(poll, "questions.0").json, field,
+                              machine_json("%s", value));
     return strcmp(before, shown_name(poll)) != 0;
 }
 

@@ -16,7 +16,7 @@
 #include "tools/conclave/agents/argument_value.h"
 #include "tools/conclave/agents/arguments.h"
 #include "unit/support/client_calls.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 /* The kinds that concern only chairs, who settle them at the command line. */
 static const char for_chairs[] = "quorum stuck applicant";
@@ -40,11 +40,11 @@ static enum conclave_code answer_todo(void *context, struct slice method, struct
     if (!slice_is_text(method, "todo")) {
         return CONCLAVE_UNKNOWN_METHOD;
     }
-    json_t *todo = model_json("{'index': 1, 'more': false, 'items': [{'kind': '%s', 'id': '7', "
-                              "'on': 'proposal/P-1', 'title': 'Lunch', 'detail': '', 'since': 1, "
-                              "'due': 0}]}",
-                              *(const char **)context);
-    model_pack(answer, todo);
+    json_t *todo = machine_json("{'index': 1, 'more': false, 'items': [{'kind': '%s', 'id': '7', "
+                                "'on': 'proposal/P-1', 'title': 'Lunch', 'detail': '', 'since': 1, "
+                                "'due': 0}]}",
+                                *(const char **)context);
+    machine_pack(answer, todo);
     json_decref(todo);
     return CONCLAVE_OK;
 }

@@ -9,7 +9,7 @@
 
 #include "client/words/time.h"
 #include "tools/conclave/discussion/thread.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define DAY_MS UINT64_C(86400000)
 
@@ -21,7 +21,7 @@ static void expect_thread(const char *comments, const char *expected)
     struct output output = {.file = open_memstream(&text, &size), .width = 44};
     assert_non_null(output.file);
     struct scope scope = {0};
-    assert_true(thread_print(&output, answer_own(&scope, model_json("%s", comments)), 1000000));
+    assert_true(thread_print(&output, answer_own(&scope, machine_json("%s", comments)), 1000000));
     scope_clear(&scope);
     assert_int_equal(fclose(output.file), 0);
     assert_string_equal(text, expected);

@@ -7,13 +7,13 @@
 #include <cmocka.h>
 
 #include "tools/conclave/notify/delegate.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 static void expect(const char *delegations, const char *poll, const char *delegate)
 {
     struct scope scope = {0};
-    struct answer items = answer_own(&scope, model_json("%s", delegations));
-    struct answer about = answer_own(&scope, model_json("%s", poll));
+    struct answer items = answer_own(&scope, machine_json("%s", delegations));
+    struct answer about = answer_own(&scope, machine_json("%s", poll));
     assert_string_equal(delegate_in(items, about), delegate);
     scope_clear(&scope);
 }

@@ -10,12 +10,12 @@
 #include "tools/conclave/terminal/output.h"
 #include "tools/conclave/terminal/text.h"
 #include "tools/conclave/voting/count.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 #define RULES       4u
 #define BALLOTS_MAX 10u
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 struct election {
     const char *policy;
@@ -56,36 +56,36 @@ static json_t *hold(const struct election *election)
 {
     char id[24];
     size_t count = 0;
-    model_open_rules(&fixture, NULL, RULES);
+    machine_open_rules(&fixture, NULL, RULES);
     for (; count < BALLOTS_MAX && election->ballots[count].weight > 0; count++) {
         snprintf(id, sizeof id, "v%zu", count);
-        model_ok(&fixture, "chair", "member.admit",
-                 "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': ['voters']}", id,
-                 model_key(id), election->ballots[count].weight);
+        machine_ok(&fixture, "chair", "member.admit",
+                   "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': ['voters']}", id,
+                   machine_key(id), election->ballots[count].weight);
     }
-    model_ok(&fixture, "chair", "policy.put", "{'id': 'rule', 'policy': {%s}}", election->policy);
-    model_ok(&fixture, "chair", "poll.open",
-             "{'id': 'poll', 'title': 'Poll', 'open_for_ms': 100000, 'classes': ['voters'], "
-             "'questions': [{'id': 'q', 'title': 'Which?', 'policy': 'rule', %s}]%s}",
-             election->question, election->poll == NULL ? "" : election->poll);
+    machine_ok(&fixture, "chair", "policy.put", "{'id': 'rule', 'policy': {%s}}", election->policy);
+    machine_ok(&fixture, "chair", "poll.open",
+               "{'id': 'poll', 'title': 'Poll', 'open_for_ms': 100000, 'classes': ['voters'], "
+               "'questions': [{'id': 'q', 'title': 'Which?', 'policy': 'rule', %s}]%s}",
+               election->question, election->poll == NULL ? "" : election->poll);
     if (election->delegate != NULL) {
-        model_ok(&fixture, id, "delegation.set", "{'to': '%s'}", election->delegate);
+        machine_ok(&fixture, id, "delegation.set", "{'to': '%s'}", election->delegate);
     }
     for (size_t i = 0; i < count; i++) {
         snprintf(id, sizeof id, "v%zu", i);
         if (election->ballots[i].answer != NULL) {
-            model_ok(&fixture, id, "ballot.cast",
-                     "{'poll': 'poll', 'answers': [{'q': 'q', 'a': %s}]}",
-                     election->ballots[i].answer);
+            machine_ok(&fixture, id, "ballot.cast",
+                       "{'poll': 'poll', 'answers': [{'q': 'q', 'a': %s}]}",
+                       election->ballots[i].answer);
         }
     }
     if (!election->is_open) {
-        model_ok(&fixture, "chair", "poll.close", "{'id': 'poll'}");
+        machine_ok(&fixture, "chair", "poll.close", "{'id': 'poll'}");
     }
-    json_t *answer = model_ask(&fixture, "poll.get", "{'id': 'poll'}");
+    json_t *answer = machine_ask(&fixture, "poll.get", "{'id': 'poll'}");
     json_t *poll = with_texts(answer);
     json_decref(answer);
-    model_close(&fixture);
+    machine_close(&fixture);
     return poll;
 }
 

@@ -9,7 +9,7 @@
 
 #include "tools/conclave/voting/poll_questions.h"
 #include "unit/support/client_calls.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define WORDS_MAX 20u
 
@@ -56,7 +56,7 @@ static void options_become_questions(void **state)
         parse(&cli, text);
         json_t *questions = json_array();
         assert_int_equal(poll_questions_read(&cli, "logo", "Which?", questions), 0);
-        model_expect(questions, "%s", cases[i].questions);
+        machine_expect(questions, "%s", cases[i].questions);
         json_decref(questions);
         cli_release(&cli);
         args_close(&cli.args);
@@ -101,14 +101,14 @@ static void untitled_options_can_be_proposals(void **state)
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS),
                       .output = {.file = stdout, .error = stderr}};
-    json_t *questions = model_json("[{'id': 'q', 'options': ['P-7', 'ada', {'id': 'x', 'title': "
-                                   "'X'}]}, {'id': 'r', 'options': {'fox': 'A fox'}}, "
-                                   "{'id': 's'}]");
+    json_t *questions = machine_json("[{'id': 'q', 'options': ['P-7', 'ada', {'id': 'x', 'title': "
+                                     "'X'}]}, {'id': 'r', 'options': {'fox': 'A fox'}}, "
+                                     "{'id': 's'}]");
     assert_int_equal(poll_questions_expand(&cli, questions), 0);
-    model_expect(questions,
-                 "[{'id': 'q', 'options': [{'id': 'P-7', 'proposal': 'P-7'}, {'id': 'ada', "
-                 "'title': 'ada'}, {'id': 'x', 'title': 'X'}]}, {'id': 'r', 'options': [{'id': "
-                 "'fox', 'title': 'A fox'}]}, {'id': 's'}]");
+    machine_expect(questions,
+                   "[{'id': 'q', 'options': [{'id': 'P-7', 'proposal': 'P-7'}, {'id': 'ada', "
+                   "'title': 'ada'}, {'id': 'x', 'title': 'X'}]}, {'id': 'r', 'options': [{'id': "
+                   "'fox', 'title': 'A fox'}]}, {'id': 's'}]");
     assert_int_equal(fake_node_request_count(node), 2);
     json_decref(questions);
     cli_release(&cli);

@@ -11,14 +11,14 @@
 #include <yaml.h>
 
 #include "tools/conclave/voting/record.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 /* A title with the characters that have a meaning in Markdown, HTML and YAML. */
 #define HOSTILE "# a | b <script>x</script> *c* [d](e) `f` \\\\ --- : &amp; 1. &lt;"
 
 static json_t *decision_with(const char *title, const char *more)
 {
-    json_t *decision = model_json(
+    json_t *decision = machine_json(
         "{'id': 'lunch/pizza', 'poll': 'lunch', 'question': 'pizza', 'outcome': 'passed', "
         "'text': '2/3 > 1/2: yes', 'index': '31', 'time': '1797890707367', 'superseded_by': null, "
         "'upheld_by': [], 'closed_early': null, 'reason': '', "
@@ -26,7 +26,7 @@ static json_t *decision_with(const char *title, const char *more)
         "'policy': 'simple', 'policy_version': '1', 'yes': ['2', '5'], 'no': ['1', '1'], "
         "'abstain': ['0', '0'], 'roll': {'heads': '400'}, "
         "'rule': {'method': 'yesno', 'base': 'decisive', 'pass': ['1', '2', '>']}}}");
-    json_t *changes = model_json("%s", more);
+    json_t *changes = machine_json("%s", more);
     (void)json_object_update(decision, changes);
     (void)json_object_set_new(json_object_get(decision, "tally"), "title", json_string(title));
     json_decref(changes);
@@ -152,10 +152,11 @@ static void sections_follow_madr(void **state)
         decision_with("Pizza for lunch",
                       "{'tasks': [{'task': '4', 'title': 'Order', 'owner': 'bob', 'status': "
                       "'open', 'due': '1797890707367'}]}"),
-        model_json("{'author': 'ann', 'body': 'We are hungry.'}"),
-        model_json("{'items': [{'member': 'no', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'It "
-                   "is warm'}, {'q': 'other', 'a': 'yes', 'why': 'not this'}]}, {'member': '007', "
-                   "'answers': [{'q': 'pizza', 'a': 'no', 'why': null}]}], 'more': false}"));
+        machine_json("{'author': 'ann', 'body': 'We are hungry.'}"),
+        machine_json(
+            "{'items': [{'member': 'no', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'It "
+            "is warm'}, {'q': 'other', 'a': 'yes', 'why': 'not this'}]}, {'member': '007', "
+            "'answers': [{'q': 'pizza', 'a': 'no', 'why': null}]}], 'more': false}"));
     cmark_node *document = parse(text);
     for (unsigned i = 0; i < sizeof expected / sizeof expected[0]; i++) {
         assert_string_equal(heading(document, i), expected[i]);
@@ -180,14 +181,14 @@ static void texts_stay_texts(void **state)
     (void)state;
     struct buffer markdown;
     json_t *title = json_loads("\"" HOSTILE "\"", JSON_DECODE_ANY, NULL);
-    json_t *ballots = model_json("{'items': [{'member': 'ann', 'answers': [{'q': 'pizza', 'a': "
-                                 "'no'}]}], 'more': false}");
+    json_t *ballots = machine_json("{'items': [{'member': 'ann', 'answers': [{'q': 'pizza', 'a': "
+                                   "'no'}]}], 'more': false}");
     json_t *answer = json_array_get(
         json_object_get(json_array_get(json_object_get(ballots, "items"), 0), "answers"), 0);
     (void)json_object_set_new(answer, "why", json_string("a\n\n# b\n<b>\n- c\n---\n| d |"));
     const char *text = write_record(&markdown, decision_with(json_string_value(title), "{}"),
-                                    model_json("{'author': 'ann', 'body': 'x <i>y</i>\\n\\n<div>"
-                                               "\\nz\\n</div>\\n'}"),
+                                    machine_json("{'author': 'ann', 'body': 'x <i>y</i>\\n\\n<div>"
+                                                 "\\nz\\n</div>\\n'}"),
                                     ballots);
     cmark_node *document = parse(text);
     assert_string_equal(heading(document, 0), json_string_value(title));
@@ -206,7 +207,7 @@ static void marks_of_github_stay_text(void **state)
     const char *text = write_record(
         &markdown,
         decision_with("~~a~~ www.b.example http://c d@e.example $f$ :+1: @g $5 at 10:30:00", "{}"),
-        model_json("{'body': '| h | i\\n|-|-\\n| j | k | l, w&#119;w.m.example `n|~`'}"), NULL);
+        machine_json("{'body': '| h | i\\n|-|-\\n| j | k | l, w&#119;w.m.example `n|~`'}"), NULL);
     assert_non_null(strstr(text, "\n# \\~\\~a\\~\\~ www&#46;b.example http&#58;//c "
                                  "d<span>@</span>e.example $f<span>$</span> <span>:</span>+1: "
                                  "@g $5 at 10:30:00\n"));
@@ -220,7 +221,7 @@ static void no_line_becomes_a_table(void **state)
     (void)state;
     struct buffer markdown;
     const char *text = write_record(&markdown, decision_with("a", "{}"),
-                                    model_json("{'body': 'b\\n:--\\nc :-)'}"), NULL);
+                                    machine_json("{'body': 'b\\n:--\\nc :-)'}"), NULL);
     assert_non_null(strstr(text, "\nb\n&#58;--\nc :-)\n"));
     buffer_close(&markdown);
 }
@@ -247,7 +248,7 @@ static void statuses(void **state)
     }
     struct buffer markdown;
     const char *text = write_record(&markdown, decision_with("T", "{'superseded_by': 'tea/a:b'}"),
-                                    NULL, model_json("{'items': [], 'more': true}"));
+                                    NULL, machine_json("{'items': [], 'more': true}"));
     assert_non_null(strstr(text, "Superseded by [tea/a:b](tea~a,b.md)."));
     assert_string_equal(front_value(text, "decision-makers"), "3 of 400 members");
     buffer_close(&markdown);
@@ -315,8 +316,9 @@ static void several_options_are_listed_with_the_winner(void **state)
             "'result': {'winners': ['tea'], 'leading': ['tea'], 'passes': ['tea'], 'ties': [], "
             "'approvals': {'milk': '1', 'tea': '2'}, 'of': '3'}}}"),
         NULL,
-        model_json("{'items': [{'member': 'bob', 'answers': [{'q': 'pizza', 'a': ['tea', 'milk'], "
-                   "'why': 'I am thirsty'}]}]}"));
+        machine_json(
+            "{'items': [{'member': 'bob', 'answers': [{'q': 'pizza', 'a': ['tea', 'milk'], "
+            "'why': 'I am thirsty'}]}]}"));
     static const char *const expected[] = {
         "## Considered Options\n\n  - tea: Tea (won)\n  - milk: Cold milk\n",
         "Chosen option: \"tea\", because tea 2, milk 1 of 3, pass \\> 1/2: tea.\n",

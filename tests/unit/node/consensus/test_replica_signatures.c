@@ -243,7 +243,7 @@ static void a_former_leader_is_named_but_not_ignored(void **state)
     uint64_t term = raft_current_term(&replica->raft);
     world_crash(world, leader);
     expect_reply(admit(world_await_leader(world, TIMEOUT_MS), &world->chair, &ann), "ok");
-    const struct model_decided decided = {.author = slice_of_text("chair")};
+    const struct machine_decided decided = {.author = slice_of_text("chair")};
     blame_entry(replica, 2, term, &decided);
     assert_int_equal(forgeries(follower, leader), 1);
     assert_false(blame_ignores(replica, leader));

@@ -18,7 +18,7 @@
 static void set_timers(struct world *world, uint64_t due_ms, uint32_t first, uint32_t count)
 {
     for (unsigned node = 1; node <= world->config.node_count; node++) {
-        struct model_context context = {.head.state_version = 4};
+        struct machine_context context = {.head.state_version = 4};
         assert_int_equal(kv_begin(world->nodes[node].kv, true, &context.transaction), CONCLAVE_OK);
         for (uint32_t i = 0; i < count; i++) {
             assert_int_equal(timer_set(&context, due_ms, TIMER_STEP, NUMBERS + first + i),

@@ -19,7 +19,7 @@
 #include "node/consensus/restore.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/restore.h"
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "common/kv/kv_memory.h"
 #include "node/log/log_memory.h"
 #include "support/actors.h"
@@ -325,7 +325,7 @@ static void a_restore_is_in_the_entry_that_it_names(void **state)
 
 /* --- The state --- */
 
-static void ignore_reply(void *context, const struct model_decided *decided)
+static void ignore_reply(void *context, const struct machine_decided *decided)
 {
     (void)context;
     (void)decided;
@@ -339,7 +339,7 @@ static void ignore_event(void *context, struct slice event)
 
 static void apply(struct kv *kv, uint64_t index)
 {
-    static const struct model_sink sink = {.reply = ignore_reply, .event = ignore_event};
+    static const struct machine_sink sink = {.reply = ignore_reply, .event = ignore_event};
     struct slice items[ITEMS];
     struct buffer batch;
     struct kv_transaction *transaction;
@@ -356,7 +356,7 @@ static void apply(struct kv *kv, uint64_t index)
     batch_write_parts(&batch, &parts);
     assert_int_equal(batch.status, CONCLAVE_OK);
     assert_int_equal(kv_begin(kv, true, &transaction), CONCLAVE_OK);
-    assert_int_equal(model_apply(transaction, index, buffer_slice(&batch), &sink), CONCLAVE_OK);
+    assert_int_equal(machine_apply(transaction, index, buffer_slice(&batch), &sink), CONCLAVE_OK);
     assert_int_equal(kv_commit(transaction), CONCLAVE_OK);
     buffer_close(&batch);
 }
@@ -367,7 +367,7 @@ static void nodes_and_id_are_new_and_the_rest_stays(void **state)
     static struct node_list list;
     struct kv *kv;
     struct kv_transaction *transaction;
-    struct model_founding founding;
+    struct machine_founding founding;
     struct restore_record record;
     struct buffer reply;
     uint8_t id[16];
@@ -381,7 +381,7 @@ static void nodes_and_id_are_new_and_the_rest_stays(void **state)
     assert_int_equal(node_list_load(transaction, &list), CONCLAVE_OK);
     assert_int_equal(list.count, 4);
     assert_int_equal(restore_load(transaction, &record), CONCLAVE_NOT_FOUND);
-    assert_int_equal(model_founding(transaction, &founding), CONCLAVE_OK);
+    assert_int_equal(machine_founding(transaction, &founding), CONCLAVE_OK);
     assert_false(founding.restored);
     kv_abort(transaction);
     apply(kv, AFTER);
@@ -390,7 +390,7 @@ static void nodes_and_id_are_new_and_the_rest_stays(void **state)
     assert_int_equal(list.count, 3);
     assert_null(node_list_find(&list, 4));
     assert_int_equal(list.nodes[0].index, AFTER);
-    assert_int_equal(model_founding(transaction, &founding), CONCLAVE_OK);
+    assert_int_equal(machine_founding(transaction, &founding), CONCLAVE_OK);
     assert_true(founding.restored);
     assert_int_equal(founding.index, AFTER);
     assert_memory_equal(founding.cluster_id, id, 16);
@@ -404,7 +404,7 @@ static void nodes_and_id_are_new_and_the_rest_stays(void **state)
                      CONCLAVE_OK);
     buffer_init(&reply, 4096);
     assert_int_equal(
-        model_reply(transaction, envelope.author, envelope.nonce, envelope.bytes, &reply),
+        machine_reply(transaction, envelope.author, envelope.nonce, envelope.bytes, &reply),
         CONCLAVE_OK);
     buffer_close(&reply);
     envelope_close(&envelope);

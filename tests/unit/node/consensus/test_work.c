@@ -17,7 +17,7 @@ static void commands_that_begin_a_vote_are_long(void **state)
     static const char *const kinds[] = {"proposal.submit",   "proposal.revise", "proposal.review",
                                         "proposal.transfer", "proposal.move",   "task.update",
                                         "comment.resolve"};
-    const struct model_times times = {.members = 10000};
+    const struct machine_times times = {.members = 10000};
     (void)state;
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         enum work_kind kind = work_kind(slice_of_text(kinds[i]));
@@ -32,7 +32,7 @@ static void commands_that_begin_a_vote_are_long(void **state)
  * ballots, an entry with 1,000 calls could take ten times as long as allowed. */
 static void calls_of_meetings_are_longer_than_ballots(void **state)
 {
-    const struct model_times times = {.members = 10};
+    const struct machine_times times = {.members = 10};
     (void)state;
     assert_in_range(work_us(work_kind(slice_of_text("meeting.call")), 300, &times), 90, 200);
 }
@@ -40,7 +40,7 @@ static void calls_of_meetings_are_longer_than_ballots(void **state)
 /* With 99 other delegations, it takes 100 to 200 us to add one. */
 static void delegations_are_longer_than_ballots(void **state)
 {
-    const struct model_times times = {.members = 10};
+    const struct machine_times times = {.members = 10};
     (void)state;
     assert_in_range(work_us(work_kind(slice_of_text("delegation.set")), 300, &times), 90, 300);
 }
@@ -49,9 +49,9 @@ static void delegations_are_longer_than_ballots(void **state)
  * one entry would take 3 seconds. */
 static void closings_that_may_read_all_ballots_are_long(void **state)
 {
-    const struct model_times few = {.members = 10};
-    const struct model_times many = {.members = 100000};
-    const struct model_times more = {.members = 1000000}; /* such a roll is never read */
+    const struct machine_times few = {.members = 10};
+    const struct machine_times many = {.members = 100000};
+    const struct machine_times more = {.members = 1000000}; /* such a roll is never read */
     enum work_kind kind = work_kind(slice_of_text("poll.close"));
     (void)state;
     assert_in_range(work_us(kind, 300, &few), 100, 1000);

@@ -76,7 +76,7 @@ static uint64_t chance(uint64_t below)
 
 /* --- The expected log: a seed for each entry, which determines its bytes and size --- */
 
-struct model {
+struct machine {
     uint64_t seeds[ENTRIES_MAX + 1]; /* index: log index */
     uint64_t count;
 };
@@ -101,7 +101,7 @@ struct change {
     uint64_t bytes; /* approximate size in the journal */
 };
 
-static struct change draw_change(const struct model *model)
+static struct change draw_change(const struct machine *model)
 {
     struct change change = {.first_index = model->count + 1, .count = 1 + chance(APPEND_MAX)};
     if (model->count > 0 && chance(5) == 0) {
@@ -128,7 +128,7 @@ static enum conclave_code apply(struct log *log, const struct change *change)
     return log_append(log, change->first_index, entries, change->count);
 }
 
-static void note(struct model *model, const struct change *change)
+static void note(struct machine *model, const struct change *change)
 {
     model->count = change->first_index - 1;
     for (size_t i = 0; i < change->count; i++) {
@@ -140,7 +140,7 @@ static void note(struct model *model, const struct change *change)
 static enum conclave_code expect_entry(void *context, uint64_t index, const struct log_entry *entry)
 {
     static uint8_t data[DATA_BYTES_MAX];
-    const struct model *model = context;
+    const struct machine *model = context;
     assert_true(index <= model->count);
     fill(data, model->seeds[index]);
     assert_int_equal(entry->term, model->seeds[index]);
@@ -148,7 +148,7 @@ static enum conclave_code expect_entry(void *context, uint64_t index, const stru
     return CONCLAVE_OK;
 }
 
-static void expect_model(struct log *log, struct model *model)
+static void expect_model(struct log *log, struct machine *model)
 {
     assert_int_equal(log_last_index(log), model->count);
     if (model->count > 0) {
@@ -157,7 +157,7 @@ static void expect_model(struct log *log, struct model *model)
 }
 
 /* Makes some complete appends. Drains the journal before it would do so itself. */
-static void append_some(struct log *log, struct model *model, uint64_t *used)
+static void append_some(struct log *log, struct machine *model, uint64_t *used)
 {
     for (uint64_t i = chance(chance(8) == 0 ? 60 : 6); i > 0; i--) {
         struct change change = draw_change(model);
@@ -203,7 +203,7 @@ static unsigned tear(struct journal_files *after, const struct journal_files *be
 static void test_torn_writes(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     unsigned torn = 0;
     random_state = 42;
     model.count = 0;
@@ -242,7 +242,7 @@ static void test_torn_writes(void **state)
 static void test_crash_while_draining(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     random_state = 7;
     model.count = 0;
     uint64_t n = 1;
@@ -271,7 +271,7 @@ static void test_crash_while_draining(void **state)
 /* --- Damage --- */
 
 /* Makes a crashed log with three frames in the journal and one entry in LMDB. */
-static void make_crashed(struct journal_files *files, struct model *model)
+static void make_crashed(struct journal_files *files, struct machine *model)
 {
     static const struct change changes[] = {
         {.first_index = 1, .count = 1, .seeds = {11}},
@@ -292,7 +292,7 @@ static void make_crashed(struct journal_files *files, struct model *model)
     log_close(log);
 }
 
-static enum conclave_code try_open(const struct journal_files *files, struct model *model)
+static enum conclave_code try_open(const struct journal_files *files, struct machine *model)
 {
     struct log *log = NULL;
     journal_files_store(files, directory);
@@ -315,7 +315,7 @@ static enum conclave_code try_open(const struct journal_files *files, struct mod
 static void test_damaged_bits(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     struct journal_files files;
     make_crashed(&files, &model);
     assert_int_equal(try_open(&files, &model), CONCLAVE_OK);
@@ -336,7 +336,7 @@ static void test_damaged_bits(void **state)
 static void test_lost_frames(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     struct journal_files files;
     make_crashed(&files, &model);
     static const size_t sizes[] = {SECTOR_BYTES, BLOCK_BYTES};
@@ -358,7 +358,7 @@ static void test_lost_frames(void **state)
 static void test_wrong_file(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     struct journal_files files;
     struct log *log = NULL;
     char path[SCRATCH_PATH_BYTES];
@@ -374,7 +374,7 @@ static void test_wrong_file(void **state)
     assert_int_equal(unlink(path), 0);
     assert_int_equal(log_journal_open(directory, &config, &log), CONCLAVE_CORRUPT);
 
-    static struct model other_model;
+    static struct machine other_model;
     struct journal_files other;
     char first[SCRATCH_PATH_BYTES];
     memcpy(first, directory, sizeof first);
@@ -401,7 +401,7 @@ static void test_wrong_file(void **state)
 static void test_older_tree(void **state)
 {
     (void)state;
-    static struct model model;
+    static struct machine model;
     struct journal_files old;
     struct journal_files files;
     make_crashed(&old, &model);
@@ -430,7 +430,7 @@ static void test_older_tree(void **state)
  * afterwards. */
 static void run_child(int out)
 {
-    static struct model model;
+    static struct machine model;
     static const struct change yes;
     struct log *log;
     if (log_journal_open(directory, &config, &log) != CONCLAVE_OK) {
@@ -452,7 +452,7 @@ static void run_child(int out)
  * is the change that was in progress (without entries: none). Returns the number of completed
  * changes. */
 static unsigned follow_child(pid_t child, int in, uint64_t enough, useconds_t delay_us,
-                             struct model *model, struct change *announced)
+                             struct machine *model, struct change *announced)
 {
     struct change said;
     unsigned acknowledged = 0;
@@ -479,7 +479,7 @@ static unsigned follow_child(pid_t child, int in, uint64_t enough, useconds_t de
  * most the one change that was in progress. */
 static void test_kill(void **state)
 {
-    static struct model model;
+    static struct machine model;
     unsigned acknowledged = 0;
     for (unsigned kills = 0; kills < KILLS; kills++) {
         int pipes[2];

@@ -14,7 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "governance/model.h"
+#include "governance/machine.h"
 #include "node/monitoring/http.h"
 #include "common/kv/kv_memory.h"
 #include "node/log/log_memory.h"

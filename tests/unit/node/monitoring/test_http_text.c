@@ -405,7 +405,7 @@ static void test_verbose(void **state)
 /* --- The whole page --- */
 
 /* Returns the number of series in a page, which are the lines that are not comments. */
-static unsigned count_series(struct monitoring_view *view, struct model_overview *overview)
+static unsigned count_series(struct monitoring_view *view, struct machine_overview *overview)
 {
     struct monitoring_instruments instruments;
     struct replica_metrics replica = {0};
@@ -453,14 +453,14 @@ static void test_series_bounded(void **state)
 {
     (void)state;
     struct monitoring_view view = healthy_view();
-    struct model_overview overview = {0};
+    struct machine_overview overview = {0};
     unsigned quiet = count_series(&view, &overview);
-    overview = (struct model_overview){.members = LIMIT_MEMBERS,
-                                       .polls = UINT32_MAX,
-                                       .ballots = UINT64_MAX,
-                                       .open = LIMIT_OPEN_POLLS,
-                                       .overdue = LIMIT_OPEN_POLLS,
-                                       .overdue_ms_max = UINT32_MAX};
+    overview = (struct machine_overview){.members = LIMIT_MEMBERS,
+                                         .polls = UINT32_MAX,
+                                         .ballots = UINT64_MAX,
+                                         .open = LIMIT_OPEN_POLLS,
+                                         .overdue = LIMIT_OPEN_POLLS,
+                                         .overdue_ms_max = UINT32_MAX};
     view.connections = view.connections_limit = LIMIT_CONNECTIONS;
     assert_int_equal(count_series(&view, &overview), quiet);
     view.peer_count = view.replica.peer_count = LIMIT_NODES - 1;

@@ -170,7 +170,7 @@ static void a_proof_is_bound_to_the_channel(void **state)
 static void the_status_decides_who_may_open_a_session(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     static const struct {
         role_set roles;
         const char *code; /* expected code; NULL: the proof succeeds */
@@ -201,11 +201,11 @@ static void the_status_decides_who_may_open_a_session(void **state)
 static void a_session_ends_when_its_member_may_no_longer_read(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     fixture->replica->reads_members = true;
     uint8_t secret_key[64];
     for (uint32_t i = 0; i < 4; i++) {
-        struct model_author before = *ada;
+        struct machine_author before = *ada;
         prove(fixture);
         read_stale(fixture, 1, 10 + i);
         expect_read(fixture, 1, 10 + i);
@@ -240,7 +240,7 @@ static void a_session_ends_when_its_member_may_no_longer_read(void **state)
 static void a_session_depends_on_its_own_key(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     fixture->replica->reads_members = true;
     memcpy(ada->more_keys[1], ada->public_key, 32);
@@ -276,7 +276,7 @@ static void a_session_depends_on_its_own_key(void **state)
 static void a_key_that_ends_meanwhile_proves_nothing(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     fixture->replica->reads_members = true;
     fixture_hello(fixture, 1);
@@ -336,7 +336,7 @@ static void submit(struct api_fixture *fixture, uint32_t message_id)
 /* Makes the fixture's key a former key of ada, with `newer` keys after it. */
 static void replace_key(struct api_fixture *fixture, unsigned newer)
 {
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     for (unsigned i = 0; i < newer; i++) {
         memset(ada->old_keys[i], 3, 32);
@@ -370,7 +370,7 @@ static void a_former_key_cannot_sign_new_commands(void **state)
 static void every_key_in_force_signs_commands(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     other_key(ada->public_key, secret_key);
     memset(ada->more_keys, 3, sizeof ada->more_keys);
@@ -416,7 +416,7 @@ static void a_revoked_key_has_another_error_than_a_bad_signature(void **state)
 static void an_unknown_key_is_looked_up_in_a_newer_state(void **state)
 {
     struct api_fixture *fixture = *state;
-    struct model_author *ada = &fixture->replica->authors[0].author;
+    struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     other_key(ada->public_key, secret_key);
     submit(fixture, 1);

@@ -211,7 +211,7 @@ static void commands_by_many_keys_cost_more(void **state)
     (void)state;
     struct api_fixture *fixture =
         open_with((struct api_limits){.connection = {1000, 2000}, .member = {5, 40}});
-    struct model_author *author = &fixture->replica->authors[0].author;
+    struct machine_author *author = &fixture->replica->authors[0].author;
     memcpy(author->more_keys[14], author->public_key, 32);
     memset(author->more_keys, 3, sizeof author->more_keys - 32);
     memset(author->public_key, 3, 32);

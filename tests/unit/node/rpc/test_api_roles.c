@@ -79,7 +79,7 @@ static const char *const signed_methods[] = {"submit", "prove"};
 static struct api_fixture *open_as(enum actor actor, bool members_only)
 {
     struct api_fixture *fixture = fixture_open();
-    struct model_author *author = &fixture->replica->authors[0].author;
+    struct machine_author *author = &fixture->replica->authors[0].author;
     fixture->replica->reads_members = members_only;
     fixture->replica->cluster_answer = FIXTURE_BYTES("\x82\xa4name\xa4hive\xa5nodes\x90");
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x07");
@@ -233,10 +233,10 @@ static void strangers_do_not_learn_who_is_a_member(void **state)
     static const enum actor names[] = {NOBODY, REVOKED, SUSPENDED, RETIRED, MEMBER, CHAIR};
     (void)state;
     for (size_t i = 0; i < 2 * sizeof names / sizeof names[0]; i++) {
-        for (unsigned old_keys = 0; old_keys <= MODEL_OLD_KEYS; old_keys += 4) {
+        for (unsigned old_keys = 0; old_keys <= MACHINE_OLD_KEYS; old_keys += 4) {
             struct sight sight;
             struct api_fixture *fixture = open_as(NOBODY, true);
-            struct model_author *author = &fixture->replica->authors[0].author;
+            struct machine_author *author = &fixture->replica->authors[0].author;
             fixture->replica->author_count = names[i / 2] == NOBODY ? 0 : 1;
             author->roles = actors[names[i / 2]].is;
             author->old_key_count = old_keys;

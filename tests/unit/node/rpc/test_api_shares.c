@@ -83,7 +83,7 @@ static void the_share_returns_with_time_and_not_with_a_new_key(void **state)
 {
     (void)state;
     struct api_fixture *fixture = open_as(MEMBER);
-    struct model_author *author = &fixture->replica->authors[0].author;
+    struct machine_author *author = &fixture->replica->authors[0].author;
     submit_many(fixture, 19);
     memcpy(author->more_keys[author->more_key_count++], author->public_key, 32);
     author->public_key[0]++;

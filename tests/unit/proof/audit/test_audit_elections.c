@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
 
 #define MEMBERS   6u
@@ -17,7 +17,7 @@
 #define SEEDS     16u
 #define TEXT      1024u
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 static const char *const members[MEMBERS] = {"m0", "m1", "m2", "m3", "m4", "m5"};
 
 /* Numbers of elections with each property, to check that the test covers all of them. */
@@ -45,7 +45,7 @@ static void append(struct text *text, const char *format, ...)
 
 static bool accepted(void)
 {
-    return strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+    return strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
 }
 
 /* --- The rule --- */
@@ -132,8 +132,8 @@ static void put_policy(struct election *election)
         if (random_one_in(2)) {
             append(&policy, ", 'revote': 'final', 'early_close': {'min_open_ms': 0}");
         }
-        (void)model_submit(&fixture, "chair", "policy.put", "{'id': 'rule', 'policy': {%s}}",
-                           policy.bytes);
+        (void)machine_submit(&fixture, "chair", "policy.put", "{'id': 'rule', 'policy': {%s}}",
+                             policy.bytes);
     } while (!accepted());
 }
 
@@ -150,7 +150,7 @@ static bool open_poll(struct election *election)
         append(&more, ", 'delegation': {'steps': %u, 'quorum': %s}", random_in(1, 3),
                random_one_in(2) ? "true" : "false");
     }
-    (void)model_submit(
+    (void)machine_submit(
         &fixture, "chair", "poll.open",
         "{'id': 'e%u', 'title': 'P', 'open_for_ms': 1000, 'category': 'c%u', "
         "'classes': ['a'], 'questions': [{'id': 'q', 'title': 'Q', 'policy': 'rule', "
@@ -232,9 +232,9 @@ static void vote(const struct election *election)
     const char *plain = !election->plain || random_one_in(4) ? ""
                         : random_one_in(3)                   ? ", {'q': 'r', 'a': 'no'}"
                                                              : ", {'q': 'r', 'a': 'yes'}";
-    (void)model_submit(&fixture, member, "ballot.cast",
-                       "{'poll': 'e%u', 'answers': [{'q': 'q', 'a': %s} %s]}", election->number,
-                       answer.bytes, plain);
+    (void)machine_submit(&fixture, member, "ballot.cast",
+                         "{'poll': 'e%u', 'answers': [{'q': 'q', 'a': %s} %s]}", election->number,
+                         answer.bytes, plain);
 }
 
 /* --- Delegations and members --- */
@@ -254,18 +254,18 @@ static void delegate(const struct election *election)
         break;
     }
     if (random_one_in(6)) {
-        (void)model_submit(&fixture, member, "delegation.end", "{%s}",
-                           scope.size == 0 ? "" : scope.bytes + 2);
+        (void)machine_submit(&fixture, member, "delegation.end", "{%s}",
+                             scope.size == 0 ? "" : scope.bytes + 2);
         return;
     }
     if (random_one_in(4)) {
         append(&scope, ", 'until': %llu", (unsigned long long)fixture.time_ms + random_in(0, 20));
     }
     if (random_one_in(8)) {
-        (void)model_submit(&fixture, member, "delegation.set", "{'to': null %s}", scope.bytes);
+        (void)machine_submit(&fixture, member, "delegation.set", "{'to': null %s}", scope.bytes);
     } else {
-        (void)model_submit(&fixture, member, "delegation.set", "{'to': '%s' %s}",
-                           members[random_in(0, MEMBERS - 1)], scope.bytes);
+        (void)machine_submit(&fixture, member, "delegation.set", "{'to': '%s' %s}",
+                             members[random_in(0, MEMBERS - 1)], scope.bytes);
     }
 }
 
@@ -273,10 +273,10 @@ static void delegate(const struct election *election)
 static void change_member(void)
 {
     static const char *const classes[] = {"'a'", "'a'", "'a', 'v'", "'v'"};
-    (void)model_submit(&fixture, "chair", "member.update",
-                       "{'id': '%s', 'weight': %u, 'classes': [%s], 'roles': [%s]}",
-                       members[random_in(0, MEMBERS - 1)], random_in(1, 3),
-                       classes[random_in(0, 3)], random_one_in(3) ? "'expert:x'" : "");
+    (void)machine_submit(&fixture, "chair", "member.update",
+                         "{'id': '%s', 'weight': %u, 'classes': [%s], 'roles': [%s]}",
+                         members[random_in(0, MEMBERS - 1)], random_in(1, 3),
+                         classes[random_in(0, 3)], random_one_in(3) ? "'expert:x'" : "");
 }
 
 /* --- Elections --- */
@@ -284,26 +284,26 @@ static void change_member(void)
 /* Closes the poll if it is due, or if no vote can change its outcome. */
 static void close_due(void)
 {
-    model_add(&fixture, "chair", "member.update", "{'id': 'chair'}");
-    (void)model_close_due(&fixture);
+    machine_add(&fixture, "chair", "member.update", "{'id': 'chair'}");
+    (void)machine_close_due(&fixture);
 }
 
 /* Gives the decision on a question to the auditor, which compares it. */
 static void compare(const struct election *election, const char *question, bool closed_early)
 {
-    json_t *decision = model_ask(&fixture, "decision.get", "{'poll': 'e%u', 'question': '%s'}",
-                                 election->number, question);
-    model_audit_decision(&fixture, decision);
-    const char *outcome = json_string_value(model_at(decision, "outcome"));
-    const json_t *delegation = model_at(decision, "delegation");
+    json_t *decision = machine_ask(&fixture, "decision.get", "{'poll': 'e%u', 'question': '%s'}",
+                                   election->number, question);
+    machine_audit_decision(&fixture, decision);
+    const char *outcome = json_string_value(machine_at(decision, "outcome"));
+    const json_t *delegation = machine_at(decision, "delegation");
     tied += strcmp(outcome, "tied") == 0;
     vetoed += strcmp(outcome, "rejected_by_veto") == 0 || strcmp(outcome, "to_revision") == 0;
     passed += strcmp(outcome, "passed") == 0;
     early += closed_early;
     carried += !json_is_null(delegation) &&
-               json_integer_value(model_at(delegation, "carried.0")) > 0;
+               json_integer_value(machine_at(delegation, "carried.0")) > 0;
     revoked += !json_is_null(delegation) &&
-               json_integer_value(model_at(delegation, "lost.revoked")) > 0;
+               json_integer_value(machine_at(delegation, "lost.revoked")) > 0;
     json_decref(decision);
 }
 
@@ -327,16 +327,16 @@ static void hold_election(unsigned number)
         }
     }
     if (number + 5 >= ELECTIONS) {
-        (void)model_submit(&fixture, "chair", "member.revoke", "{'id': '%s'}",
-                           members[random_in(0, MEMBERS - 1)]);
+        (void)machine_submit(&fixture, "chair", "member.revoke", "{'id': '%s'}",
+                             members[random_in(0, MEMBERS - 1)]);
     }
-    json_t *poll = model_ask(&fixture, "poll.get", "{'id': 'e%u'}", number);
-    bool is_open = strcmp(json_string_value(model_at(poll, "state")), "open") == 0;
+    json_t *poll = machine_ask(&fixture, "poll.get", "{'id': 'e%u'}", number);
+    bool is_open = strcmp(json_string_value(machine_at(poll, "state")), "open") == 0;
     json_decref(poll);
     if (is_open && random_one_in(10)) {
-        (void)model_ok(&fixture, "chair", "poll.cancel", "{'id': 'e%u', 'reason': 'r'}", number);
+        (void)machine_ok(&fixture, "chair", "poll.cancel", "{'id': 'e%u', 'reason': 'r'}", number);
     } else if (is_open) {
-        (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'e%u'}", number);
+        (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'e%u'}", number);
     }
     compare(&election, "q", !is_open);
     if (election.plain) {
@@ -346,12 +346,12 @@ static void hold_election(unsigned number)
 
 static void begin(void)
 {
-    model_audit_open(&fixture, NULL, 4);
+    machine_audit_open(&fixture, NULL, 4);
     for (unsigned i = 0; i < MEMBERS; i++) {
-        model_sign_with(&fixture, members[i], members[i]);
-        (void)model_ok(&fixture, "chair", "member.admit",
-                       "{'id': '%s', 'key': '%s', 'classes': ['a'], 'roles': []}", members[i],
-                       model_real_key(members[i]));
+        machine_sign_with(&fixture, members[i], members[i]);
+        (void)machine_ok(&fixture, "chair", "member.admit",
+                         "{'id': '%s', 'key': '%s', 'classes': ['a'], 'roles': []}", members[i],
+                         machine_real_key(members[i]));
     }
 }
 
@@ -366,7 +366,7 @@ static void auditor_and_state_machine_agree(void **state)
             hold_election(i);
         }
         assert_int_equal(audit_finish(fixture.auditor), CONCLAVE_OK);
-        model_close(&fixture);
+        machine_close(&fixture);
     }
     print_message(
         "%u tied, %u closed early, %u with carried votes, %u vetoed, %u passed, %u revoked\n", tied,
@@ -381,28 +381,28 @@ static void removed_delegations_do_not_return(void **state)
 {
     static const char *const admitted[] = {"ann", "bob", "cyd"};
     (void)state;
-    model_audit_open(&fixture, NULL, 4);
+    machine_audit_open(&fixture, NULL, 4);
     for (unsigned i = 0; i < 3; i++) {
-        model_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", admitted[i],
-                 model_real_key(admitted[i]));
-        model_sign_with(&fixture, admitted[i], admitted[i]);
-        model_ok(&fixture, admitted[i], "delegation.set", "{'to': 'chair', 'until': %llu}",
-                 (unsigned long long)model_now(&fixture) + 5000);
+        machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", admitted[i],
+                   machine_real_key(admitted[i]));
+        machine_sign_with(&fixture, admitted[i], admitted[i]);
+        machine_ok(&fixture, admitted[i], "delegation.set", "{'to': 'chair', 'until': %llu}",
+                   (unsigned long long)machine_now(&fixture) + 5000);
     }
     fixture.time_ms += 10000;
-    model_ok(&fixture, "ann", "delegation.set", "{'to': 'chair', 'category': 'other'}");
-    model_set_back(&fixture, 9000);
-    model_ok(&fixture, "chair", "poll.open",
-             "{'id': 'late', 'title': 'P', 'open_for_ms': 1000, 'delegation': {}, 'questions': "
-             "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}");
-    model_ok(&fixture, "chair", "ballot.cast",
-             "{'poll': 'late', 'answers': [{'q': 'q', 'a': 'yes'}]}");
-    model_ok(&fixture, "chair", "poll.close", "{'id': 'late'}");
-    json_t *poll = model_ask(&fixture, "poll.get", "{'id': 'late'}");
-    model_expect_at(poll, "delegation.carried", "[2, 2]"); /* bob and cyd */
+    machine_ok(&fixture, "ann", "delegation.set", "{'to': 'chair', 'category': 'other'}");
+    machine_set_back(&fixture, 9000);
+    machine_ok(&fixture, "chair", "poll.open",
+               "{'id': 'late', 'title': 'P', 'open_for_ms': 1000, 'delegation': {}, 'questions': "
+               "[{'id': 'q', 'title': 'Q', 'policy': 'simple-majority'}]}");
+    machine_ok(&fixture, "chair", "ballot.cast",
+               "{'poll': 'late', 'answers': [{'q': 'q', 'a': 'yes'}]}");
+    machine_ok(&fixture, "chair", "poll.close", "{'id': 'late'}");
+    json_t *poll = machine_ask(&fixture, "poll.get", "{'id': 'late'}");
+    machine_expect_at(poll, "delegation.carried", "[2, 2]"); /* bob and cyd */
     json_decref(poll);
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -10,7 +10,7 @@
 #include "proof/audit/figures.h"
 #include "proof/audit/roll.h"
 #include "common/kv/kv_memory.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define CLOSE_MS 1000u
 
@@ -81,7 +81,7 @@ static enum conclave_code apply(enum verb verb, const char *author, json_t *body
     struct buffer packed;
     enum conclave_code code = CONCLAVE_BAD_REQUEST;
     buffer_init(&packed, LIMIT_COMMAND_BYTES);
-    model_pack(&packed, body);
+    machine_pack(&packed, body);
     json_decref(body);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     switch (verb) {
@@ -115,8 +115,8 @@ static enum conclave_code apply(enum verb verb, const char *author, json_t *body
 static void admit(const char *id, json_int_t weight, const char *class)
 {
     OK(ADMIT, "",
-       model_json("{'id': '%s', 'key': 'hex:%064x', 'weight': %lld, 'classes': ['%s']}", id, 1,
-                  (long long)weight, class));
+       machine_json("{'id': '%s', 'key': 'hex:%064x', 'weight': %lld, 'classes': ['%s']}", id, 1,
+                    (long long)weight, class));
 }
 
 /* Opens the poll `poll` with one question `q`, by the rule of a vector. */
@@ -127,7 +127,7 @@ static void open_question(const json_t *vector, const json_t *rule)
     const json_t *id;
     json_t *policy = json_deep_copy(rule);
     if (json_object_get(policy, "pass") == NULL && json_object_get(policy, "unranked") == NULL) {
-        json_object_set_new(policy, "pass", model_json("[1, 2, '>']"));
+        json_object_set_new(policy, "pass", machine_json("[1, 2, '>']"));
     }
     if (strcmp(json_string_value(json_object_get(rule, "method")), "stv") == 0) {
         json_object_set_new(policy, "tie", json_string("listed"));
@@ -214,12 +214,12 @@ static json_t *count_question(void)
     assert_int_equal(audit_figures_write(&packed, &people, poll, &sheet.roll, 0, &result),
                      CONCLAVE_OK);
     audit_sheet_close(&sheet);
-    json_t *written = model_unpack(buffer_slice(&packed));
+    json_t *written = machine_unpack(buffer_slice(&packed));
     json_t *counted = json_incref(json_object_get(written, "result"));
     json_object_set_new(counted, "outcome", json_string(result.figures.outcome));
     json_object_set_new(counted, "quorum",
-                        model_json("[%llu, %llu]", (unsigned long long)result.figures.quorum[0],
-                                   (unsigned long long)result.figures.quorum[1]));
+                        machine_json("[%llu, %llu]", (unsigned long long)result.figures.quorum[0],
+                                     (unsigned long long)result.figures.quorum[1]));
     json_decref(written);
     buffer_close(&packed);
     return counted;
@@ -240,7 +240,7 @@ static void count(const char *file)
         admit_voters(vector);
         open_question(vector, rule);
         cast_ballots(vector, unranked != NULL && strcmp(unranked, "skip") == 0);
-        OK(CLOSE, "v0", model_json("{'id': 'poll'}"));
+        OK(CLOSE, "v0", machine_json("{'id': 'poll'}"));
         json_t *counted = count_question();
         json_object_foreach(json_object_get(vector, "expect"), key, expected)
         {
@@ -357,10 +357,10 @@ static void delegates_are_followed(void **state)
         }
         admit("x", 1, "others"); /* the delegate who is not on the roll */
         OK(OPEN, "",
-           model_json("{'id': 'poll', 'open_for_ms': 1, 'classes': ['voters'], "
-                      "'category': 'category', 'delegation': {'steps': %lld}, "
-                      "'questions': [{'id': 'q', 'policy': 'simple-majority'}]}",
-                      (long long)json_integer_value(json_object_get(vector, "steps"))));
+           machine_json("{'id': 'poll', 'open_for_ms': 1, 'classes': ['voters'], "
+                        "'category': 'category', 'delegation': {'steps': %lld}, "
+                        "'questions': [{'id': 'q', 'policy': 'simple-majority'}]}",
+                        (long long)json_integer_value(json_object_get(vector, "steps"))));
         delegate(vector);
         json_array_foreach(json_object_get(vector, "voted"), j, member)
         {
@@ -368,7 +368,7 @@ static void delegates_are_followed(void **state)
             assert_int_equal(cast(json_string_value(member), yes), CONCLAVE_OK);
             json_decref(yes);
         }
-        OK(CLOSE, "a", model_json("{'id': 'poll'}"));
+        OK(CLOSE, "a", machine_json("{'id': 'poll'}"));
         expect_carried(vector);
     }
     json_decref(vectors);

@@ -9,45 +9,46 @@
 #include <cmocka.h>
 
 #include "proof/audit/core.h"
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
 
 #define PROPOSALS 60u
 #define STEPS     500u
 #define SEEDS     10u
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 static unsigned polls, tasks; /* in the current history */
 static unsigned replacing;    /* the last proposal that was revised, to replace another one */
 static unsigned opened_with_options, superseded, upheld, rejected, stopped;
 
 static bool accepted(void)
 {
-    return strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+    return strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
 }
 
 static void begin(void)
 {
-    model_audit_open(&fixture, NULL, 4);
-    (void)model_ok(&fixture, "chair", "policy.put",
-                   "{'id': 'choice', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], "
-                   "'quorum': [1, 1, 'heads']}}");
-    (void)model_ok(&fixture, "chair", "member.update",
-                   "{'id': 'chair', 'add_classes': ['v'], 'add_roles': ['expert:x']}");
-    (void)model_ok(&fixture, "chair", "policy.put",
-                   "{'id': 'gated', 'policy': {'method': 'ranked', 'unranked': 'last', 'none': "
-                   "false, 'veto': {'class': 'v', 'trigger': 'explicit', 'reject': [1, 1], "
-                   "'revise': [1, 1], 'share_of': 'roll', 'justification': 0}, 'experts': "
-                   "{'domain': 'x', 'approvals': 1, 'objections': 0}}}");
-    (void)model_ok(&fixture, "chair", "track.put",
-                   "{'id': 'brief', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
-                   "'chair', 'approvals': 1, 'within': 100000}, {'name': 'vote', 'kind': 'vote', "
-                   "'policy': 'simple-majority', 'open_for': 50}, {'name': 'work', 'kind': 'work', "
-                   "'within': 100000}]}}");
+    machine_audit_open(&fixture, NULL, 4);
+    (void)machine_ok(&fixture, "chair", "policy.put",
+                     "{'id': 'choice', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], "
+                     "'quorum': [1, 1, 'heads']}}");
+    (void)machine_ok(&fixture, "chair", "member.update",
+                     "{'id': 'chair', 'add_classes': ['v'], 'add_roles': ['expert:x']}");
+    (void)machine_ok(&fixture, "chair", "policy.put",
+                     "{'id': 'gated', 'policy': {'method': 'ranked', 'unranked': 'last', 'none': "
+                     "false, 'veto': {'class': 'v', 'trigger': 'explicit', 'reject': [1, 1], "
+                     "'revise': [1, 1], 'share_of': 'roll', 'justification': 0}, 'experts': "
+                     "{'domain': 'x', 'approvals': 1, 'objections': 0}}}");
+    (void)machine_ok(
+        &fixture, "chair", "track.put",
+        "{'id': 'brief', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
+        "'chair', 'approvals': 1, 'within': 100000}, {'name': 'vote', 'kind': 'vote', "
+        "'policy': 'simple-majority', 'open_for': 50}, {'name': 'work', 'kind': 'work', "
+        "'within': 100000}]}}");
     for (unsigned i = 0; i < PROPOSALS; i++) {
-        (void)model_ok(&fixture, "chair", "proposal.submit",
-                       "{'id': 'p%u', 'title': 'T', 'body': 'b' %s}", i,
-                       i % 2 == 0 ? "" : ", 'track': 'brief'");
+        (void)machine_ok(&fixture, "chair", "proposal.submit",
+                         "{'id': 'p%u', 'title': 'T', 'body': 'b' %s}", i,
+                         i % 2 == 0 ? "" : ", 'track': 'brief'");
     }
     polls = 0;
     tasks = 0;
@@ -67,12 +68,12 @@ static void open_options(void)
     if (!random_one_in(3)) {
         (void)snprintf(last, sizeof last, "'proposal': 'p%u'", third);
     }
-    (void)model_submit(&fixture, "chair", "poll.open",
-                       "{'id': 'n%u', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
-                       "'title': 'Q', 'policy': '%s', 'winners': %u, 'options': [{'id': 'a', "
-                       "'proposal': 'p%u'}, {'id': 'b', 'proposal': 'p%u'}, {'id': 'c', %s}]}]}",
-                       polls, !two && random_one_in(2) ? "gated" : "choice", two ? 2 : 1, first,
-                       second, last);
+    (void)machine_submit(&fixture, "chair", "poll.open",
+                         "{'id': 'n%u', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
+                         "'title': 'Q', 'policy': '%s', 'winners': %u, 'options': [{'id': 'a', "
+                         "'proposal': 'p%u'}, {'id': 'b', 'proposal': 'p%u'}, {'id': 'c', %s}]}]}",
+                         polls, !two && random_one_in(2) ? "gated" : "choice", two ? 2 : 1, first,
+                         second, last);
     opened_with_options += accepted();
     polls += accepted();
 }
@@ -83,10 +84,10 @@ static void open_alone(void)
     if (polls > 0 && random_one_in(2)) {
         (void)snprintf(over, sizeof over, ", 'supersedes': 'n%u/q'", random_in(0, polls - 1));
     }
-    (void)model_submit(&fixture, "chair", "poll.open",
-                       "{'id': 'n%u', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
-                       "'policy': 'simple-majority', 'proposal': 'p%u' %s}]}",
-                       polls, random_one_in(2) ? replacing : random_in(0, PROPOSALS - 1), over);
+    (void)machine_submit(&fixture, "chair", "poll.open",
+                         "{'id': 'n%u', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
+                         "'policy': 'simple-majority', 'proposal': 'p%u' %s}]}",
+                         polls, random_one_in(2) ? replacing : random_in(0, PROPOSALS - 1), over);
     polls += accepted();
 }
 
@@ -102,20 +103,20 @@ static void vote(void)
                                           "['b', 'a'], 'veto': ['b']",
                                           "['c', 'a'], 'veto': ['a']"};
     if (random_one_in(2)) {
-        (void)model_submit(&fixture, "chair", "ballot.cast",
-                           "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': '%s'}]}", polls - 1,
-                           random_one_in(4) ? "no" : "yes");
+        (void)machine_submit(&fixture, "chair", "ballot.cast",
+                             "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': '%s'}]}", polls - 1,
+                             random_one_in(4) ? "no" : "yes");
     } else {
-        (void)model_submit(&fixture, "chair", "ballot.cast",
-                           "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': %s}]}", polls - 1,
-                           answers[random_in(0, 7)]);
+        (void)machine_submit(&fixture, "chair", "ballot.cast",
+                             "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': %s}]}", polls - 1,
+                             answers[random_in(0, 7)]);
     }
 }
 
 static bool has_stage(unsigned proposal, const char *stage)
 {
-    json_t *found = model_ask(&fixture, "proposal.get", "{'id': 'p%u'}", proposal);
-    bool has = strcmp(json_string_value(model_at(found, "stage")), stage) == 0;
+    json_t *found = machine_ask(&fixture, "proposal.get", "{'id': 'p%u'}", proposal);
+    bool has = strcmp(json_string_value(machine_at(found, "stage")), stage) == 0;
     json_decref(found);
     return has;
 }
@@ -129,8 +130,8 @@ static void revise(void)
     for (unsigned i = 0; i < 10 && !has_stage(old, "accepted"); i++) {
         old = random_in(0, PROPOSALS - 1);
     }
-    (void)model_submit(&fixture, "chair", "proposal.revise",
-                       "{'id': 'p%u', 'title': 'T', 'replaces': ['p%u']}", proposal, old);
+    (void)machine_submit(&fixture, "chair", "proposal.revise",
+                         "{'id': 'p%u', 'title': 'T', 'replaces': ['p%u']}", proposal, old);
     replacing = accepted() ? proposal : replacing;
 }
 
@@ -139,15 +140,15 @@ static void revise(void)
 static void work(void)
 {
     if (random_one_in(2)) {
-        (void)model_submit(&fixture, "chair", "task.update", "{'task': %u, 'status': 'done'}",
-                           random_in(1, tasks + 1));
+        (void)machine_submit(&fixture, "chair", "task.update", "{'task': %u, 'status': 'done'}",
+                             random_in(1, tasks + 1));
         return;
     }
     bool decision = random_one_in(2);
-    (void)model_submit(&fixture, "chair", "task.add",
-                       "{'on': '%s%u%s', 'title': 'T', 'owner': 'chair'}",
-                       decision ? "decision/n" : "proposal/p",
-                       random_in(0, decision ? polls : PROPOSALS - 1), decision ? "/q" : "");
+    (void)machine_submit(&fixture, "chair", "task.add",
+                         "{'on': '%s%u%s', 'title': 'T', 'owner': 'chair'}",
+                         decision ? "decision/n" : "proposal/p",
+                         random_in(0, decision ? polls : PROPOSALS - 1), decision ? "/q" : "");
     tasks += accepted();
 }
 
@@ -170,8 +171,8 @@ static void step(void)
     case 6:
         if (polls > 0) {
             bool cancels = random_one_in(8);
-            (void)model_submit(&fixture, "chair", cancels ? "poll.cancel" : "poll.close",
-                               "{'id': 'n%u' %s}", polls - 1, cancels ? ", 'reason': 'r'" : "");
+            (void)machine_submit(&fixture, "chair", cancels ? "poll.cancel" : "poll.close",
+                                 "{'id': 'n%u' %s}", polls - 1, cancels ? ", 'reason': 'r'" : "");
         }
         break;
     case 7:
@@ -191,9 +192,9 @@ static void expect_links(const json_t *decision, const char *poll)
 {
     const struct audit_matter *matter =
         audit_matter(fixture.auditor, slice_of_text(poll), slice_of_text("q"));
-    const char *by = json_string_value(model_at(decision, "superseded_by"));
-    const char *replaced_by = json_string_value(model_at(decision, "replaced_by"));
-    const json_t *upheld_by = model_at(decision, "upheld_by");
+    const char *by = json_string_value(machine_at(decision, "superseded_by"));
+    const char *replaced_by = json_string_value(machine_at(decision, "replaced_by"));
+    const json_t *upheld_by = machine_at(decision, "upheld_by");
     assert_string_equal(matter->superseded_by == NULL ? "" : matter->superseded_by->id,
                         by == NULL ? "" : by);
     assert_string_equal(matter->replaced_by == NULL ? "" : matter->replaced_by,
@@ -203,7 +204,7 @@ static void expect_links(const json_t *decision, const char *poll)
         assert_string_equal(matter->upheld_by[i]->id,
                             json_string_value(json_array_get(upheld_by, i)));
     }
-    const char *outcome = json_string_value(model_at(decision, "outcome"));
+    const char *outcome = json_string_value(machine_at(decision, "outcome"));
     stopped += strcmp(outcome, "rejected_by_veto") == 0 || strcmp(outcome, "experts_missing") == 0;
     superseded += by != NULL;
     upheld += matter->upheld_count;
@@ -215,8 +216,8 @@ static void expect_stages(void)
     for (unsigned i = 0; i < PROPOSALS; i++) {
         char id[8];
         (void)snprintf(id, sizeof id, "p%u", i);
-        json_t *proposal = model_ask(&fixture, "proposal.get", "{'id': '%s'}", id);
-        const char *stage = json_string_value(model_at(proposal, "stage"));
+        json_t *proposal = machine_ask(&fixture, "proposal.get", "{'id': '%s'}", id);
+        const char *stage = json_string_value(machine_at(proposal, "stage"));
         const struct audit_matter *latest =
             audit_links_latest(&fixture.auditor->links, slice_of_text(id));
         bool votes = latest != NULL && !latest->decided;
@@ -234,13 +235,13 @@ static void expect_in_force(void)
     size_t expected = 0;
     for (unsigned i = 0; i < polls; i++) {
         json_t *decision =
-            model_ask(&fixture, "decision.get", "{'poll': 'n%u', 'question': 'q'}", i);
-        expected += strcmp(json_string_value(model_at(decision, "outcome")), "passed") == 0 &&
-                    json_is_null(model_at(decision, "superseded_by"));
+            machine_ask(&fixture, "decision.get", "{'poll': 'n%u', 'question': 'q'}", i);
+        expected += strcmp(json_string_value(machine_at(decision, "outcome")), "passed") == 0 &&
+                    json_is_null(machine_at(decision, "superseded_by"));
         json_decref(decision);
     }
-    json_t *list = model_ask(&fixture, "decision.list", "{'in_force': true, 'limit': 1000}");
-    assert_int_equal(json_array_size(model_at(list, "items")), expected);
+    json_t *list = machine_ask(&fixture, "decision.list", "{'in_force': true, 'limit': 1000}");
+    assert_int_equal(json_array_size(machine_at(list, "items")), expected);
     json_decref(list);
 }
 
@@ -260,7 +261,7 @@ static void links_and_stages_agree(void **state)
         for (unsigned i = 0; i < polls; i++) {
             char poll[16];
             (void)snprintf(poll, sizeof poll, "n%u", i);
-            (void)model_submit(&fixture, "chair", "poll.close", "{'id': '%s'}", poll);
+            (void)machine_submit(&fixture, "chair", "poll.close", "{'id': '%s'}", poll);
         }
         expect_stages();
         expect_in_force();
@@ -268,13 +269,13 @@ static void links_and_stages_agree(void **state)
             char poll[16];
             (void)snprintf(poll, sizeof poll, "n%u", i);
             json_t *decision =
-                model_ask(&fixture, "decision.get", "{'poll': '%s', 'question': 'q'}", poll);
-            model_audit_decision(&fixture, decision);
+                machine_ask(&fixture, "decision.get", "{'poll': '%s', 'question': 'q'}", poll);
+            machine_audit_decision(&fixture, decision);
             expect_links(decision, poll);
             json_decref(decision);
         }
         assert_int_equal(audit_finish(fixture.auditor), CONCLAVE_OK);
-        model_close(&fixture);
+        machine_close(&fixture);
     }
     print_message("%u with options, %u superseded, %u upheld, %u rejected, %u stopped\n",
                   opened_with_options, superseded, upheld, rejected, stopped);
@@ -288,31 +289,31 @@ static void a_ballot_names_what_was_asked(void **state)
 {
     (void)state;
     begin();
-    model_sign_with(&fixture, "m0", "m0");
-    (void)model_ok(&fixture, "chair", "member.admit",
-                   "{'id': 'm0', 'key': '%s', 'kind': 'model', 'model': 'M'}",
-                   model_real_key("m0"));
-    (void)model_ok(&fixture, "chair", "policy.put",
-                   "{'id': 'choice', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], 'by': "
-                   "'required'}}");
-    (void)model_ok(&fixture, "chair", "proposal.revise", "{'id': 'p1', 'title': 'New'}");
-    (void)model_ok(&fixture, "chair", "poll.open",
-                   "{'id': 'n', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
-                   "'title': 'Q', 'policy': 'choice', 'options': [{'id': 'a', 'proposal': 'p0', "
-                   "'title': 'Own'}, {'id': 'b', 'proposal': 'p1'}, {'id': 'c', 'title': 'C'}]}, "
-                   "{'id': 'r', 'proposal': 'p2', 'policy': 'simple-majority'}]}");
-    json_t *poll = model_ask(&fixture, "poll.get", "{'id': 'n'}");
-    const char *asked = json_string_value(model_at(poll, "asked"));
-    (void)model_refused(&fixture, "by_missing", "m0", "ballot.cast",
-                        "{'poll': 'n', 'answers': [{'q': 'q', 'a': ['a']}]}");
-    (void)model_ok(&fixture, "m0", "ballot.cast",
-                   "{'poll': 'n', 'answers': [{'q': 'q', 'a': ['a']}], 'by': {'model': 'M', "
-                   "'prompt': '%s', 'question': '%s'}}",
-                   asked, asked);
+    machine_sign_with(&fixture, "m0", "m0");
+    (void)machine_ok(&fixture, "chair", "member.admit",
+                     "{'id': 'm0', 'key': '%s', 'kind': 'model', 'model': 'M'}",
+                     machine_real_key("m0"));
+    (void)machine_ok(&fixture, "chair", "policy.put",
+                     "{'id': 'choice', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], 'by': "
+                     "'required'}}");
+    (void)machine_ok(&fixture, "chair", "proposal.revise", "{'id': 'p1', 'title': 'New'}");
+    (void)machine_ok(&fixture, "chair", "poll.open",
+                     "{'id': 'n', 'title': 'P', 'open_for_ms': 50, 'questions': [{'id': 'q', "
+                     "'title': 'Q', 'policy': 'choice', 'options': [{'id': 'a', 'proposal': 'p0', "
+                     "'title': 'Own'}, {'id': 'b', 'proposal': 'p1'}, {'id': 'c', 'title': 'C'}]}, "
+                     "{'id': 'r', 'proposal': 'p2', 'policy': 'simple-majority'}]}");
+    json_t *poll = machine_ask(&fixture, "poll.get", "{'id': 'n'}");
+    const char *asked = json_string_value(machine_at(poll, "asked"));
+    (void)machine_refused(&fixture, "by_missing", "m0", "ballot.cast",
+                          "{'poll': 'n', 'answers': [{'q': 'q', 'a': ['a']}]}");
+    (void)machine_ok(&fixture, "m0", "ballot.cast",
+                     "{'poll': 'n', 'answers': [{'q': 'q', 'a': ['a']}], 'by': {'model': 'M', "
+                     "'prompt': '%s', 'question': '%s'}}",
+                     asked, asked);
     json_decref(poll);
-    (void)model_ok(&fixture, "chair", "poll.close", "{'id': 'n'}");
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    (void)machine_ok(&fixture, "chair", "poll.close", "{'id': 'n'}");
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

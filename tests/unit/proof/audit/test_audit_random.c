@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "proof/audit/poll.h"
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
 
 #define MEMBERS 6u
@@ -20,7 +20,7 @@
 /* SHA-256 of "{}" */
 #define SHA "hex:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a"
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 static unsigned polls;
 static unsigned proposals;
 static bool imported[3 * STEPS]; /* index: poll */
@@ -29,33 +29,33 @@ static bool alone;                 /* the chair is the only member, so that many
 static unsigned comments, tasks;   /* in the current history */
 static unsigned discussed, blamed; /* accepted commands of discuss, and refusals for the author */
 
-#define SUBMIT(...) (void)model_submit(&fixture, __VA_ARGS__)
+#define SUBMIT(...) (void)machine_submit(&fixture, __VA_ARGS__)
 
 static void begin(unsigned rules)
 {
     static const char *const ids[MEMBERS] = {"m0", "m1", "m2", "m3", "m4", "m5"};
-    model_audit_open_empty(&fixture, NULL);
+    machine_audit_open_empty(&fixture, NULL);
     fixture.later_batches = true;
-    model_sign_with(&fixture, "chair", "chair");
+    machine_sign_with(&fixture, "chair", "chair");
     for (unsigned i = 0; i < MEMBERS; i++) {
-        model_sign_with(&fixture, ids[i], ids[i]);
+        machine_sign_with(&fixture, ids[i], ids[i]);
     }
     SUBMIT("chair", "genesis",
            "{'name': 'test', 'nodes': [[1, '127.0.0.1:7101', '127.0.0.1:7001', '%s']], "
            "'chair': {'id': 'chair', 'key': '%s'}, 'created': 1000000, 'rules': %u}",
-           model_real_key("node"), model_real_key("chair"), rules);
+           machine_real_key("node"), machine_real_key("chair"), rules);
     SUBMIT("chair", "policy.put",
            "{'id': 'gate', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], "
            "'veto': {'class': 'a', 'trigger': 'explicit', 'reject': [2, 3], 'revise': [1, 2], "
            "'share_of': 'roll', 'justification': 0}, "
            "'experts': {'domain': 'x', 'approvals': 1, 'objections': 0}}}");
-    assert_string_equal(json_string_value(model_at(fixture.replies, "0.code")), "ok");
+    assert_string_equal(json_string_value(machine_at(fixture.replies, "0.code")), "ok");
     SUBMIT("chair", "proposal.submit", "{'id': 'p0', 'title': 'T', 'body': 'b'}");
     SUBMIT("chair", "proposal.submit", "{'id': 'p1', 'title': 'T', 'body': 'b'}");
     for (unsigned i = 0; !alone && i < MEMBERS / 2; i++) {
         SUBMIT("chair", "member.admit",
                "{'id': '%s', 'key': '%s', 'classes': ['a', 'b'], 'roles': ['expert:x']}", ids[i],
-               model_real_key(ids[i]));
+               machine_real_key(ids[i]));
     }
     polls = 0;
     proposals = 2;
@@ -80,8 +80,9 @@ static void change_members(void)
     case 1:
         SUBMIT("chair", "member.admit",
                "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': [%s], 'roles': [%s] %s%s%s}", id,
-               model_real_key(id), random_in(1, 5), sets[random_in(0, 3)], experts[random_in(0, 3)],
-               random_one_in(2) ? ", 'status': '" : ", 'name': '", statuses[random_in(0, 2)], "'");
+               machine_real_key(id), random_in(1, 5), sets[random_in(0, 3)],
+               experts[random_in(0, 3)], random_one_in(2) ? ", 'status': '" : ", 'name': '",
+               statuses[random_in(0, 2)], "'");
         break;
     case 2:
         SUBMIT("chair", "member.update", "{'id': '%s', 'status': '%s', 'weight': %u}", id,
@@ -114,13 +115,13 @@ static unsigned a_proposal(void)
     unsigned count = 0;
     size_t i;
     json_t *item;
-    json_t *list = model_ask(&fixture, "proposal.list", "{'stage': 'accepted', 'limit': 1000}");
+    json_t *list = machine_ask(&fixture, "proposal.list", "{'stage': 'accepted', 'limit': 1000}");
     json_array_foreach(json_object_get(list, "items"), i, item)
     {
         const char *state =
             json_string_value(json_object_get(json_object_get(item, "standing"), "state"));
         if (state != NULL && strcmp(state, "in_force") == 0 && random_one_in(++count)) {
-            assert_int_equal(sscanf(json_string_value(model_at(item, "id")), "p%u", &found), 1);
+            assert_int_equal(sscanf(json_string_value(machine_at(item, "id")), "p%u", &found), 1);
         }
     }
     json_decref(list);
@@ -145,7 +146,7 @@ static void propose(void)
     }
     SUBMIT("chair", "proposal.submit", "{'id': 'p%u', 'title': 'T', 'body': 'b' %s}", proposals,
            replaces);
-    proposals += strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+    proposals += strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
 }
 
 static void open_poll(void)
@@ -170,7 +171,7 @@ static void open_poll(void)
            polls, random_in(5, 90), electorates[alone ? 0 : random_in(0, 3)],
            imported[polls] ? ", 'imported': {'source': 'm', 'sha256': '" SHA "'}" : "",
            random_one_in(4) ? "gate" : "simple-majority", matter, over);
-    polls += strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+    polls += strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
 }
 
 static void vote(unsigned poll)
@@ -237,7 +238,7 @@ static void add_comment(const char *author)
     }
     SUBMIT(author, "comment.add", "{'on': '%s', 'kind': '%s', 'body': 'b' %s}", on,
            kinds[random_in(0, 3)], more);
-    comments += strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+    comments += strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
 }
 
 static void change_comment(const char *author)
@@ -265,7 +266,7 @@ static void change_task(const char *author)
         SUBMIT(author, "task.add", "{'on': '%s%u%s', 'title': 'T', 'owner': '%s'}",
                member % 2 == 0 ? "proposal/p" : "decision/n", random_in(0, 2),
                member % 2 == 0 ? "" : "/q", owner);
-        tasks += strcmp(json_string_value(model_at(fixture.replies, "0.code")), "ok") == 0;
+        tasks += strcmp(json_string_value(machine_at(fixture.replies, "0.code")), "ok") == 0;
     } else if (random_one_in(3)) {
         SUBMIT(author, "task.update", "{'task': %u, 'owner': '%s'}", task, owner);
     } else {
@@ -315,7 +316,7 @@ static void discuss(void)
     } else {
         change_comment(author);
     }
-    const char *code = json_string_value(model_at(fixture.replies, "0.code"));
+    const char *code = json_string_value(machine_at(fixture.replies, "0.code"));
     discussed += strcmp(code, "ok") == 0;
     blamed += strcmp(code, "not_author") == 0 || strcmp(code, "not_active") == 0 ||
               strcmp(code, "not_chair") == 0;
@@ -345,8 +346,8 @@ static void step(void)
         }
         break;
     case 7: /* with a command, because a batch cannot be empty */
-        model_add(&fixture, "chair", "member.update", "{'id': 'chair'}");
-        model_close_due(&fixture);
+        machine_add(&fixture, "chair", "member.update", "{'id': 'chair'}");
+        machine_close_due(&fixture);
         break;
     case 8:
     case 9:
@@ -367,16 +368,16 @@ static void step(void)
 
 static uint64_t number(const json_t *value, const char *path)
 {
-    return (uint64_t)json_integer_value(model_at(value, path));
+    return (uint64_t)json_integer_value(machine_at(value, path));
 }
 
 static void expect_links(const json_t *decision, const char *poll)
 {
     const struct audit_matter *matter =
         audit_matter(fixture.auditor, slice_of_text(poll), slice_of_text("q"));
-    const char *by = json_string_value(model_at(decision, "superseded_by"));
-    const char *replaced_by = json_string_value(model_at(decision, "replaced_by"));
-    const json_t *upheld_by = model_at(decision, "upheld_by");
+    const char *by = json_string_value(machine_at(decision, "superseded_by"));
+    const char *replaced_by = json_string_value(machine_at(decision, "replaced_by"));
+    const json_t *upheld_by = machine_at(decision, "upheld_by");
     assert_string_equal(matter->replaced_by == NULL ? "" : matter->replaced_by,
                         replaced_by == NULL ? "" : replaced_by);
     assert_string_equal(matter->superseded_by == NULL ? "" : matter->superseded_by->id,
@@ -391,9 +392,9 @@ static void expect_links(const json_t *decision, const char *poll)
 static void expect_early(const json_t *decision, const char *poll)
 {
     const struct audit_poll *ended = audit_poll(fixture.auditor, slice_of_text(poll));
-    const json_t *early = model_at(decision, "closed_early");
+    const json_t *early = machine_at(decision, "closed_early");
     assert_string_equal(ended->ended_by,
-                        json_is_null(early) ? "" : json_string_value(model_at(early, "by")));
+                        json_is_null(early) ? "" : json_string_value(machine_at(early, "by")));
     if (!json_is_null(early)) {
         assert_int_equal(ended->closes_ms - ended->closed_ms, number(early, "before_end"));
     }
@@ -403,7 +404,7 @@ static void expect_early(const json_t *decision, const char *poll)
 static void expect_vote_stands(const json_t *decision, unsigned poll)
 {
     unsigned by;
-    const char *text = json_string_value(model_at(decision, "superseded_by"));
+    const char *text = json_string_value(machine_at(decision, "superseded_by"));
     if (!imported[poll] && text != NULL) {
         assert_int_equal(sscanf(text, "n%u/q", &by), 1);
         assert_false(imported[by]);
@@ -418,18 +419,18 @@ static void expect_in_force(void)
     uint64_t last = UINT64_MAX;
     for (unsigned i = 0; i < polls; i++) {
         json_t *decision =
-            model_ask(&fixture, "decision.get", "{'poll': 'n%u', 'question': 'q'}", i);
-        expected += strcmp(json_string_value(model_at(decision, "outcome")), "passed") == 0 &&
-                    json_is_null(model_at(decision, "superseded_by"));
+            machine_ask(&fixture, "decision.get", "{'poll': 'n%u', 'question': 'q'}", i);
+        expected += strcmp(json_string_value(machine_at(decision, "outcome")), "passed") == 0 &&
+                    json_is_null(machine_at(decision, "superseded_by"));
         json_decref(decision);
     }
-    json_t *list = model_ask(&fixture, "decision.list", "{'in_force': true, 'limit': 1000}");
-    const json_t *items = model_at(list, "items");
+    json_t *list = machine_ask(&fixture, "decision.list", "{'in_force': true, 'limit': 1000}");
+    const json_t *items = machine_at(list, "items");
     assert_int_equal(json_array_size(items), expected);
     for (size_t i = 0; i < json_array_size(items); i++) {
         const json_t *item = json_array_get(items, i);
-        assert_string_equal(json_string_value(model_at(item, "outcome")), "passed");
-        assert_true(json_is_null(model_at(item, "superseded_by")));
+        assert_string_equal(json_string_value(machine_at(item, "outcome")), "passed");
+        assert_true(json_is_null(machine_at(item, "superseded_by")));
         assert_true(number(item, "index") <= last);
         last = number(item, "index");
     }
@@ -458,16 +459,16 @@ static void auditor_and_state_machine_agree(void **state)
             char poll[16];
             (void)snprintf(poll, sizeof poll, "n%u", i);
             json_t *decision =
-                model_ask(&fixture, "decision.get", "{'poll': '%s', 'question': 'q'}", poll);
-            model_audit_decision(&fixture, decision);
+                machine_ask(&fixture, "decision.get", "{'poll': '%s', 'question': 'q'}", poll);
+            machine_audit_decision(&fixture, decision);
             expect_links(decision, poll);
             expect_early(decision, poll);
             if (upgraded == STEPS) { /* in version 3 any poll could supersede any decision */
                 expect_vote_stands(decision, i);
             }
-            superseded += !json_is_null(model_at(decision, "superseded_by"));
-            replaced += !json_is_null(model_at(decision, "replaced_by"));
-            early += !json_is_null(model_at(decision, "closed_early"));
+            superseded += !json_is_null(machine_at(decision, "superseded_by"));
+            replaced += !json_is_null(machine_at(decision, "replaced_by"));
+            early += !json_is_null(machine_at(decision, "closed_early"));
             json_decref(decision);
         }
         if (upgraded == STEPS) {
@@ -475,7 +476,7 @@ static void auditor_and_state_machine_agree(void **state)
         }
         held += polls;
         assert_int_equal(audit_finish(fixture.auditor), CONCLAVE_OK);
-        model_close(&fixture);
+        machine_close(&fixture);
     }
     print_message("%u polls, %u superseded, %u of them replaced, %u ended early, %u discussed, "
                   "%u blamed\n",

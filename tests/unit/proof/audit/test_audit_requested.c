@@ -11,7 +11,7 @@
 
 #include "proof/audit/audit.h"
 #include "support/actors.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define CREATED_MS UINT64_C(1000000)
 #define HOUR_MS    UINT64_C(3600000)
@@ -34,9 +34,9 @@ static struct buffer *next_command(void)
 static void add(struct actor *author, const char *kind, const char *body)
 {
     struct buffer packed;
-    json_t *map = model_json("%s", body);
+    json_t *map = machine_json("%s", body);
     buffer_init(&packed, LIMIT_COMMAND_BYTES);
-    model_pack(&packed, map);
+    machine_pack(&packed, map);
     actor_command(author, next_command(), cluster_id, time_ms + HOUR_MS, kind,
                   buffer_slice(&packed));
     buffer_close(&packed);

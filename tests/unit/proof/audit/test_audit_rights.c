@@ -13,7 +13,7 @@
 #include "proof/audit/rights.h"
 #include "common/kv/kv_memory.h"
 #include "common/codec/writer.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define NOW_MS 1000u
 
@@ -66,9 +66,9 @@ static const char *play(const char *author, const char *kind, const char *body,
     const uint8_t nonce[16] = {++nonces};
     struct buffer packed;
     struct codec_tree tree;
-    json_t *json = model_json("%s", body);
+    json_t *json = machine_json("%s", body);
     buffer_init(&packed, 4096);
-    model_pack(&packed, json);
+    machine_pack(&packed, json);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     const struct envelope envelope = {
         .kind = slice_of_text(kind), .nonce = slice_of(nonce, sizeof nonce), .body = &tree.root};
@@ -129,7 +129,7 @@ static int set_up(void **state)
     struct audit_person *chair;
     struct buffer packed;
     struct codec_tree tree;
-    json_t *json = model_json("%s", "{'id': 'chair', 'key': " KEY "}");
+    json_t *json = machine_json("%s", "{'id': 'chair', 'key': " KEY "}");
     nonces = 0;
     people = (struct audit_people){0};
     links = (struct audit_links){.rules = 4};
@@ -139,7 +139,7 @@ static int set_up(void **state)
     assert_int_equal(audit_policies_upgrade(&policies, links.rules), CONCLAVE_OK);
     audit_rights_open(&rights, &people, &polls, &links);
     buffer_init(&packed, 4096);
-    model_pack(&packed, json);
+    machine_pack(&packed, json);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     assert_int_equal(audit_people_admit(&people, &tree.root, &chair), CONCLAVE_OK);
     assert_int_equal(audit_people_make_chair(&people, chair), CONCLAVE_OK);

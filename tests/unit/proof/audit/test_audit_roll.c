@@ -10,7 +10,7 @@
 
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 
 #define MEMBERS 520u
 #define GATES                                                                            \
@@ -19,7 +19,7 @@
     "'experts': {'domain': 'x', 'approvals': 1, 'objections': 0}"
 #define OPTIONS "'options': [{'id': 'a', 'title': 'A'}, {'id': 'b', 'title': 'B'}]"
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 /* These members sign commands. Their numbers are at the borders of chunks. The last one only
  * delegates. */
@@ -33,37 +33,38 @@ static void admit(void)
         char id[16];
         bool special = number % 2 == 1 && (number < 4 || number > 250);
         (void)snprintf(id, sizeof id, "m%u", number);
-        model_add(&fixture, "chair", "member.admit",
-                  "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': ['%s'], 'roles': [%s]}", id,
-                  model_real_key(id), 1 + number / 100, special ? "v" : "general",
-                  special ? "'expert:x'" : "");
+        machine_add(&fixture, "chair", "member.admit",
+                    "{'id': '%s', 'key': '%s', 'weight': %u, 'classes': ['%s'], 'roles': [%s]}", id,
+                    machine_real_key(id), 1 + number / 100, special ? "v" : "general",
+                    special ? "'expert:x'" : "");
     }
-    model_apply_batch(&fixture, NULL);
+    machine_apply_batch(&fixture, NULL);
     for (size_t i = 0; i <= BALLOTS; i++) {
-        model_sign_with(&fixture, voters[i], voters[i]);
+        machine_sign_with(&fixture, voters[i], voters[i]);
     }
 }
 
 static void hold_poll(unsigned number)
 {
-    model_ok(&fixture, "chair", "poll.open",
-             "{'id': 'p%u', 'title': 'P', 'open_for_ms': 100000, 'delegation': {}, 'questions': ["
-             "{'id': 'q0', 'title': 'Q', 'policy': 'simple-majority'}, "
-             "{'id': 'q1', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}, "
-             "{'id': 'q2', 'title': 'Q', 'policy': 'simple-majority'}, "
-             "{'id': 'q3', 'title': 'Q', 'policy': 'gated'}, "
-             "{'id': 'q4', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}]}",
-             number);
+    machine_ok(&fixture, "chair", "poll.open",
+               "{'id': 'p%u', 'title': 'P', 'open_for_ms': 100000, 'delegation': {}, 'questions': ["
+               "{'id': 'q0', 'title': 'Q', 'policy': 'simple-majority'}, "
+               "{'id': 'q1', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}, "
+               "{'id': 'q2', 'title': 'Q', 'policy': 'simple-majority'}, "
+               "{'id': 'q3', 'title': 'Q', 'policy': 'gated'}, "
+               "{'id': 'q4', 'title': 'Q', 'policy': 'gated-approval', " OPTIONS "}]}",
+               number);
     for (unsigned i = 0; i < BALLOTS; i++) {
         bool special = i == 0 || i == 1 || i == 3 || i == 4;
-        model_ok(&fixture, voters[i], "ballot.cast",
-                 "{'poll': 'p%u', 'answers': [{'q': 'q0', 'a': '%s'}, {'q': 'q1', 'a': ['%s']}, "
-                 "{'q': 'q2', 'a': '%s'}, {'q': 'q3', 'a': 'no' %s}, {'q': 'q4', 'a': ['%s'] %s}]}",
-                 number, i < 2 ? "yes" : "no", i < 1 ? "a" : "b", i < 5 ? "yes" : "abstain",
-                 special ? ", 'veto': true, 'review': 'approve'" : "", i < 5 ? "a" : "b",
-                 special ? ", 'veto': ['b'], 'review': {'a': 'approve'}" : "");
+        machine_ok(
+            &fixture, voters[i], "ballot.cast",
+            "{'poll': 'p%u', 'answers': [{'q': 'q0', 'a': '%s'}, {'q': 'q1', 'a': ['%s']}, "
+            "{'q': 'q2', 'a': '%s'}, {'q': 'q3', 'a': 'no' %s}, {'q': 'q4', 'a': ['%s'] %s}]}",
+            number, i < 2 ? "yes" : "no", i < 1 ? "a" : "b", i < 5 ? "yes" : "abstain",
+            special ? ", 'veto': true, 'review': 'approve'" : "", i < 5 ? "a" : "b",
+            special ? ", 'veto': ['b'], 'review': {'a': 'approve'}" : "");
     }
-    model_ok(&fixture, "chair", "poll.close", "{'id': 'p%u'}", number);
+    machine_ok(&fixture, "chair", "poll.close", "{'id': 'p%u'}", number);
 }
 
 /* Returns the heap that has the sheet of a poll. */
@@ -84,33 +85,34 @@ static void the_size_of_a_sheet_does_not_matter(void **state)
     resident_limit_open(&limit, 0);
     struct paged *heap = paged_open("/tmp", &limit);
     assert_non_null(heap);
-    model_open_empty(&fixture, NULL);
+    machine_open_empty(&fixture, NULL);
     assert_int_equal(audit_open_with(&(struct audit_options){.heap = heap}, &fixture.auditor),
                      CONCLAVE_OK);
-    model_sign_with(&fixture, "chair", "chair");
-    model_found(&fixture, 4, model_real_key("chair"));
+    machine_sign_with(&fixture, "chair", "chair");
+    machine_found(&fixture, 4, machine_real_key("chair"));
     admit();
-    model_ok(&fixture, "chair", "policy.put",
-             "{'id': 'gated', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], " GATES "}}");
-    model_ok(&fixture, "chair", "policy.put",
-             "{'id': 'gated-approval', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], " GATES
-             "}}");
+    machine_ok(&fixture, "chair", "policy.put",
+               "{'id': 'gated', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], " GATES "}}");
+    machine_ok(
+        &fixture, "chair", "policy.put",
+        "{'id': 'gated-approval', 'policy': {'method': 'approval', 'pass': [1, 2, '>'], " GATES
+        "}}");
     /* The later carrier has more weight, so the decision lists it first. */
-    model_ok(&fixture, "chair", "delegation.set", "{'to': '%s'}", voters[0]);
-    model_ok(&fixture, voters[BALLOTS], "delegation.set", "{'to': '%s'}", voters[BALLOTS - 1]);
+    machine_ok(&fixture, "chair", "delegation.set", "{'to': '%s'}", voters[0]);
+    machine_ok(&fixture, voters[BALLOTS], "delegation.set", "{'to': '%s'}", voters[BALLOTS - 1]);
     for (unsigned number = 0; number < 8; number++) { /* from one question a sheet to all */
         fixture.auditor->polls.sheet_bytes = (size_t)number * 180;
         hold_poll(number);
     }
-    model_ok(&fixture, "chair", "member.update", "{'id': 'm256', 'weight': 50}");
+    machine_ok(&fixture, "chair", "member.update", "{'id': 'm256', 'weight': 50}");
     assert_ptr_equal(heap_of_sheet("p7"), heap);
     fixture.auditor->polls.sheet_bytes = 1000000;
     hold_poll(8);
     assert_null(heap_of_sheet("p8"));
     assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p7"))->roll, 0);
     assert_int_equal(audit_poll(fixture.auditor, slice_of_text("p8"))->roll, 8);
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
     paged_close(heap);
     resident_limit_close(&limit);
 }

@@ -7,20 +7,20 @@
 #include <cmocka.h>
 
 #include "proof/audit/tracks.h"
-#include "unit/support/model_fixture.h"
+#include "unit/support/machine_fixture.h"
 
 #define DAY_MS UINT64_C(86400000)
 
 /* Reads a command like the auditor, which gets its kind and its body from the envelope. */
 static void take(struct audit_tracks *tracks, const char *kind, const char *body)
 {
-    static struct model_fixture fixture; /* only for its time and nonces */
+    static struct machine_fixture fixture; /* only for its time and nonces */
     struct buffer command;
     struct envelope envelope;
     struct codec_error error;
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    json_t *map = model_json("%s", body);
-    model_command(&fixture, &command, "chair", NULL, 0, kind, map);
+    json_t *map = machine_json("%s", body);
+    machine_command(&fixture, &command, "chair", NULL, 0, kind, map);
     assert_int_equal(envelope_decode(&envelope, buffer_slice(&command), &error), CONCLAVE_OK);
     assert_int_equal(audit_tracks_take(tracks, &envelope), CONCLAVE_OK);
     envelope_close(&envelope);
@@ -37,8 +37,8 @@ static bool asked(const struct audit_tracks *tracks, const char *track, uint64_t
     struct codec_tree tree;
     bool is_asked;
     buffer_init(&packed, 1000);
-    json_t *list = model_json("%s", classes);
-    model_pack(&packed, list);
+    json_t *list = machine_json("%s", classes);
+    machine_pack(&packed, list);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     const struct audit_asked poll = {.track = slice_of_text(track),
                                      .version = version,

@@ -10,7 +10,7 @@
 
 #include "proof/audit/core.h"
 #include "proof/audit/travel.h"
-#include "unit/support/model_audit.h"
+#include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
 #include "unit/support/tracks.h"
 
@@ -34,9 +34,9 @@ static void expect(const char *steps, const char *reason)
     struct audit_travel travel = {.track = &track, .was_set_back = was_set_back};
     struct buffer packed;
     struct codec_tree tree;
-    json_t *json = model_json("[%s]", steps);
+    json_t *json = machine_json("[%s]", steps);
     buffer_init(&packed, 4096);
-    model_pack(&packed, json);
+    machine_pack(&packed, json);
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     uint32_t count = value_count(&tree.root);
     for (uint32_t i = 0; i < count; i++) {
@@ -92,10 +92,10 @@ static void a_step_can_begin_earlier_after_a_set_back(void **state)
     was_set_back = false;
 }
 
-static void review(struct model_fixture *cluster, const char *member, const char *verdict)
+static void review(struct machine_fixture *cluster, const char *member, const char *verdict)
 {
-    (void)model_submit(cluster, member, "proposal.review",
-                       "{'id': 'a', 'verdict': '%s', 'reason': 'r'}", verdict);
+    (void)machine_submit(cluster, member, "proposal.review",
+                         "{'id': 'a', 'verdict': '%s', 'reason': 'r'}", verdict);
 }
 
 /* Only the last review of each member counts, and none of a member who became the author. A review
@@ -103,30 +103,30 @@ static void review(struct model_fixture *cluster, const char *member, const char
 static void members_have_one_review_each(void **state)
 {
     (void)state;
-    struct model_fixture cluster;
+    struct machine_fixture cluster;
     tracks_open_audited(&cluster);
-    model_ok(
+    machine_ok(
         &cluster, "chair", "track.put",
         "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
         "'expert:technical', 'approvals': 1, 'keep_reviews': true, 'within': 99999}, "
         "{'name': 'last', 'kind': 'review', 'by': 'chair', 'approvals': 1, 'within': 99999}]}}");
-    model_ok(&cluster, "ann", "proposal.submit",
-             "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
+    machine_ok(&cluster, "ann", "proposal.submit",
+               "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
     const struct audit_reviews *counted =
         &audit_authorship_find(&cluster.auditor->rights, slice_of_text("a"))->journey.reviews;
     review(&cluster, "chair", "approve"); /* refused, because chairs review the next step */
     review(&cluster, "eve", "object");
     review(&cluster, "fay", "approve"); /* refused, because the proposal was returned */
-    model_ok(&cluster, "ann", "proposal.revise", "{'id': 'a', 'body': 'b'}");
+    machine_ok(&cluster, "ann", "proposal.revise", "{'id': 'a', 'body': 'b'}");
     review(&cluster, "fay", "approve");
     review(&cluster, "fay", "approve");
     assert_int_equal(counted->approvals, 1);
     assert_int_equal(counted->objections, 1);
     tracks_expect_steps(&cluster, "a", "check returned, check");
-    model_ok(&cluster, "ann", "proposal.transfer", "{'id': 'a', 'to': 'eve'}");
+    machine_ok(&cluster, "ann", "proposal.transfer", "{'id': 'a', 'to': 'eve'}");
     tracks_expect_steps(&cluster, "a", "check returned, check done, last");
-    model_audit_finish(&cluster);
-    model_close(&cluster);
+    machine_audit_finish(&cluster);
+    machine_close(&cluster);
 }
 
 /* A node that ends a review after one of two approvals is found. The entry is right, so the wrong
@@ -134,21 +134,21 @@ static void members_have_one_review_each(void **state)
 static void a_review_needs_its_approvals(void **state)
 {
     (void)state;
-    struct model_fixture cluster;
+    struct machine_fixture cluster;
     tracks_open_audited(&cluster);
-    model_ok(&cluster, "chair", "track.put",
-             "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
-             "'expert:technical', 'approvals': 2, 'within': 99999}]}}");
-    model_ok(&cluster, "ann", "proposal.submit",
-             "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
-    model_ok(&cluster, "eve", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
+    machine_ok(&cluster, "chair", "track.put",
+               "{'id': 't', 'track': {'steps': [{'name': 'check', 'kind': 'review', 'by': "
+               "'expert:technical', 'approvals': 2, 'within': 99999}]}}");
+    machine_ok(&cluster, "ann", "proposal.submit",
+               "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
+    machine_ok(&cluster, "eve", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
     struct audit_travels *travels = &cluster.auditor->replay.travels;
     assert_true(travels->count < travels->capacity);
     travels->steps[travels->count++] = (struct audit_travelled){.proposal = "a", .end = "done"};
     assert_int_equal(audit_journey_command(cluster.auditor, slice_of_text("proposal.review"), 0),
                      CONCLAVE_NOT_PROVEN);
     assert_non_null(strstr(cluster.auditor->fault.text, "ended without its approvals"));
-    model_close(&cluster);
+    machine_close(&cluster);
 }
 
 /* Two of three proposals win a vote. The last task on the decision ends a step of both. Then the
@@ -157,27 +157,29 @@ static void a_review_needs_its_approvals(void **state)
 static void a_decision_has_the_tasks_of_its_winners(void **state)
 {
     (void)state;
-    struct model_fixture cluster;
+    struct machine_fixture cluster;
     static const char *const authors[] = {"ann", "eve", "fay"};
     tracks_open_audited(&cluster);
-    model_ok(&cluster, "chair", "track.put",
-             "{'id': 't', 'track': {'steps': [{'name': 'do', 'kind': 'work', 'within': 99999}, "
-             "{'name': 'more', 'kind': 'work', 'within': 99999}]}}");
+    machine_ok(&cluster, "chair", "track.put",
+               "{'id': 't', 'track': {'steps': [{'name': 'do', 'kind': 'work', 'within': 99999}, "
+               "{'name': 'more', 'kind': 'work', 'within': 99999}]}}");
     for (size_t i = 0; i < 3; i++) {
-        model_ok(&cluster, authors[i], "proposal.submit",
-                 "{'id': '%s', 'title': 'A', 'body': '', 'track': 't'}", authors[i]);
+        machine_ok(&cluster, authors[i], "proposal.submit",
+                   "{'id': '%s', 'title': 'A', 'body': '', 'track': 't'}", authors[i]);
     }
-    model_ok(&cluster, "chair", "poll.open",
-             "{'id': 'p', 'title': 'P', 'open_for_ms': 1000, 'questions': [{'id': 'q', 'title': "
-             "'Q', 'policy': 'approval', 'winners': 2, 'options': [{'id': 'a', 'proposal': 'ann'}, "
-             "{'id': 'b', 'proposal': 'eve'}, {'id': 'c', 'proposal': 'fay'}]}]}");
+    machine_ok(
+        &cluster, "chair", "poll.open",
+        "{'id': 'p', 'title': 'P', 'open_for_ms': 1000, 'questions': [{'id': 'q', 'title': "
+        "'Q', 'policy': 'approval', 'winners': 2, 'options': [{'id': 'a', 'proposal': 'ann'}, "
+        "{'id': 'b', 'proposal': 'eve'}, {'id': 'c', 'proposal': 'fay'}]}]}");
     for (size_t i = 0; i < 3; i++) {
-        model_ok(&cluster, authors[i], "ballot.cast",
-                 "{'poll': 'p', 'answers': [{'q': 'q', 'a': ['a', 'c']}]}");
+        machine_ok(&cluster, authors[i], "ballot.cast",
+                   "{'poll': 'p', 'answers': [{'q': 'q', 'a': ['a', 'c']}]}");
     }
     tracks_pass(&cluster, 1001);
-    model_ok(&cluster, "chair", "task.add", "{'on': 'decision/p/q', 'title': 'T', 'owner': 'eve'}");
-    model_ok(&cluster, "eve", "task.update", "{'task': 1, 'status': 'done'}");
+    machine_ok(&cluster, "chair", "task.add",
+               "{'on': 'decision/p/q', 'title': 'T', 'owner': 'eve'}");
+    machine_ok(&cluster, "eve", "task.update", "{'task': 1, 'status': 'done'}");
     tracks_expect(&cluster, "ann", "accepted: more 2 active");
     tracks_expect(&cluster, "eve", "submitted: do 1 active");
     tracks_expect(&cluster, "fay", "accepted: more 2 active");
@@ -188,12 +190,12 @@ static void a_decision_has_the_tasks_of_its_winners(void **state)
     assert_int_equal(audit_journey_command(auditor, slice_of_text("task.update"), 0),
                      CONCLAVE_NOT_PROVEN);
     assert_non_null(strstr(auditor->fault.text, "\"ann\" should have ended here as \"done\""));
-    model_close(&cluster);
+    machine_close(&cluster);
 }
 
 /* --- Random histories --- */
 
-static struct model_fixture fixture;
+static struct machine_fixture fixture;
 
 static const char *const members[] = {"chair", "ann", "eve", "fay", "gus"};
 static unsigned applications; /* number of applications by gus, who is an applicant at first */
@@ -216,30 +218,31 @@ static void begin(unsigned rules)
         "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'open_for': 40, "
         "'policies': {'Law': 'unanimous', 'a b': 'super-majority-80'}}, "
         "{'name': 'do', 'kind': 'work', 'within': 90}"};
-    model_audit_open_empty(&fixture, NULL);
+    machine_audit_open_empty(&fixture, NULL);
     fixture.later_batches = true;
     for (size_t i = 0; i < 5; i++) {
-        model_sign_with(&fixture, members[i], members[i]);
+        machine_sign_with(&fixture, members[i], members[i]);
     }
-    model_ok(&fixture, "chair", "genesis",
-             "{'name': 'test', 'nodes': [[1, '127.0.0.1:7101', '127.0.0.1:7001', '%s']], "
-             "'chair': {'id': 'chair', 'key': '%s'}, 'created': 1000000, 'rules': %u}",
-             model_real_key("node"), model_real_key("chair"), rules);
+    machine_ok(&fixture, "chair", "genesis",
+               "{'name': 'test', 'nodes': [[1, '127.0.0.1:7101', '127.0.0.1:7001', '%s']], "
+               "'chair': {'id': 'chair', 'key': '%s'}, 'created': 1000000, 'rules': %u}",
+               machine_real_key("node"), machine_real_key("chair"), rules);
     for (size_t i = 1; i < 4; i++) {
-        model_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'roles': [%s]}",
-                 members[i], model_real_key(members[i]), i > 1 ? "'expert:x'" : "");
+        machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s', 'roles': [%s]}",
+                   members[i], machine_real_key(members[i]), i > 1 ? "'expert:x'" : "");
     }
-    model_ok(&fixture, "chair", "member.admit", "{'id': 'gus', 'key': '%s', 'status': 'applicant'}",
-             model_real_key("gus"));
-    model_ok(&fixture, "chair", "track.put",
-             "{'id': 'join', 'track': {'admits': true, 'steps': [{'name': 'vote', 'kind': 'vote', "
-             "'policy': 'simple-majority', 'open_for': 40}]}}");
+    machine_ok(&fixture, "chair", "member.admit",
+               "{'id': 'gus', 'key': '%s', 'status': 'applicant'}", machine_real_key("gus"));
+    machine_ok(
+        &fixture, "chair", "track.put",
+        "{'id': 'join', 'track': {'admits': true, 'steps': [{'name': 'vote', 'kind': 'vote', "
+        "'policy': 'simple-majority', 'open_for': 40}]}}");
     applications = polls = 0;
     for (unsigned i = 0; i < TRACKS; i++) {
-        model_ok(&fixture, "chair", "track.put", "{'id': 't%u', 'track': {'steps': [%s]}}", i,
-                 tracks[i]);
-        model_ok(&fixture, "ann", "proposal.submit",
-                 "{'id': 'p%u', 'title': 'P', 'body': '', 'track': 't%u'}", i, i);
+        machine_ok(&fixture, "chair", "track.put", "{'id': 't%u', 'track': {'steps': [%s]}}", i,
+                   tracks[i]);
+        machine_ok(&fixture, "ann", "proposal.submit",
+                   "{'id': 'p%u', 'title': 'P', 'body': '', 'track': 't%u'}", i, i);
     }
 }
 
@@ -249,17 +252,17 @@ static void apply(void)
     static const char *const statuses[] = {"applicant", "applicant", "active", "suspended"};
     switch (random_in(0, 5)) {
     case 0:
-        model_submit(&fixture, "chair", "member.update", "{'id': 'gus', 'status': '%s'}",
-                     statuses[random_in(0, 3)]);
+        machine_submit(&fixture, "chair", "member.update", "{'id': 'gus', 'status': '%s'}",
+                       statuses[random_in(0, 3)]);
         return;
     case 1:
-        model_submit(&fixture, "gus", "proposal.submit",
-                     "{'id': 'a%u', 'title': 'A', 'body': '', 'track': 'join'}", ++applications);
+        machine_submit(&fixture, "gus", "proposal.submit",
+                       "{'id': 'a%u', 'title': 'A', 'body': '', 'track': 'join'}", ++applications);
         return;
     default:
-        model_submit(&fixture, members[random_in(0, 4)], "ballot.cast",
-                     "{'poll': 'a%u-vote', 'answers': [{'q': 'a%u', 'a': '%s'}]}", applications,
-                     applications, random_one_in(4) ? "no" : "yes");
+        machine_submit(&fixture, members[random_in(0, 4)], "ballot.cast",
+                       "{'poll': 'a%u-vote', 'answers': [{'q': 'a%u', 'a': '%s'}]}", applications,
+                       applications, random_one_in(4) ? "no" : "yes");
     }
 }
 
@@ -269,15 +272,16 @@ static void discuss(unsigned at)
     static const char *const kinds[] = {"resolve", "resolve", "reopen", "unhide"};
     unsigned comment = random_in(1, 6);
     if (random_one_in(4)) {
-        model_submit(&fixture, members[random_in(0, 3)], "comment.add",
-                     "{'on': 'proposal/p%u', 'body': 'b', 'kind': '%s'}", at,
-                     random_one_in(4) ? "question" : "concern");
+        machine_submit(&fixture, members[random_in(0, 3)], "comment.add",
+                       "{'on': 'proposal/p%u', 'body': 'b', 'kind': '%s'}", at,
+                       random_one_in(4) ? "question" : "concern");
     } else if (random_one_in(5)) {
-        model_submit(&fixture, "chair", "comment.hide", "{'comment': %u, 'reason': 'r'}", comment);
+        machine_submit(&fixture, "chair", "comment.hide", "{'comment': %u, 'reason': 'r'}",
+                       comment);
     } else {
         char kind[24];
         (void)snprintf(kind, sizeof kind, "comment.%s", kinds[random_in(0, 3)]);
-        model_submit(&fixture, "chair", kind, "{'comment': %u}", comment);
+        machine_submit(&fixture, "chair", kind, "{'comment': %u}", comment);
     }
 }
 
@@ -286,20 +290,20 @@ static void discuss(unsigned at)
 static void choose(void)
 {
     if (random_one_in(3)) {
-        model_submit(&fixture, "chair", "poll.open",
-                     "{'id': 'n%u', 'title': 'N', 'open_for_ms': 30, 'questions': [{'id': 'q', "
-                     "'title': 'T', 'policy': 'approval', 'winners': %u, 'options': [{'id': 'a', "
-                     "'proposal': 'p0'}, {'id': 'b', 'proposal': 'p1'}, {'id': 'c', 'proposal': "
-                     "'p2'}]}]}",
-                     polls++, random_in(1, 3));
+        machine_submit(&fixture, "chair", "poll.open",
+                       "{'id': 'n%u', 'title': 'N', 'open_for_ms': 30, 'questions': [{'id': 'q', "
+                       "'title': 'T', 'policy': 'approval', 'winners': %u, 'options': [{'id': 'a', "
+                       "'proposal': 'p0'}, {'id': 'b', 'proposal': 'p1'}, {'id': 'c', 'proposal': "
+                       "'p2'}]}]}",
+                       polls++, random_in(1, 3));
         return;
     }
     static const char *const answers[] = {"'a', 'b'", "'a', 'b', 'c'", "'b', 'c'", "'c'", ""};
     const char *answer = answers[random_in(0, 4)];
     for (unsigned i = 0; i < 3; i++) {
-        model_submit(&fixture, members[i], "ballot.cast",
-                     "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': [%s]}]}",
-                     polls == 0 ? 0 : polls - 1, answer);
+        machine_submit(&fixture, members[i], "ballot.cast",
+                       "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': [%s]}]}",
+                       polls == 0 ? 0 : polls - 1, answer);
     }
 }
 
@@ -310,16 +314,16 @@ static void poll(unsigned at)
     if (random_one_in(3)) {
         choose();
     } else if (random_one_in(3)) {
-        model_submit(&fixture, "chair", "poll.open",
-                     "{'id': 'n%u', 'title': 'N', 'open_for_ms': 30, 'questions': [{'id': 'q', "
-                     "'title': 'T', 'proposal': 'p%u', 'policy': 'simple-majority'}]}",
-                     polls++, at);
+        machine_submit(&fixture, "chair", "poll.open",
+                       "{'id': 'n%u', 'title': 'N', 'open_for_ms': 30, 'questions': [{'id': 'q', "
+                       "'title': 'T', 'proposal': 'p%u', 'policy': 'simple-majority'}]}",
+                       polls++, at);
     } else if (random_one_in(8)) {
-        model_submit(&fixture, "chair", "poll.cancel", "{'id': 'p%u-vote', 'reason': 'r'}", at);
+        machine_submit(&fixture, "chair", "poll.cancel", "{'id': 'p%u-vote', 'reason': 'r'}", at);
     } else {
-        model_submit(&fixture, members[random_in(0, 3)], "ballot.cast",
-                     "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': '%s'}]}",
-                     polls == 0 ? 0 : polls - 1, random_one_in(3) ? "no" : "yes");
+        machine_submit(&fixture, members[random_in(0, 3)], "ballot.cast",
+                       "{'poll': 'n%u', 'answers': [{'q': 'q', 'a': '%s'}]}",
+                       polls == 0 ? 0 : polls - 1, random_one_in(3) ? "no" : "yes");
     }
 }
 
@@ -329,9 +333,9 @@ static void vote(unsigned at)
 {
     bool rejects = random_one_in(3);
     for (unsigned i = 0; i < 4; i++) {
-        model_submit(&fixture, members[i], "ballot.cast",
-                     "{'poll': 'p%u-vote', 'answers': [{'q': 'p%u', 'a': '%s'}]}", at, at,
-                     rejects ? "no" : "yes");
+        machine_submit(&fixture, members[i], "ballot.cast",
+                       "{'poll': 'p%u-vote', 'answers': [{'q': 'p%u', 'a': '%s'}]}", at, at,
+                       rejects ? "no" : "yes");
     }
 }
 
@@ -346,11 +350,11 @@ static void change_task(const char *member, unsigned at)
         } else if (!random_one_in(3)) {
             (void)snprintf(on, sizeof on, "proposal/p%u", at);
         }
-        model_submit(&fixture, member, "task.add", "{'on': '%s', 'title': 'T', 'owner': '%s'}", on,
-                     member);
+        machine_submit(&fixture, member, "task.add", "{'on': '%s', 'title': 'T', 'owner': '%s'}",
+                       on, member);
     } else {
-        model_submit(&fixture, "chair", "task.update", "{'task': %u, 'status': '%s'}",
-                     random_in(1, 6), statuses[random_in(0, 3)]);
+        machine_submit(&fixture, "chair", "task.update", "{'task': %u, 'status': '%s'}",
+                       random_in(1, 6), statuses[random_in(0, 3)]);
     }
 }
 
@@ -377,23 +381,23 @@ static void step(void)
         break;
     }
     if (random_one_in(20)) {
-        model_submit(&fixture, "chair", "proposal.transfer", "{'id': 'p%u', 'to': '%s'}", at,
-                     member);
+        machine_submit(&fixture, "chair", "proposal.transfer", "{'id': 'p%u', 'to': '%s'}", at,
+                       member);
         return;
     }
     switch (random_in(0, 9)) {
     case 0:
         if (random_one_in(3)) {
-            model_submit(&fixture, "chair", "proposal.move",
-                         "{'id': 'p%u', 'to': '%s', 'why': 'w'}", at, names[random_in(0, 5)]);
+            machine_submit(&fixture, "chair", "proposal.move",
+                           "{'id': 'p%u', 'to': '%s', 'why': 'w'}", at, names[random_in(0, 5)]);
         }
         break;
     case 1:
-        model_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'category': '%s'}", at,
-                     categories[random_in(0, 4)]);
+        machine_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'category': '%s'}", at,
+                       categories[random_in(0, 4)]);
         break;
     case 2:
-        model_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'body': 'b'}", at);
+        machine_submit(&fixture, "chair", "proposal.revise", "{'id': 'p%u', 'body': 'b'}", at);
         break;
     case 3:
     case 4:
@@ -406,9 +410,9 @@ static void step(void)
         tracks_pass(&fixture, random_in(1, random_one_in(8) ? 1500 : 50));
         break;
     default:
-        model_submit(&fixture, member, "proposal.review",
-                     "{'id': 'p%u', 'verdict': '%s', 'reason': 'r'}", at,
-                     random_one_in(4) ? "object" : "approve");
+        machine_submit(&fixture, member, "proposal.review",
+                       "{'id': 'p%u', 'verdict': '%s', 'reason': 'r'}", at,
+                       random_one_in(4) ? "object" : "approve");
     }
     fixture.time_ms += random_in(0, 2);
 }
@@ -424,12 +428,12 @@ static void auditor_and_state_machine_agree(void **state)
             step();
         }
         for (unsigned i = 0; i < TRACKS; i++) {
-            json_t *steps = model_ask(&fixture, "proposal.steps", "{'id': 'p%u'}", i);
-            taken += (unsigned)json_array_size(model_at(steps, "items"));
+            json_t *steps = machine_ask(&fixture, "proposal.steps", "{'id': 'p%u'}", i);
+            taken += (unsigned)json_array_size(machine_at(steps, "items"));
             json_decref(steps);
         }
-        model_audit_finish(&fixture);
-        model_close(&fixture);
+        machine_audit_finish(&fixture);
+        machine_close(&fixture);
     }
     print_message("%u steps\n", taken);
     assert_true(taken > 8 * SEEDS);
@@ -443,30 +447,32 @@ static void delegates_vote_on_a_track(void **state)
 {
     static const char *const voters[] = {"ann", "bob", "cyd"};
     (void)state;
-    model_audit_open(&fixture, NULL, 4);
+    machine_audit_open(&fixture, NULL, 4);
     for (unsigned i = 0; i < 3; i++) {
-        (void)model_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", voters[i],
-                       model_real_key(voters[i]));
-        model_sign_with(&fixture, voters[i], voters[i]);
+        (void)machine_ok(&fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", voters[i],
+                         machine_real_key(voters[i]));
+        machine_sign_with(&fixture, voters[i], voters[i]);
     }
-    (void)model_ok(&fixture, "ann", "delegation.set", "{'to': 'chair', 'category': 'tech'}");
-    (void)model_ok(&fixture, "bob", "delegation.set", "{'to': 'ann'}");
-    (void)model_ok(&fixture, "chair", "track.put",
-                   "{'id': 'brief', 'track': {'steps': [{'name': 'vote', 'kind': 'vote', 'policy': "
-                   "'simple-majority', 'open_for': 50, 'delegation': {'steps': 2, 'quorum': "
-                   "true}}]}}");
-    (void)model_ok(&fixture, "chair", "proposal.submit",
-                   "{'id': 'p', 'title': 'T', 'body': 'b', 'track': 'brief', 'category': 'tech'}");
-    (void)model_ok(&fixture, "chair", "ballot.cast",
-                   "{'poll': 'p-vote', 'answers': [{'q': 'p', 'a': 'yes'}]}");
+    (void)machine_ok(&fixture, "ann", "delegation.set", "{'to': 'chair', 'category': 'tech'}");
+    (void)machine_ok(&fixture, "bob", "delegation.set", "{'to': 'ann'}");
+    (void)machine_ok(
+        &fixture, "chair", "track.put",
+        "{'id': 'brief', 'track': {'steps': [{'name': 'vote', 'kind': 'vote', 'policy': "
+        "'simple-majority', 'open_for': 50, 'delegation': {'steps': 2, 'quorum': "
+        "true}}]}}");
+    (void)machine_ok(
+        &fixture, "chair", "proposal.submit",
+        "{'id': 'p', 'title': 'T', 'body': 'b', 'track': 'brief', 'category': 'tech'}");
+    (void)machine_ok(&fixture, "chair", "ballot.cast",
+                     "{'poll': 'p-vote', 'answers': [{'q': 'p', 'a': 'yes'}]}");
     fixture.time_ms += 100;
-    assert_int_equal(model_close_due(&fixture), 1);
-    json_t *decision = model_ask(&fixture, "decision.get", "{'poll': 'p-vote', 'question': 'p'}");
-    model_expect_at(decision, "delegation.carried", "[2, 2]");
-    model_expect_at(decision, "outcome", "'passed'");
+    assert_int_equal(machine_close_due(&fixture), 1);
+    json_t *decision = machine_ask(&fixture, "decision.get", "{'poll': 'p-vote', 'question': 'p'}");
+    machine_expect_at(decision, "delegation.carried", "[2, 2]");
+    machine_expect_at(decision, "outcome", "'passed'");
     json_decref(decision);
-    model_audit_finish(&fixture);
-    model_close(&fixture);
+    machine_audit_finish(&fixture);
+    machine_close(&fixture);
 }
 
 int main(void)

@@ -1,0 +1,356 @@
+/* The entry points of the state machine: machine_apply, and what admission, batching and the clock
+ * need to know of the state. See machine.h. */
+#include "governance/machine.h"
+
+#include "common/auth/auth.h"
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
+#include "governance/cluster/cluster.h"
+#include "governance/cluster/restore.h"
+#include "governance/cluster/set_aside.h"
+#include "governance/command.h"
+#include "governance/internal_command.h"
+#include "governance/member/member_key.h"
+#include "governance/poll/poll_apply.h"
+#include "governance/state/head.h"
+#include "governance/state/parts.h"
+#include "governance/state/replies.h"
+#include "governance/state/timer.h"
+
+#define RESULT_BYTES (64u * 1024u)
+
+/* Greater log times are invalid, because sums with them could overflow. */
+#define TIME_MS_MAX (UINT64_MAX / 4)
+
+static enum conclave_code context_open(struct machine_context *context,
+                                       struct kv_transaction *transaction, uint64_t index,
+                                       const struct machine_sink *sink)
+{
+    *context = (struct machine_context){
+        .transaction = transaction,
+        .index = index,
+        .sink = sink,
+        .state_version_max = sink->state_version_max == 0 ? STATE_VERSION_MAX
+                                                          : sink->state_version_max,
+    };
+    buffer_init(&context->result, RESULT_BYTES);
+    buffer_init(&context->reply, RESULT_BYTES);
+    buffer_init(&context->event, RESULT_BYTES);
+    buffer_init(&context->events.stored, EVENT_LIST_BYTES);
+    buffer_init(&context->record, KV_VALUE_BYTES);
+    buffer_init(&context->replies, KV_VALUE_BYTES / 2);
+    buffer_init(&context->refusals, KV_VALUE_BYTES / 2);
+    context->poll = poll_new();
+    if (context->poll == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    enum conclave_code code = head_load(transaction, &context->head);
+    if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
+        code = CONCLAVE_BAD_VERSION;
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct cluster_record cluster;
+    code = cluster_load(transaction, &cluster);
+    if (code == CONCLAVE_OK) {
+        context->has_cluster = true;
+        memcpy(context->cluster_id, cluster.id, ENVELOPE_CLUSTER_BYTES);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static void context_close(struct machine_context *context)
+{
+    poll_free(context->poll);
+    buffer_close(&context->result);
+    buffer_close(&context->reply);
+    buffer_close(&context->event);
+    buffer_close(&context->events.stored);
+    buffer_close(&context->record);
+    buffer_close(&context->replies);
+    buffer_close(&context->refusals);
+}
+
+static enum conclave_code apply_closing(struct machine_context *context, uint32_t number,
+                                        struct slice id)
+{
+    enum conclave_code code = part_begin(context, PART_CLOSING, number, id);
+    if (code == CONCLAVE_OK) {
+        code = poll_close_due(context, id);
+    } else if (code == CONCLAVE_SET_ASIDE) {
+        code = poll_let_wait(context, id);
+    }
+    return part_end(context, code);
+}
+
+static enum conclave_code apply_batch(struct machine_context *context, const struct batch *batch)
+{
+    if (batch->time_ms > TIME_MS_MAX) {
+        return CONCLAVE_CORRUPT;
+    }
+    struct machine_head *head = &context->head;
+    if (MUTANT(32) || batch->time_ms > head->stamp_ms) {
+        head->stamp_ms = batch->time_ms;
+    }
+    head->time_ms = head->stamp_ms - head->offset_ms;
+    if (context->sink->begin != NULL) {
+        context->sink->begin(context->sink->context, context->head.time_ms, batch);
+    }
+    enum conclave_code code = set_aside_begin(context, batch);
+    if (code == CONCLAVE_OK) {
+        code = replies_drop_old(context);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->close_count; i++) {
+        struct slice id;
+        code = codec_get_string(&batch->closes[i], &id);
+        code = code == CONCLAVE_OK ? apply_closing(context, i, id) : CONCLAVE_CORRUPT;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->internal_count; i++) {
+        struct slice bytes;
+        code = codec_get_bytes(&batch->internal_commands[i], &bytes);
+        code = code == CONCLAVE_OK ? internal_apply(context, i, bytes) : CONCLAVE_CORRUPT;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->command_count; i++) {
+        struct slice bytes;
+        context->position = i;
+        code = codec_get_bytes(&batch->commands[i], &bytes);
+        code = code == CONCLAVE_OK ? part_outside(context, bytes) : CONCLAVE_CORRUPT;
+        code = code == CONCLAVE_OK ? command_apply(context, bytes) : code;
+        if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
+            code = CONCLAVE_BAD_VERSION; /* a command switched to an unknown version */
+        }
+    }
+    if (code == CONCLAVE_OK) {
+        code = poll_flush(context);
+    }
+    if (code == CONCLAVE_OK) {
+        code = batch_save(context, batch->command_count);
+    }
+    head->time_ms = head->stamp_ms - head->offset_ms; /* cluster.time applies to the next batch */
+    return code == CONCLAVE_OK ? head_save(context) : code;
+}
+
+enum conclave_code machine_apply(struct kv_transaction *transaction, uint64_t index,
+                                 struct slice batch, const struct machine_sink *sink)
+{
+    ASSERT(transaction != NULL && transaction->write);
+    ASSERT(sink != NULL && sink->reply != NULL && sink->event != NULL);
+    struct batch decoded;
+    enum conclave_code code = batch_decode(&decoded, batch);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_BAD_VERSION ? code : CONCLAVE_CORRUPT;
+    }
+    struct machine_context context;
+    code = context_open(&context, transaction, index, sink);
+    context.batch_version = decoded.version;
+    struct parts own_parts = {0};
+    context.parts = sink->parts != NULL ? sink->parts : &own_parts;
+    if (code == CONCLAVE_OK && decoded.version >= BATCH_WITH_INTERNAL_COMMANDS &&
+        context.state_version_max < STATE_VERSION_3) {
+        code = CONCLAVE_BAD_VERSION; /* programs that know only version 2 cannot read this batch */
+    }
+    if (code == CONCLAVE_OK) {
+        code = apply_batch(&context, &decoded);
+    }
+    context_close(&context);
+    batch_close(&decoded);
+    ASSERT(code == CONCLAVE_OK || code == CONCLAVE_BAD_VERSION || store_failed(code));
+    return code;
+}
+
+enum conclave_code machine_state_version(struct kv_transaction *transaction, uint32_t *version)
+{
+    ASSERT(version != NULL);
+    struct machine_head head;
+    enum conclave_code code = head_load(transaction, &head);
+    *version = head.state_version;
+    return code;
+}
+
+enum conclave_code machine_cluster(struct kv_transaction *transaction,
+                                   struct machine_cluster *cluster)
+{
+    ASSERT(cluster != NULL);
+    struct cluster_record record;
+    enum conclave_code code = cluster_load(transaction, &record);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    memcpy(cluster->id, record.id, sizeof cluster->id);
+    cluster->name = record.name;
+    cluster->nodes = record.nodes;
+    return machine_time(transaction, &cluster->time_ms);
+}
+
+enum conclave_code machine_founding(struct kv_transaction *transaction,
+                                    struct machine_founding *founding)
+{
+    ASSERT(founding != NULL);
+    struct cluster_record cluster;
+    struct restore_record restored = {.count = 0};
+    enum conclave_code code = cluster_load(transaction, &cluster);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = restore_load(transaction, &restored);
+    *founding = (struct machine_founding){.restored = code == CONCLAVE_OK, .index = restored.index};
+    memcpy(founding->cluster_id, cluster.id, sizeof founding->cluster_id);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
+                                  struct machine_author *out)
+{
+    ASSERT(out != NULL);
+    uint32_t number;
+    bool key_ended;
+    struct member member;
+    enum conclave_code code = member_find(transaction, author, &number, &key_ended);
+    if (code == CONCLAVE_OK) {
+        code = member_load(transaction, number, &member);
+    } else if (code == CONCLAVE_NOT_FOUND) {
+        code = CONCLAVE_UNKNOWN_AUTHOR;
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    out->number = number;
+    out->roles = member_roles(&member);
+    return member_keys_author(transaction, &member, out);
+}
+
+enum conclave_code machine_reply(struct kv_transaction *transaction, struct slice author,
+                                 struct slice nonce, struct slice envelope, struct buffer *reply)
+{
+    ASSERT(reply != NULL);
+    uint32_t number;
+    bool key_ended;
+    struct stored_reply stored;
+    uint8_t hash[REPLY_HASH_BYTES];
+    enum conclave_code code = member_find(transaction, author, &number, &key_ended);
+    if (code == CONCLAVE_OK) {
+        code = reply_load(transaction, nonce, number, &stored);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    auth_sha256(envelope, hash);
+    if (memcmp(hash, stored.hash, sizeof hash) != 0) {
+        return CONCLAVE_NOT_FOUND;
+    }
+    buffer_append(reply, stored.packed.data, stored.packed.size);
+    return reply->status;
+}
+
+enum conclave_code machine_reads_public(struct kv_transaction *transaction, bool *reads_public)
+{
+    ASSERT(reads_public != NULL);
+    struct cluster_record cluster;
+    enum conclave_code code = cluster_load(transaction, &cluster);
+    *reads_public = code == CONCLAVE_OK && cluster.reads == CLUSTER_READS_PUBLIC;
+    return code;
+}
+
+enum conclave_code machine_time(struct kv_transaction *transaction, uint64_t *time_ms)
+{
+    ASSERT(time_ms != NULL);
+    struct machine_head head;
+    enum conclave_code code = head_load(transaction, &head);
+    *time_ms = head.time_ms;
+    return code;
+}
+
+enum conclave_code machine_times(struct kv_transaction *transaction, struct machine_times *times)
+{
+    ASSERT(times != NULL);
+    struct machine_head head;
+    enum conclave_code code = head_load(transaction, &head);
+    *times = (struct machine_times){.time_ms = head.time_ms,
+                                    .stamp_ms = head.stamp_ms,
+                                    .offset_ms = head.offset_ms,
+                                    .epoch_until_ms = head.epoch_until_ms,
+                                    .open_polls = head.open_polls,
+                                    .members = head.members,
+                                    .checks_ballots = head.checks_ballots};
+    memcpy(times->epoch, head.epoch, sizeof times->epoch);
+    return code;
+}
+
+/* Finds the next poll that is due, in order of time. */
+static enum conclave_code next_due(struct kv_transaction *transaction, struct scan *scan,
+                                   uint64_t *due_ms, struct slice *poll)
+{
+    struct slice rest;
+    enum conclave_code code = scan_next(transaction, scan, &rest, poll);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (rest.size != 8 + 4) {
+        return CONCLAVE_CORRUPT;
+    }
+    *due_ms = load_be64(rest.data);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code machine_due(struct kv_transaction *transaction, uint64_t now_ms,
+                               struct slice *closes, uint32_t max, uint32_t *count)
+{
+    ASSERT(count != NULL && (closes != NULL || max == 0));
+    uint64_t time_ms;
+    enum conclave_code code = machine_time(transaction, &time_ms);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    now_ms = now_ms > time_ms ? now_ms : time_ms; /* the batch cannot have an earlier log time */
+    struct key prefix;
+    key_begin(&prefix, KEY_DUE);
+    struct scan scan;
+    scan_begin(&scan, &prefix);
+    *count = 0;
+    while (*count < max) {
+        uint64_t due_ms;
+        struct slice poll;
+        code = next_due(transaction, &scan, &due_ms, &poll);
+        if (code != CONCLAVE_OK || due_ms > now_ms) {
+            break;
+        }
+        closes[(*count)++] = poll;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code machine_timers_due(struct kv_transaction *transaction, uint64_t now_ms,
+                                      uint32_t max, uint32_t *count)
+{
+    ASSERT(count != NULL);
+    uint64_t time_ms;
+    enum conclave_code code = machine_time(transaction, &time_ms);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return timer_count_due(transaction, now_ms > time_ms ? now_ms : time_ms, max, count);
+}
+
+enum conclave_code machine_next_due(struct kv_transaction *transaction, uint64_t *due_ms)
+{
+    ASSERT(due_ms != NULL);
+    struct key prefix;
+    key_begin(&prefix, KEY_DUE);
+    struct scan scan;
+    scan_begin(&scan, &prefix);
+    struct slice poll;
+    uint64_t timer_ms;
+    enum conclave_code polls = next_due(transaction, &scan, due_ms, &poll);
+    if (polls != CONCLAVE_OK && polls != CONCLAVE_NOT_FOUND) {
+        return polls;
+    }
+    enum conclave_code timers = timer_next(transaction, &timer_ms);
+    if (timers != CONCLAVE_OK) {
+        return timers == CONCLAVE_NOT_FOUND ? polls : timers;
+    }
+    if (polls == CONCLAVE_NOT_FOUND || timer_ms < *due_ms) {
+        *due_ms = timer_ms;
+    }
+    return CONCLAVE_OK;
+}

@@ -1,0 +1,26 @@
+/* Gives each batch of a model fixture to the auditor too, which must agree with the state machine.
+ */
+#ifndef TESTS_UNIT_SUPPORT_MACHINE_AUDIT_H
+#define TESTS_UNIT_SUPPORT_MACHINE_AUDIT_H
+
+#include "proof/audit/audit.h"
+#include "unit/support/machine_fixture.h"
+
+/* Open a fixture with an auditor, which machine_close frees. The auditor verifies signatures, so
+ * authors need machine_real_key and machine_sign_with. The second function also founds a cluster,
+ * as machine_open_rules does. */
+void machine_audit_open_empty(struct machine_fixture *fixture, const char *directory);
+void machine_audit_open(struct machine_fixture *fixture, const char *directory, unsigned rules);
+
+/* Gives the last batch to the auditor, with the result codes of the state machine. Called by
+ * machine_apply_batch. */
+void machine_audit_batch(struct machine_fixture *fixture);
+
+/* Gives a decision to the auditor, with all figures that the auditor compares. */
+void machine_audit_decision(struct machine_fixture *fixture, const json_t *decision);
+
+/* Gives all decisions to the auditor, and expects it to find no fault in the whole log. Call it
+ * once, at the end. */
+void machine_audit_finish(struct machine_fixture *fixture);
+
+#endif
