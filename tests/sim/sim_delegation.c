@@ -219,7 +219,7 @@ static void follow(struct sim *sim, struct sim_poll *poll, struct sim_voter *vot
     } else if (!may_vote(poll, to)) {
         lose(sim, poll, SIM_NOT_ON_ROLL);
     } else if (in_chain[to]) {
-        lose(sim, poll, SIM_CIRCLE);
+        lose(sim, poll, SIM_CYCLE);
     } else if (sim->model->members[to].revoked) {
         lose(sim, poll, SIM_REVOKED);
     } else {

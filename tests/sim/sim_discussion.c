@@ -19,11 +19,11 @@ static uint64_t draw(struct sim *sim, uint64_t bound)
 /* Returns true if concerns or tasks decide when the proposal's step ends. */
 static bool is_discussed_or_worked_on(const struct sim_proposal *proposal)
 {
-    const struct sim_journey *journey = &proposal->journey;
-    if (journey->track == NULL || journey->state != SIM_ACTIVE) {
+    const struct sim_run *run = &proposal->run;
+    if (run->track == NULL || run->state != SIM_ACTIVE) {
         return false;
     }
-    enum sim_step_kind kind = journey->track->steps[journey->step].kind;
+    enum sim_step_kind kind = run->track->steps[run->step].kind;
     return kind == SIM_DISCUSSION || kind == SIM_WORK;
 }
 

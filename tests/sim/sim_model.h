@@ -150,7 +150,7 @@ struct sim_carrying {
 enum sim_loss {
     SIM_NO_BALLOT,
     SIM_NOT_ON_ROLL,
-    SIM_CIRCLE,
+    SIM_CYCLE,
     SIM_TOO_FAR,
     SIM_REVOKED,
     SIM_LOSSES
@@ -222,7 +222,7 @@ enum sim_stage {
     SIM_WITHDRAWN
 };
 
-enum sim_journey_state {
+enum sim_run_state {
     SIM_ACTIVE,
     SIM_RETURNED,
     SIM_DONE,
@@ -231,10 +231,10 @@ enum sim_journey_state {
 };
 
 /* Where a proposal is on its track. */
-struct sim_journey {
+struct sim_run {
     const struct sim_track *track; /* NULL: `direct`, which has no steps */
     unsigned step;
-    enum sim_journey_state state;
+    enum sim_run_state state;
     const char *stuck; /* why it waits for a chair; empty: it does not */
     bool late;
     uint64_t since_ms;
@@ -253,7 +253,7 @@ struct sim_proposal {
     struct sim_proposal *replaces, *replaced_by; /* or NULL */
     unsigned upheld;                             /* number of failed attempts to replace it */
     bool admits; /* is an application, and has not passed a vote yet */
-    struct sim_journey journey;
+    struct sim_run run;
 };
 
 /* The decision about a command at a position in the log. */

@@ -41,27 +41,26 @@ static void compare_number(const struct comparing *comparing, const msgpack_obje
 static void compare_step(const struct comparing *comparing, const msgpack_object *step)
 {
     static const char *const states[] = {"active", "returned", "done", "rejected", "withdrawn"};
-    const struct sim_journey *journey = &comparing->proposal->journey;
-    compare_text(comparing, step, "state", journey->track == NULL ? "" : states[journey->state]);
-    if (journey->track == NULL) {
+    const struct sim_run *run = &comparing->proposal->run;
+    compare_text(comparing, step, "state", run->track == NULL ? "" : states[run->state]);
+    if (run->track == NULL) {
         return;
     }
-    compare_text(comparing, step, "name", journey->track->steps[journey->step].name);
-    compare_number(comparing, step, "since", journey->since_ms);
-    compare_number(comparing, step, "due", journey->due_ms);
-    if (journey->state != SIM_ACTIVE) {
+    compare_text(comparing, step, "name", run->track->steps[run->step].name);
+    compare_number(comparing, step, "since", run->since_ms);
+    compare_number(comparing, step, "due", run->due_ms);
+    if (run->state != SIM_ACTIVE) {
         return;
     }
-    compare_number(comparing, step, "late", journey->late);
-    compare_number(comparing, step, "approvals", (uint64_t)__builtin_popcountll(journey->approved));
-    compare_number(comparing, step, "objections",
-                   (uint64_t)__builtin_popcountll(journey->objected));
+    compare_number(comparing, step, "late", run->late);
+    compare_number(comparing, step, "approvals", (uint64_t)__builtin_popcountll(run->approved));
+    compare_number(comparing, step, "objections", (uint64_t)__builtin_popcountll(run->objected));
     /* The model does not count who may review, so it knows no `no_reviewers`. A vote that lacked a
      * poll is not stuck while a chair's poll is open. */
     if (!unpack_is(unpack_get(step, "stuck"), "no_reviewers")) {
-        bool has_poll = journey->track->steps[journey->step].kind == SIM_VOTE &&
+        bool has_poll = run->track->steps[run->step].kind == SIM_VOTE &&
                         comparing->proposal->stage == SIM_VOTING;
-        compare_text(comparing, step, "stuck", has_poll ? "" : journey->stuck);
+        compare_text(comparing, step, "stuck", has_poll ? "" : run->stuck);
     }
 }
 

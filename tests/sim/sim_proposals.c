@@ -58,7 +58,7 @@ static const char *apply_for_membership(const struct sim_model *model, unsigned 
     }
     for (unsigned i = 0; i < model->proposal_count; i++) {
         const struct sim_proposal *proposal = &model->proposals[i];
-        enum sim_journey_state state = proposal->journey.state;
+        enum sim_run_state state = proposal->run.state;
         if (proposal->admits && proposal->author == author &&
             (state == SIM_ACTIVE || state == SIM_RETURNED)) {
             return "limit_reached";
@@ -88,8 +88,8 @@ static const char *submit(struct sim *sim, unsigned author, const msgpack_object
     sim_model_name(proposal.id, unpack_get(body, "id"));
     sim_model_name(proposal.category, unpack_get(body, "category"));
     sim_model_name(track, unpack_get(body, "track"));
-    proposal.journey.track = sim_tracks_find(sim, track, proposal.category);
-    proposal.admits = proposal.journey.track != NULL && proposal.journey.track->admits;
+    proposal.run.track = sim_tracks_find(sim, track, proposal.category);
+    proposal.admits = proposal.run.track != NULL && proposal.run.track->admits;
     const char *code = proposal.admits ? apply_for_membership(model, author) : "ok";
     if (strcmp(code, "ok") != 0) {
         sim_count(sim, SIM_application_refused);

@@ -140,15 +140,15 @@ static const char *write_join(struct sim *sim, struct buffer *body)
 
 static bool is_in_review(const struct sim_proposal *proposal)
 {
-    const struct sim_journey *journey = &proposal->journey;
-    return journey->track != NULL && journey->state == SIM_ACTIVE &&
-           journey->track->steps[journey->step].kind == SIM_REVIEW;
+    const struct sim_run *run = &proposal->run;
+    return run->track != NULL && run->state == SIM_ACTIVE &&
+           run->track->steps[run->step].kind == SIM_REVIEW;
 }
 
 static bool waits(const struct sim_proposal *proposal)
 {
-    const struct sim_journey *journey = &proposal->journey;
-    return journey->track != NULL && journey->state != SIM_DONE && journey->timer_ms == 0 &&
+    const struct sim_run *run = &proposal->run;
+    return run->track != NULL && run->state != SIM_DONE && run->timer_ms == 0 &&
            proposal->stage != SIM_VOTING;
 }
 
@@ -170,7 +170,7 @@ const char *sim_tracks_review(struct sim *sim, struct buffer *body)
 static const char *write_move(struct sim *sim, struct buffer *body,
                               const struct sim_proposal *proposal)
 {
-    const struct sim_track *track = proposal->journey.track;
+    const struct sim_track *track = proposal->run.track;
     uint64_t step = draw(sim, track == NULL ? 1 : track->step_count + 1);
     const char *other = draw(sim, 4) == 0 ? "nowhere" : "done";
     codec_write_map(body, 3);

@@ -132,29 +132,29 @@ const struct sim_track *sim_tracks_find(const struct sim *sim, const char *id, c
 
 static const struct sim_step *step_of(const struct sim_proposal *proposal)
 {
-    return &proposal->journey.track->steps[proposal->journey.step];
+    return &proposal->run.track->steps[proposal->run.step];
 }
 
 static bool is_in(const struct sim_proposal *proposal, enum sim_step_kind kind)
 {
-    return proposal->journey.track != NULL && proposal->journey.state == SIM_ACTIVE &&
+    return proposal->run.track != NULL && proposal->run.state == SIM_ACTIVE &&
            step_of(proposal)->kind == kind;
 }
 
-static void remove_timer(struct sim *sim, struct sim_journey *journey)
+static void remove_timer(struct sim *sim, struct sim_run *run)
 {
-    if (journey->timer_ms != 0 && journey->timer_ms < sim->tracks->overtaken_ms) {
-        sim->tracks->overtaken_ms = journey->timer_ms;
+    if (run->timer_ms != 0 && run->timer_ms < sim->tracks->overtaken_ms) {
+        sim->tracks->overtaken_ms = run->timer_ms;
     }
-    journey->timer_ms = 0;
+    run->timer_ms = 0;
 }
 
-static void stop(struct sim *sim, struct sim_proposal *proposal, enum sim_journey_state state)
+static void stop(struct sim *sim, struct sim_proposal *proposal, enum sim_run_state state)
 {
-    remove_timer(sim, &proposal->journey);
-    proposal->journey.state = state;
-    proposal->journey.due_ms = 0;
-    proposal->journey.stuck = "";
+    remove_timer(sim, &proposal->run);
+    proposal->run.state = state;
+    proposal->run.due_ms = 0;
+    proposal->run.stuck = "";
 }
 
 /* Opens the poll of a vote step, with the policy for the proposal's category. */
@@ -177,32 +177,31 @@ static const struct sim_poll *open_vote(struct sim *sim, struct sim_proposal *pr
 static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
                   const struct sim_poll *poll)
 {
-    const struct sim_track *track = proposal->journey.track;
+    const struct sim_track *track = proposal->run.track;
     const struct sim_step *step = &track->steps[to];
-    struct sim_journey *journey = &proposal->journey;
+    struct sim_run *run = &proposal->run;
     uint64_t now_ms = sim->model->time_ms;
-    remove_timer(sim, journey);
-    *journey = (struct sim_journey){.track = track,
-                                    .step = to,
-                                    .state = SIM_ACTIVE,
-                                    .stuck = "",
-                                    .since_ms = now_ms,
-                                    .due_ms = now_ms + step->within_ms};
+    remove_timer(sim, run);
+    *run = (struct sim_run){.track = track,
+                            .step = to,
+                            .state = SIM_ACTIVE,
+                            .stuck = "",
+                            .since_ms = now_ms,
+                            .due_ms = now_ms + step->within_ms};
     if (step->kind == SIM_VOTE) {
         bool waits = poll == NULL && proposal->stage == SIM_VOTING; /* for a chair's poll */
-        journey->due_ms = poll != NULL ? poll->closes_ms : 0;
-        journey->stuck = poll != NULL || waits ? "" : "no_poll";
+        run->due_ms = poll != NULL ? poll->closes_ms : 0;
+        run->stuck = poll != NULL || waits ? "" : "no_poll";
         SOMETIMES(sim, waits, track_waits_for_chair);
     } else {
-        journey->timer_ms = step->kind == SIM_DISCUSSION ? now_ms + step->at_least_ms
-                                                         : journey->due_ms;
+        run->timer_ms = step->kind == SIM_DISCUSSION ? now_ms + step->at_least_ms : run->due_ms;
     }
     proposal->stage = proposal->stage == SIM_REVISION ? SIM_SUBMITTED : proposal->stage;
 }
 
 static void enter(struct sim *sim, struct sim_proposal *proposal, unsigned to)
 {
-    const struct sim_track *track = proposal->journey.track;
+    const struct sim_track *track = proposal->run.track;
     if (to == track->step_count) {
         stop(sim, proposal, SIM_DONE);
         return;
@@ -213,7 +212,7 @@ static void enter(struct sim *sim, struct sim_proposal *proposal, unsigned to)
 
 static void go_on(struct sim *sim, struct sim_proposal *proposal)
 {
-    enter(sim, proposal, proposal->journey.step + 1);
+    enter(sim, proposal, proposal->run.step + 1);
 }
 
 /* Returns the proposal to its author. If it cannot be revised any more, it is `stuck` instead. */
@@ -224,14 +223,14 @@ static void send_back(struct sim *sim, struct sim_proposal *proposal, const char
         stop(sim, proposal, SIM_RETURNED);
         sim_count(sim, SIM_step_returned);
     } else {
-        proposal->journey.stuck = stuck;
+        proposal->run.stuck = stuck;
     }
 }
 
 const char *sim_tracks_decide_move(struct sim *sim, struct sim_proposal *proposal,
                                    const msgpack_object *body)
 {
-    const struct sim_track *track = proposal->journey.track;
+    const struct sim_track *track = proposal->run.track;
     const msgpack_object *name = unpack_get(body, "to");
     if (track == NULL || proposal->stage == SIM_VOTING || proposal->stage == SIM_WITHDRAWN) {
         return "?";
@@ -262,13 +261,13 @@ const char *sim_tracks_decide_move(struct sim *sim, struct sim_proposal *proposa
  * many. */
 static bool judge(struct sim *sim, struct sim_proposal *proposal)
 {
-    struct sim_journey *journey = &proposal->journey;
+    struct sim_run *run = &proposal->run;
     const struct sim_step *step = step_of(proposal);
-    if ((uint64_t)__builtin_popcountll(journey->objected) > step->objections) {
+    if ((uint64_t)__builtin_popcountll(run->objected) > step->objections) {
         return false;
     }
-    journey->stuck = strcmp(journey->stuck, "objections") == 0 ? "" : journey->stuck;
-    if ((uint64_t)__builtin_popcountll(journey->approved) >= step->approvals) {
+    run->stuck = strcmp(run->stuck, "objections") == 0 ? "" : run->stuck;
+    if ((uint64_t)__builtin_popcountll(run->approved) >= step->approvals) {
         go_on(sim, proposal);
         sim_count(sim, SIM_review_passed);
     }
@@ -278,7 +277,7 @@ static bool judge(struct sim *sim, struct sim_proposal *proposal)
 const char *sim_tracks_decide_review(struct sim *sim, struct sim_proposal *proposal,
                                      unsigned author, const msgpack_object *body)
 {
-    struct sim_journey *journey = &proposal->journey;
+    struct sim_run *run = &proposal->run;
     uint64_t bit = UINT64_C(1) << author;
     if (!is_in(proposal, SIM_REVIEW) || (proposal->authors & bit) != 0 ||
         !sim_model_has_label(&sim->model->members[author], step_of(proposal)->by)) {
@@ -286,8 +285,8 @@ const char *sim_tracks_decide_review(struct sim *sim, struct sim_proposal *propo
         return "?";
     }
     bool approves = unpack_is(unpack_get(body, "verdict"), "approve");
-    journey->approved = approves ? journey->approved | bit : journey->approved & ~bit;
-    journey->objected = approves ? journey->objected & ~bit : journey->objected | bit;
+    run->approved = approves ? run->approved | bit : run->approved & ~bit;
+    run->objected = approves ? run->objected & ~bit : run->objected | bit;
     if (!judge(sim, proposal) && !approves) {
         send_back(sim, proposal, "objections");
     }
@@ -298,14 +297,14 @@ const char *sim_tracks_decide_review(struct sim *sim, struct sim_proposal *propo
 
 void sim_tracks_submitted(struct sim *sim, struct sim_proposal *proposal)
 {
-    if (proposal->journey.track != NULL) {
+    if (proposal->run.track != NULL) {
         enter(sim, proposal, 0);
     }
 }
 
 void sim_tracks_revised(struct sim *sim, struct sim_proposal *proposal)
 {
-    const struct sim_journey before = proposal->journey;
+    const struct sim_run before = proposal->run;
     if (before.track == NULL) {
         return;
     }
@@ -315,8 +314,8 @@ void sim_tracks_revised(struct sim *sim, struct sim_proposal *proposal)
                          step[-1].kind == SIM_DISCUSSION;
         enter(sim, proposal, before.step - (discusses ? 1 : 0));
         if (step->keep_reviews) {
-            proposal->journey.approved = before.approved;
-            proposal->journey.objected = before.objected;
+            proposal->run.approved = before.approved;
+            proposal->run.objected = before.objected;
         }
         sim_count(sim, SIM_step_after_revision);
     } else if (is_in(proposal, SIM_REVIEW) && !step->keep_reviews &&
@@ -327,16 +326,16 @@ void sim_tracks_revised(struct sim *sim, struct sim_proposal *proposal)
 
 void sim_tracks_withdrawn(struct sim *sim, struct sim_proposal *proposal)
 {
-    if (proposal->journey.track != NULL) {
+    if (proposal->run.track != NULL) {
         stop(sim, proposal, SIM_ENDED_WITHDRAWN);
     }
 }
 
 void sim_tracks_transferred(struct sim *sim, struct sim_proposal *proposal)
 {
-    struct sim_journey *journey = &proposal->journey;
-    journey->approved &= ~(UINT64_C(1) << proposal->author);
-    journey->objected &= ~(UINT64_C(1) << proposal->author);
+    struct sim_run *run = &proposal->run;
+    run->approved &= ~(UINT64_C(1) << proposal->author);
+    run->objected &= ~(UINT64_C(1) << proposal->author);
     if (is_in(proposal, SIM_REVIEW)) {
         (void)judge(sim, proposal);
     }
@@ -346,8 +345,7 @@ void sim_tracks_transferred(struct sim *sim, struct sim_proposal *proposal)
 static bool end_discussion(struct sim *sim, struct sim_proposal *proposal)
 {
     bool ends = is_in(proposal, SIM_DISCUSSION) &&
-                sim->model->time_ms >=
-                    proposal->journey.since_ms + step_of(proposal)->at_least_ms &&
+                sim->model->time_ms >= proposal->run.since_ms + step_of(proposal)->at_least_ms &&
                 sim_subjects_count(sim, proposal, SIM_CONCERNS_OPEN) == 0;
     if (ends) {
         go_on(sim, proposal);
@@ -373,20 +371,20 @@ void sim_tracks_task_finished(struct sim *sim, struct sim_proposal *proposal)
  * rejected proposal repeats its last step. */
 static void pass(struct sim *sim, struct sim_proposal *proposal)
 {
-    const struct sim_journey *journey = &proposal->journey;
-    unsigned next = journey->step;
-    for (unsigned i = 0; i < journey->track->step_count; i++) {
-        next = journey->track->steps[i].kind == SIM_VOTE ? i + 1 : next;
+    const struct sim_run *run = &proposal->run;
+    unsigned next = run->step;
+    for (unsigned i = 0; i < run->track->step_count; i++) {
+        next = run->track->steps[i].kind == SIM_VOTE ? i + 1 : next;
     }
-    if (journey->state != SIM_ACTIVE || journey->step < next) {
+    if (run->state != SIM_ACTIVE || run->step < next) {
         enter(sim, proposal, next);
     }
 }
 
 void sim_tracks_decided(struct sim *sim, struct sim_proposal *proposal, const char *outcome)
 {
-    struct sim_journey *journey = &proposal->journey;
-    if (journey->track == NULL || journey->state == SIM_DONE) {
+    struct sim_run *run = &proposal->run;
+    if (run->track == NULL || run->state == SIM_DONE) {
         return;
     }
     bool passed = strcmp(outcome, "passed") == 0;
@@ -399,8 +397,8 @@ void sim_tracks_decided(struct sim *sim, struct sim_proposal *proposal, const ch
     } else if (!unheard && strcmp(outcome, "tied") != 0) {
         stop(sim, proposal, proposal->stage == SIM_REJECTED ? SIM_ENDED_REJECTED : SIM_RETURNED);
     } else if (is_in(proposal, SIM_VOTE)) { /* nothing was decided, so it waits for a chair */
-        journey->due_ms = 0;
-        journey->stuck = unheard ? outcome : "no_poll";
+        run->due_ms = 0;
+        run->stuck = unheard ? outcome : "no_poll";
         proposal->stage = proposal->stage == SIM_REVISION ? SIM_SUBMITTED : proposal->stage;
     }
 }
@@ -413,8 +411,8 @@ static struct sim_proposal *next_due(const struct sim *sim)
     struct sim_proposal *found = NULL;
     for (unsigned i = 0; i < sim->model->proposal_count; i++) {
         struct sim_proposal *proposal = &sim->model->proposals[i];
-        if (proposal->journey.timer_ms != 0 &&
-            (found == NULL || proposal->journey.timer_ms < found->journey.timer_ms)) {
+        if (proposal->run.timer_ms != 0 &&
+            (found == NULL || proposal->run.timer_ms < found->run.timer_ms)) {
             found = proposal;
         }
     }
@@ -424,18 +422,18 @@ static struct sim_proposal *next_due(const struct sim *sim)
 uint64_t sim_tracks_next(const struct sim *sim)
 {
     const struct sim_proposal *proposal = next_due(sim);
-    return proposal == NULL ? UINT64_MAX : proposal->journey.timer_ms;
+    return proposal == NULL ? UINT64_MAX : proposal->run.timer_ms;
 }
 
 uint64_t sim_tracks_next_vote(const struct sim *sim)
 {
     uint64_t next_ms = UINT64_MAX;
     for (unsigned i = 0; i < sim->model->proposal_count; i++) {
-        const struct sim_journey *journey = &sim->model->proposals[i].journey;
-        if (journey->timer_ms != 0 && journey->timer_ms < next_ms &&
-            journey->step + 1 < journey->track->step_count &&
-            journey->track->steps[journey->step + 1].kind == SIM_VOTE) {
-            next_ms = journey->timer_ms;
+        const struct sim_run *run = &sim->model->proposals[i].run;
+        if (run->timer_ms != 0 && run->timer_ms < next_ms &&
+            run->step + 1 < run->track->step_count &&
+            run->track->steps[run->step + 1].kind == SIM_VOTE) {
+            next_ms = run->timer_ms;
         }
     }
     return next_ms;
@@ -443,19 +441,19 @@ uint64_t sim_tracks_next_vote(const struct sim *sim)
 
 static void run_timer(struct sim *sim, struct sim_proposal *proposal)
 {
-    struct sim_journey *journey = &proposal->journey;
+    struct sim_run *run = &proposal->run;
     enum sim_late late = step_of(proposal)->late;
-    journey->timer_ms = 0;
+    run->timer_ms = 0;
     if (end_discussion(sim, proposal)) {
         return;
     }
-    if (sim->model->time_ms <= journey->due_ms) { /* a concern keeps the discussion open */
-        journey->timer_ms = journey->due_ms;
+    if (sim->model->time_ms <= run->due_ms) { /* a concern keeps the discussion open */
+        run->timer_ms = run->due_ms;
         return;
     }
-    journey->late = true;
+    run->late = true;
     if (late == SIM_ESCALATE) {
-        journey->stuck = "late";
+        run->stuck = "late";
     } else if (late == SIM_RETURN) {
         send_back(sim, proposal, "late");
     } else if (late == SIM_NEXT) {

@@ -9,8 +9,8 @@
  *      correct imported ones with any outcome (governance/poll/supersede.h)
  *    - a proposal can replace others (governance/poll/replace.h)
  *    - settings that can never work are refused (governance/policy/possible.h)
- *    - proposals travel by the steps of a track (governance/track/track.h), with deadlines on log
- *      time (governance/state/timer.h)
+ *    - proposals move through the steps of a track (governance/track/track.h), with deadlines on
+ * log time (governance/state/timer.h)
  *    - comments (governance/discussion/comment.h) and tasks (governance/task/task.h)
  *    - meetings (governance/meeting/meeting.h)
  *    - applicants and historic members (governance/member/member.h)

@@ -7,7 +7,7 @@
 #include "governance/poll/ballot.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/comment.h"
 
 /* --- comment.add --- */
@@ -156,7 +156,7 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
         .text_ms = context->head.time_ms};
     code = insert(context, command, &subject, &comment);
     if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL) {
-        code = travel_commented(context, subject.id, command->author);
+        code = workflow_commented(context, subject.id, command->author);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -2,7 +2,7 @@
 #include "governance/discussion/comment_command.h"
 #include "governance/discussion/waiting.h"
 #include "governance/state/body.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/comment.h"
 
 enum change {
@@ -93,7 +93,7 @@ static enum conclave_code save_change(struct machine_context *context,
     }
     bool ended = comment->kind == COMMENT_CONCERN && !comment_is_open(comment);
     return code == CONCLAVE_OK && ended && subject.kind == SUBJECT_PROPOSAL
-               ? travel_concern_ended(context, subject.id)
+               ? workflow_concern_ended(context, subject.id)
                : code;
 }
 

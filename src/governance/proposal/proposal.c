@@ -5,7 +5,7 @@
 #include "governance/proposal/proposal_record.h"
 #include "governance/state/events.h"
 #include "governance/state/recent.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 
 #define PROPOSAL_VERSION 1u
 #define REVISION_VERSION 1u
@@ -300,7 +300,7 @@ static enum conclave_code move_on(struct machine_context *context, struct slice 
         code = proposal_save(context, &proposal, was);
     }
     if (code == CONCLAVE_OK && poll.size == 0) {
-        code = travel_decided(context, proposal.number, outcome);
+        code = workflow_decided(context, proposal.number, outcome);
     }
     buffer_close(&copy);
     return code;

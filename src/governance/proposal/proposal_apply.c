@@ -9,7 +9,7 @@
 #include "governance/proposal/replaces.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
 struct proposal_body {
@@ -89,7 +89,7 @@ static enum conclave_code insert(struct machine_context *context, const struct c
         code = proposal_save(context, &proposal, 0);
     }
     if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
-        code = travel_begin(context, &proposal, command->author, body->track);
+        code = workflow_begin(context, &proposal, command->author, body->track);
     }
     if (code == CONCLAVE_OK && (command->author_roles & ROLE_SET(ROLE_APPLICANT)) != 0) {
         code = applicant_submitted(context, command->author, proposal.id);
@@ -141,7 +141,7 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
     struct replaces replaces;
     code = check_replaces(context, &body, &replaces);
     if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
-        code = travel_check_submit(context, command, body.category, body.track);
+        code = workflow_check_submit(context, command, body.category, body.track);
     }
     return code == CONCLAVE_OK ? insert(context, command, &body, &replaces) : code;
 }
@@ -188,7 +188,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
     if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
-        code = travel_check_category(context, proposal);
+        code = workflow_check_category(context, proposal);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -225,7 +225,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
         code = proposal_save(context, proposal, proposal->stage);
     }
     if (code == CONCLAVE_OK) {
-        code = travel_revised(context, proposal->number);
+        code = workflow_revised(context, proposal->number);
     }
     write_result(context, proposal);
     return code;
@@ -291,7 +291,7 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
         code = proposal_save(context, &proposal, was);
     }
     if (code == CONCLAVE_OK) {
-        code = travel_withdrawn(context, proposal.number);
+        code = workflow_withdrawn(context, proposal.number);
     }
     buffer_close(&copy);
     return code;
@@ -325,7 +325,7 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
     buffer_init(&record, KV_VALUE_BYTES);
     code = load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
-        code = travel_check_transfer(context, &proposal);
+        code = workflow_check_transfer(context, &proposal);
     }
     if (code == CONCLAVE_OK) {
         code = load_new_author(context, body.to, &record, &author);
@@ -339,7 +339,7 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
             code = discussion_transfer(context, proposal.id, event.from, event.to);
         }
         if (code == CONCLAVE_OK) {
-            code = travel_transferred(context, proposal.number, author.number);
+            code = workflow_transferred(context, proposal.number, author.number);
         }
         if (code == CONCLAVE_OK) {
             code = event_emit(context, "proposal.transferred", &event);

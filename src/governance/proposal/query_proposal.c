@@ -4,10 +4,10 @@
 #include "governance/proposal/underway.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
-#define PROPOSAL_PAIRS (12u + STANDING_PAIRS + TRAVEL_PAIRS)
+#define PROPOSAL_PAIRS (12u + STANDING_PAIRS + WORKFLOW_PAIRS)
 
 static enum conclave_code load_revision(const struct query *query, const struct proposal *proposal,
                                         uint32_t number, struct proposal_revision *revision)
@@ -38,7 +38,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     pair_u64(buffer, "revised", revision.time_ms);
     pair_string_or_nil(buffer, "poll", proposal->poll);
     code = query_write_standing(query, buffer, proposal);
-    return code == CONCLAVE_OK ? travel_write(query->transaction, proposal, buffer) : code;
+    return code == CONCLAVE_OK ? workflow_write(query->transaction, proposal, buffer) : code;
 }
 
 /* Writes the body of a revision, from the command that contains it. With `brief`, writes nil. */

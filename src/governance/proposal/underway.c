@@ -2,7 +2,7 @@
 #include "governance/proposal/underway.h"
 
 #define STAGES  3u
-#define INDEXES (STAGES + 1u) /* the last one is JOURNEY_OPEN */
+#define INDEXES (STAGES + 1u) /* the last one is RUN_OPEN */
 
 static const enum proposal_stage undecided[STAGES] = {PROPOSAL_SUBMITTED, PROPOSAL_VOTING,
                                                       PROPOSAL_REVISION};
@@ -17,7 +17,7 @@ enum conclave_code underway_is(struct kv_transaction *transaction, const struct 
             return CONCLAVE_OK;
         }
     }
-    key_of_id(&key, KEY_JOURNEY_OPEN, proposal->id);
+    key_of_id(&key, KEY_RUN_OPEN, proposal->id);
     return store_has(transaction, &key, underway);
 }
 
@@ -40,7 +40,7 @@ static enum conclave_code merge_begin(const struct query *query, struct slice af
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; code == CONCLAVE_OK && i < INDEXES; i++) {
         struct key prefix;
-        key_begin(&prefix, i < STAGES ? KEY_PROPOSAL_STAGE : KEY_JOURNEY_OPEN);
+        key_begin(&prefix, i < STAGES ? KEY_PROPOSAL_STAGE : KEY_RUN_OPEN);
         if (i < STAGES) {
             key_u8(&prefix, (uint8_t)undecided[i]);
         }

@@ -1,7 +1,7 @@
 /* The proposals that are underway: those that are not decided, and those whose track has not ended.
  *
- * They are found in the indexes of the undecided stages and of open journeys. So a query does not
- * read the proposals of the past. */
+ * They are found in the indexes of the undecided stages and of open workflow runs. So a query does
+ * not read the proposals of the past. */
 #ifndef GOVERNANCE_UNDERWAY_H
 #define GOVERNANCE_UNDERWAY_H
 

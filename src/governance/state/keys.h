@@ -63,10 +63,10 @@
  *   TRACK_ID        id                          newest version u32               track_store.c
  *   TRACK           id, 0, version u32          one version of a track           track_store.c
  *   TRACK_CATEGORY  category in lower case      id of the track that lists it    track_store.c
- *   JOURNEY         proposal u32                where it is on its track         journey.c
- *   JOURNEY_LIST    list u8, see journey.c      empty                            journey.c
- *   JOURNEY_OPEN    id of a proposal            empty; its track has not ended   journey.c
- *   STEP            proposal u32, number u32    a step that has ended            journey.c
+ *   JOURNEY         proposal u32                where it is on its track         workflow_run.c
+ *   RUN_LIST    list u8, see workflow_run.c      empty                            workflow_run.c
+ *   RUN_OPEN    id of a proposal            empty; its track has not ended   workflow_run.c
+ *   STEP            proposal u32, number u32    a step that has ended            workflow_run.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
  *   TIMER           time u64, kind u8, u32      empty; due at that log time      timer.c
@@ -178,9 +178,9 @@ enum key_space {
     KEY_TRACK_ID = 0x60,
     KEY_TRACK = 0x61,
     KEY_TRACK_CATEGORY = 0x62,
-    KEY_JOURNEY = 0x63,
-    KEY_JOURNEY_LIST = 0x64,
-    KEY_JOURNEY_OPEN = 0x6a,
+    KEY_RUN = 0x63,
+    KEY_RUN_LIST = 0x64,
+    KEY_RUN_OPEN = 0x6a,
     KEY_STEP = 0x65,
     KEY_REVIEW = 0x66,
     KEY_FORMER_AUTHOR = 0x67

@@ -37,7 +37,7 @@ enum carry_result carry_follow(const struct carry_voter *voters, uint32_t from, 
             return CARRY_NOT_ON_ROLL;
         }
         if (has_visited(line, count, to)) {
-            return CARRY_CIRCLE;
+            return CARRY_CYCLE;
         }
         if (voters[to].voted) {
             *delegate = to;

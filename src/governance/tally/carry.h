@@ -22,7 +22,7 @@ enum carry_result {
     CARRY_NOT_ASKED,   /* the voter has no delegate */
     CARRY_NO_BALLOT,   /* the last delegate of the chain has not voted */
     CARRY_NOT_ON_ROLL, /* a delegate in the chain may not vote in this poll */
-    CARRY_CIRCLE,      /* the chain of delegates has a cycle */
+    CARRY_CYCLE,       /* the chain of delegates has a cycle */
     CARRY_TOO_FAR,     /* the chain is longer than the poll allows */
     CARRY_REVOKED /* the keys of the delegate were revoked. Set by the caller of carry_follow */
 };

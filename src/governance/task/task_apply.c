@@ -8,7 +8,7 @@
 #include "governance/task/task_record.h"
 #include "governance/task/task_share.h"
 #include "governance/task/task_subject.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/task.h"
 
 /* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. Unless
@@ -236,7 +236,7 @@ static enum conclave_code report_finished(struct machine_context *context, const
     }
     enum conclave_code code = task_subject_proposals(context->transaction, &subject, &proposals);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < proposals.count; i++) {
-        code = travel_task_finished(context, slice_of_text(proposals.ids[i]));
+        code = workflow_task_finished(context, slice_of_text(proposals.ids[i]));
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

@@ -2,20 +2,20 @@
  * poll about an application passes, its author becomes an active member. */
 #include "governance/member/member.h"
 #include "governance/state/share.h"
-#include "governance/track/travel.h"
-#include "governance/track/travel_step.h"
+#include "governance/track/workflow.h"
+#include "governance/track/workflow_step.h"
 
 /* Refuses an application if its author is not an applicant, or has another open application. */
 static enum conclave_code check_application(struct machine_context *context,
                                             const struct command *command, struct slice track)
 {
     struct scan scan;
-    struct journey open;
+    struct workflow_run open;
     if ((command->author_roles & ROLE_SET(ROLE_APPLICANT)) == 0) {
         return refuse(context, REFUSAL_TRACK_FOR_APPLICANTS, .track = track);
     }
-    journey_scan(&scan, LIST_APPLICATIONS, command->author);
-    enum conclave_code code = journey_next(context->transaction, &scan, &open);
+    workflow_run_scan(&scan, LIST_APPLICATIONS, command->author);
+    enum conclave_code code = workflow_run_next(context->transaction, &scan, &open);
     if (code == CONCLAVE_OK) {
         return refuse(context, REFUSAL_APPLICATION_OPEN, .proposal = open.id);
     }
@@ -41,9 +41,9 @@ static enum conclave_code check_share(struct machine_context *context,
                 : code;
 }
 
-enum conclave_code travel_check_submit(struct machine_context *context,
-                                       const struct command *command, struct slice category,
-                                       struct slice track)
+enum conclave_code workflow_check_submit(struct machine_context *context,
+                                         const struct command *command, struct slice category,
+                                         struct slice track)
 {
     struct track_version version;
     enum conclave_code code = CONCLAVE_OK;
@@ -65,22 +65,22 @@ enum conclave_code travel_check_submit(struct machine_context *context,
                                 : check_share(context, command);
 }
 
-enum conclave_code travel_admit(struct travel *travel)
+enum conclave_code workflow_admit(struct workflow *workflow)
 {
     struct buffer copy;
     struct member before;
-    if (travel->journey.admits == 0) {
+    if (workflow->run.admits == 0) {
         return CONCLAVE_OK;
     }
-    travel->journey.admits = 0;
+    workflow->run.admits = 0;
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code =
-        member_load_copy(travel->context->transaction, travel->journey.author, &copy, &before);
+        member_load_copy(workflow->context->transaction, workflow->run.author, &copy, &before);
     if (code == CONCLAVE_OK && before.status == MEMBER_APPLICANT) {
         struct member after = before;
         after.status = MEMBER_ACTIVE;
-        code = member_replace(travel->context, &before, &after);
+        code = member_replace(workflow->context, &before, &after);
     }
     buffer_close(&copy);
-    return code == CONCLAVE_OK ? journey_save(travel->context, &travel->journey) : code;
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
 }

@@ -9,45 +9,45 @@
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/track_store.h"
-#include "governance/track/travel.h"
+#include "governance/track/workflow.h"
 #include "common/schema/track.h"
 
 #define STEP_PAIRS 19u
 
 /* --- proposal.get and proposal.list --- */
 
-static void write_step(struct buffer *buffer, const struct journey *journey,
+static void write_step(struct buffer *buffer, const struct workflow_run *run,
                        const struct step_counts *counts)
 {
-    const char *stuck = journey_stuck_name(journey->stuck);
+    const char *stuck = workflow_run_stuck_name(run->stuck);
     codec_write_map(buffer, STEP_PAIRS);
-    pair_u64(buffer, "version", journey->version);
-    pair_string(buffer, "name", journey->name);
-    pair_text(buffer, "kind", step_kind_name(journey->kind));
-    pair_u64(buffer, "number", journey->step + 1u);
-    pair_u64(buffer, "of", journey->of);
-    pair_text(buffer, "state", journey_state_name(journey->state));
+    pair_u64(buffer, "version", run->version);
+    pair_string(buffer, "name", run->name);
+    pair_text(buffer, "kind", step_kind_name(run->kind));
+    pair_u64(buffer, "number", run->step + 1u);
+    pair_u64(buffer, "of", run->of);
+    pair_text(buffer, "state", workflow_run_state_name(run->state));
     pair_string_or_nil(buffer, "stuck", stuck == NULL ? slice_of("", 0) : slice_of_text(stuck));
-    pair_u64(buffer, "since", journey->since_ms);
-    pair_u64(buffer, "due", journey->due_ms);
-    pair_bool(buffer, "late", journey->late != 0);
-    pair_string_or_nil(buffer, "by", journey->by);
-    pair_u64(buffer, "approvals", journey->approvals);
-    pair_u64(buffer, "needed", journey->needed);
-    pair_u64(buffer, "objections", journey->objections);
-    pair_u64(buffer, "allowed", journey->allowed);
+    pair_u64(buffer, "since", run->since_ms);
+    pair_u64(buffer, "due", run->due_ms);
+    pair_bool(buffer, "late", run->late != 0);
+    pair_string_or_nil(buffer, "by", run->by);
+    pair_u64(buffer, "approvals", run->approvals);
+    pair_u64(buffer, "needed", run->needed);
+    pair_u64(buffer, "objections", run->objections);
+    pair_u64(buffer, "allowed", run->allowed);
     pair_u64(buffer, "concerns", counts->concerns);
     pair_u64(buffer, "tasks", counts->unfinished);
-    pair_string_or_nil(buffer, "poll", journey->poll);
-    pair_u64(buffer, "report_due", journey->report_ms);
+    pair_string_or_nil(buffer, "poll", run->poll);
+    pair_u64(buffer, "report_due", run->report_ms);
 }
 
-enum conclave_code travel_write(struct kv_transaction *transaction, const struct proposal *proposal,
-                                struct buffer *buffer)
+enum conclave_code workflow_write(struct kv_transaction *transaction,
+                                  const struct proposal *proposal, struct buffer *buffer)
 {
-    struct journey journey;
+    struct workflow_run run;
     struct step_counts counts;
-    enum conclave_code code = journey_load(transaction, proposal->number, NULL, &journey);
+    enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
     if (code == CONCLAVE_NOT_FOUND) {
         pair_text(buffer, "track", TRACK_DIRECT);
         codec_write_text(buffer, "step");
@@ -58,13 +58,13 @@ enum conclave_code travel_write(struct kv_transaction *transaction, const struct
         code = step_count(transaction, proposal, &counts);
     }
     if (code == CONCLAVE_OK) {
-        if (step_has_other_poll(&journey, proposal)) {
-            journey.stuck = STUCK_NOT;
-            journey.poll = proposal->poll;
+        if (step_has_other_poll(&run, proposal)) {
+            run.stuck = STUCK_NOT;
+            run.poll = proposal->poll;
         }
-        pair_string(buffer, "track", journey.track);
+        pair_string(buffer, "track", run.track);
         codec_write_text(buffer, "step");
-        write_step(buffer, &journey, &counts);
+        write_step(buffer, &run, &counts);
     }
     return code;
 }
@@ -75,12 +75,12 @@ enum conclave_code travel_write(struct kv_transaction *transaction, const struct
 struct history {
     uint32_t proposal;
     uint32_t revision; /* the newest one */
-    struct journey journey;
+    struct workflow_run run;
     struct track_version version;
     struct buffer command; /* the command with the current item's reason */
 };
 
-/* Loads the journey of a proposal. Returns NOT_FOUND if it is on the track `direct`. */
+/* Loads the workflow run of a proposal. Returns NOT_FOUND if it is on the track `direct`. */
 static enum conclave_code open_history(const struct query *query, struct slice id,
                                        struct history *history)
 {
@@ -96,11 +96,11 @@ static enum conclave_code open_history(const struct query *query, struct slice i
     }
     history->proposal = proposal.number;
     history->revision = proposal.revision;
-    code = journey_load(query->transaction, proposal.number, NULL, &history->journey);
+    code = workflow_run_load(query->transaction, proposal.number, NULL, &history->run);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = track_load(query->transaction, history->journey.track, history->journey.version, NULL,
+    code = track_load(query->transaction, history->run.track, history->run.version, NULL,
                       &history->version);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
@@ -132,13 +132,12 @@ static struct slice step_name(const struct history *history, uint8_t step)
 static enum conclave_code write_past(const struct query *query, struct history *history,
                                      uint32_t number, struct buffer *item)
 {
-    const struct journey *journey = &history->journey;
-    struct past_step past = {
-        .step = journey->step, .since_ms = journey->since_ms, .by = slice_of("", 0)};
+    const struct workflow_run *run = &history->run;
+    struct past_step past = {.step = run->step, .since_ms = run->since_ms, .by = slice_of("", 0)};
     char id[16];
     struct envelope envelope;
     struct slice why = slice_of("", 0);
-    bool is_present = number == journey->steps && journey->state == JOURNEY_ACTIVE;
+    bool is_present = number == run->steps && run->state == RUN_ACTIVE;
     enum conclave_code code =
         is_present ? CONCLAVE_OK
                    : past_step_load(query->transaction, history->proposal, number, &past);
@@ -188,7 +187,7 @@ static enum conclave_code list_steps(const struct query *query, struct history *
     struct page page;
     enum conclave_code code = CONCLAVE_OK;
     page_open(&page, limit);
-    for (uint64_t number = after + UINT64_C(1); number <= history->journey.steps; number++) {
+    for (uint64_t number = after + UINT64_C(1); number <= history->run.steps; number++) {
         if (page_full(&page)) {
             break;
         }

@@ -7,7 +7,7 @@
 #include "governance/state/events.h"
 #include "governance/track/authors.h"
 #include "governance/track/step_counts.h"
-#include "governance/track/travel_step.h"
+#include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
 #define REVIEW_VERSION 1u
@@ -43,18 +43,19 @@ enum conclave_code review_read(struct slice value, struct review *review)
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Loads the proposal that a command names, and its journey. Refuses a proposal without steps. */
-static enum conclave_code open_named(struct travel *travel, struct machine_context *context,
+/* Loads the proposal that a command names, and its workflow run. Refuses a proposal without steps.
+ */
+static enum conclave_code open_named(struct workflow *workflow, struct machine_context *context,
                                      struct slice id, struct proposal *proposal)
 {
     enum conclave_code code = proposal_load(context->transaction, id, proposal);
     if (code != CONCLAVE_OK) {
-        *travel = (struct travel){.context = context}; /* for travel_close */
+        *workflow = (struct workflow){.context = context}; /* for workflow_close */
         return code == CONCLAVE_NOT_FOUND
                    ? refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id)
                    : code;
     }
-    code = travel_open(travel, context, proposal->number);
+    code = workflow_open(workflow, context, proposal->number);
     return code == CONCLAVE_NOT_FOUND
                ? refuse(context, REFUSAL_PROPOSAL_WITHOUT_STEPS, .proposal = id)
                : code;
@@ -63,41 +64,41 @@ static enum conclave_code open_named(struct travel *travel, struct machine_conte
 /* --- proposal.review --- */
 
 /* Refuses a review that the proposal's step, or the member's part in it, does not allow. */
-static enum conclave_code check_reviewer(const struct travel *travel, const struct command *command,
+static enum conclave_code check_reviewer(const struct workflow *workflow,
+                                         const struct command *command,
                                          const struct proposal *proposal)
 {
-    struct machine_context *context = travel->context;
-    const struct journey *journey = &travel->journey;
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
     struct member member;
-    if (MUTANT(220) && journey->state == JOURNEY_RETURNED &&
+    if (MUTANT(220) && run->state == RUN_RETURNED &&
         !slice_equal(proposal->author, command->envelope->author)) {
         return CONCLAVE_OK;
     }
-    if (journey->state == JOURNEY_RETURNED) {
-        return refuse(context, REFUSAL_REVIEW_RETURNED, .proposal = journey->id);
+    if (run->state == RUN_RETURNED) {
+        return refuse(context, REFUSAL_REVIEW_RETURNED, .proposal = run->id);
     }
-    if (journey->state != JOURNEY_ACTIVE || journey->kind != STEP_REVIEW) {
-        return refuse(context, REFUSAL_PROPOSAL_NOT_IN_REVIEW, .proposal = journey->id,
-                      .step = journey->name,
-                      .state = slice_of_text(journey->state == JOURNEY_ACTIVE
-                                                 ? step_kind_name(journey->kind)
-                                                 : journey_state_name(journey->state)));
+    if (run->state != RUN_ACTIVE || run->kind != STEP_REVIEW) {
+        return refuse(
+            context, REFUSAL_PROPOSAL_NOT_IN_REVIEW, .proposal = run->id, .step = run->name,
+            .state = slice_of_text(run->state == RUN_ACTIVE ? step_kind_name(run->kind)
+                                                            : workflow_run_state_name(run->state)));
     }
     if (slice_equal(proposal->author, command->envelope->author)) {
-        return refuse(context, REFUSAL_REVIEW_OWN, .proposal = journey->id);
+        return refuse(context, REFUSAL_REVIEW_OWN, .proposal = run->id);
     }
     bool was_author = false;
     enum conclave_code code =
         former_author_is(context->transaction, proposal->number, command->author, &was_author);
     if (code == CONCLAVE_OK && was_author) {
-        return refuse(context, REFUSAL_REVIEW_FORMER, .proposal = journey->id);
+        return refuse(context, REFUSAL_REVIEW_FORMER, .proposal = run->id);
     }
     if (code == CONCLAVE_OK) {
         code = member_load(context->transaction, command->author, &member);
     }
-    if (code == CONCLAVE_OK && !reviewer_is(&member, journey->by) && !MUTANT(84)) {
-        return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = journey->by,
-                      .step = journey->name);
+    if (code == CONCLAVE_OK && !reviewer_is(&member, run->by) && !MUTANT(84)) {
+        return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
+                      .step = run->name);
     }
     return code;
 }
@@ -127,18 +128,18 @@ static enum conclave_code check_review(struct machine_context *context,
 
 /* Subtracts the review with this key from the counts. Returns NOT_FOUND if there is no such
  * review. */
-static enum conclave_code subtract_review(struct travel *travel, const struct key *key)
+static enum conclave_code subtract_review(struct workflow *workflow, const struct key *key)
 {
-    struct journey *journey = &travel->journey;
+    struct workflow_run *run = &workflow->run;
     struct slice value;
     struct review review;
-    enum conclave_code code = store_get(travel->context->transaction, key, &value);
+    enum conclave_code code = store_get(workflow->context->transaction, key, &value);
     if (code != CONCLAVE_OK) {
         return code;
     }
     code = review_read(value, &review);
-    uint32_t *count = code == CONCLAVE_OK && review.verdict == REVIEW_OBJECT ? &journey->objections
-                                                                             : &journey->approvals;
+    uint32_t *count = code == CONCLAVE_OK && review.verdict == REVIEW_OBJECT ? &run->objections
+                                                                             : &run->approvals;
     if (code != CONCLAVE_OK || *count == 0) {
         return CONCLAVE_CORRUPT;
     }
@@ -146,71 +147,71 @@ static enum conclave_code subtract_review(struct travel *travel, const struct ke
     return CONCLAVE_OK;
 }
 
-enum conclave_code review_drop(struct travel *travel, uint32_t member)
+enum conclave_code review_drop(struct workflow *workflow, uint32_t member)
 {
     struct key key;
-    review_key(&key, travel->journey.number, travel->journey.round, member);
-    enum conclave_code code = subtract_review(travel, &key);
+    review_key(&key, workflow->run.number, workflow->run.round, member);
+    enum conclave_code code = subtract_review(workflow, &key);
     if (code == CONCLAVE_NOT_FOUND) {
         return CONCLAVE_OK;
     }
-    return code == CONCLAVE_OK ? store_remove(travel->context->transaction, &key) : code;
+    return code == CONCLAVE_OK ? store_remove(workflow->context->transaction, &key) : code;
 }
 
 /* Stores the review, and updates the counts. The review replaces an earlier one by the same member
  * in this round. */
-static enum conclave_code store_review(struct travel *travel, uint32_t member,
+static enum conclave_code store_review(struct workflow *workflow, uint32_t member,
                                        const struct review *review)
 {
-    struct machine_context *context = travel->context;
-    struct journey *journey = &travel->journey;
+    struct machine_context *context = workflow->context;
+    struct workflow_run *run = &workflow->run;
     struct key key;
-    review_key(&key, journey->number, journey->round, member);
-    enum conclave_code code = subtract_review(travel, &key);
+    review_key(&key, run->number, run->round, member);
+    enum conclave_code code = subtract_review(workflow, &key);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    journey->approvals += review->verdict == REVIEW_APPROVE ? 1 : 0;
-    journey->objections += review->verdict == REVIEW_OBJECT ? 1 : 0;
+    run->approvals += review->verdict == REVIEW_APPROVE ? 1 : 0;
+    run->objections += review->verdict == REVIEW_OBJECT ? 1 : 0;
     review_encode(record_begin(context, REVIEW_VERSION), review);
     return store_put(context->transaction, &key, &context->record);
 }
 
-static enum conclave_code tell_review(const struct travel *travel, struct slice member,
+static enum conclave_code tell_review(const struct workflow *workflow, struct slice member,
                                       const struct review *review)
 {
-    const struct journey *journey = &travel->journey;
+    const struct workflow_run *run = &workflow->run;
     const struct proposal_reviewed_event event = {
-        .proposal = journey->id,
-        .step = journey->name,
+        .proposal = run->id,
+        .step = run->name,
         .member = member,
         .verdict = slice_of_text(review_verdict_name(review->verdict)),
         .revision = review->revision,
-        .approvals = journey->approvals,
-        .objections = journey->objections};
-    return event_emit(travel->context, "proposal.reviewed", &event);
+        .approvals = run->approvals,
+        .objections = run->objections};
+    return event_emit(workflow->context, "proposal.reviewed", &event);
 }
 
-enum conclave_code review_judge(struct travel *travel, uint8_t verdict)
+enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict)
 {
-    struct journey *journey = &travel->journey;
-    bool objected = journey->objections > journey->allowed + (MUTANT(222) ? 1u : 0u);
+    struct workflow_run *run = &workflow->run;
+    bool objected = run->objections > run->allowed + (MUTANT(222) ? 1u : 0u);
     if ((objected || MUTANT(221)) && verdict == REVIEW_OBJECT) {
-        return travel_return(travel, STUCK_OBJECTIONS);
+        return workflow_return(workflow, STUCK_OBJECTIONS);
     }
-    if ((!objected || MUTANT(223)) && journey->approvals >= journey->needed) {
-        return travel_next(travel, END_DONE);
+    if ((!objected || MUTANT(223)) && run->approvals >= run->needed) {
+        return workflow_next(workflow, END_DONE);
     }
-    if (!objected && journey->stuck == STUCK_OBJECTIONS) {
-        journey->stuck = STUCK_NOT;
+    if (!objected && run->stuck == STUCK_OBJECTIONS) {
+        run->stuck = STUCK_NOT;
     }
-    return journey_save(travel->context, journey);
+    return workflow_run_save(workflow->context, run);
 }
 
-static void write_result(struct travel *travel, const struct journey *counted)
+static void write_result(struct workflow *workflow, const struct workflow_run *counted)
 {
-    const struct journey *journey = &travel->journey;
-    struct buffer *result = &travel->context->result;
+    const struct workflow_run *run = &workflow->run;
+    struct buffer *result = &workflow->context->result;
     codec_write_map(result, 5);
     codec_write_text(result, "approvals");
     codec_write_u64(result, counted->approvals);
@@ -221,30 +222,30 @@ static void write_result(struct travel *travel, const struct journey *counted)
     codec_write_text(result, "allowed");
     codec_write_u64(result, counted->allowed);
     codec_write_text(result, "step");
-    if (journey->state == JOURNEY_ACTIVE) {
-        codec_write_string(result, journey->name);
+    if (run->state == RUN_ACTIVE) {
+        codec_write_string(result, run->name);
     } else {
         codec_write_nil(result);
     }
 }
 
-static enum conclave_code apply_review(struct travel *travel, const struct command *command,
+static enum conclave_code apply_review(struct workflow *workflow, const struct command *command,
                                        struct review *review)
 {
-    struct machine_context *context = travel->context;
-    review->step = travel->journey.step;
+    struct machine_context *context = workflow->context;
+    review->step = workflow->run.step;
     review->time_ms = context->head.time_ms;
     review->index = context->index;
     review->position = context->position;
-    enum conclave_code code = store_review(travel, command->author, review);
+    enum conclave_code code = store_review(workflow, command->author, review);
     if (code == CONCLAVE_OK) {
-        code = tell_review(travel, command->envelope->author, review);
+        code = tell_review(workflow, command->envelope->author, review);
     }
-    const struct journey counted = travel->journey;
+    const struct workflow_run counted = workflow->run;
     if (code == CONCLAVE_OK) {
-        code = review_judge(travel, review->verdict);
+        code = review_judge(workflow, review->verdict);
     }
-    write_result(travel, &counted);
+    write_result(workflow, &counted);
     return code;
 }
 
@@ -252,24 +253,24 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
                                          const struct command *command)
 {
     struct proposal_review_body body = {0};
-    struct travel travel;
+    struct workflow workflow;
     struct proposal proposal;
     struct review review = {0};
     enum conclave_code code = body_decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = open_named(&travel, context, body.id, &proposal);
+    code = open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
-        code = check_reviewer(&travel, command, &proposal);
+        code = check_reviewer(&workflow, command, &proposal);
     }
     if (code == CONCLAVE_OK) {
         code = check_review(context, &body, &proposal, &review);
     }
     if (code == CONCLAVE_OK) {
-        code = apply_review(&travel, command, &review);
+        code = apply_review(&workflow, command, &review);
     }
-    travel_close(&travel);
+    workflow_close(&workflow);
     return code;
 }
 
@@ -292,27 +293,27 @@ enum conclave_code proposal_apply_move(struct machine_context *context,
                                        const struct command *command)
 {
     struct proposal_move_body body = {0};
-    struct travel travel;
+    struct workflow workflow;
     struct proposal proposal;
     enum conclave_code code = body_decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = open_named(&travel, context, body.id, &proposal);
+    code = open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
         code = check_move(context, &proposal);
     }
     if (code == CONCLAVE_OK) {
-        const struct track *track = &travel.version.track;
+        const struct track *track = &workflow.version.track;
         const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
         uint32_t to = track_find_step(track, body.to);
         if (to == track->step_count && !slice_is_text(body.to, TRACK_DONE)) {
-            code = refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = travel.journey.track,
+            code = refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = workflow.run.track,
                           .step = body.to);
         } else {
-            code = travel_to(&travel, to, &departure);
+            code = workflow_to(&workflow, to, &departure);
         }
     }
-    travel_close(&travel);
+    workflow_close(&workflow);
     return code;
 }

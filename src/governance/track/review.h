@@ -6,7 +6,7 @@
 
 #include "governance/state/context.h"
 
-struct travel;
+struct workflow;
 
 enum review_verdict {
     REVIEW_APPROVE = 1,
@@ -30,12 +30,12 @@ void review_key(struct key *key, uint32_t proposal, uint32_t round, uint32_t mem
 enum conclave_code review_read(struct slice value, struct review *review) MUST_USE;
 
 /* Removes the member's review in the present round, if there is one. The caller saves the
- * journey. */
-enum conclave_code review_drop(struct travel *travel, uint32_t member) MUST_USE;
+ * workflow run. */
+enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_USE;
 
 /* Returns the proposal if there are too many objections, or ends the review step if there are
- * enough approvals. Otherwise only saves the journey. `verdict` is that of the latest review,
+ * enough approvals. Otherwise only saves the workflow run. `verdict` is that of the latest review,
  * because only a new objection returns a proposal. */
-enum conclave_code review_judge(struct travel *travel, uint8_t verdict) MUST_USE;
+enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict) MUST_USE;
 
 #endif

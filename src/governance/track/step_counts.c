@@ -49,10 +49,10 @@ enum conclave_code step_count(struct kv_transaction *transaction, const struct p
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-bool step_has_other_poll(const struct journey *journey, const struct proposal *proposal)
+bool step_has_other_poll(const struct workflow_run *run, const struct proposal *proposal)
 {
-    bool lacks_poll = journey->stuck == STUCK_NO_POLL || journey->stuck == STUCK_NO_QUORUM ||
-                      journey->stuck == STUCK_CANCELLED;
+    bool lacks_poll = run->stuck == STUCK_NO_POLL || run->stuck == STUCK_NO_QUORUM ||
+                      run->stuck == STUCK_CANCELLED;
     return lacks_poll && proposal->stage == PROPOSAL_VOTING;
 }
 
@@ -140,23 +140,23 @@ static enum conclave_code count_reviewer(struct kv_transaction *transaction, uin
 }
 
 enum conclave_code reviewers_enough(struct kv_transaction *transaction, struct reviewers *reviewers,
-                                    const struct journey *journey, bool *enough)
+                                    const struct workflow_run *run, bool *enough)
 {
     uint32_t members = 0;
     uint32_t authors = 0;
     uint32_t former;
     struct scan scan;
-    enum conclave_code code = members_with(transaction, reviewers, journey->by, &members);
-    if (code == CONCLAVE_OK && members >= journey->needed) {
-        code = count_reviewer(transaction, journey->author, journey->by, &authors);
+    enum conclave_code code = members_with(transaction, reviewers, run->by, &members);
+    if (code == CONCLAVE_OK && members >= run->needed) {
+        code = count_reviewer(transaction, run->author, run->by, &authors);
     }
-    former_author_scan(&scan, journey->number);
-    while (code == CONCLAVE_OK && members >= journey->needed + authors) {
+    former_author_scan(&scan, run->number);
+    while (code == CONCLAVE_OK && members >= run->needed + authors) {
         code = former_author_next(transaction, &scan, &former);
-        if (code == CONCLAVE_OK && former != journey->author) {
-            code = count_reviewer(transaction, former, journey->by, &authors);
+        if (code == CONCLAVE_OK && former != run->author) {
+            code = count_reviewer(transaction, former, run->by, &authors);
         }
     }
-    *enough = members >= journey->needed + authors;
+    *enough = members >= run->needed + authors;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -4,7 +4,7 @@
 
 #include "governance/member/member.h"
 #include "governance/proposal/proposal.h"
-#include "governance/track/journey.h"
+#include "governance/track/workflow_run.h"
 
 struct step_counts {
     uint64_t concerns;   /* open ones on the proposal */
@@ -18,7 +18,7 @@ enum conclave_code step_count(struct kv_transaction *transaction, const struct p
 
 /* Returns true if a chair has opened another poll, proposal->poll, because the vote's own poll
  * could not be opened or ended without a result. */
-bool step_has_other_poll(const struct journey *journey, const struct proposal *proposal);
+bool step_has_other_poll(const struct workflow_run *run, const struct proposal *proposal);
 
 /* Returns whether a member has this class or role. */
 bool reviewer_is(const struct member *member, struct slice by);
@@ -37,6 +37,6 @@ struct reviewers {
 /* Sets `enough` to whether the members who may review the proposal can give all approvals that it
  * needs. Its present and former authors may not review it. */
 enum conclave_code reviewers_enough(struct kv_transaction *transaction, struct reviewers *reviewers,
-                                    const struct journey *journey, bool *enough) MUST_USE;
+                                    const struct workflow_run *run, bool *enough) MUST_USE;
 
 #endif

@@ -8,7 +8,7 @@
 #include "governance/member/member.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/todo.h"
-#include "governance/track/journey.h"
+#include "governance/track/workflow_run.h"
 
 /* Chairs see an applicant who has had no open application for this time. */
 #define PATIENCE_MS  (UINT64_C(7) * 24 * 3600 * 1000)
@@ -23,9 +23,9 @@ struct reason {
 static enum conclave_code has_application(const struct todo *todo, uint32_t member, bool *has)
 {
     struct scan scan;
-    struct journey journey;
-    journey_scan(&scan, LIST_APPLICATIONS, member);
-    enum conclave_code code = journey_next(todo->query->transaction, &scan, &journey);
+    struct workflow_run run;
+    workflow_run_scan(&scan, LIST_APPLICATIONS, member);
+    enum conclave_code code = workflow_run_next(todo->query->transaction, &scan, &run);
     *has = code == CONCLAVE_OK;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
@@ -35,14 +35,14 @@ static enum conclave_code has_application(const struct todo *todo, uint32_t memb
 static enum conclave_code find_end(const struct todo *todo, const struct proposal *proposal,
                                    uint64_t *time_ms, bool *has_steps)
 {
-    struct journey journey;
+    struct workflow_run run;
     struct past_step last = {0};
     *time_ms = proposal->time_ms;
     enum conclave_code code =
-        journey_load(todo->query->transaction, proposal->number, NULL, &journey);
+        workflow_run_load(todo->query->transaction, proposal->number, NULL, &run);
     *has_steps = code == CONCLAVE_OK;
-    if (code == CONCLAVE_OK && journey.state != JOURNEY_ACTIVE) {
-        code = past_step_load(todo->query->transaction, proposal->number, journey.steps, &last);
+    if (code == CONCLAVE_OK && run.state != RUN_ACTIVE) {
+        code = past_step_load(todo->query->transaction, proposal->number, run.steps, &last);
         *time_ms = code == CONCLAVE_OK ? last.until_ms : *time_ms;
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

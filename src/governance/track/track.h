@@ -7,8 +7,8 @@
  * track_write.c   writes maps and records
  * track_preset.c  the tracks that every cluster has
  * track_store.c   versions and categories of tracks, and track.put
- * journey.c       the record of where a proposal is on its track
- * travel.c        moves proposals from step to step
+ * workflow_run.c       the record of where a proposal is on its track
+ * workflow.c        moves proposals from step to step
  * application.c   proposals whose vote admits their author
  * transfer.c      proposals that get another author
  * track_timer.c   what happens when a step's time is over

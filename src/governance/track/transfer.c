@@ -1,16 +1,16 @@
-/* Updates the journey of a proposal that gets another author. */
+/* Updates the workflow run of a proposal that gets another author. */
 #include "governance/track/authors.h"
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
-#include "governance/track/travel.h"
-#include "governance/track/travel_step.h"
+#include "governance/track/workflow.h"
+#include "governance/track/workflow_step.h"
 
-enum conclave_code travel_check_transfer(struct machine_context *context,
-                                         const struct proposal *proposal)
+enum conclave_code workflow_check_transfer(struct machine_context *context,
+                                           const struct proposal *proposal)
 {
-    struct journey journey;
-    enum conclave_code code = journey_load(context->transaction, proposal->number, NULL, &journey);
-    if (code == CONCLAVE_OK && journey.admits != 0) {
+    struct workflow_run run;
+    enum conclave_code code = workflow_run_load(context->transaction, proposal->number, NULL, &run);
+    if (code == CONCLAVE_OK && run.admits != 0) {
         return refuse(context, REFUSAL_APPLICATION_TRANSFER, .proposal = proposal->id);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -18,40 +18,40 @@ enum conclave_code travel_check_transfer(struct machine_context *context,
 
 /* Removes the new author's review, and checks again whether the review step ends. If too few
  * members may still review the proposal, it waits for a chair. */
-static enum conclave_code count_again(struct travel *travel)
+static enum conclave_code count_again(struct workflow *workflow)
 {
-    struct journey *journey = &travel->journey;
+    struct workflow_run *run = &workflow->run;
     struct reviewers reviewers = {0};
-    uint32_t step = journey->steps;
+    uint32_t step = run->steps;
     bool enough = true;
-    enum conclave_code code = review_drop(travel, journey->author);
-    if (code != CONCLAVE_OK || journey->state == JOURNEY_RETURNED) {
-        return code == CONCLAVE_OK ? journey_save(travel->context, journey) : code;
+    enum conclave_code code = review_drop(workflow, run->author);
+    if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
+        return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
     }
-    code = review_judge(travel, REVIEW_APPROVE);
-    if (code == CONCLAVE_OK && journey->steps == step && journey->state == JOURNEY_ACTIVE &&
-        journey->stuck == STUCK_NOT) {
-        code = reviewers_enough(travel->context->transaction, &reviewers, journey, &enough);
+    code = review_judge(workflow, REVIEW_APPROVE);
+    if (code == CONCLAVE_OK && run->steps == step && run->state == RUN_ACTIVE &&
+        run->stuck == STUCK_NOT) {
+        code = reviewers_enough(workflow->context->transaction, &reviewers, run, &enough);
     }
-    return code == CONCLAVE_OK && !enough ? travel_stuck(travel, STUCK_NO_REVIEWERS) : code;
+    return code == CONCLAVE_OK && !enough ? workflow_stuck(workflow, STUCK_NO_REVIEWERS) : code;
 }
 
-enum conclave_code travel_transferred(struct machine_context *context, uint32_t proposal,
-                                      uint32_t author)
+enum conclave_code workflow_transferred(struct machine_context *context, uint32_t proposal,
+                                        uint32_t author)
 {
-    struct travel travel;
-    struct journey *journey = &travel.journey;
-    enum conclave_code code = travel_open(&travel, context, proposal);
-    if (code == CONCLAVE_OK && journey->author != author) {
-        code = former_author_add(context, proposal, journey->author);
+    struct workflow workflow;
+    struct workflow_run *run = &workflow.run;
+    enum conclave_code code = workflow_open(&workflow, context, proposal);
+    if (code == CONCLAVE_OK && run->author != author) {
+        code = former_author_add(context, proposal, run->author);
         if (code == CONCLAVE_OK) {
-            code = journey_transfer(context, journey, author);
+            code = workflow_run_transfer(context, run, author);
         }
-        bool waits = journey->state == JOURNEY_ACTIVE || journey->state == JOURNEY_RETURNED;
-        if (code == CONCLAVE_OK && waits && journey->kind == STEP_REVIEW) {
-            code = count_again(&travel);
+        bool waits = run->state == RUN_ACTIVE || run->state == RUN_RETURNED;
+        if (code == CONCLAVE_OK && waits && run->kind == STEP_REVIEW) {
+            code = count_again(&workflow);
         }
     }
-    travel_close(&travel);
+    workflow_close(&workflow);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }

@@ -16,7 +16,7 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
         audit_people_vote_in(audit->people.all[proposal->author]);
         proposal->admits = false;
     }
-    return audit_journey_vote(audit, proposal, matter, outcome);
+    return audit_workflow_run_vote(audit, proposal, matter, outcome);
 }
 
 enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll)

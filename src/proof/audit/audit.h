@@ -10,7 +10,7 @@
  *     compares the result with each published decision.
  *   - It checks that the author of each accepted command was allowed to send it, and that the
  *     command was possible at that place in the log (rights.h).
- *   - It checks that proposals took the steps of their tracks in order (travel.h).
+ *   - It checks that proposals took the steps of their tracks in order (workflow.h).
  *
  * If a log fails the audit, but passes one with `proof_only`, then it is what the members signed
  * and the nodes decided, and either the state machine or the auditor has a bug.

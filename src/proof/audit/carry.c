@@ -189,7 +189,7 @@ static void follow(const struct audit_delegations *delegations, const struct aud
         }
         for (uint64_t i = 0; i < step; i++) {
             if (line[i] == next) {
-                voter->lost = AUDIT_LOST_CIRCLE;
+                voter->lost = AUDIT_LOST_CYCLE;
                 return;
             }
         }

@@ -134,29 +134,29 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
                                    uint64_t after, struct buffer *answer, struct codec_tree *tree)
     MUST_USE;
 
-/* Check proposals on tracks (travel.c): an accepted proposal.submit, which may be an application;
+/* Check proposals on tracks (workflow.c): an accepted proposal.submit, which may be an application;
  * and at the end of the log the steps of all proposals. */
 enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,
                                      const struct envelope *envelope, struct codec_error *error)
     MUST_USE;
-enum conclave_code audit_check_travel(struct audit *audit) MUST_USE;
+enum conclave_code audit_check_workflow(struct audit *audit) MUST_USE;
 
 /* Checks and counts an accepted proposal.review, or removes the review of the new author after a
  * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_take does. */
 enum conclave_code audit_reviews_take(struct audit_case *command) MUST_USE;
 
-/* Check the steps of proposals that an entry ended or began (journey.c). A step can end by a vote
- * about the proposal, by a deadline, for which the leader proposes an internal command, or by an
- * accepted command of the kind `kind`. audit_journey_finish fails if a step of the entry had none
- * of these causes. */
-enum conclave_code audit_journey_vote(struct audit *audit, struct audit_authorship *proposal,
-                                      const struct audit_matter *matter, const char *outcome)
+/* Check the steps of proposals that an entry ended or began (workflow_run.c). A step can end by a
+ * vote about the proposal, by a deadline, for which the leader proposes an internal command, or by
+ * an accepted command of the kind `kind`. audit_workflow_run_finish fails if a step of the entry
+ * had none of these causes. */
+enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_authorship *proposal,
+                                           const struct audit_matter *matter, const char *outcome)
     MUST_USE;
-enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command,
-                                        uint32_t *timers) MUST_USE;
-enum conclave_code audit_journey_command(struct audit *audit, struct slice kind, uint32_t position)
-    MUST_USE;
-enum conclave_code audit_journey_finish(struct audit *audit) MUST_USE;
+enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice internal_command,
+                                             uint32_t *timers) MUST_USE;
+enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice kind,
+                                              uint32_t position) MUST_USE;
+enum conclave_code audit_workflow_run_finish(struct audit *audit) MUST_USE;
 
 /* Check the members whom votes admit (admitted.c). audit_settle updates the auditor's records after
  * a poll has ended. audit_check_people compares the statuses of all members with the replayed state

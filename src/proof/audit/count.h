@@ -38,7 +38,7 @@ enum audit_lost {
     AUDIT_LOST_NOTHING, /* a delegate's ballot counts, or the member has not delegated */
     AUDIT_LOST_NO_BALLOT,
     AUDIT_LOST_NOT_ON_ROLL,
-    AUDIT_LOST_CIRCLE,
+    AUDIT_LOST_CYCLE,
     AUDIT_LOST_TOO_FAR,
     AUDIT_LOST_REVOKED,
     AUDIT_LOST_REASONS

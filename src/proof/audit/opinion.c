@@ -140,7 +140,8 @@ static enum conclave_code take_accepted(struct audit_case *command)
         code = take_effect(command);
     }
     if (code == CONCLAVE_OK) {
-        code = audit_journey_command(command->audit, command->envelope->kind, command->position);
+        code =
+            audit_workflow_run_command(command->audit, command->envelope->kind, command->position);
     }
     if (audit_is_failure(code) || code == CONCLAVE_OK || command->audit->fault.found) {
         return code;
@@ -201,7 +202,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
     uint32_t timers = 0;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
-            code = audit_journey_timers(audit, entry->internal_commands[i], &timers);
+            code = audit_workflow_run_timers(audit, entry->internal_commands[i], &timers);
         }
     }
     return code;
@@ -211,7 +212,7 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
 {
     enum conclave_code code = audit_take_requested(audit, entry->index, entry->command_count);
     if (code == CONCLAVE_OK) {
-        code = audit_journey_finish(audit);
+        code = audit_workflow_run_finish(audit);
     }
     if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,

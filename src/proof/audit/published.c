@@ -203,7 +203,7 @@ enum conclave_code audit_finish(struct audit *audit)
     }
     if (!audit->proof_only) {
         code = audit_check_people(audit);
-        code = code == CONCLAVE_OK ? audit_check_travel(audit) : code;
+        code = code == CONCLAVE_OK ? audit_check_workflow(audit) : code;
     }
     return code == CONCLAVE_OK ? audit_check_tree_end(audit) : code;
 }

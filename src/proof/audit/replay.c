@@ -39,7 +39,7 @@ void audit_replay_close(struct audit_replay *replay)
     audit_expect_close(&replay->expect);
     buffer_close(&replay->leaf);
     memory_free(replay->opened.polls);
-    memory_free(replay->travels.steps);
+    memory_free(replay->workflows.steps);
     tree_append_close(&replay->append);
 }
 
@@ -158,20 +158,20 @@ static void copy_text(char *text, size_t size, const msgpack_object *value)
     text[from.size] = '\0';
 }
 
-static enum conclave_code note_travelled(struct audit_travels *travels, uint32_t position,
-                                         const msgpack_object *event)
+static enum conclave_code note_ended_step(struct audit_workflows *workflows, uint32_t position,
+                                          const msgpack_object *event)
 {
-    if (travels->count == travels->capacity) {
-        size_t capacity = travels->capacity == 0 ? 16 : 2 * travels->capacity;
-        struct audit_travelled *steps =
-            memory_resize(travels->steps, capacity * sizeof *travels->steps);
+    if (workflows->count == workflows->capacity) {
+        size_t capacity = workflows->capacity == 0 ? 16 : 2 * workflows->capacity;
+        struct audit_ended_step *steps =
+            memory_resize(workflows->steps, capacity * sizeof *workflows->steps);
         if (steps == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        travels->steps = steps;
-        travels->capacity = capacity;
+        workflows->steps = steps;
+        workflows->capacity = capacity;
     }
-    struct audit_travelled *step = &travels->steps[travels->count++];
+    struct audit_ended_step *step = &workflows->steps[workflows->count++];
     step->position = position;
     copy_text(step->proposal, sizeof step->proposal, value_get(event, "proposal"));
     copy_text(step->end, sizeof step->end, value_get(event, "end"));
@@ -198,9 +198,10 @@ static void on_event(void *context, struct slice event)
     }
     enum conclave_code code = codec_parse(&tree, event);
     if (code == CONCLAVE_OK) {
-        code = opened ? note_opened(&replaying->replay->opened, replaying->decided,
-                                    value_bytes(value_get(&tree.root, "poll")))
-                      : note_travelled(&replaying->replay->travels, replaying->decided, &tree.root);
+        code = opened
+                   ? note_opened(&replaying->replay->opened, replaying->decided,
+                                 value_bytes(value_get(&tree.root, "poll")))
+                   : note_ended_step(&replaying->replay->workflows, replaying->decided, &tree.root);
         codec_tree_close(&tree);
     }
     replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
@@ -244,8 +245,8 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     replay->parts = (struct parts){0};
     replay->opened.count = 0;
     replay->opened.taken = 0;
-    replay->travels.count = 0;
-    replay->travels.taken = 0;
+    replay->workflows.count = 0;
+    replay->workflows.taken = 0;
     enum conclave_code code = kv_digest_open(&digest, transaction, replay->digest);
     if (code != CONCLAVE_OK) {
         return code;

@@ -31,7 +31,7 @@ struct audit_opened {
 
 /* A change that the state machine made to a proposal's step, from the event proposal.step. A step
  * ended, another one began, or both. */
-struct audit_travelled {
+struct audit_ended_step {
     uint32_t position; /* as in struct audit_opened_poll */
     char proposal[LIMIT_ID_BYTES + 1];
     char end[16];                  /* why a step ended; "": no step ended */
@@ -39,8 +39,8 @@ struct audit_travelled {
 };
 
 /* The changes of steps by the last entry, in order. */
-struct audit_travels {
-    struct audit_travelled *steps; /* owned */
+struct audit_workflows {
+    struct audit_ended_step *steps; /* owned */
     size_t count, capacity;
     size_t taken; /* number of changes that the auditor has handled */
 };
@@ -70,7 +70,7 @@ struct audit_replay {
     uint64_t time_ms;   /* log time after the entry */
     struct parts parts; /* has those that are set aside, by warrants that the replay has checked */
     struct audit_opened opened;
-    struct audit_travels travels;
+    struct audit_workflows workflows;
 
     struct audit_expect expect;
     struct merkle_tree tree;

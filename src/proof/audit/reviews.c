@@ -1,5 +1,5 @@
 /* Checks who reviews a proposal, and counts the approvals and objections of its present step
- * (docs/guides/TRACKS.md, "Reviews"). journey.c compares the counts with the ends of steps. */
+ * (docs/guides/TRACKS.md, "Reviews"). workflow_run.c compares the counts with the ends of steps. */
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
 
@@ -13,7 +13,7 @@ enum verdict {
 static enum conclave_code set_review(struct audit *audit, struct audit_authorship *proposal,
                                      uint32_t member, uint8_t verdict)
 {
-    struct audit_reviews *reviews = &proposal->journey.reviews;
+    struct audit_reviews *reviews = &proposal->run.reviews;
     const uint32_t round[] = {proposal->number, reviews->round};
     const struct audit_note_key key =
         audit_note_key_of(AUDIT_SPACE_REVIEW, slice_of(round, sizeof round), member);
@@ -38,11 +38,11 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
 }
 
 /* Returns why the author may not give this review now, or NULL. */
-static const char *object_to_review(const struct audit_journey *journey,
+static const char *object_to_review(const struct audit_workflow_run *run,
                                     const struct audit_person *author, const msgpack_object *body)
 {
-    struct slice by = slice_of_text(journey->step.by);
-    if (journey->state != AUDIT_JOURNEY_ACTIVE || journey->step.kind != AUDIT_STEP_REVIEW) {
+    struct slice by = slice_of_text(run->step.by);
+    if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_REVIEW) {
         return "the proposal was not in review";
     }
     if (!audit_labels_have(&author->classes, "", by) &&
@@ -69,7 +69,7 @@ enum conclave_code audit_reviews_take(struct audit_case *command)
     if (transfers) {          /* the review of the new author no longer counts */
         return set_review(audit, proposal, proposal->author, VERDICT_NONE);
     }
-    const char *objection = object_to_review(&proposal->journey, command->author, body);
+    const char *objection = object_to_review(&proposal->run, command->author, body);
     if (objection != NULL) {
         codec_error_set(&command->error, "a review of \"%s\" by \"%s\" was accepted, but %s",
                         proposal->id, command->author->id, objection);

@@ -19,17 +19,17 @@ struct audit_reviews {
     bool last_objects; /* the latest review is an objection */
 };
 
-enum audit_journey_state {
-    AUDIT_JOURNEY_NONE, /* the proposal is on the track `direct` */
-    AUDIT_JOURNEY_ACTIVE,
-    AUDIT_JOURNEY_RETURNED,
-    AUDIT_JOURNEY_REJECTED,
-    AUDIT_JOURNEY_OVER /* done or withdrawn */
+enum audit_workflow_run_state {
+    AUDIT_RUN_NONE, /* the proposal is on the track `direct` */
+    AUDIT_RUN_ACTIVE,
+    AUDIT_RUN_RETURNED,
+    AUDIT_RUN_REJECTED,
+    AUDIT_RUN_OVER /* done or withdrawn */
 };
 
-/* The way of a proposal along its track (journey.c). */
-struct audit_journey {
-    enum audit_journey_state state;
+/* The way of a proposal along its track (workflow_run.c). */
+struct audit_workflow_run {
+    enum audit_workflow_run_state state;
     char track[LIMIT_ID_BYTES + 1];
     uint64_t version;
     struct audit_step step; /* the present step, or the last one */
@@ -40,11 +40,11 @@ struct audit_journey {
     uint64_t since_ms;
     uint64_t report_ms; /* when the next report on the work is due; 0: never */
     uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
-    bool listed;        /* in the list of journeys with a deadline */
+    bool listed;        /* in the list of workflow runs with a deadline */
     struct audit_authorship *next_listed;
 };
 
-/* A proposal, with its author, its reviews and its journey. */
+/* A proposal, with its author, its reviews and its workflow run. */
 struct audit_authorship {
     char id[LIMIT_ID_BYTES + 1];
     uint32_t author;  /* number of the member */
@@ -58,7 +58,7 @@ struct audit_authorship {
     bool admits; /* an application that has not passed a vote */
     struct audit_authorship *next_application;
     uint64_t moves; /* how often chairs moved it */
-    struct audit_journey journey;
+    struct audit_workflow_run run;
     uint64_t concerns;                      /* number of open concerns about the proposal */
     struct audit_work work;                 /* tasks on the proposal itself */
     const struct audit_matter *accepted_by; /* the decision that accepted it, or NULL */
@@ -106,7 +106,7 @@ struct audit_rights {
     struct audit_authorship *first_proposal;
     struct audit_authorship *first_application;
     uint32_t proposal_count;
-    struct audit_authorship *first_listed; /* journeys that may have a deadline */
+    struct audit_authorship *first_listed; /* workflow runs that may have a deadline */
     /* The proposal whose concern was resolved, whose task was finished, or whose reviews were
      * changed by the last command; or NULL. */
     struct audit_authorship *relieved;

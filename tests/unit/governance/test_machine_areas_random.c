@@ -23,7 +23,7 @@
 #include "unit/support/long_names.h"
 #include "unit/support/machine_audit.h"
 #include "unit/support/machine_filters.h"
-#include "unit/support/machine_journeys.h"
+#include "unit/support/machine_workflows.h"
 #include "unit/support/machine_lists.h"
 #include "unit/support/random_rule.h"
 
@@ -593,7 +593,7 @@ static void ask_all(void)
     for (unsigned i = 0; i < MEMBERS; i++) {
         machine_check_short_todo(&fixture, members[i]);
     }
-    machine_check_journeys(&fixture);
+    machine_check_workflows(&fixture);
     json_decref(machine_ask(&fixture, "decision.list", "{'in_force': true}"));
     machine_check_lists(&fixture);
     machine_check_filters(&fixture);

@@ -1,5 +1,5 @@
-/* See travel.h. */
-#include "proof/audit/travel.h"
+/* See workflow.h. */
+#include "proof/audit/workflow.h"
 
 #include "proof/audit/core.h"
 #include "common/codec/writer.h"
@@ -8,78 +8,78 @@
 
 /* --- One proposal --- */
 
-static bool ended(const struct audit_travel *travel, const char *end)
+static bool ended(const struct audit_workflow *workflow, const char *end)
 {
-    return strcmp(travel->end, end) == 0;
+    return strcmp(workflow->end, end) == 0;
 }
 
 /* Returns the index of the step that begins after a poll has passed. This is the step after the
  * vote, or the last step again if the track has no vote. */
-static uint32_t place_accepted(const struct audit_travel *travel)
+static uint32_t place_accepted(const struct audit_workflow *workflow)
 {
-    for (uint32_t i = 0; i < travel->track->count; i++) {
-        if (travel->track->all[i].kind == AUDIT_STEP_VOTE) {
+    for (uint32_t i = 0; i < workflow->track->count; i++) {
+        if (workflow->track->all[i].kind == AUDIT_STEP_VOTE) {
             return i + 1;
         }
     }
-    return travel->place;
+    return workflow->place;
 }
 
 /* Returns true if the step with the index `place` can follow the last step. */
-static bool follows(const struct audit_travel *travel, uint32_t place)
+static bool follows(const struct audit_workflow *workflow, uint32_t place)
 {
-    if (travel->steps == 0) {
+    if (workflow->steps == 0) {
         return place == 0;
     }
-    if (ended(travel, "done") || ended(travel, "late")) {
-        return place == travel->place + 1;
+    if (ended(workflow, "done") || ended(workflow, "late")) {
+        return place == workflow->place + 1;
     }
-    if (ended(travel, "decided")) {
-        return place == place_accepted(travel);
+    if (ended(workflow, "decided")) {
+        return place == place_accepted(workflow);
     }
     /* If corrected minutes return a rejected proposal, it repeats a step after its revision. */
-    if (ended(travel, "rejected")) {
-        return place <= travel->place || place == place_accepted(travel);
+    if (ended(workflow, "rejected")) {
+        return place <= workflow->place || place == place_accepted(workflow);
     }
-    if (ended(travel, "revised")) {
-        return place <= travel->place;
+    if (ended(workflow, "revised")) {
+        return place <= workflow->place;
     }
     /* A chair can move a proposal to any step. A returned proposal repeats a step after its
      * revision, or goes on if a poll that a chair opened passes. */
-    return ended(travel, "moved") || ended(travel, "returned");
+    return ended(workflow, "moved") || ended(workflow, "returned");
 }
 
-const char *audit_travel_add(struct audit_travel *travel, const msgpack_object *item)
+const char *audit_workflow_add(struct audit_workflow *workflow, const msgpack_object *item)
 {
-    ASSERT(travel != NULL && travel->track != NULL);
+    ASSERT(workflow != NULL && workflow->track != NULL);
     uint64_t since_ms = value_u64(value_get(item, "since"), 0);
     uint64_t until_ms = value_u64(value_get(item, "until"), 0);
     struct slice end = value_bytes(value_get(item, "end"));
     uint32_t place = 0;
-    while (place < travel->track->count &&
-           !value_is(value_get(item, "step"), travel->track->all[place].name)) {
+    while (place < workflow->track->count &&
+           !value_is(value_get(item, "step"), workflow->track->all[place].name)) {
         place++;
     }
-    if (place == travel->track->count || end.size >= sizeof travel->end) {
+    if (place == workflow->track->count || end.size >= sizeof workflow->end) {
         return "its track has no such step";
     }
-    bool overlaps = since_ms < travel->until_ms && !travel->was_set_back;
-    if (travel->steps > 0 && (travel->until_ms == 0 || overlaps)) {
+    bool overlaps = since_ms < workflow->until_ms && !workflow->was_set_back;
+    if (workflow->steps > 0 && (workflow->until_ms == 0 || overlaps)) {
         return "the step before it had not ended";
     }
     /* If a chair moves a proposal after its step has ended, the history gets an item without
      * duration. */
     bool moved = slice_is_text(end, "moved");
-    bool again = moved && since_ms == until_ms && travel->steps > 0 && place == travel->place;
-    if (!again && !follows(travel, place)) {
+    bool again = moved && since_ms == until_ms && workflow->steps > 0 && place == workflow->place;
+    if (!again && !follows(workflow, place)) {
         return "it is not the next step of the track";
     }
-    travel->place = place;
-    travel->steps++;
-    travel->moves += moved;
-    travel->until_ms = until_ms;
-    memset(travel->end, 0, sizeof travel->end);
-    memcpy(travel->end, end.data, end.size);
+    workflow->place = place;
+    workflow->steps++;
+    workflow->moves += moved;
+    workflow->until_ms = until_ms;
+    memset(workflow->end, 0, sizeof workflow->end);
+    memcpy(workflow->end, end.data, end.size);
     return NULL;
 }
 
@@ -124,7 +124,7 @@ static enum conclave_code check_proposal(struct audit *audit,
                                          const struct audit_authorship *proposal)
 {
     struct audit_track_steps track;
-    struct audit_travel travel = {.track = &track, .was_set_back = audit->times.was_set};
+    struct audit_workflow workflow = {.track = &track, .was_set_back = audit->times.was_set};
     struct slice id = slice_of_text(proposal->id);
     enum conclave_code code = find_track(audit, id, &track);
     bool more = code == CONCLAVE_OK && track.count > 0;
@@ -133,30 +133,30 @@ static enum conclave_code check_proposal(struct audit *audit,
         struct codec_tree tree = {0};
         const char *reason = NULL;
         buffer_init(&answer, LIMIT_ANSWER_BYTES);
-        code = audit_ask_after(audit, "proposal.steps", id, travel.steps, &answer, &tree);
+        code = audit_ask_after(audit, "proposal.steps", id, workflow.steps, &answer, &tree);
         const msgpack_object *items = value_get(&tree.root, "items");
         for (uint32_t i = 0; code == CONCLAVE_OK && reason == NULL && i < value_count(items); i++) {
-            reason = audit_travel_add(&travel, value_item(items, i));
+            reason = audit_workflow_add(&workflow, value_item(items, i));
         }
         more = code == CONCLAVE_OK && value_true(value_get(&tree.root, "more"));
         codec_tree_close(&tree);
         buffer_close(&answer);
         if (reason != NULL) {
             return audit_fault_at(audit, 0, "proposal \"%s\" took step %llu wrongly: %s",
-                                  proposal->id, (unsigned long long)travel.steps + 1, reason);
+                                  proposal->id, (unsigned long long)workflow.steps + 1, reason);
         }
     }
-    if (code == CONCLAVE_OK && travel.moves != proposal->moves) {
+    if (code == CONCLAVE_OK && workflow.moves != proposal->moves) {
         return audit_fault_at(audit, 0,
                               "proposal \"%s\" was moved %llu times; chairs did it %llu "
                               "times",
-                              proposal->id, (unsigned long long)travel.moves,
+                              proposal->id, (unsigned long long)workflow.moves,
                               (unsigned long long)proposal->moves);
     }
     return code;
 }
 
-enum conclave_code audit_check_travel(struct audit *audit)
+enum conclave_code audit_check_workflow(struct audit *audit)
 {
     enum conclave_code code = CONCLAVE_OK;
     const struct audit_authorship *proposal = audit->rights.first_proposal;

@@ -28,7 +28,7 @@ static int close_fixture(void **state)
 }
 
 /* Puts a track with these steps, and submits a proposal `a` by ann on it. */
-static void travel(const char *steps)
+static void workflow(const char *steps)
 {
     machine_ok(&fixture, "chair", "track.put", "{'id': 't', 'track': {'steps': [%s]}}", steps);
     machine_ok(&fixture, "ann", "proposal.submit",
@@ -74,7 +74,7 @@ static void vote(const char *poll, const char *choice)
 static void enough_approvals_end_a_review(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " REST);
+    workflow(REVIEW "}, " REST);
     tracks_expect_todo(&fixture, "eve", "review a");
     tracks_expect_todo(&fixture, "ann", "");
     machine_expect(review("eve", "approve"), "{'approvals': 1, 'needed': 2, 'objections': 0, "
@@ -94,7 +94,7 @@ static void enough_approvals_end_a_review(void **state)
 static void reviews_are_refused(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " REST);
+    workflow(REVIEW "}, " REST);
     static const struct {
         const char *code;
         const char *member;
@@ -118,7 +118,7 @@ static void reviews_are_refused(void **state)
 static void an_objection_returns_the_proposal(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " REST);
+    workflow(REVIEW "}, " REST);
     review("eve", "approve");
     machine_expect(review("fay", "object"),
                    "{'approvals': 1, 'needed': 2, 'objections': 1, 'allowed': 0, 'step': null}");
@@ -149,7 +149,7 @@ static void an_objection_returns_the_proposal(void **state)
 static void a_returned_proposal_without_an_author(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " REST);
+    workflow(REVIEW "}, " REST);
     review("fay", "object");
     tracks_expect_todo(&fixture, "chair", "");
     machine_ok(&fixture, "chair", "member.update", "{'id': 'ann', 'status': 'suspended'}");
@@ -163,7 +163,7 @@ static void a_returned_proposal_without_an_author(void **state)
 static void a_track_can_keep_reviews(void **state)
 {
     (void)state;
-    travel(REVIEW ", 'keep_reviews': true}, " REST);
+    workflow(REVIEW ", 'keep_reviews': true}, " REST);
     review("eve", "approve");
     revise();
     tracks_expect_field(&fixture, "a", "approvals", "1");
@@ -180,8 +180,8 @@ static void a_track_can_keep_reviews(void **state)
 static void objections_up_to_the_limit_are_allowed(void **state)
 {
     (void)state;
-    travel("{'name': 'check', 'kind': 'review', 'by': 'expert:technical', 'approvals': 1, "
-           "'objections': 1, 'within': 3600000}, " REST);
+    workflow("{'name': 'check', 'kind': 'review', 'by': 'expert:technical', 'approvals': 1, "
+             "'objections': 1, 'within': 3600000}, " REST);
     review("eve", "object");
     tracks_expect(&fixture, "a", "submitted: check 1 active");
     review("fay", "approve");
@@ -192,8 +192,8 @@ static void objections_up_to_the_limit_are_allowed(void **state)
 static void a_review_without_reviewers(void **state)
 {
     (void)state;
-    travel("{'name': 'check', 'kind': 'review', 'by': 'pilot', 'approvals': 1, 'within': "
-           "3600000}, " REST);
+    workflow("{'name': 'check', 'kind': 'review', 'by': 'pilot', 'approvals': 1, 'within': "
+             "3600000}, " REST);
     tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
     tracks_expect_todo(&fixture, "chair", "stuck a");
     tracks_expect_todo(&fixture, "eve", "");
@@ -213,7 +213,7 @@ static void late(const char *what, const char *expected)
 {
     char steps[500];
     snprintf(steps, sizeof steps, REVIEW ", 'late': '%s'}, " REST, what);
-    travel(steps);
+    workflow(steps);
     tracks_pass(&fixture, HOUR);
     tracks_expect(&fixture, "a", "submitted: check 1 active");
     tracks_pass(&fixture, 1);
@@ -270,7 +270,7 @@ static void late_goes_on(void **state)
 static void a_discussion_ends_after_its_time(void **state)
 {
     (void)state;
-    travel(TALK ", " REST);
+    workflow(TALK ", " REST);
     tracks_pass(&fixture, HOUR);
     tracks_expect(&fixture, "a", "submitted: talk 1 active");
     tracks_pass(&fixture, 1);
@@ -281,7 +281,7 @@ static void a_discussion_ends_after_its_time(void **state)
 static void a_concern_keeps_a_discussion_open(void **state)
 {
     (void)state;
-    travel(TALK ", " REST);
+    workflow(TALK ", " REST);
     machine_ok(&fixture, "eve", "comment.add",
                "{'on': 'proposal/a', 'kind': 'concern', 'body': 'Too dear'}");
     tracks_pass(&fixture, HOUR + 1);
@@ -300,7 +300,7 @@ static void a_concern_keeps_a_discussion_open(void **state)
 static void a_discussion_without_a_least_time(void **state)
 {
     (void)state;
-    travel("{'name': 'talk', 'kind': 'discussion', 'at_least': 0, 'at_most': 7200000}, " REST);
+    workflow("{'name': 'talk', 'kind': 'discussion', 'at_least': 0, 'at_most': 7200000}, " REST);
     tracks_expect(&fixture, "a", "submitted: talk 1 active");
     tracks_pass(&fixture, 1);
     tracks_expect(&fixture, "a", "submitted: rest 2 active");
@@ -309,7 +309,7 @@ static void a_discussion_without_a_least_time(void **state)
 static void a_discussion_lasts_at_least_its_time(void **state)
 {
     (void)state;
-    travel(TALK ", " REST);
+    workflow(TALK ", " REST);
     machine_ok(&fixture, "eve", "comment.add",
                "{'on': 'proposal/a', 'kind': 'concern', 'body': 'Too dear'}");
     machine_ok(&fixture, "chair", "comment.resolve", "{'comment': 1}");
@@ -319,7 +319,7 @@ static void a_discussion_lasts_at_least_its_time(void **state)
 static void a_passed_poll_goes_on(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     tracks_expect(&fixture, "a", "voting: vote 1 active");
     tracks_expect_field(&fixture, "a", "poll", "'a-vote'");
     tracks_expect_field(&fixture, "a", "due", "4600000");
@@ -335,7 +335,7 @@ static void a_passed_poll_goes_on(void **state)
 static void a_failed_poll_ends_the_track(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     vote("a-vote", "no");
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect(&fixture, "a", "rejected: vote 1 rejected");
@@ -351,7 +351,7 @@ static void a_failed_poll_ends_the_track(void **state)
 static void a_poll_without_quorum_can_be_opened_again(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect(&fixture, "a", "submitted: vote 1 active no_quorum");
     tracks_expect_todo(&fixture, "chair", "stuck a");
@@ -368,7 +368,7 @@ static void a_poll_without_quorum_can_be_opened_again(void **state)
 static void a_returned_proposal_is_put_to_the_vote(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " VOTE);
+    workflow(REVIEW "}, " VOTE);
     review("eve", "object");
     move("vote");
     tracks_expect(&fixture, "a", "voting: vote 2 active");
@@ -382,7 +382,7 @@ static void a_returned_proposal_is_put_to_the_vote(void **state)
 static void a_chair_opens_the_next_poll(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     machine_ok(&fixture, "chair", "poll.cancel", "{'id': 'a-vote', 'reason': 'no'}");
     tracks_expect_todo(&fixture, "chair", "stuck a");
     machine_ok(&fixture, "chair", "poll.open",
@@ -403,7 +403,7 @@ static void a_vote_for_revision(void **state)
     machine_ok(&fixture, "chair", "policy.put",
                "{'id': 'experts', 'policy': {'method': 'yesno', 'base': 'decisive', 'pass': [1, 2, "
                "'>'], 'experts': {'domain': 'technical', 'approvals': 1, 'objections': 0}}}");
-    travel(TALK ", {'name': 'vote', 'kind': 'vote', 'policy': 'experts', 'open_for': 3600000}");
+    workflow(TALK ", {'name': 'vote', 'kind': 'vote', 'policy': 'experts', 'open_for': 3600000}");
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect(&fixture, "a", "voting: vote 2 active");
     vote("a-vote", "yes"); /* without a review by an expert */
@@ -420,7 +420,7 @@ static void a_second_vote_decides_nothing(void **state)
     machine_ok(&fixture, "chair", "policy.put",
                "{'id': 'experts', 'policy': {'method': 'yesno', 'base': 'decisive', 'pass': [1, 2, "
                "'>'], 'experts': {'domain': 'technical', 'approvals': 1, 'objections': 0}}}");
-    travel("{'name': 'vote', 'kind': 'vote', 'policy': 'experts', 'open_for': 3600000}");
+    workflow("{'name': 'vote', 'kind': 'vote', 'policy': 'experts', 'open_for': 3600000}");
     vote("a-vote", "yes"); /* without a review by an expert */
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect(&fixture, "a", "revision: vote 1 returned");
@@ -433,8 +433,8 @@ static void a_second_vote_decides_nothing(void **state)
 static void nobody_may_vote(void **state)
 {
     (void)state;
-    travel("{'name': 'vote', 'kind': 'vote', 'policy': 'unanimous', 'open_for': 3600000, "
-           "'classes': ['red']}");
+    workflow("{'name': 'vote', 'kind': 'vote', 'policy': 'unanimous', 'open_for': 3600000, "
+             "'classes': ['red']}");
     tracks_expect(&fixture, "a", "submitted: vote 1 active no_poll");
     tracks_expect_todo(&fixture, "chair", "stuck a");
     machine_refused(&fixture, "empty_roll", "chair", "proposal.move",
@@ -448,7 +448,7 @@ static void nobody_may_vote(void **state)
 static void a_poll_beside_the_track(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " VOTE);
+    workflow(REVIEW "}, " VOTE);
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': 'q', 'title': 'Q', 'open_for_ms': 7200000, 'questions': [{'id': 'a', "
                "'proposal': 'a', 'policy': 'simple-majority'}]}");
@@ -464,7 +464,7 @@ static void a_poll_beside_the_track(void **state)
 static void a_poll_decides_during_a_review(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " VOTE);
+    workflow(REVIEW "}, " VOTE);
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': 'q', 'title': 'Q', 'open_for_ms': 1000, 'questions': [{'id': 'a', "
                "'proposal': 'a', 'policy': 'simple-majority'}]}");
@@ -480,7 +480,7 @@ static void a_poll_decides_during_a_review(void **state)
 static void chairs_change_the_category_later(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " VOTE);
+    workflow(REVIEW "}, " VOTE);
     machine_ok(&fixture, "ann", "proposal.revise", "{'id': 'a', 'category': 'breaking'}");
     review("eve", "approve");
     review("fay", "approve");
@@ -496,7 +496,7 @@ static void chairs_change_the_category_later(void **state)
 static void a_failed_vote_on_an_accepted_proposal(void **state)
 {
     (void)state;
-    travel(TALK ", " VOTE);
+    workflow(TALK ", " VOTE);
     tracks_pass(&fixture, HOUR + 1);
     vote("a-vote", "yes");
     tracks_pass(&fixture, HOUR + 1);
@@ -517,7 +517,7 @@ static void a_failed_vote_on_an_accepted_proposal(void **state)
 static void objections_during_a_vote_are_counted(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " VOTE);
+    workflow(REVIEW "}, " VOTE);
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': 'q', 'title': 'Q', 'open_for_ms': 1000, 'questions': [{'id': 'a', "
                "'proposal': 'a', 'policy': 'simple-majority'}]}");
@@ -534,7 +534,7 @@ static void objections_during_a_vote_are_counted(void **state)
 static void chairs_move_proposals(void **state)
 {
     (void)state;
-    travel(REVIEW "}, " REST);
+    workflow(REVIEW "}, " REST);
     machine_refused(&fixture, "not_chair", "ann", "proposal.move",
                     "{'id': 'a', 'to': 'rest', 'why': 'so'}");
     machine_refused(&fixture, "bad_value", "chair", "proposal.move",
@@ -560,7 +560,7 @@ static void chairs_move_proposals(void **state)
 static void a_withdrawn_proposal_stops(void **state)
 {
     (void)state;
-    travel(REVIEW ", 'late': 'next'}, " REST);
+    workflow(REVIEW ", 'late': 'next'}, " REST);
     machine_ok(&fixture, "ann", "proposal.withdraw", "{'id': 'a'}");
     tracks_expect(&fixture, "a", "withdrawn: check 1 withdrawn");
     tracks_expect_todo(&fixture, "eve", "");
@@ -573,7 +573,7 @@ static void a_withdrawn_proposal_stops(void **state)
 static void work_asks_for_reports(void **state)
 {
     (void)state;
-    travel("{'name': 'build', 'kind': 'work', 'within': 86400000, 'report_every': 3600000}");
+    workflow("{'name': 'build', 'kind': 'work', 'within': 86400000, 'report_every': 3600000}");
     tracks_pass(&fixture, HOUR + 1);
     machine_expect_at(fixture.events, "0",
                       "{'type': 'proposal.report_due', 'index': 7, 'time': 4600001, 'proposal': "
@@ -597,7 +597,7 @@ static void work_asks_for_reports(void **state)
 static void finished_tasks_end_the_work(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     vote("a-vote", "yes");
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect_todo(&fixture, "ann", "plan a"); /* her proposal has no task */
@@ -620,7 +620,7 @@ static void finished_tasks_end_the_work(void **state)
 static void tasks_on_a_decision_beside_the_track(void **state)
 {
     (void)state;
-    travel(VOTE);
+    workflow(VOTE);
     machine_ok(&fixture, "chair", "poll.cancel", "{'id': 'a-vote', 'reason': 'no'}");
     machine_ok(&fixture, "chair", "poll.open",
                "{'id': 'p', 'title': 'P', 'open_for_ms': 1000, 'questions': [{'id': 'q', "
@@ -648,7 +648,7 @@ static void tasks_on_a_decision_beside_the_track(void **state)
 static void a_resolved_concern_does_not_end_the_work(void **state)
 {
     (void)state;
-    travel("{'name': 'plan', 'kind': 'work', 'within': 3600000}, " REST);
+    workflow("{'name': 'plan', 'kind': 'work', 'within': 3600000}, " REST);
     machine_ok(&fixture, "chair", "task.add",
                "{'on': 'proposal/a', 'title': 'One', 'owner': 'eve'}");
     machine_ok(&fixture, "eve", "task.update", "{'task': 1, 'status': 'done'}");

@@ -1,13 +1,13 @@
 /* Checks the steps that proposals took on their tracks (docs/guides/TRACKS.md), with the auditor's
  * own record of moves by chairs. Each step must begin and end once, in the order of the track. */
-#ifndef AUDIT_TRAVEL_H
-#define AUDIT_TRAVEL_H
+#ifndef AUDIT_WORKFLOW_H
+#define AUDIT_WORKFLOW_H
 
 #include "proof/audit/rights.h"
 #include "proof/audit/tracks.h"
 
 /* The steps that a proposal has taken so far. */
-struct audit_travel {
+struct audit_workflow {
     const struct audit_track_steps *track;
     bool was_set_back; /* log time was set back, so that a step can begin before the last one */
     uint32_t place;    /* of the last step in the track */
@@ -18,6 +18,7 @@ struct audit_travel {
 
 /* Adds the next item of the answer to proposal.steps. Returns the reason why it cannot follow the
  * steps before it, or NULL. */
-const char *audit_travel_add(struct audit_travel *travel, const msgpack_object *item) MUST_USE;
+const char *audit_workflow_add(struct audit_workflow *workflow, const msgpack_object *item)
+    MUST_USE;
 
 #endif

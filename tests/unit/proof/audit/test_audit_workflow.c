@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "proof/audit/core.h"
-#include "proof/audit/travel.h"
+#include "proof/audit/workflow.h"
 #include "unit/support/machine_audit.h"
 #include "unit/support/random_rule.h"
 #include "unit/support/tracks.h"
@@ -31,7 +31,7 @@ static bool was_set_back; /* log time, in the histories below */
 /* Expects the last of these steps to be wrong for this reason, or all to be right (NULL). */
 static void expect(const char *steps, const char *reason)
 {
-    struct audit_travel travel = {.track = &track, .was_set_back = was_set_back};
+    struct audit_workflow workflow = {.track = &track, .was_set_back = was_set_back};
     struct buffer packed;
     struct codec_tree tree;
     json_t *json = machine_json("[%s]", steps);
@@ -40,7 +40,7 @@ static void expect(const char *steps, const char *reason)
     assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
     uint32_t count = value_count(&tree.root);
     for (uint32_t i = 0; i < count; i++) {
-        const char *found = audit_travel_add(&travel, value_item(&tree.root, i));
+        const char *found = audit_workflow_add(&workflow, value_item(&tree.root, i));
         const char *expected = i + 1 < count ? NULL : reason;
         if (expected == NULL ? found != NULL : found == NULL || strstr(found, expected) == NULL) {
             fail_msg("%s: step %u: %s", steps, i + 1, found == NULL ? "right" : found);
@@ -113,7 +113,7 @@ static void members_have_one_review_each(void **state)
     machine_ok(&cluster, "ann", "proposal.submit",
                "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
     const struct audit_reviews *counted =
-        &audit_authorship_find(&cluster.auditor->rights, slice_of_text("a"))->journey.reviews;
+        &audit_authorship_find(&cluster.auditor->rights, slice_of_text("a"))->run.reviews;
     review(&cluster, "chair", "approve"); /* refused, because chairs review the next step */
     review(&cluster, "eve", "object");
     review(&cluster, "fay", "approve"); /* refused, because the proposal was returned */
@@ -142,11 +142,13 @@ static void a_review_needs_its_approvals(void **state)
     machine_ok(&cluster, "ann", "proposal.submit",
                "{'id': 'a', 'title': 'A', 'body': '', 'track': 't'}");
     machine_ok(&cluster, "eve", "proposal.review", "{'id': 'a', 'verdict': 'approve'}");
-    struct audit_travels *travels = &cluster.auditor->replay.travels;
-    assert_true(travels->count < travels->capacity);
-    travels->steps[travels->count++] = (struct audit_travelled){.proposal = "a", .end = "done"};
-    assert_int_equal(audit_journey_command(cluster.auditor, slice_of_text("proposal.review"), 0),
-                     CONCLAVE_NOT_PROVEN);
+    struct audit_workflows *workflows = &cluster.auditor->replay.workflows;
+    assert_true(workflows->count < workflows->capacity);
+    workflows->steps[workflows->count++] =
+        (struct audit_ended_step){.proposal = "a", .end = "done"};
+    assert_int_equal(
+        audit_workflow_run_command(cluster.auditor, slice_of_text("proposal.review"), 0),
+        CONCLAVE_NOT_PROVEN);
     assert_non_null(strstr(cluster.auditor->fault.text, "ended without its approvals"));
     machine_close(&cluster);
 }
@@ -187,7 +189,7 @@ static void a_decision_has_the_tasks_of_its_winners(void **state)
     auditor->rights.carried_out =
         audit_links_find(&auditor->links, slice_of_text("p"), slice_of_text("q"));
     assert_non_null(auditor->rights.carried_out);
-    assert_int_equal(audit_journey_command(auditor, slice_of_text("task.update"), 0),
+    assert_int_equal(audit_workflow_run_command(auditor, slice_of_text("task.update"), 0),
                      CONCLAVE_NOT_PROVEN);
     assert_non_null(strstr(auditor->fault.text, "\"ann\" should have ended here as \"done\""));
     machine_close(&cluster);

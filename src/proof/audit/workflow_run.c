@@ -3,7 +3,7 @@
  *
  * The replayed state machine reports each step that it ends or begins (replay.h). The auditor finds
  * the reason in its own records of comments, tasks, polls and deadlines. If a step ended too early,
- * too late or for a false reason, this is a fault of the log entry. travel.c checks the order of
+ * too late or for a false reason, this is a fault of the log entry. workflow.c checks the order of
  * the steps at the end of the log. */
 #include <stdlib.h>
 
@@ -26,25 +26,25 @@ static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
 static void set_timer(struct audit_rights *rights, struct audit_authorship *proposal,
                       uint64_t now_ms)
 {
-    struct audit_journey *journey = &proposal->journey;
-    const struct audit_step *step = &journey->step;
-    uint64_t least_ms = journey->since_ms + step->at_least_ms;
-    journey->timer_ms = UINT64_MAX;
-    if (journey->state != AUDIT_JOURNEY_ACTIVE || step->kind == AUDIT_STEP_VOTE) {
+    struct audit_workflow_run *run = &proposal->run;
+    const struct audit_step *step = &run->step;
+    uint64_t least_ms = run->since_ms + step->at_least_ms;
+    run->timer_ms = UINT64_MAX;
+    if (run->state != AUDIT_RUN_ACTIVE || step->kind == AUDIT_STEP_VOTE) {
         return;
     }
     if (step->kind == AUDIT_STEP_DISCUSSION && now_ms <= least_ms) {
-        journey->timer_ms = least_ms;
+        run->timer_ms = least_ms;
     }
-    if (!journey->late) {
-        journey->timer_ms = sooner(journey->timer_ms, journey->since_ms + step->within_ms);
+    if (!run->late) {
+        run->timer_ms = sooner(run->timer_ms, run->since_ms + step->within_ms);
     }
-    if (journey->report_ms != 0) {
-        journey->timer_ms = sooner(journey->timer_ms, journey->report_ms);
+    if (run->report_ms != 0) {
+        run->timer_ms = sooner(run->timer_ms, run->report_ms);
     }
-    if (!journey->listed && journey->timer_ms != UINT64_MAX) {
-        journey->listed = true;
-        journey->next_listed = rights->first_listed;
+    if (!run->listed && run->timer_ms != UINT64_MAX) {
+        run->listed = true;
+        run->next_listed = rights->first_listed;
         rights->first_listed = proposal;
     }
 }
@@ -55,21 +55,21 @@ static enum conclave_code fault(struct audit *audit, const struct audit_authorsh
                                 const char *text)
 {
     return audit_fault_at(audit, audit->summary.last_index, "step \"%s\" of proposal \"%s\" %s",
-                          proposal->journey.step.name, proposal->id, text);
+                          proposal->run.step.name, proposal->id, text);
 }
 
 /* Reads the proposal's track from the replayed state. */
 static enum conclave_code find_track(struct audit *audit, struct audit_authorship *proposal)
 {
-    struct audit_journey *journey = &proposal->journey;
+    struct audit_workflow_run *run = &proposal->run;
     struct buffer answer;
     struct codec_tree tree = {0};
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code =
         audit_ask(audit, "proposal.get", slice_of_text(proposal->id), &answer, &tree);
     if (code == CONCLAVE_OK) {
-        journey->version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0);
-        if (!value_copy_id(journey->track, value_bytes(value_get(&tree.root, "track")))) {
+        run->version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0);
+        if (!value_copy_id(run->track, value_bytes(value_get(&tree.root, "track")))) {
             code = fault(audit, proposal, "began on a track without an id");
         }
     }
@@ -81,15 +81,14 @@ static enum conclave_code find_track(struct audit *audit, struct audit_authorshi
 /* Handles the report that the step `report->step` began. If a revision begins a review anew, the
  * earlier reviews can still count. */
 static enum conclave_code begin_step(struct audit *audit, struct audit_authorship *proposal,
-                                     const struct audit_travelled *report)
+                                     const struct audit_ended_step *report)
 {
-    struct audit_journey *journey = &proposal->journey;
+    struct audit_workflow_run *run = &proposal->run;
     struct audit_track_steps track;
-    enum conclave_code code = journey->state == AUDIT_JOURNEY_NONE ? find_track(audit, proposal)
-                                                                   : CONCLAVE_OK;
+    enum conclave_code code = run->state == AUDIT_RUN_NONE ? find_track(audit, proposal)
+                                                           : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
-        code = audit_tracks_steps(&audit->tracks, slice_of_text(journey->track), journey->version,
-                                  &track);
+        code = audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -102,36 +101,35 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
         return fault(audit, proposal, "was followed by one that its track does not have");
     }
     bool revised = report->end[0] == '\0' || strcmp(report->end, "revised") == 0;
-    if (!revised || place != journey->place || !track.all[place].keeps_reviews) {
-        journey->reviews = (struct audit_reviews){.round = journey->reviews.round + 1};
+    if (!revised || place != run->place || !track.all[place].keeps_reviews) {
+        run->reviews = (struct audit_reviews){.round = run->reviews.round + 1};
     }
-    journey->place = place;
-    journey->vote = UINT32_MAX;
+    run->place = place;
+    run->vote = UINT32_MAX;
     for (uint32_t i = 0; i < track.count; i++) {
-        journey->vote = track.all[i].kind == AUDIT_STEP_VOTE ? i : journey->vote;
+        run->vote = track.all[i].kind == AUDIT_STEP_VOTE ? i : run->vote;
     }
-    journey->state = AUDIT_JOURNEY_ACTIVE;
-    journey->step = track.all[journey->place];
-    journey->late = false;
-    journey->since_ms = audit->times.now_ms;
-    journey->report_ms = journey->step.report_ms == 0 ? 0
-                                                      : journey->since_ms + journey->step.report_ms;
-    set_timer(&audit->rights, proposal, journey->since_ms);
+    run->state = AUDIT_RUN_ACTIVE;
+    run->step = track.all[run->place];
+    run->late = false;
+    run->since_ms = audit->times.now_ms;
+    run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
+    set_timer(&audit->rights, proposal, run->since_ms);
     return CONCLAVE_OK;
 }
 
-/* Takes the next report, which is about this proposal, and updates the journey. */
+/* Takes the next report, which is about this proposal, and updates the workflow run. */
 static enum conclave_code follow(struct audit *audit, struct audit_authorship *proposal)
 {
-    struct audit_travels *travels = &audit->replay.travels;
-    const struct audit_travelled *report = &travels->steps[travels->taken++];
+    struct audit_workflows *workflows = &audit->replay.workflows;
+    const struct audit_ended_step *report = &workflows->steps[workflows->taken++];
     if (report->step[0] != '\0') {
         return begin_step(audit, proposal, report);
     }
-    proposal->journey.state = strcmp(report->end, "returned") == 0   ? AUDIT_JOURNEY_RETURNED
-                              : strcmp(report->end, "rejected") == 0 ? AUDIT_JOURNEY_REJECTED
-                                                                     : AUDIT_JOURNEY_OVER;
-    proposal->journey.timer_ms = UINT64_MAX;
+    proposal->run.state = strcmp(report->end, "returned") == 0   ? AUDIT_RUN_RETURNED
+                          : strcmp(report->end, "rejected") == 0 ? AUDIT_RUN_REJECTED
+                                                                 : AUDIT_RUN_OVER;
+    proposal->run.timer_ms = UINT64_MAX;
     return CONCLAVE_OK;
 }
 
@@ -140,14 +138,14 @@ static enum conclave_code follow(struct audit *audit, struct audit_authorship *p
 /* Returns why the present step cannot end as "done" yet, or NULL if it can. */
 static const char *find_obstacle(const struct audit_authorship *proposal, uint64_t now_ms)
 {
-    const struct audit_journey *journey = &proposal->journey;
+    const struct audit_workflow_run *run = &proposal->run;
     const struct audit_matter *decision = proposal->accepted_by;
     uint64_t tasks = proposal->work.tasks + (decision == NULL ? 0 : decision->work.tasks);
     uint64_t unfinished = proposal->work.unfinished +
                           (decision == NULL ? 0 : decision->work.unfinished);
-    switch (journey->step.kind) {
+    switch (run->step.kind) {
     case AUDIT_STEP_DISCUSSION:
-        return now_ms < journey->since_ms + journey->step.at_least_ms
+        return now_ms < run->since_ms + run->step.at_least_ms
                    ? "ended before its least time was over"
                : proposal->concerns > 0 ? "ended while a concern was open"
                                         : NULL;
@@ -158,8 +156,8 @@ static const char *find_obstacle(const struct audit_authorship *proposal, uint64
     case AUDIT_STEP_VOTE:
         return "ended without a poll that passed";
     case AUDIT_STEP_REVIEW:
-        return journey->reviews.approvals < journey->step.approvals ? "ended without its approvals"
-               : journey->reviews.objections > journey->step.objections
+        return run->reviews.approvals < run->step.approvals ? "ended without its approvals"
+               : run->reviews.objections > run->step.objections
                    ? "ended despite too many objections"
                    : NULL;
     }
@@ -169,13 +167,13 @@ static const char *find_obstacle(const struct audit_authorship *proposal, uint64
 /* Reports as a fault that nothing in the log explains the next report. */
 static enum conclave_code refute(struct audit *audit)
 {
-    const struct audit_travels *travels = &audit->replay.travels;
+    const struct audit_workflows *workflows = &audit->replay.workflows;
     struct audit_authorship *proposal = audit_authorship_find(
-        &audit->rights, slice_of_text(travels->steps[travels->taken].proposal));
+        &audit->rights, slice_of_text(workflows->steps[workflows->taken].proposal));
     if (proposal == NULL) { /* a later command of the entry submits it */
         return audit_fault_at(audit, audit->summary.last_index,
                               "proposal \"%s\" began a step before it was submitted",
-                              travels->steps[travels->taken].proposal);
+                              workflows->steps[workflows->taken].proposal);
     }
     const char *obstacle = find_obstacle(proposal, audit->times.now_ms);
     return fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
@@ -185,18 +183,18 @@ static enum conclave_code refute(struct audit *audit)
 static enum conclave_code expect(struct audit *audit, struct audit_authorship *proposal,
                                  const char *end)
 {
-    const struct audit_travels *travels = &audit->replay.travels;
-    size_t at = travels->taken;
-    while (at < travels->count && (strcmp(travels->steps[at].proposal, proposal->id) != 0 ||
-                                   strcmp(travels->steps[at].end, end) != 0)) {
+    const struct audit_workflows *workflows = &audit->replay.workflows;
+    size_t at = workflows->taken;
+    while (at < workflows->count && (strcmp(workflows->steps[at].proposal, proposal->id) != 0 ||
+                                     strcmp(workflows->steps[at].end, end) != 0)) {
         at++;
     }
-    if (at == travels->count) {
+    if (at == workflows->count) {
         char text[64];
         (void)snprintf(text, sizeof text, "should have ended here as \"%s\"", end);
         return fault(audit, proposal, text);
     }
-    return at == travels->taken ? follow(audit, proposal) : refute(audit);
+    return at == workflows->taken ? follow(audit, proposal) : refute(audit);
 }
 
 /* --- Votes --- */
@@ -212,26 +210,25 @@ static void note_acceptance(struct audit_authorship *proposal, const struct audi
     }
 }
 
-enum conclave_code audit_journey_vote(struct audit *audit, struct audit_authorship *proposal,
-                                      const struct audit_matter *matter, const char *outcome)
+enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_authorship *proposal,
+                                           const struct audit_matter *matter, const char *outcome)
 {
-    const struct audit_journey *journey = &proposal->journey;
-    bool active = journey->state == AUDIT_JOURNEY_ACTIVE;
-    if (journey->state == AUDIT_JOURNEY_NONE || !audit_links_decides(outcome)) {
+    const struct audit_workflow_run *run = &proposal->run;
+    bool active = run->state == AUDIT_RUN_ACTIVE;
+    if (run->state == AUDIT_RUN_NONE || !audit_links_decides(outcome)) {
         return CONCLAVE_OK;
     }
     note_acceptance(proposal, matter);
     if (matter->passed) {
-        bool votes = journey->step.kind == AUDIT_STEP_VOTE;
-        bool past_vote = journey->vote == UINT32_MAX || journey->place > journey->vote;
-        return journey->state == AUDIT_JOURNEY_OVER || (active && past_vote)
+        bool votes = run->step.kind == AUDIT_STEP_VOTE;
+        bool past_vote = run->vote == UINT32_MAX || run->place > run->vote;
+        return run->state == AUDIT_RUN_OVER || (active && past_vote)
                    ? CONCLAVE_OK
                    : expect(audit, proposal, votes ? "done" : "decided");
     }
     /* If no decision is in force, the proposal needs a revision. */
-    enum audit_journey_state next = matter->in_force ? AUDIT_JOURNEY_REJECTED
-                                                     : AUDIT_JOURNEY_RETURNED;
-    if (journey->state == AUDIT_JOURNEY_OVER || journey->state == next ||
+    enum audit_workflow_run_state next = matter->in_force ? AUDIT_RUN_REJECTED : AUDIT_RUN_RETURNED;
+    if (run->state == AUDIT_RUN_OVER || run->state == next ||
         (matter->in_force && proposal->accepted_by != NULL)) {
         return CONCLAVE_OK;
     }
@@ -250,18 +247,18 @@ static bool can_be_revised(const struct audit *audit, const struct audit_authors
 /* Handles a deadline that has passed. */
 static enum conclave_code run_timer(struct audit *audit, struct audit_authorship *proposal)
 {
-    struct audit_journey *journey = &proposal->journey;
-    const struct audit_step *step = &journey->step;
+    struct audit_workflow_run *run = &proposal->run;
+    const struct audit_step *step = &run->step;
     uint64_t now_ms = audit->times.now_ms;
     if (step->kind == AUDIT_STEP_DISCUSSION && find_obstacle(proposal, now_ms) == NULL) {
         return expect(audit, proposal, "done");
     }
-    if (journey->report_ms != 0 && now_ms > journey->report_ms) {
-        uint64_t missed = (now_ms - journey->report_ms) / step->report_ms;
-        journey->report_ms += (missed + 1) * step->report_ms;
+    if (run->report_ms != 0 && now_ms > run->report_ms) {
+        uint64_t missed = (now_ms - run->report_ms) / step->report_ms;
+        run->report_ms += (missed + 1) * step->report_ms;
     }
-    if (!journey->late && now_ms > journey->since_ms + step->within_ms) {
-        journey->late = true;
+    if (!run->late && now_ms > run->since_ms + step->within_ms) {
+        run->late = true;
         if (step->late == AUDIT_LATE_GOES_ON) {
             return expect(audit, proposal, "late");
         }
@@ -278,8 +275,8 @@ static int compare_timers(const void *left, const void *right)
 {
     const struct audit_authorship *one = *(struct audit_authorship *const *)left;
     const struct audit_authorship *other = *(struct audit_authorship *const *)right;
-    return one->journey.timer_ms != other->journey.timer_ms
-               ? (one->journey.timer_ms < other->journey.timer_ms ? -1 : 1)
+    return one->run.timer_ms != other->run.timer_ms
+               ? (one->run.timer_ms < other->run.timer_ms ? -1 : 1)
                : (one->number < other->number ? -1 : one->number > other->number);
 }
 
@@ -291,19 +288,19 @@ static size_t find_due(struct audit_rights *rights, uint64_t now_ms, struct audi
     size_t count = 0;
     while (*link != NULL) {
         struct audit_authorship *proposal = *link;
-        struct audit_journey *journey = &proposal->journey;
-        if (journey->timer_ms == UINT64_MAX) {
-            journey->listed = false;
-            *link = journey->next_listed;
+        struct audit_workflow_run *run = &proposal->run;
+        if (run->timer_ms == UINT64_MAX) {
+            run->listed = false;
+            *link = run->next_listed;
             continue;
         }
-        if (journey->timer_ms < now_ms) {
+        if (run->timer_ms < now_ms) {
             if (due != NULL) {
                 due[count] = proposal;
             }
             count++;
         }
-        link = &journey->next_listed;
+        link = &run->next_listed;
     }
     return count;
 }
@@ -324,7 +321,7 @@ static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_
     qsort(due, count, sizeof *due, compare_timers);
     for (size_t i = 0; code == CONCLAVE_OK && i < count && i < most; i++) {
         if (parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
-            due[i]->journey.timer_ms = UINT64_MAX;
+            due[i]->run.timer_ms = UINT64_MAX;
         } else {
             code = run_timer(audit, due[i]);
         }
@@ -333,8 +330,8 @@ static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_
     return code;
 }
 
-enum conclave_code audit_journey_timers(struct audit *audit, struct slice internal_command,
-                                        uint32_t *timers)
+enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice internal_command,
+                                             uint32_t *timers)
 {
     struct codec_tree tree;
     enum conclave_code code = codec_parse(&tree, internal_command);
@@ -358,9 +355,9 @@ static bool begins(struct slice kind, const char *area)
 }
 
 /* Returns true if commands of this kind can end the present step as "done". */
-static bool can_finish(const struct audit_journey *journey, struct slice kind)
+static bool can_finish(const struct audit_workflow_run *run, struct slice kind)
 {
-    switch (journey->step.kind) {
+    switch (run->step.kind) {
     case AUDIT_STEP_REVIEW:
         return slice_is_text(kind, "proposal.review") || slice_is_text(kind, "proposal.transfer");
     case AUDIT_STEP_DISCUSSION:
@@ -376,10 +373,9 @@ static bool can_finish(const struct audit_journey *journey, struct slice kind)
 /* Returns true if the review that was just counted sends the proposal back to its author. */
 static bool is_objected(const struct audit *audit, const struct audit_authorship *proposal)
 {
-    const struct audit_journey *journey = &proposal->journey;
-    return journey->state == AUDIT_JOURNEY_ACTIVE && journey->reviews.last_objects &&
-           journey->reviews.objections > journey->step.objections &&
-           can_be_revised(audit, proposal);
+    const struct audit_workflow_run *run = &proposal->run;
+    return run->state == AUDIT_RUN_ACTIVE && run->reviews.last_objects &&
+           run->reviews.objections > run->step.objections && can_be_revised(audit, proposal);
 }
 
 /* Returns why a command of this kind cannot have ended the present step as `end`, or NULL if it
@@ -392,11 +388,10 @@ static const char *object_to(const struct audit *audit, const struct audit_autho
     } causes[] = {{"moved", "proposal.move"},
                   {"withdrawn", "proposal.withdraw"},
                   {"revised", "proposal.revise"}};
-    const struct audit_journey *journey = &proposal->journey;
+    const struct audit_workflow_run *run = &proposal->run;
     if (end[0] == '\0') {
-        bool begins_track = journey->state == AUDIT_JOURNEY_NONE &&
-                            slice_is_text(kind, "proposal.submit");
-        bool begins_anew = journey->state == AUDIT_JOURNEY_RETURNED &&
+        bool begins_track = run->state == AUDIT_RUN_NONE && slice_is_text(kind, "proposal.submit");
+        bool begins_anew = run->state == AUDIT_RUN_RETURNED &&
                            slice_is_text(kind, "proposal.revise");
         return begins_track || begins_anew ? NULL : "was followed by another one without a reason";
     }
@@ -408,46 +403,47 @@ static const char *object_to(const struct audit *audit, const struct audit_autho
     if (strcmp(end, "returned") == 0 && slice_is_text(kind, "proposal.review")) {
         return is_objected(audit, proposal) ? NULL : "was returned without enough objections";
     }
-    if (strcmp(end, "done") != 0 || journey->state != AUDIT_JOURNEY_ACTIVE) {
+    if (strcmp(end, "done") != 0 || run->state != AUDIT_RUN_ACTIVE) {
         return "ended without a reason";
     }
     const char *obstacle = find_obstacle(proposal, audit->times.now_ms);
-    return obstacle != NULL || can_finish(journey, kind) ? obstacle : "ended without a reason";
+    return obstacle != NULL || can_finish(run, kind) ? obstacle : "ended without a reason";
 }
 
 /* Reports a fault if a command of this kind had to end the proposal's step, but did not. The steps
- * that the command ended are in travels->steps from `first` on. `proposal` may be NULL. */
+ * that the command ended are in workflows->steps from `first` on. `proposal` may be NULL. */
 static enum conclave_code check_stays(struct audit *audit, struct audit_authorship *proposal,
                                       struct slice kind, size_t first)
 {
-    const struct audit_travels *travels = &audit->replay.travels;
-    if (proposal == NULL || proposal->journey.state != AUDIT_JOURNEY_ACTIVE) {
+    const struct audit_workflows *workflows = &audit->replay.workflows;
+    if (proposal == NULL || proposal->run.state != AUDIT_RUN_ACTIVE) {
         return CONCLAVE_OK;
     }
-    for (size_t i = first; i < travels->taken; i++) {
-        if (strcmp(travels->steps[i].proposal, proposal->id) == 0) {
+    for (size_t i = first; i < workflows->taken; i++) {
+        if (strcmp(workflows->steps[i].proposal, proposal->id) == 0) {
             return CONCLAVE_OK; /* a command ends at most one step */
         }
     }
     if (slice_is_text(kind, "proposal.review") && is_objected(audit, proposal)) {
         return fault(audit, proposal, "should have ended here as \"returned\"");
     }
-    return can_finish(&proposal->journey, kind) &&
-                   find_obstacle(proposal, audit->times.now_ms) == NULL
+    return can_finish(&proposal->run, kind) && find_obstacle(proposal, audit->times.now_ms) == NULL
                ? fault(audit, proposal, "should have ended here as \"done\"")
                : CONCLAVE_OK;
 }
 
-enum conclave_code audit_journey_command(struct audit *audit, struct slice kind, uint32_t position)
+enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice kind,
+                                              uint32_t position)
 {
-    const struct audit_travels *travels = &audit->replay.travels;
+    const struct audit_workflows *workflows = &audit->replay.workflows;
     struct audit_authorship *relieved = audit->rights.relieved;
     const struct audit_matter *decision = audit->rights.carried_out;
-    const size_t first = travels->taken;
+    const size_t first = workflows->taken;
     audit->rights.relieved = NULL;
     audit->rights.carried_out = NULL;
-    while (travels->taken < travels->count && travels->steps[travels->taken].position <= position) {
-        const struct audit_travelled *next = &travels->steps[travels->taken];
+    while (workflows->taken < workflows->count &&
+           workflows->steps[workflows->taken].position <= position) {
+        const struct audit_ended_step *next = &workflows->steps[workflows->taken];
         struct audit_authorship *proposal =
             audit_authorship_find(&audit->rights, slice_of_text(next->proposal));
         ASSERT(proposal != NULL); /* its submission was accepted */
@@ -472,8 +468,8 @@ enum conclave_code audit_journey_command(struct audit *audit, struct slice kind,
     return code;
 }
 
-enum conclave_code audit_journey_finish(struct audit *audit)
+enum conclave_code audit_workflow_run_finish(struct audit *audit)
 {
-    const struct audit_travels *travels = &audit->replay.travels;
-    return travels->taken == travels->count ? CONCLAVE_OK : refute(audit);
+    const struct audit_workflows *workflows = &audit->replay.workflows;
+    return workflows->taken == workflows->count ? CONCLAVE_OK : refute(audit);
 }

@@ -1,24 +1,24 @@
-/* A journey is the way of one proposal along its track: the present step, its counts and deadline,
- * and the steps that have ended. Proposals on the track `direct` have none.
+/* A workflow run is the progress of one proposal on its track: the present step, its counts and
+ * deadline, and the steps that have ended. Proposals on the track `direct` have none.
  *
- * Lists index the journeys, so that a to-do list need not read all proposals: those in review,
+ * Lists index the workflow runs, so that a to-do list need not read all proposals: those in review,
  * those that wait for a chair, those that may wait for their author, and open applications.
  */
-#ifndef GOVERNANCE_JOURNEY_H
-#define GOVERNANCE_JOURNEY_H
+#ifndef GOVERNANCE_WORKFLOW_RUN_H
+#define GOVERNANCE_WORKFLOW_RUN_H
 
 #include "governance/track/track.h"
 
-enum journey_state {
-    JOURNEY_ACTIVE = 1,
-    JOURNEY_RETURNED, /* waits for a revision */
-    JOURNEY_DONE,     /* the track has ended, as in the states below */
-    JOURNEY_REJECTED,
-    JOURNEY_WITHDRAWN
+enum workflow_run_state {
+    RUN_ACTIVE = 1,
+    RUN_RETURNED, /* waits for a revision */
+    RUN_DONE,     /* the track has ended, as in the states below */
+    RUN_REJECTED,
+    RUN_WITHDRAWN
 };
 
 /* Why a proposal cannot go forward without a chair. */
-enum journey_stuck {
+enum workflow_run_stuck {
     STUCK_NOT = 0,
     STUCK_NO_REVIEWERS, /* fewer members may review it than must approve */
     STUCK_OBJECTIONS,   /* too many objections, but its stage does not allow a revision */
@@ -42,15 +42,15 @@ enum step_end {
 };
 
 /* The slices point into the store or into a copy of the record. */
-struct journey {
+struct workflow_run {
     uint32_t number;    /* of the proposal */
     struct slice id;    /* of the proposal */
     uint32_t author;    /* member number of its author */
     struct slice track; /* its id */
     uint32_t version;   /* of the track */
-    uint8_t state;      /* enum journey_state */
-    uint8_t stuck;      /* enum journey_stuck */
-    uint8_t lists;      /* bits of the lists that have the journey */
+    uint8_t state;      /* enum workflow_run_state */
+    uint8_t stuck;      /* enum workflow_run_stuck */
+    uint8_t lists;      /* bits of the lists that have the workflow run */
     uint8_t admits;     /* 1: an application that has not passed a vote (application.c) */
 
     /* The present step, or the last one. */
@@ -88,21 +88,22 @@ struct past_step {
     uint32_t why_position;
 };
 
-const char *journey_state_name(uint8_t state);
-const char *journey_stuck_name(uint8_t stuck); /* NULL for STUCK_NOT */
-const char *step_end_name(uint8_t end);        /* "" for END_NONE */
+const char *workflow_run_state_name(uint8_t state);
+const char *workflow_run_stuck_name(uint8_t stuck); /* NULL for STUCK_NOT */
+const char *step_end_name(uint8_t end);             /* "" for END_NONE */
 
-/* Loads the journey of a proposal. Returns NOT_FOUND if the proposal is on the track `direct`. The
- * slices point into the store, or into `copy` if it is not NULL. */
-enum conclave_code journey_load(struct kv_transaction *transaction, uint32_t proposal,
-                                struct buffer *copy, struct journey *journey) MUST_USE;
+/* Loads the workflow run of a proposal. Returns NOT_FOUND if the proposal is on the track `direct`.
+ * The slices point into the store, or into `copy` if it is not NULL. */
+enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_t proposal,
+                                     struct buffer *copy, struct workflow_run *run) MUST_USE;
 
-/* Writes the journey, and updates the lists. The slices must not point into the store. */
-enum conclave_code journey_save(struct machine_context *context, struct journey *journey) MUST_USE;
+/* Writes the workflow run, and updates the lists. The slices must not point into the store. */
+enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
+    MUST_USE;
 
-/* Gives the journey another author, and saves it. */
-enum conclave_code journey_transfer(struct machine_context *context, struct journey *journey,
-                                    uint32_t author) MUST_USE;
+/* Gives the workflow run another author, and saves it. */
+enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
+                                         uint32_t author) MUST_USE;
 
 /* Write and read a step that has ended. `number` is its place in the history, from 1. */
 enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,
@@ -110,19 +111,20 @@ enum conclave_code past_step_save(struct machine_context *context, uint32_t prop
 enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t proposal,
                                   uint32_t number, struct past_step *past) MUST_USE;
 
-enum journey_list {
-    LIST_REVIEWS = 1, /* active journeys in a review */
-    LIST_STUCK,       /* active journeys that wait for a chair */
-    LIST_AUTHOR, /* for each author: journeys that wait for a revision, or are in a work step */
+enum workflow_run_list {
+    LIST_REVIEWS = 1, /* active workflow runs in a review */
+    LIST_STUCK,       /* active workflow runs that wait for a chair */
+    LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, or are in a work step
+                  */
     LIST_APPLICATIONS, /* for each author: open applications */
-    LIST_OPEN          /* active and returned journeys, by id; read by proposal/underway.c */
+    LIST_OPEN          /* active and returned workflow runs, by id; read by proposal/underway.c */
 };
 
-/* Start a scan of one of the lists except LIST_OPEN, and read its next journey. journey_next
- * returns NOT_FOUND at the end. For LIST_AUTHOR and LIST_APPLICATIONS, `author` is a member number,
- * or 0 for all authors. For other lists it is 0. */
-void journey_scan(struct scan *scan, enum journey_list list, uint32_t author);
-enum conclave_code journey_next(struct kv_transaction *transaction, struct scan *scan,
-                                struct journey *journey) MUST_USE;
+/* Start a scan of one of the lists except LIST_OPEN, and read its next workflow run.
+ * workflow_run_next returns NOT_FOUND at the end. For LIST_AUTHOR and LIST_APPLICATIONS, `author`
+ * is a member number, or 0 for all authors. For other lists it is 0. */
+void workflow_run_scan(struct scan *scan, enum workflow_run_list list, uint32_t author);
+enum conclave_code workflow_run_next(struct kv_transaction *transaction, struct scan *scan,
+                                     struct workflow_run *run) MUST_USE;
 
 #endif

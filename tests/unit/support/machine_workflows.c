@@ -1,5 +1,5 @@
-/* See machine_journeys.h. */
-#include "unit/support/machine_journeys.h"
+/* See machine_workflows.h. */
+#include "unit/support/machine_workflows.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -57,7 +57,7 @@ static void check_state(const char *id, const json_t *proposal, const json_t *st
     }
 }
 
-void machine_check_journeys(struct machine_fixture *fixture)
+void machine_check_workflows(struct machine_fixture *fixture)
 {
     json_t *list = machine_ask(fixture, "proposal.list", "{'limit': 100}");
     size_t i;

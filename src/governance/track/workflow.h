@@ -1,0 +1,68 @@
+/* Moves proposals along their tracks. Other areas call these functions after changes that can end a
+ * step. All of this is part of the state machine, so each step begins and ends exactly once, even
+ * if a leader fails.
+ *
+ * A command or timer moves a proposal by one step at most: the command that begins a step never
+ * ends it.
+ *
+ * All functions return OK if the proposal is on the track `direct`.
+ */
+#ifndef GOVERNANCE_WORKFLOW_H
+#define GOVERNANCE_WORKFLOW_H
+
+#include "governance/state/context.h"
+#include "governance/tally/tally.h"
+
+struct proposal;
+
+/* Refuses a new proposal if its track does not exist, or if the author may not submit proposals on
+ * it. If `track` has no data, checks the track that lists the category. */
+enum conclave_code workflow_check_submit(struct machine_context *context,
+                                         const struct command *command, struct slice category,
+                                         struct slice track) MUST_USE;
+
+/* Begins the workflow run of a new proposal by the member `author`. If `track` is empty, uses the
+ * track that lists the proposal's category, or `direct` if there is none. */
+enum conclave_code workflow_begin(struct machine_context *context, const struct proposal *proposal,
+                                  uint32_t author, struct slice track) MUST_USE;
+
+/* Refuses a new category if the proposal has left the first step of its track, because the category
+ * can change the policy of the vote. `proposal` must be in the store. */
+enum conclave_code workflow_check_category(struct machine_context *context,
+                                           const struct proposal *proposal) MUST_USE;
+
+/* Refuses to transfer an application, because its vote would admit the new author instead of the
+ * applicant. `proposal` must be in the store. */
+enum conclave_code workflow_check_transfer(struct machine_context *context,
+                                           const struct proposal *proposal) MUST_USE;
+
+/* Reports that a proposal has another author. Reviews of it by the new author no longer count.
+ * `author` is the new author's member number. */
+enum conclave_code workflow_transferred(struct machine_context *context, uint32_t proposal,
+                                        uint32_t author) MUST_USE;
+
+/* Report that a proposal was revised or withdrawn, or that a poll about it has ended. The
+ * proposal's record has been written. */
+enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal) MUST_USE;
+enum conclave_code workflow_withdrawn(struct machine_context *context, uint32_t proposal) MUST_USE;
+enum conclave_code workflow_decided(struct machine_context *context, uint32_t proposal,
+                                    enum tally_outcome outcome) MUST_USE;
+
+/* Report that a concern about a proposal is no longer open, or that a task was finished on the
+ * proposal or on a decision about it. `proposal` is its id. */
+enum conclave_code workflow_concern_ended(struct machine_context *context, struct slice proposal)
+    MUST_USE;
+enum conclave_code workflow_task_finished(struct machine_context *context, struct slice proposal)
+    MUST_USE;
+
+/* Reports that a member has commented on a proposal. If the member is its author, and a report on
+ * the work is due, the comment counts as the report. */
+enum conclave_code workflow_commented(struct machine_context *context, struct slice proposal,
+                                      uint32_t author) MUST_USE;
+
+/* Writes the pairs `track` and `step` of a proposal in an answer. */
+#define WORKFLOW_PAIRS 2u
+enum conclave_code workflow_write(struct kv_transaction *transaction,
+                                  const struct proposal *proposal, struct buffer *buffer) MUST_USE;
+
+#endif
