@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "common/base/state_version.h"
 #include "budget/count.h"
 #include "common/codec/writer.h"
@@ -41,7 +41,7 @@ struct node {
 
 static struct node nodes[NODES + 1]; /* index 0 is unused */
 static struct parcel *first_parcel, **last_parcel = &first_parcel;
-static struct api *api; /* the leader's api */
+static struct rpc *rpc; /* the leader's api */
 static struct node *leader, *follower;
 static struct auth_verification *verifications;
 static uint64_t now_ms = 1000;
@@ -81,7 +81,7 @@ static void do_receive(struct node *node, const void *argument)
     const struct parcel *parcel = argument;
     replica_receive(node->replica, parcel->from, slice_of(parcel->bytes, parcel->size));
     if (node == leader) {
-        api_run(api);
+        rpc_run(rpc);
     }
 }
 
@@ -90,7 +90,7 @@ static void do_persisted(struct node *node, const void *argument)
     (void)argument;
     replica_persisted(node->replica, CONCLAVE_OK);
     if (node == leader) {
-        api_run(api);
+        rpc_run(rpc);
     }
 }
 
@@ -99,14 +99,14 @@ static void do_tick(struct node *node, const void *argument)
     (void)argument;
     replica_tick(node->replica);
     if (node == leader) {
-        api_run(api);
+        rpc_run(rpc);
     }
 }
 
 static void do_request(struct node *node, const void *argument)
 {
     (void)node;
-    api_connection_received(api, CONNECTION, *(const struct slice *)argument);
+    rpc_connection_received(rpc, CONNECTION, *(const struct slice *)argument);
 }
 
 static void do_verified(struct node *node, const void *argument)
@@ -116,9 +116,9 @@ static void do_verified(struct node *node, const void *argument)
         struct auth_verification *verification = verifications;
         verifications = verification->next;
         replica_note_signature(node->replica, verification);
-        api_verified(api, verification);
+        rpc_verified(rpc, verification);
     }
-    api_run(api);
+    rpc_run(rpc);
 }
 
 static void do_verified_ahead(struct node *node, const void *argument)
@@ -156,19 +156,19 @@ static void host_persist(void *context, const struct replica_write *write)
 static void host_decided(void *context, uint64_t token, enum conclave_code code, struct slice reply)
 {
     must(context == leader, "an answer at another node");
-    api_decided(api, token, code, reply);
+    rpc_decided(rpc, token, code, reply);
 }
 
 static void host_readable(void *context, uint64_t token, enum conclave_code code)
 {
     must(context == leader, "an answer at another node");
-    api_readable(api, token, code);
+    rpc_readable(rpc, token, code);
 }
 
 static void host_event(void *context, struct slice event)
 {
-    if (context == leader && api != NULL) {
-        api_event(api, event);
+    if (context == leader && rpc != NULL) {
+        rpc_event(rpc, event);
     }
 }
 
@@ -229,7 +229,7 @@ static void api_verify(void *context, struct auth_verification *verification)
     verifications = verification;
 }
 
-static unsigned api_peers(void *context, struct api_peer *peers)
+static unsigned api_peers(void *context, struct rpc_peer *peers)
 {
     (void)context;
     (void)peers;
@@ -388,15 +388,15 @@ static void find_leader(void)
 
 static void open_api(void)
 {
-    static const struct api_host host = {
+    static const struct rpc_host host = {
         .send = api_send, .close = api_hang_up, .verify = api_verify, .peers = api_peers};
-    const struct api_config config = {.replica = leader->replica,
+    const struct rpc_config config = {.replica = leader->replica,
                                       .clock = &clock_of_runs,
                                       .host = &host,
                                       .version = "budget",
-                                      .limits = api_limits_of(RATE_MOST, RATE_MOST, LIMIT_IDLE_MS)};
-    must(api_open(&config, &api) == CONCLAVE_OK, "no api");
-    must(api_connection_opened(api, CONNECTION) == CONCLAVE_OK, "no connection");
+                                      .limits = rpc_limits_of(RATE_MOST, RATE_MOST, LIMIT_IDLE_MS)};
+    must(rpc_open(&config, &rpc) == CONCLAVE_OK, "no api");
+    must(rpc_connection_opened(rpc, CONNECTION) == CONCLAVE_OK, "no connection");
 }
 
 /* --- Requests --- */

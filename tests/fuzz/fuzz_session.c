@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
@@ -20,7 +20,7 @@
 #define UNDER_WAY_MAX 64u
 
 static struct machine_fixture *state;
-static struct api *api;
+static struct rpc *rpc;
 static uint64_t connections;
 
 /* The results of one session. */
@@ -78,17 +78,17 @@ static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
     memset(bytes, 0x55, size);
 }
 
-static unsigned host_peers(void *context, struct api_peer *peers)
+static unsigned host_peers(void *context, struct rpc_peer *peers)
 {
     (void)context;
-    peers[0] = (struct api_peer){.node_id = 2, .connected = true, .error = "", .seen = true};
+    peers[0] = (struct rpc_peer){.node_id = 2, .connected = true, .error = "", .seen = true};
     return 1;
 }
 
-static void host_health(void *context, struct api_health *health)
+static void host_health(void *context, struct rpc_health *health)
 {
     (void)context;
-    *health = (struct api_health){.state = "ok", .http = ""};
+    *health = (struct rpc_health){.state = "ok", .http = ""};
 }
 
 static uint64_t now_ms(void *context)
@@ -97,7 +97,7 @@ static uint64_t now_ms(void *context)
     return state->time_ms;
 }
 
-static const struct api_host host = {.send = host_send,
+static const struct rpc_host host = {.send = host_send,
                                      .close = host_close,
                                      .pause = host_pause,
                                      .unsent = host_unsent,
@@ -192,7 +192,7 @@ static enum conclave_code fake_await_receipt(struct replica *replica, const msgp
     return fake_read(replica, token, timeout_ms);
 }
 
-static const struct api_replica_operations operations = {.status = fake_status,
+static const struct rpc_replica_operations operations = {.status = fake_status,
                                                          .submit = fake_submit,
                                                          .read = fake_read,
                                                          .query = fake_query,
@@ -206,13 +206,13 @@ void fuzz_open(void)
     static uint8_t handle;
     state = fuzz_state();
     buffer_init(&session.output, 64u * LIMIT_FRAME_BYTES);
-    const struct api_config config = {.replica = (struct replica *)(void *)&handle,
+    const struct rpc_config config = {.replica = (struct replica *)(void *)&handle,
                                       .operations = &operations,
                                       .clock = &still,
                                       .host = &host,
                                       .version = "1.2.3",
                                       .limits = {.turn_us = 1000}};
-    enum conclave_code code = api_open(&config, &api);
+    enum conclave_code code = rpc_open(&config, &rpc);
     ASSERT(code == CONCLAVE_OK);
 }
 
@@ -230,18 +230,18 @@ static void settle(void)
     do {
         for (unsigned i = 0; i < session.verification_count; i++) {
             session.verifications[i]->valid = session.verifications[i]->signature[0] % 2 != 0;
-            api_verified(api, session.verifications[i]);
+            rpc_verified(rpc, session.verifications[i]);
         }
         for (unsigned i = 0; i < session.token_count; i++) {
             bool lost = i % 4 == 3;
-            api_decided(api, session.tokens[i], lost ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_OK,
+            rpc_decided(rpc, session.tokens[i], lost ? CONCLAVE_UNKNOWN_OUTCOME : CONCLAVE_OK,
                         lost ? (struct slice){0} : slice_of("\x80", 1));
         }
         for (unsigned i = 0; i < session.read_count; i++) {
-            api_readable(api, session.reads[i], CONCLAVE_OK);
+            rpc_readable(rpc, session.reads[i], CONCLAVE_OK);
         }
         session.verification_count = session.token_count = session.read_count = 0;
-        api_run(api);
+        rpc_run(rpc);
     } while (session.verification_count + session.token_count + session.read_count > 0);
 }
 
@@ -275,18 +275,18 @@ static uint64_t run_session(struct slice stream, const uint8_t *cut_seed)
     buffer_clear(&session.output);
     session.close_asked = session.paused = false;
     connections++;
-    enum conclave_code code = api_connection_opened(api, connections);
+    enum conclave_code code = rpc_connection_opened(rpc, connections);
     ASSERT(code == CONCLAVE_OK);
     while (stream.size > 0) {
         size_t size = cut_seed == NULL ? stream.size : fuzz_cut(&cuts, stream.size);
         uint8_t *piece = fuzz_copy(fuzz_take_bytes(&stream, size));
-        api_connection_received(api, connections, slice_of(piece, size));
+        rpc_connection_received(rpc, connections, slice_of(piece, size));
         free(piece);
         settle();
     }
-    api_connection_closed(api, connections);
-    api_run(api);
-    ASSERT(api_connection_count(api) == 0 && api_requests_under_way(api) == 0);
+    rpc_connection_closed(rpc, connections);
+    rpc_run(rpc);
+    ASSERT(rpc_connection_count(rpc) == 0 && rpc_requests_under_way(rpc) == 0);
     return sum_of_responses();
 }
 

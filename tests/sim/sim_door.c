@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "common/net/frame.h"
 #include "common/net/peers.h"
 #include "sim/sim_disk.h"
@@ -31,8 +31,8 @@ struct sim_door {
     struct disk_shown known[SIM_NODES + 1];
     bool stranger; /* the current connection is a stranger's */
     bool peers_closed;
-    struct api *api;
-    struct api_host host;
+    struct rpc *rpc;
+    struct rpc_host host;
     struct caller callers[CALLERS];
     uint64_t caller_last;
 };
@@ -237,7 +237,7 @@ static enum conclave_code door_read(struct replica *replica, uint64_t token, uin
     return replica_read(replica, SIM_DOOR_TOKENS + token, timeout_ms);
 }
 
-static const struct api_replica_operations operations = {
+static const struct rpc_replica_operations operations = {
     .status = replica_status,
     .submit = door_submit,
     .read = door_read,
@@ -278,7 +278,7 @@ static void host_verify(void *context, struct auth_verification *verification)
     struct sim_door *door = context;
     verification->valid =
         auth_verify(verification->public_key, verification->message, verification->signature);
-    api_verified(door->api, verification);
+    rpc_verified(door->rpc, verification);
 }
 
 static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
@@ -289,7 +289,7 @@ static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
     }
 }
 
-static unsigned host_peers(void *context, struct api_peer *peers)
+static unsigned host_peers(void *context, struct rpc_peer *peers)
 {
     (void)context;
     (void)peers;
@@ -299,36 +299,36 @@ static unsigned host_peers(void *context, struct api_peer *peers)
 static void open_api(struct sim_door *door)
 {
     struct sim_node *node = door->node;
-    door->host = (struct api_host){.context = door,
+    door->host = (struct rpc_host){.context = door,
                                    .send = host_send,
                                    .close = host_close,
                                    .verify = host_verify,
                                    .random_bytes = host_random_bytes,
                                    .peers = host_peers};
-    const struct api_config config = {.replica = node->replica,
+    const struct rpc_config config = {.replica = node->replica,
                                       .operations = &operations,
                                       .clock = &node->clock,
                                       .host = &door->host,
                                       .version = "sim"};
-    enum conclave_code rv = api_open(&config, &door->api);
+    enum conclave_code rv = rpc_open(&config, &door->rpc);
     ASSERT(rv == CONCLAVE_OK);
 }
 
 void sim_door_decided(struct sim_door *door, uint64_t token, enum conclave_code code,
                       struct slice reply)
 {
-    api_decided(door->api, token - SIM_DOOR_TOKENS, code, reply);
+    rpc_decided(door->rpc, token - SIM_DOOR_TOKENS, code, reply);
 }
 
 void sim_door_readable(struct sim_door *door, uint64_t token, enum conclave_code code)
 {
-    api_readable(door->api, token - SIM_DOOR_TOKENS, code);
+    rpc_readable(door->rpc, token - SIM_DOOR_TOKENS, code);
 }
 
 void sim_door_event(struct sim_door *door, struct slice event)
 {
     if (door != NULL) { /* a replica may send while it is being opened */
-        api_event(door->api, event);
+        rpc_event(door->rpc, event);
     }
 }
 
@@ -340,11 +340,11 @@ static void free_caller(struct caller *caller)
 
 void sim_door_run(struct sim_door *door)
 {
-    api_run(door->api);
+    rpc_run(door->rpc);
     for (unsigned i = 0; i < CALLERS; i++) {
         struct caller *caller = &door->callers[i];
         if (caller->id != 0 && caller->closed) {
-            api_connection_closed(door->api, caller->id);
+            rpc_connection_closed(door->rpc, caller->id);
             free_caller(caller);
         }
     }
@@ -358,7 +358,7 @@ uint64_t sim_door_call(struct sim_door *door)
         if (caller->id == 0) {
             *caller = (struct caller){.id = ++door->caller_last};
             buffer_init(&caller->heard, LIMIT_CONNECTION_OUTPUT_BYTES);
-            enum conclave_code rv = api_connection_opened(door->api, caller->id);
+            enum conclave_code rv = rpc_connection_opened(door->rpc, caller->id);
             ASSERT(rv == CONCLAVE_OK);
             return caller->id;
         }
@@ -376,7 +376,7 @@ void sim_door_say(struct sim_door *door, uint64_t id, struct slice bytes)
         size_t size = left < 2 || sim_random_below(&sim->network_random, 2) == 0
                           ? left
                           : 1 + (size_t)sim_random_below(&sim->network_random, left - 1);
-        api_connection_received(door->api, id, slice_of(bytes.data + sent, size));
+        rpc_connection_received(door->rpc, id, slice_of(bytes.data + sent, size));
         sent += size;
     }
 }
@@ -396,7 +396,7 @@ void sim_door_hang_up(struct sim_door *door, uint64_t id)
 {
     struct caller *caller = caller_of(door, id);
     if (caller != NULL) {
-        api_connection_closed(door->api, id);
+        rpc_connection_closed(door->rpc, id);
         free_caller(caller);
     }
 }
@@ -424,7 +424,7 @@ void sim_door_close(struct sim_node *node)
             buffer_close(&door->callers[i].heard);
         }
     }
-    api_close(door->api);
+    rpc_close(door->rpc);
     for (unsigned id = 1; id <= node->sim->node_count; id++) {
         if (door->links[id] != NULL) {
             sim_net_forget(door->links[id]);

@@ -143,7 +143,7 @@ static enum conclave_code fake_await_receipt(struct replica *replica, const msgp
     return fake_read(replica, token, timeout_ms);
 }
 
-const struct api_replica_operations fake_replica_operations = {
+const struct rpc_replica_operations fake_replica_operations = {
     .status = fake_status,
     .submit = fake_submit,
     .read = fake_read,

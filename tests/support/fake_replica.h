@@ -1,6 +1,6 @@
 /* A replica with prepared answers, for tests of the api without consensus or state.
  *
- * Reads and commands are kept until the test answers them by api_readable and api_decided, as a
+ * Reads and commands are kept until the test answers them by rpc_readable and rpc_decided, as a
  * host does. The fake replica allocates with the C library, so that counted allocation failures hit
  * only the code under test.
  */
@@ -50,7 +50,7 @@ struct fake_replica {
     unsigned query_count;
 };
 
-extern const struct api_replica_operations fake_replica_operations;
+extern const struct rpc_replica_operations fake_replica_operations;
 
 /* Allocates a replica, which is too large for the stack. Aborts when memory runs out.
  * fake_replica_close frees it. */

@@ -20,7 +20,7 @@ struct client {
 
 struct clients {
     struct net *net;
-    struct api *api;
+    struct rpc *rpc;
     struct net_listener *listener;
     unsigned count;
     struct client *free;
@@ -103,7 +103,7 @@ static void on_received(void *context, struct net_connection *connection, struct
         net_connection_finish(connection, NET_OK);
         return;
     }
-    api_connection_received(client->clients->api, client->id, bytes);
+    rpc_connection_received(client->clients->rpc, client->id, bytes);
 }
 
 static void on_closed(void *context, struct net_connection *connection, enum net_error error)
@@ -114,7 +114,7 @@ static void on_closed(void *context, struct net_connection *connection, enum net
     LOG_DEBUG("a client's connection ended", FIELD_U64("connection", client->id),
               FIELD_TEXT("why", net_error_text(error)));
     if (!client->turned_away) {
-        api_connection_closed(clients->api, client->id);
+        rpc_connection_closed(clients->rpc, client->id);
     }
     client->connection = NULL;
     client->id += CLIENTS_MOST;
@@ -136,7 +136,7 @@ static void on_accepted(void *context, struct net_connection *connection)
 {
     struct clients *clients = context;
     struct client *client = clients->free;
-    if (clients->closed != NULL || clients->api == NULL || client == NULL) {
+    if (clients->closed != NULL || clients->rpc == NULL || client == NULL) {
         if (client == NULL) {
             tell_turned_away(clients);
         }
@@ -146,7 +146,7 @@ static void on_accepted(void *context, struct net_connection *connection)
     clients->free = client->next_free;
     clients->count++;
     client->connection = connection;
-    client->turned_away = api_connection_opened(clients->api, client->id) != CONCLAVE_OK;
+    client->turned_away = rpc_connection_opened(clients->rpc, client->id) != CONCLAVE_OK;
     const struct net_events events = {client, NULL, on_received, on_closed};
     net_connection_accept(connection, &events);
     if (client->turned_away) {
@@ -170,10 +170,10 @@ enum conclave_code clients_listen(struct clients *clients, const char *address,
     return code;
 }
 
-void clients_serve(struct clients *clients, struct api *api)
+void clients_serve(struct clients *clients, struct rpc *rpc)
 {
-    ASSERT(clients != NULL && api != NULL);
-    clients->api = api;
+    ASSERT(clients != NULL && rpc != NULL);
+    clients->rpc = rpc;
 }
 
 void clients_send(struct clients *clients, uint64_t connection_id, struct slice bytes)

@@ -2,7 +2,7 @@
 #ifndef DAEMON_CLIENTS_H
 #define DAEMON_CLIENTS_H
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "common/net/net.h"
 
 struct clients;
@@ -20,7 +20,7 @@ enum conclave_code clients_open(struct net *net, uint32_t most, struct clients *
  * then. Errors are those of net_listen. */
 enum conclave_code clients_listen(struct clients *clients, const char *address,
                                   bool certificates_required, struct codec_error *error) MUST_USE;
-void clients_serve(struct clients *clients, struct api *api);
+void clients_serve(struct clients *clients, struct rpc *rpc);
 
 /* These functions are the api's host functions send, close and pause. They ignore ids of closed
  * connections. */

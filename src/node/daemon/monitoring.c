@@ -18,9 +18,9 @@ static void fill_view(struct node *node, struct monitoring_view *view)
         .files_lost = node->files_lost,
         .read_known = monitoring->read_known,
         .read_ok_ms = monitoring->read_ok_ms,
-        .connections = api_connection_count(node->api),
+        .connections = rpc_connection_count(node->rpc),
         .connections_limit = node->descriptors.clients,
-        .commands_under_way = api_commands_under_way(node->api),
+        .commands_under_way = rpc_commands_under_way(node->rpc),
         .loop_idle_us = uv_metrics_idle_time(&node->loop) / 1000,
         .wall_ms = clock_wall_ms(&clock_system),
     };
@@ -30,9 +30,9 @@ static void fill_view(struct node *node, struct monitoring_view *view)
         view->ca_ends_ms = tls_context_ca_expires_ms(node->tls);
         view->certificates_refused = node->certificates_refused;
     }
-    view->reads_under_way = api_requests_under_way(node->api) - view->commands_under_way;
+    view->reads_under_way = rpc_requests_under_way(node->rpc) - view->commands_under_way;
     replica_status(node->replica, &view->replica);
-    view->peer_count = node->api_host.peers(node, view->peers);
+    view->peer_count = node->rpc_host.peers(node, view->peers);
 }
 
 static void publish(struct node *node, uint64_t now_ms)
@@ -47,10 +47,10 @@ static void publish(struct node *node, uint64_t now_ms)
 
 void monitoring_serve(struct node *node)
 {
-    ASSERT(node->replica != NULL && node->api != NULL);
+    ASSERT(node->replica != NULL && node->rpc != NULL);
     if (node->probes->http != NULL) {
         monitoring_server_serve(node->probes->http, replica_metrics(node->replica),
-                                api_metrics(node->api));
+                                rpc_metrics(node->rpc));
     }
     publish(node, clock_monotonic_ms(&clock_system));
 }

@@ -41,8 +41,8 @@ static void host_persist(void *context, const struct replica_write *write)
 static void host_decided(void *context, uint64_t token, enum conclave_code code, struct slice reply)
 {
     struct node *node = context;
-    ASSERT(node->api != NULL); /* only the api creates these tokens */
-    api_decided(node->api, token, code, reply);
+    ASSERT(node->rpc != NULL); /* only the api creates these tokens */
+    rpc_decided(node->rpc, token, code, reply);
 }
 
 static void host_readable(void *context, uint64_t token, enum conclave_code code)
@@ -52,15 +52,15 @@ static void host_readable(void *context, uint64_t token, enum conclave_code code
         monitoring_readable(node, code);
         return;
     }
-    ASSERT(node->api != NULL);
-    api_readable(node->api, token, code);
+    ASSERT(node->rpc != NULL);
+    rpc_readable(node->rpc, token, code);
 }
 
 static void host_event(void *context, struct slice event)
 {
     struct node *node = context;
-    if (node->api != NULL) { /* no watchers exist while the replica opens */
-        api_event(node->api, event);
+    if (node->rpc != NULL) { /* no watchers exist while the replica opens */
+        rpc_event(node->rpc, event);
     }
 }
 
@@ -170,14 +170,14 @@ static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
     randombytes_buf(bytes, size);
 }
 
-static unsigned host_peers(void *context, struct api_peer *peers)
+static unsigned host_peers(void *context, struct rpc_peer *peers)
 {
     struct node *node = context;
     struct peers_status status[LIMIT_NODES];
     unsigned count = peers_status(node->peers, status);
     uint64_t now_ms = clock_monotonic_ms(&clock_system);
     for (unsigned i = 0; i < count; i++) {
-        peers[i] = (struct api_peer){
+        peers[i] = (struct rpc_peer){
             .node_id = status[i].node_id,
             .connected = status[i].connected,
             .error = net_error_text(status[i].error),
@@ -188,7 +188,7 @@ static unsigned host_peers(void *context, struct api_peer *peers)
                                     : 0,
         };
         if (replica_peer_repairs(node->replica, status[i].node_id)) {
-            peers[i].error = API_PEER_LOG_LOST;
+            peers[i].error = RPC_PEER_LOG_LOST;
             peers[i].reason = "its log was lost: it returns automatically once a majority of the "
                               "voters has removed it from the configuration";
         }
@@ -196,9 +196,9 @@ static unsigned host_peers(void *context, struct api_peer *peers)
     return count;
 }
 
-_Static_assert(API_WHY_BYTES >= HEALTH_WHY_BYTES, "room for the reason");
+_Static_assert(RPC_WHY_BYTES >= HEALTH_WHY_BYTES, "room for the reason");
 
-static void host_health(void *context, struct api_health *health)
+static void host_health(void *context, struct rpc_health *health)
 {
     struct node *node = context;
     struct health_report report;
@@ -233,16 +233,16 @@ static void set_timer(struct node *node)
     uint64_t now_ms = clock_monotonic_ms(&clock_system);
     uint64_t deadline_ms = replica_deadline_ms(node->replica);
     uint64_t monitoring_ms = monitoring_deadline_ms(node);
-    uint64_t api_ms = api_deadline_ms(node->api);
+    uint64_t rpc_ms = rpc_deadline_ms(node->rpc);
     deadline_ms = monitoring_ms < deadline_ms ? monitoring_ms : deadline_ms;
-    deadline_ms = api_ms < deadline_ms ? api_ms : deadline_ms;
+    deadline_ms = rpc_ms < deadline_ms ? rpc_ms : deadline_ms;
     if (node->phase > NODE_PHASE_RUNNING && node->phase_deadline_ms < deadline_ms) {
         deadline_ms = node->phase_deadline_ms;
     }
     /* The loop's clock stands still during an iteration. A delay of 0 would make the loop spin, so
      * wait at least 1 ms. */
     uint64_t delay_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 1;
-    if (api_has_work(node->api)) {
+    if (rpc_has_work(node->rpc)) {
         delay_ms = 0; /* requests that gave way to other clients continue at once */
     }
     int rv = uv_timer_start(&node->timer, on_timer, delay_ms, 0);
@@ -254,7 +254,7 @@ static void set_timer(struct node *node)
 static void node_iterate(void *context)
 {
     struct node *node = context;
-    if (node->api == NULL || node->phase >= NODE_PHASE_CLOSING) {
+    if (node->rpc == NULL || node->phase >= NODE_PHASE_CLOSING) {
         return;
     }
     node_check_refused(node);
@@ -379,7 +379,7 @@ static enum conclave_code open_replica(struct node *node)
         (struct log_reader){.loop = &node->loop, .done = on_gathered, .context = node};
     node->disk_space = (struct disk_space){
         .loop = &node->loop, .directory = settings_text(&node->config->settings, SETTING_DATA_DIR)};
-    node->api_host = (struct api_host){
+    node->rpc_host = (struct rpc_host){
         .context = node,
         .send = host_client_send,
         .close = host_client_close,
@@ -410,19 +410,19 @@ static enum conclave_code open_replica(struct node *node)
     };
     code = replica_open(&replica_config, &node->replica);
     if (code == CONCLAVE_OK) {
-        struct api_limits limits = api_limits_of(node->config->connection_rate,
+        struct rpc_limits limits = rpc_limits_of(node->config->connection_rate,
                                                  node->config->member_rate, node->config->idle_ms);
-        limits.disk = api_disk_share(node->config->member_mib);
+        limits.disk = rpc_disk_share(node->config->member_mib);
         limits.connections = node->descriptors.clients;
-        const struct api_config api_config = {
+        const struct rpc_config rpc_config = {
             .replica = node->replica,
             .clock = &clock_system,
-            .host = &node->api_host,
+            .host = &node->rpc_host,
             .version = CONCLAVE_VERSION,
             .data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR),
             .limits = limits,
         };
-        code = api_open(&api_config, &node->api);
+        code = rpc_open(&rpc_config, &node->rpc);
     }
     if (code == CONCLAVE_BAD_VERSION) {
         settings_error_set(
@@ -523,7 +523,7 @@ static enum conclave_code node_open(struct node *node)
         signals_yield(&node->signals, &node->loop, on_signal, node);
         node->signals_open = true;
         monitoring_serve(node);
-        clients_serve(node->clients, node->api);
+        clients_serve(node->clients, node->rpc);
         peers_start(node->peers);
         set_timer(node);
         loop_time_open(&node->loop_time, &node->loop, &node->probes->instruments.late_turns);
@@ -558,7 +558,7 @@ static void close_parts(struct node *node)
     if (node->signing_store_open) {
         signing_store_close(&node->signing_store);
     }
-    api_close(node->api);
+    rpc_close(node->rpc);
     if (node->clients != NULL) {
         clients_close(node->clients);
     }

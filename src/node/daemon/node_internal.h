@@ -6,7 +6,7 @@
 #include <sys/types.h>
 #include <uv.h>
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "node/daemon/certificates.h"
 #include "node/daemon/checked_file.h"
 #include "node/daemon/clients.h"
@@ -79,9 +79,9 @@ struct node {
     bool files_lost;           /* one of them was deleted or replaced */
     uint64_t files_checked_ms; /* event-loop time */
     struct replica_host replica_host;
-    struct api_host api_host;
+    struct rpc_host rpc_host;
     struct replica *replica;
-    struct api *api;
+    struct rpc *rpc;
     struct monitoring monitoring;
     struct loop_time loop_time;
     uv_timer_t timer; /* deadline of the replica or of the shutdown phase */
@@ -117,7 +117,7 @@ void node_keep_logs(struct node *node);
 /* In node_signatures.c. Opens the verifiers, and reads the file `checked`. Errors: NO_MEMORY. */
 enum conclave_code node_open_signatures(struct node *node) MUST_USE;
 
-/* The functions `verify` of api_host and replica_host. */
+/* The functions `verify` of rpc_host and replica_host. */
 void node_verify_for_api(void *context, struct auth_verification *verification);
 void node_verify_for_replica(void *context, struct auth_verification *verification);
 
@@ -159,8 +159,8 @@ enum conclave_code node_open_scrub(struct node *node) MUST_USE;
  * which sets `ended`. Otherwise returns the exit status. */
 enum node_status node_open_storage(struct node *node, bool *ended) MUST_USE;
 
-/* Fills in the security part of the `status` answer (api_host). */
-void node_security(void *context, struct api_security *security);
+/* Fills in the security part of the `status` answer (rpc_host). */
+void node_security(void *context, struct rpc_security *security);
 
 /* Begins the shutdown, after the first SIGTERM. */
 void node_stop(struct node *node);

@@ -170,10 +170,10 @@ void node_keep_logs(struct node *node)
     }
 }
 
-void node_security(void *context, struct api_security *security)
+void node_security(void *context, struct rpc_security *security)
 {
     const struct node *node = context;
-    *security = (struct api_security){.encrypted = node->tls != NULL,
+    *security = (struct rpc_security){.encrypted = node->tls != NULL,
                                       .refusal = peers_refusal(node->peers)};
     if (node->tls != NULL) {
         security->certificate_ends_ms = tls_context_certificate(node->tls)->ends_ms;

@@ -8,7 +8,7 @@ static void on_verified_for_api(void *context, struct auth_verification *verific
 {
     struct node *node = context;
     replica_note_signature(node->replica, verification);
-    api_verified(node->api, verification);
+    rpc_verified(node->rpc, verification);
 }
 
 static void on_verified_for_replica(void *context, struct auth_verification *verification)
@@ -47,10 +47,10 @@ static void run_replica_verifier(struct node *node)
 
 void node_run_signatures(struct node *node)
 {
-    api_run(node->api);
+    rpc_run(node->rpc);
     while (verifier_run(node->verifier)) {
         /* Continue the request in this iteration, perhaps up to its next signature. */
-        api_run(node->api);
+        rpc_run(node->rpc);
     }
     run_replica_verifier(node);
     replica_end_iteration(node->replica);

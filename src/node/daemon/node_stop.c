@@ -16,7 +16,7 @@ void node_stop(struct node *node)
     ASSERT(node->phase == NODE_PHASE_RUNNING);
     node->logs_due = true;
     clients_stop_listening(node->clients);
-    api_stop(node->api);
+    rpc_stop(node->rpc);
     replica_transfer(node->replica);
     set_phase(node, NODE_PHASE_HANDING_OVER, 2ull * node->config->election_ms);
 }
@@ -38,11 +38,11 @@ void node_stop_update(struct node *node)
         late = false;
     }
     if (node->phase == NODE_PHASE_DRAINING &&
-        (late || (api_requests_under_way(node->api) == 0 && !log_writer_busy(node->writer) &&
+        (late || (rpc_requests_under_way(node->rpc) == 0 && !log_writer_busy(node->writer) &&
                   !verifier_busy(node->verifier)))) {
         if (late) {
             LOG_WARN("requests were left without an answer",
-                     FIELD_U64("count", api_requests_under_way(node->api)));
+                     FIELD_U64("count", rpc_requests_under_way(node->rpc)));
         }
         node_close(node);
     }

@@ -1,7 +1,7 @@
 /* Defines the settings of conclaved. */
 #include "node/daemon/settings.h"
 
-#include "node/rpc/api.h"
+#include "node/rpc/rpc.h"
 #include "common/base/rate.h"
 #include "common/net/address.h"
 
@@ -71,7 +71,7 @@ const struct setting_info settings_table[SETTING_COUNT] = {
                              .help = "commands a second by one member, except chairs; 0: no limit"},
     [SETTING_MEMBER_MIB] =
         {"limits", "member_mib", "CONCLAVE_MEMBER_MIB", "member-mib", SETTING_NUMBER,
-         .max = API_DISK_MIB_MOST, .standard = "64", .value_name = "MIB",
+         .max = RPC_DISK_MIB_MOST, .standard = "64", .value_name = "MIB",
          .help = "disk space a day for the commands of one member, except chairs; 0: no limit"},
     [SETTING_IDLE_S] =
         {"limits", "idle_s", "CONCLAVE_IDLE_S", "idle-s", SETTING_NUMBER, .max = 86400,

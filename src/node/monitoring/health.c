@@ -205,8 +205,8 @@ static void check_peers(const struct monitoring_view *view, struct health_report
     size_t size = 0;
     unsigned connected = 0;
     for (unsigned i = 0; i < view->peer_count && size < sizeof down; i++) {
-        const struct api_peer *peer = &view->peers[i];
-        bool repairs = strcmp(peer->error, API_PEER_LOG_LOST) == 0;
+        const struct rpc_peer *peer = &view->peers[i];
+        bool repairs = strcmp(peer->error, RPC_PEER_LOG_LOST) == 0;
         connected += peer->connected;
         if (!peer->connected || repairs) {
             size += (size_t)snprintf(down + size, sizeof down - size, "%snode %" PRIu64 " (%s)",

@@ -55,7 +55,7 @@ struct monitoring_server {
      * guards the stores in `config`. Lock it before `lock`. */
     pthread_mutex_t answering;
     const struct replica_metrics *replica;
-    const struct api_metrics *api;
+    const struct rpc_metrics *rpc;
 
     pthread_mutex_t lock; /* guards the fields below */
     struct monitoring_view view;
@@ -126,7 +126,7 @@ static void take_view(struct monitoring_server *http, struct monitoring_view *vi
     unlock(&http->lock);
     view->walked_percent = tree_walk_percent();
     *source = (struct metrics_source){
-        .config = &http->config, .view = view, .replica = http->replica, .api = http->api};
+        .config = &http->config, .view = view, .replica = http->replica, .rpc = http->rpc};
     source->now_ms = now_ms_of(http);
 }
 
@@ -138,7 +138,7 @@ static void answer_metrics(struct monitoring_server *http, bool openmetrics)
     take_view(http, &view, &source);
     process_read(http->config.data_dir, &process);
     source.process = &process;
-    source.overview = source.api == NULL ? NULL : read_overview(http);
+    source.overview = source.rpc == NULL ? NULL : read_overview(http);
     struct exposition exposition = {.text = &http->answer, .openmetrics = openmetrics};
     metrics_write(&exposition, &source);
 }
@@ -488,12 +488,12 @@ void monitoring_server_show_stores(struct monitoring_server *http, struct log *l
 }
 
 void monitoring_server_serve(struct monitoring_server *http, const struct replica_metrics *replica,
-                             const struct api_metrics *api)
+                             const struct rpc_metrics *rpc)
 {
-    ASSERT(http != NULL && replica != NULL && api != NULL);
+    ASSERT(http != NULL && replica != NULL && rpc != NULL);
     lock(&http->answering);
     http->replica = replica;
-    http->api = api;
+    http->rpc = rpc;
     unlock(&http->answering);
 }
 
@@ -504,7 +504,7 @@ void monitoring_server_withdraw(struct monitoring_server *http)
     http->config.log = NULL;
     http->config.kv = NULL;
     http->replica = NULL;
-    http->api = NULL;
+    http->rpc = NULL;
     http->overview_known = false;
     unlock(&http->answering);
 }

@@ -18,8 +18,8 @@
 
 #include <sys/socket.h>
 
-#include "node/rpc/api.h"
-#include "node/rpc/api_metrics.h"
+#include "node/rpc/rpc.h"
+#include "node/rpc/rpc_metrics.h"
 #include "node/consensus/replica_metrics.h"
 #include "common/kv/kv.h"
 #include "node/log/log.h"
@@ -54,7 +54,7 @@ struct monitoring_view {
     bool files_lost;         /* a data file was deleted or replaced under the running node */
     char why[128]; /* MONITORING_LOST: reason for waiting; MONITORING_STARTING: current step */
     unsigned walked_percent; /* MONITORING_STARTING: progress of reading a file; 0: unknown */
-    struct api_peer peers[LIMIT_NODES];
+    struct rpc_peer peers[LIMIT_NODES];
     unsigned peer_count;
     uint64_t connections, connections_limit, commands_under_way, reads_under_way;
     bool read_known;       /* a test read (linearizable) was answered at least once */
@@ -92,7 +92,7 @@ void monitoring_server_show_stores(struct monitoring_server *http, struct log *l
 
 /* Publishes the metrics of the replica and the api from now on. */
 void monitoring_server_serve(struct monitoring_server *http, const struct replica_metrics *replica,
-                             const struct api_metrics *api);
+                             const struct rpc_metrics *rpc);
 
 /* Stops reading the stores, the replica and the api, so that they can be closed. Waits for the
  * request that is being answered. */

@@ -228,41 +228,41 @@ static void write_replica(struct exposition *to, const struct replica_metrics *r
 static void write_outcomes(struct exposition *to, const char *name, const char *help,
                            const struct metric_counter *counters)
 {
-    static const char *const outcomes[API_OUTCOMES] = {"answered", "refused", "failed", "unknown"};
+    static const char *const outcomes[RPC_OUTCOMES] = {"answered", "refused", "failed", "unknown"};
     char text[LABEL_BYTES];
     exposition_family(to, name, EXPOSITION_COUNTER, help);
-    for (int i = 0; i < API_OUTCOMES; i++) {
+    for (int i = 0; i < RPC_OUTCOMES; i++) {
         exposition_counter(to, label(text, "outcome", outcomes[i]), metric_value(&counters[i]));
     }
 }
 
-static void write_api(struct exposition *to, const struct api_metrics *api)
+static void write_api(struct exposition *to, const struct rpc_metrics *rpc)
 {
-    static const char *const kinds[API_KINDS] = {"command", "read", "local"};
-    static const char *const stages[API_STAGES] = {"author", "verify", "decide", "read"};
+    static const char *const kinds[RPC_KINDS] = {"command", "read", "local"};
+    static const char *const stages[RPC_STAGES] = {"author", "verify", "decide", "read"};
     char text[LABEL_BYTES];
     write_outcomes(
         to, "conclave_requests",
         "Requests of clients by outcome. Failures are caused by the node or the cluster.",
-        api->requests);
-    write_outcomes(to, "conclave_ballots", "Ballots sent to this node, by outcome.", api->ballots);
+        rpc->requests);
+    write_outcomes(to, "conclave_ballots", "Ballots sent to this node, by outcome.", rpc->ballots);
     exposition_family(to, "conclave_refusals", EXPOSITION_COUNTER,
                       "Refused and failed requests, by error code.");
     for (int code = CONCLAVE_OK + 1; code < CONCLAVE_CODE_COUNT; code++) {
         exposition_counter(to, label(text, "code", conclave_code_name((enum conclave_code)code)),
-                           metric_value(&api->codes[code]));
+                           metric_value(&rpc->codes[code]));
     }
     exposition_family(to, "conclave_request_duration_seconds", EXPOSITION_HISTOGRAM,
                       "Time from the complete request to its answer.");
-    for (int i = 0; i < API_KINDS; i++) {
-        exposition_histogram(to, label(text, "kind", kinds[i]), &api->request_us[i]);
+    for (int i = 0; i < RPC_KINDS; i++) {
+        exposition_histogram(to, label(text, "kind", kinds[i]), &rpc->request_us[i]);
     }
     exposition_family(
         to, "conclave_request_stage_duration_seconds", EXPOSITION_HISTOGRAM,
         "Time that requests waited: for the lookup of an author, the check of a signature, the "
         "decision of a command, or the confirmation of a linearizable read.");
-    for (int i = 0; i < API_STAGES; i++) {
-        exposition_histogram(to, label(text, "stage", stages[i]), &api->stage_us[i]);
+    for (int i = 0; i < RPC_STAGES; i++) {
+        exposition_histogram(to, label(text, "stage", stages[i]), &rpc->stage_us[i]);
     }
 }
 
@@ -390,8 +390,8 @@ void metrics_write(struct exposition *exposition, const struct metrics_source *s
     if (source->replica != NULL) {
         write_replica(exposition, source->replica);
     }
-    if (source->api != NULL) {
-        write_api(exposition, source->api);
+    if (source->rpc != NULL) {
+        write_api(exposition, source->rpc);
         write_queues(exposition, source->view);
     }
     if (source->overview != NULL) {

@@ -8,41 +8,41 @@
 
 #define ACCESS_REMEMBERED_MS 1000u
 
-static bool is_fresh(const struct api *api, uint64_t generation, uint64_t checked_ms)
+static bool is_fresh(const struct rpc *rpc, uint64_t generation, uint64_t checked_ms)
 {
-    uint64_t now_ms = api_now_ms(api);
-    return generation == api->access_generation && now_ms - checked_ms < ACCESS_REMEMBERED_MS;
+    uint64_t now_ms = rpc_now_ms(rpc);
+    return generation == rpc->access_generation && now_ms - checked_ms < ACCESS_REMEMBERED_MS;
 }
 
-bool access_reads_public(struct api *api, enum conclave_code *code)
+bool access_reads_public(struct rpc *rpc, enum conclave_code *code)
 {
-    ASSERT(api != NULL && code != NULL);
+    ASSERT(rpc != NULL && code != NULL);
     *code = CONCLAVE_OK;
-    if (!is_fresh(api, api->reads_generation, api->reads_checked_ms)) {
-        *code = api->operations->reads_public(api->replica, &api->reads_public);
+    if (!is_fresh(rpc, rpc->reads_generation, rpc->reads_checked_ms)) {
+        *code = rpc->operations->reads_public(rpc->replica, &rpc->reads_public);
         /* Before genesis is applied there is nothing to protect. */
         if (*code == CONCLAVE_NOT_FOUND) {
             *code = CONCLAVE_OK;
-            api->reads_public = true;
+            rpc->reads_public = true;
         }
         if (*code != CONCLAVE_OK) {
             return false;
         }
-        api->reads_generation = api->access_generation;
-        api->reads_checked_ms = api_now_ms(api);
+        rpc->reads_generation = rpc->access_generation;
+        rpc->reads_checked_ms = rpc_now_ms(rpc);
     }
-    return api->reads_public;
+    return rpc->reads_public;
 }
 
-static void remember(struct api *api, struct api_connection *connection, role_set roles)
+static void remember(struct rpc *rpc, struct rpc_connection *connection, role_set roles)
 {
     connection->roles = roles;
     connection->roles_known = true;
-    connection->roles_generation = api->access_generation;
-    connection->roles_checked_ms = api_now_ms(api);
+    connection->roles_generation = rpc->access_generation;
+    connection->roles_checked_ms = rpc_now_ms(rpc);
 }
 
-void access_grant(struct api_connection *connection, struct slice member,
+void access_grant(struct rpc_connection *connection, struct slice member,
                   const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     ASSERT(connection != NULL && key != NULL);
@@ -67,7 +67,7 @@ static bool has_in_force(const struct machine_author *author,
 
 /* Returns the current roles of the session. Ends the session of a member who may no longer have
  * one. */
-static enum conclave_code roles_of(struct api *api, struct api_connection *connection,
+static enum conclave_code roles_of(struct rpc *rpc, struct rpc_connection *connection,
                                    role_set *roles)
 {
     *roles = ROLE_SET(ROLE_NOBODY);
@@ -75,10 +75,10 @@ static enum conclave_code roles_of(struct api *api, struct api_connection *conne
         return CONCLAVE_OK;
     }
     if (!connection->roles_known ||
-        !is_fresh(api, connection->roles_generation, connection->roles_checked_ms)) {
+        !is_fresh(rpc, connection->roles_generation, connection->roles_checked_ms)) {
         struct machine_author author;
-        enum conclave_code rv = api->operations->author(
-            api->replica, slice_of(connection->member, connection->member_size), &author);
+        enum conclave_code rv = rpc->operations->author(
+            rpc->replica, slice_of(connection->member, connection->member_size), &author);
         if (rv != CONCLAVE_OK && rv != CONCLAVE_UNKNOWN_AUTHOR) {
             return rv;
         }
@@ -88,37 +88,37 @@ static enum conclave_code roles_of(struct api *api, struct api_connection *conne
             connection->member_size = 0;
             return CONCLAVE_OK;
         }
-        remember(api, connection, author.roles);
+        remember(rpc, connection, author.roles);
     }
     *roles = connection->roles;
     return CONCLAVE_OK;
 }
 
-bool access_knows_members(struct api *api, struct api_connection *connection)
+bool access_knows_members(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
+    ASSERT(rpc != NULL && connection != NULL);
     enum conclave_code rv;
     role_set roles;
-    bool reads_public = access_reads_public(api, &rv);
-    return reads_public || (rv == CONCLAVE_OK && roles_of(api, connection, &roles) == CONCLAVE_OK &&
+    bool reads_public = access_reads_public(rpc, &rv);
+    return reads_public || (rv == CONCLAVE_OK && roles_of(rpc, connection, &roles) == CONCLAVE_OK &&
                             (roles & ROLES_OF_SESSIONS) != 0);
 }
 
 /* Returns the role rule of a method. Caches the last one, because clients often repeat a method. */
-static const struct role_rule *rule_of(struct api *api, const struct api_method *method)
+static const struct role_rule *rule_of(struct rpc *rpc, const struct rpc_method *method)
 {
-    if (api->ruled_method != method) {
-        api->ruled_method = method;
+    if (rpc->ruled_method != method) {
+        rpc->ruled_method = method;
         const struct schema_query *schema = schema_find_query(slice_of_text(method->name));
-        api->rule = schema == NULL ? NULL : &schema->rule;
+        rpc->rule = schema == NULL ? NULL : &schema->rule;
     }
-    return api->rule;
+    return rpc->rule;
 }
 
-static enum conclave_code decide(struct api *api, struct api_connection *connection,
-                                 const struct api_method *method, bool *allowed)
+static enum conclave_code decide(struct rpc *rpc, struct rpc_connection *connection,
+                                 const struct rpc_method *method, bool *allowed)
 {
-    const struct role_rule *rule = rule_of(api, method);
+    const struct role_rule *rule = rule_of(rpc, method);
     *allowed = false;
     if (rule == NULL) {
         return CONCLAVE_OK;
@@ -129,19 +129,19 @@ static enum conclave_code decide(struct api *api, struct api_connection *connect
     }
     role_set roles = ROLE_SET(ROLE_NOBODY);
     enum conclave_code rv;
-    bool reads_public = access_reads_public(api, &rv);
+    bool reads_public = access_reads_public(rpc, &rv);
     if (rv == CONCLAVE_OK) {
-        rv = roles_of(api, connection, &roles);
+        rv = roles_of(rpc, connection, &roles);
     }
     *allowed = rv == CONCLAVE_OK && role_allows(rule, roles, reads_public);
     return rv;
 }
 
-bool access_check(struct api_request *request)
+bool access_check(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL && request->method != NULL);
     bool allowed;
-    enum conclave_code rv = decide(request->api, request->connection, request->method, &allowed);
+    enum conclave_code rv = decide(request->rpc, request->connection, request->method, &allowed);
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, "");
     } else if (!allowed) {
@@ -155,7 +155,7 @@ bool access_check(struct api_request *request)
     return allowed;
 }
 
-void access_event(struct api *api, struct slice event)
+void access_event(struct rpc *rpc, struct slice event)
 {
     static const struct {
         const char *type;
@@ -176,7 +176,7 @@ void access_event(struct api *api, struct slice event)
              "leader.changed"),
 #undef TYPE
     };
-    ASSERT(api != NULL && event.size > 0);
+    ASSERT(rpc != NULL && event.size > 0);
     /* An event begins with its type. Only the listed types are known not to affect access. */
     for (size_t i = 0; i < sizeof harmless / sizeof harmless[0]; i++) {
         if (event.size > harmless[i].size &&
@@ -184,24 +184,24 @@ void access_event(struct api *api, struct slice event)
             return;
         }
     }
-    api->access_generation++;
+    rpc->access_generation++;
 }
 
-void access_check_watchers(struct api *api)
+void access_check_watchers(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    if (api->watchers_generation == api->access_generation) {
+    ASSERT(rpc != NULL);
+    if (rpc->watchers_generation == rpc->access_generation) {
         return;
     }
-    api->watchers_generation = api->access_generation;
-    static const struct api_method watch = {.name = "watch"};
-    struct api_connection *watcher = api->watchers;
+    rpc->watchers_generation = rpc->access_generation;
+    static const struct rpc_method watch = {.name = "watch"};
+    struct rpc_connection *watcher = rpc->watchers;
     while (watcher != NULL) {
-        struct api_connection *next = watcher->watch_next;
+        struct rpc_connection *next = watcher->watch_next;
         bool allowed;
         /* If the check fails, disconnect the watcher. It reconnects, and then gets the error. */
-        if (decide(api, watcher, &watch, &allowed) != CONCLAVE_OK || !allowed) {
-            session_end(api, watcher);
+        if (decide(rpc, watcher, &watch, &allowed) != CONCLAVE_OK || !allowed) {
+            session_end(rpc, watcher);
         }
         watcher = next;
     }

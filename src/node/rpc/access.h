@@ -6,31 +6,31 @@
  * Answers from the state are cached for at most a second, and until an event reports a change of
  * members or of the cluster.
  */
-#ifndef API_ACCESS_H
-#define API_ACCESS_H
+#ifndef RPC_ACCESS_H
+#define RPC_ACCESS_H
 
 #include "node/rpc/state.h"
 
 /* Checks whether the session may use the request's method. If not, refuses and frees the request,
  * and returns false. */
-bool access_check(struct api_request *request) MUST_USE;
+bool access_check(struct rpc_request *request) MUST_USE;
 
 /* Binds the session to a member and to the key that proved it. */
-void access_grant(struct api_connection *connection, struct slice member,
+void access_grant(struct rpc_connection *connection, struct slice member,
                   const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
 /* Returns true if reads are public. Returns false also if the state cannot be read, with the reason
  * in `code`. */
-bool access_reads_public(struct api *api, enum conclave_code *code);
+bool access_reads_public(struct rpc *rpc, enum conclave_code *code);
 
 /* Returns true if the connection may learn who is a member. If reads are restricted to members,
  * only their sessions may, and nobody while the state cannot be read. */
-bool access_knows_members(struct api *api, struct api_connection *connection);
+bool access_knows_members(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Invalidates cached answers if the event, a packed map, may affect access. */
-void access_event(struct api *api, struct slice event);
+void access_event(struct rpc *rpc, struct slice event);
 
 /* Closes the connections of watchers that may no longer watch. */
-void access_check_watchers(struct api *api);
+void access_check_watchers(struct rpc *rpc);
 
 #endif

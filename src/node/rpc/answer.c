@@ -36,24 +36,24 @@ void answer_error_set(struct answer_error *error, enum conclave_code code, const
     }
 }
 
-static void count_code(struct api *api, enum conclave_code code)
+static void count_code(struct rpc *rpc, enum conclave_code code)
 {
-    metric_add(&api->metrics.requests[api_outcome(code)], 1);
+    metric_add(&rpc->metrics.requests[rpc_outcome(code)], 1);
     if (code != CONCLAVE_OK) {
-        metric_add(&api->metrics.codes[code], 1);
+        metric_add(&rpc->metrics.codes[code], 1);
     }
 }
 
 /* Counts an answered request, even if its connection is already closed. */
-static void count_request(struct api_request *request, enum conclave_code code)
+static void count_request(struct rpc_request *request, enum conclave_code code)
 {
-    struct api *api = request->api;
-    enum api_kind kind = request->token == 0   ? API_KIND_LOCAL
-                         : request->is_command ? API_KIND_COMMAND
-                                               : API_KIND_READ;
-    count_code(api, code);
-    metric_add(&api->metrics.ballots[api_outcome(code)], request->is_ballot);
-    metric_observe(&api->metrics.request_us[kind], api_now_us(api) - request->opened_us);
+    struct rpc *rpc = request->rpc;
+    enum rpc_kind kind = request->token == 0   ? RPC_KIND_LOCAL
+                         : request->is_command ? RPC_KIND_COMMAND
+                                               : RPC_KIND_READ;
+    count_code(rpc, code);
+    metric_add(&rpc->metrics.ballots[rpc_outcome(code)], request->is_ballot);
+    metric_observe(&rpc->metrics.request_us[kind], rpc_now_us(rpc) - request->opened_us);
 }
 
 static struct answer_detail *add_detail(struct answer_error *error, const char *name)
@@ -107,14 +107,14 @@ static void write_detail(struct buffer *buffer, const struct answer_detail *deta
 }
 
 /* Sends [1, msgid, [code, message, details], nil]. */
-static void send_refusal(struct api *api, struct api_connection *connection, uint32_t message_id,
+static void send_refusal(struct rpc *rpc, struct rpc_connection *connection, uint32_t message_id,
                          const struct answer_error *error)
 {
-    ASSERT(api != NULL && connection != NULL && error != NULL);
+    ASSERT(rpc != NULL && connection != NULL && error != NULL);
     if (connection->closing) {
         return;
     }
-    struct buffer *buffer = &api->refusal;
+    struct buffer *buffer = &rpc->refusal;
     buffer_clear(buffer);
     codec_write_array(buffer, 4);
     codec_write_u64(buffer, ANSWER_TYPE_RESPONSE);
@@ -128,27 +128,27 @@ static void send_refusal(struct api *api, struct api_connection *connection, uin
     }
     codec_write_nil(buffer);
     ASSERT(buffer->status == CONCLAVE_OK); /* the buffer has space for the largest error */
-    api->host->send(api->host->context, connection->id, buffer_slice(buffer));
+    rpc->host->send(rpc->host->context, connection->id, buffer_slice(buffer));
 }
 
-void answer_refusal(struct api *api, struct api_connection *connection, uint32_t message_id,
+void answer_refusal(struct rpc *rpc, struct rpc_connection *connection, uint32_t message_id,
                     const struct answer_error *error)
 {
-    count_code(api, error->code);
-    send_refusal(api, connection, message_id, error);
+    count_code(rpc, error->code);
+    send_refusal(rpc, connection, message_id, error);
 }
 
-void answer_refuse(struct api_request *request, const struct answer_error *error)
+void answer_refuse(struct rpc_request *request, const struct answer_error *error)
 {
     ASSERT(request != NULL);
     count_request(request, error->code);
     if (request->connection != NULL) {
-        send_refusal(request->api, request->connection, request->message_id, error);
+        send_refusal(request->rpc, request->connection, request->message_id, error);
     }
     request_close(request);
 }
 
-void answer_refuse_code(struct api_request *request, enum conclave_code code, const char *text)
+void answer_refuse_code(struct rpc_request *request, enum conclave_code code, const char *text)
 {
     ASSERT(text != NULL);
     struct answer_error error;
@@ -156,10 +156,10 @@ void answer_refuse_code(struct api_request *request, enum conclave_code code, co
     answer_refuse(request, &error);
 }
 
-struct buffer *answer_start(struct api_request *request)
+struct buffer *answer_start(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL);
-    struct buffer *buffer = &request->api->answer;
+    struct buffer *buffer = &request->rpc->answer;
     buffer_clear(buffer);
     codec_write_array(buffer, 4);
     codec_write_u64(buffer, ANSWER_TYPE_RESPONSE);
@@ -168,16 +168,16 @@ struct buffer *answer_start(struct api_request *request)
     return buffer;
 }
 
-void answer_finish(struct api_request *request)
+void answer_finish(struct rpc_request *request)
 {
     answer_finish_decided(request, CONCLAVE_OK);
 }
 
-void answer_finish_decided(struct api_request *request, enum conclave_code decided)
+void answer_finish_decided(struct rpc_request *request, enum conclave_code decided)
 {
     ASSERT(request != NULL && request->connection != NULL);
-    struct api *api = request->api;
-    if (api->answer.status == CONCLAVE_TOO_LARGE) {
+    struct rpc *rpc = request->rpc;
+    if (rpc->answer.status == CONCLAVE_TOO_LARGE) {
         struct answer_error error;
         answer_error_set(&error, CONCLAVE_TOO_LARGE,
                          "the answer would have more than %u bytes: ask for less with `limit`",
@@ -186,14 +186,14 @@ void answer_finish_decided(struct api_request *request, enum conclave_code decid
         answer_refuse(request, &error);
         return;
     }
-    if (api->answer.status != CONCLAVE_OK) {
-        answer_refuse_code(request, api->answer.status,
+    if (rpc->answer.status != CONCLAVE_OK) {
+        answer_refuse_code(request, rpc->answer.status,
                            "the node has no memory for the answer: try again");
         return;
     }
     count_request(request, decided);
     if (!request->connection->closing) {
-        api->host->send(api->host->context, request->connection->id, buffer_slice(&api->answer));
+        rpc->host->send(rpc->host->context, request->connection->id, buffer_slice(&rpc->answer));
     }
     request_close(request);
 }

@@ -1,7 +1,7 @@
 /* Writes and sends the result or the error of a request, which also ends the request. An error can
  * always be sent, even without free memory, because its buffer is allocated at the start. */
-#ifndef API_ANSWER_H
-#define API_ANSWER_H
+#ifndef RPC_ANSWER_H
+#define RPC_ANSWER_H
 
 #include "node/rpc/state.h"
 
@@ -37,24 +37,24 @@ void answer_error_add_text(struct answer_error *error, const char *name, struct 
 void answer_error_add_bytes(struct answer_error *error, const char *name, struct slice bytes);
 
 /* Sends [1, msgid, [code, message, details], nil]. */
-void answer_refusal(struct api *api, struct api_connection *connection, uint32_t message_id,
+void answer_refusal(struct rpc *rpc, struct rpc_connection *connection, uint32_t message_id,
                     const struct answer_error *error);
 
 /* Sends the error and ends the request. */
-void answer_refuse(struct api_request *request, const struct answer_error *error);
+void answer_refuse(struct rpc_request *request, const struct answer_error *error);
 
 /* Sends an error without details, and ends the request. If `text` is empty, uses the standard text
  * of the code. */
-void answer_refuse_code(struct api_request *request, enum conclave_code code, const char *text);
+void answer_refuse_code(struct rpc_request *request, enum conclave_code code, const char *text);
 
 /* answer_start writes the beginning of [1, msgid, nil, ...] and returns the buffer for the result,
  * which is one value. answer_finish sends it, or an error if it could not be written, and ends the
  * request. The request must still have its connection. */
-struct buffer *answer_start(struct api_request *request) MUST_USE;
-void answer_finish(struct api_request *request);
+struct buffer *answer_start(struct rpc_request *request) MUST_USE;
+void answer_finish(struct rpc_request *request);
 
 /* Sends the result of a decided command and ends the request, like answer_finish. A rule may have
  * refused the command. */
-void answer_finish_decided(struct api_request *request, enum conclave_code decided);
+void answer_finish_decided(struct rpc_request *request, enum conclave_code decided);
 
 #endif

@@ -11,20 +11,20 @@
 /* The most keys that are tried for one signature. */
 #define KEYS_TRIED_MAX (LIMIT_KEYS_IN_FORCE + MACHINE_OLD_KEYS)
 
-static void look_up(struct api_request *request);
+static void look_up(struct rpc_request *request);
 
-static bool hides_members(const struct api_request *request)
+static bool hides_members(const struct rpc_request *request)
 {
-    return !access_knows_members(request->api, request->connection);
+    return !access_knows_members(request->rpc, request->connection);
 }
 
-static void refuse(struct api_request *request, struct answer_error *error)
+static void refuse(struct rpc_request *request, struct answer_error *error)
 {
     answer_error_add_text(error, "author", request->author);
     answer_refuse(request, error);
 }
 
-void author_refuse_unknown(struct api_request *request)
+void author_refuse_unknown(struct rpc_request *request)
 {
     struct answer_error error;
     rate_limit_charge(request, RATE_LIMIT_COST_UNKNOWN_AUTHOR);
@@ -34,7 +34,7 @@ void author_refuse_unknown(struct api_request *request)
     refuse(request, &error);
 }
 
-void author_refuse_signature(struct api_request *request)
+void author_refuse_signature(struct rpc_request *request)
 {
     struct answer_error error;
     bool hidden = hides_members(request);
@@ -46,7 +46,7 @@ void author_refuse_signature(struct api_request *request)
     refuse(request, &error);
 }
 
-void author_refuse_old_key(struct api_request *request)
+void author_refuse_old_key(struct rpc_request *request)
 {
     struct answer_error error;
     bool revoked = (request->keys.roles & ROLE_SET(ROLE_REVOKED)) != 0;
@@ -58,7 +58,7 @@ void author_refuse_old_key(struct api_request *request)
     refuse(request, &error);
 }
 
-static void verify_with(struct api_request *request, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+static void verify_with(struct rpc_request *request, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
     enum conclave_code rv = request_wait(request, REQUEST_VERIFY);
     if (rv != CONCLAVE_OK) {
@@ -70,26 +70,26 @@ static void verify_with(struct api_request *request, const uint8_t key[AUTH_PUBL
     ASSERT(request->signature.size == sizeof verification->signature);
     memcpy(verification->signature, request->signature.data, sizeof verification->signature);
     memcpy(verification->public_key, key, sizeof verification->public_key);
-    struct api *api = request->api;
-    api->host->verify(api->host->context, verification);
+    struct rpc *rpc = request->rpc;
+    rpc->host->verify(rpc->host->context, verification);
 }
 
 /* Returns the entry of `last_signers` for this author: the place of the key that signed last. */
-static uint8_t *last_signer(const struct api_request *request)
+static uint8_t *last_signer(const struct rpc_request *request)
 {
     uint32_t number;
     memcpy(&number, request->keys.public_key, sizeof number);
-    return &request->api->last_signers[number % STATE_LAST_SIGNERS];
+    return &request->rpc->last_signers[number % STATE_LAST_SIGNERS];
 }
 
 /* Returns the place of the key in force that is tried as number n, counted from 0. */
-static unsigned place_of(const struct api_request *request, unsigned n)
+static unsigned place_of(const struct rpc_request *request, unsigned n)
 {
     return n == 0 ? request->first_tried : n == request->first_tried ? 0 : n;
 }
 
 /* Returns the key in force that is tried as number n. */
-static const uint8_t *key_in_force(const struct api_request *request, unsigned n)
+static const uint8_t *key_in_force(const struct rpc_request *request, unsigned n)
 {
     unsigned place = place_of(request, n);
     return place == 0 ? request->keys.public_key : request->keys.more_keys[place - 1];
@@ -97,21 +97,21 @@ static const uint8_t *key_in_force(const struct api_request *request, unsigned n
 
 /* Makes a linearizable read before the next lookup, because this node may lag: other nodes may know
  * the author, or a newer key. */
-static void read_again(struct api_request *request)
+static void read_again(struct rpc_request *request)
 {
-    struct api *api = request->api;
-    uint64_t left_ms = api_time_left_ms(request);
+    struct rpc *rpc = request->rpc;
+    uint64_t left_ms = rpc_time_left_ms(request);
     enum conclave_code rv = left_ms > 0 ? request_wait(request, REQUEST_AUTHOR) : CONCLAVE_BUSY;
     if (rv == CONCLAVE_OK) {
         request->author_read = true;
-        rv = api->operations->read(api->replica, request->token, left_ms);
+        rv = rpc->operations->read(rpc->replica, request->token, left_ms);
     }
     if (rv != CONCLAVE_OK) {
         request->method->failed(request, rv);
     }
 }
 
-static void no_key_verifies(struct api_request *request)
+static void no_key_verifies(struct rpc_request *request)
 {
     if (!request->author_read) {
         read_again(request);
@@ -120,12 +120,12 @@ static void no_key_verifies(struct api_request *request)
     }
 }
 
-static void look_up(struct api_request *request)
+static void look_up(struct rpc_request *request)
 {
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     bool tried = request->keys_found;
     uint64_t tried_index = request->keys.key_index;
-    enum conclave_code rv = api->operations->author(api->replica, request->author, &request->keys);
+    enum conclave_code rv = rpc->operations->author(rpc->replica, request->author, &request->keys);
     if (rv == CONCLAVE_UNKNOWN_AUTHOR && hides_members(request)) {
         request->keys = (struct machine_author){.roles = ROLE_SET(ROLE_NOBODY)};
         memcpy(request->keys.public_key, auth_nobodys_key, sizeof auth_nobodys_key);
@@ -148,7 +148,7 @@ static void look_up(struct api_request *request)
     }
 }
 
-void author_check(struct api_request *request)
+void author_check(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
     ASSERT(request->author.size > 0 && request->envelope.size > 0);
@@ -156,14 +156,14 @@ void author_check(struct api_request *request)
     look_up(request);
 }
 
-void author_check_again(struct api_request *request)
+void author_check_again(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_VERIFY && !request->author_read);
     request->keys_found = false;
     read_again(request);
 }
 
-void author_readable(struct api_request *request)
+void author_readable(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_AUTHOR);
     if (request->outcome != CONCLAVE_OK) {
@@ -178,7 +178,7 @@ void author_readable(struct api_request *request)
 /* Returns the next key to try after the first, or NULL. A stranger must not learn from the number
  * of tries who is a member. So there are always as many tries as for a member with the most keys,
  * and auth_nobodys_key replaces the missing ones. */
-static const uint8_t *next_key(struct api_request *request)
+static const uint8_t *next_key(struct rpc_request *request)
 {
     const struct machine_author *keys = &request->keys;
     unsigned more = request->keys_tried;
@@ -200,7 +200,7 @@ static const uint8_t *next_key(struct api_request *request)
 
 /* Notes which key in force signed the command, and the most checks that a node needs for it. The
  * other nodes try the keys in their order (node/consensus/signature/job.h). */
-static void note_signer(struct api_request *request)
+static void note_signer(struct rpc_request *request)
 {
     unsigned place = place_of(request, request->keys_tried);
     request->checks_more = place > request->keys_tried ? place : request->keys_tried;
@@ -209,7 +209,7 @@ static void note_signer(struct api_request *request)
     }
 }
 
-void author_verified(struct api_request *request)
+void author_verified(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_VERIFY);
     const struct machine_author *keys = &request->keys;

@@ -10,25 +10,25 @@
  * If reads are restricted to members, a stranger must not learn who is a member. An unknown author
  * then causes the same steps with a key that nobody has, and the same refusal.
  */
-#ifndef API_AUTHOR_H
-#define API_AUTHOR_H
+#ifndef RPC_AUTHOR_H
+#define RPC_AUTHOR_H
 
 #include "node/rpc/state.h"
 
 /* Starts the check. request->author, envelope (the signed bytes), signature and the deadline must
  * be set. Calls the method's `checked` or `failed` at the end. */
-void author_check(struct api_request *request);
+void author_check(struct rpc_request *request);
 
 /* Makes a linearizable read, and then repeats the check. Needs !request->author_read. */
-void author_check_again(struct api_request *request);
+void author_check_again(struct rpc_request *request);
 
 /* Continue after the linearizable read, and after the signature check. */
-void author_readable(struct api_request *request);
-void author_verified(struct api_request *request);
+void author_readable(struct rpc_request *request);
+void author_verified(struct rpc_request *request);
 
 /* Refuse the request, with the author in the error's details. */
-void author_refuse_unknown(struct api_request *request);
-void author_refuse_signature(struct api_request *request);
-void author_refuse_old_key(struct api_request *request);
+void author_refuse_unknown(struct rpc_request *request);
+void author_refuse_signature(struct rpc_request *request);
+void author_refuse_old_key(struct rpc_request *request);
 
 #endif

@@ -19,42 +19,42 @@ static const struct codec_field hello_fields[] = {
     {"client", CODEC_STRING, false, offsetof(struct hello_params, client), 0, LIMIT_NAME_BYTES},
 };
 
-void hello_handle(struct api_request *request)
+void hello_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->params != NULL);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct hello_params params = {0};
     struct codec_error error;
     if (codec_decode_map(request->params, hello_fields, 2, false, &params, &error) != CONCLAVE_OK) {
         answer_refuse_code(request, CONCLAVE_BAD_REQUEST, error.text);
         return;
     }
-    const uint8_t *own = view_cluster_id(api);
+    const uint8_t *own = view_cluster_id(rpc);
     if (params.cluster.size > 0 &&
         !slice_equal(params.cluster, slice_of(own, AUTH_CLUSTER_ID_BYTES))) {
         struct answer_error refusal;
-        view_wrong_cluster(api, &refusal, "the client asks for", params.cluster);
+        view_wrong_cluster(rpc, &refusal, "the client asks for", params.cluster);
         answer_refuse(request, &refusal);
         return;
     }
     struct view_cluster cluster;
-    enum conclave_code rv = view_cluster_open(api, &cluster);
+    enum conclave_code rv = view_cluster_open(rpc, &cluster);
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, "");
         return;
     }
-    bool reads_public = access_reads_public(api, &rv);
+    bool reads_public = access_reads_public(rpc, &rv);
     if (rv != CONCLAVE_OK) {
         view_cluster_close(&cluster);
         answer_refuse_code(request, rv, "");
         return;
     }
-    struct api_connection *connection = request->connection;
-    api->host->random_bytes(api->host->context, connection->challenge,
+    struct rpc_connection *connection = request->connection;
+    rpc->host->random_bytes(rpc->host->context, connection->challenge,
                             sizeof connection->challenge);
     connection->challenged = true;
     struct replica_status status;
-    api->operations->status(api->replica, &status);
+    rpc->operations->status(rpc->replica, &status);
     struct buffer *answer = answer_start(request);
     codec_write_map(answer, 12);
     codec_write_text(answer, "challenge");
@@ -68,12 +68,12 @@ void hello_handle(struct api_request *request)
     codec_write_text(answer, "node");
     codec_write_u64(answer, status.node_id);
     codec_write_text(answer, "version");
-    codec_write_text(answer, api->version);
+    codec_write_text(answer, rpc->version);
     codec_write_text(answer, "protocol");
     codec_write_u64(answer, HELLO_PROTOCOL);
     codec_write_text(answer, "leader");
     /* A node that the others refuse only knows the leader of an earlier time. */
-    codec_write_u64(answer, view_refusal(api)[0] == '\0' ? status.leader_id : 0);
+    codec_write_u64(answer, view_refusal(rpc)[0] == '\0' ? status.leader_id : 0);
     codec_write_text(answer, "nodes");
     rv = view_write_nodes(answer, &cluster);
     codec_write_text(answer, "time");

@@ -1,10 +1,10 @@
 /* Answers `hello`: identifies this node, and checks that it belongs to the cluster that the client
  * expects. */
-#ifndef API_HELLO_H
-#define API_HELLO_H
+#ifndef RPC_HELLO_H
+#define RPC_HELLO_H
 
 #include "node/rpc/state.h"
 
-void hello_handle(struct api_request *request);
+void hello_handle(struct rpc_request *request);
 
 #endif

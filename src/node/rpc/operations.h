@@ -1,11 +1,11 @@
 /* The replica functions that the api calls, as a table. Tests can replace them. */
-#ifndef API_OPERATIONS_H
-#define API_OPERATIONS_H
+#ifndef RPC_OPERATIONS_H
+#define RPC_OPERATIONS_H
 
 #include "node/consensus/replica.h"
 
 /* Each entry has the contract of replica_<name> in node/consensus/replica.h. */
-struct api_replica_operations {
+struct rpc_replica_operations {
     void (*status)(struct replica *replica, struct replica_status *status);
     enum conclave_code (*submit)(struct replica *replica, struct slice command, uint64_t token,
                                  uint64_t timeout_ms);

@@ -15,9 +15,9 @@ static const bool stage_follows[REQUEST_STAGES][REQUEST_STAGES] = {
     [REQUEST_VERIFY] = {[REQUEST_AUTHOR] = true, [REQUEST_VERIFY] = true, [REQUEST_DECIDE] = true},
 };
 
-static struct api_request **bucket_of(struct api *api, uint64_t token)
+static struct rpc_request **bucket_of(struct rpc *rpc, uint64_t token)
 {
-    return &api->requests[token % STATE_REQUEST_BUCKETS];
+    return &rpc->requests[token % STATE_REQUEST_BUCKETS];
 }
 
 /* Keeps the memory of ended short requests for new ones, each with the memory of its tree. Hundreds
@@ -26,19 +26,19 @@ static struct api_request **bucket_of(struct api *api, uint64_t token)
 #define SPARES_MOST (SANITIZED ? 0u : 1024u)
 #define SHORT_BYTES 256u
 
-static struct api_request *take_spare(struct api *api, size_t message_bytes)
+static struct rpc_request *take_spare(struct rpc *rpc, size_t message_bytes)
 {
-    struct api_request *spare = message_bytes <= SHORT_BYTES ? api->spare_requests : NULL;
+    struct rpc_request *spare = message_bytes <= SHORT_BYTES ? rpc->spare_requests : NULL;
     if (spare != NULL) {
-        api->spare_requests = spare->bucket_next;
-        api->spare_count--;
+        rpc->spare_requests = spare->bucket_next;
+        rpc->spare_count--;
     }
     return spare;
 }
 
-static struct api_request *make_request(struct api *api, size_t message_bytes)
+static struct rpc_request *make_request(struct rpc *rpc, size_t message_bytes)
 {
-    struct api_request *request = take_spare(api, message_bytes);
+    struct rpc_request *request = take_spare(rpc, message_bytes);
     if (request != NULL) {
         return request;
     }
@@ -50,44 +50,44 @@ static struct api_request *make_request(struct api *api, size_t message_bytes)
     return request;
 }
 
-static void free_request(struct api_request *request)
+static void free_request(struct rpc_request *request)
 {
-    struct api *api = request->api;
-    if (request->message_size > SHORT_BYTES || api->spare_count + 1 > SPARES_MOST) {
+    struct rpc *rpc = request->rpc;
+    if (request->message_size > SHORT_BYTES || rpc->spare_count + 1 > SPARES_MOST) {
         codec_tree_close(&request->tree);
         memory_free(request);
         return;
     }
     codec_tree_empty(&request->tree);
-    request->bucket_next = api->spare_requests;
-    api->spare_requests = request;
-    api->spare_count++;
+    request->bucket_next = rpc->spare_requests;
+    rpc->spare_requests = request;
+    rpc->spare_count++;
 }
 
-void requests_close(struct api *api)
+void requests_close(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    for (struct api_request *spare; (spare = take_spare(api, 0)) != NULL;) {
+    ASSERT(rpc != NULL);
+    for (struct rpc_request *spare; (spare = take_spare(rpc, 0)) != NULL;) {
         codec_tree_close(&spare->tree);
         memory_free(spare);
     }
 }
 
-enum conclave_code request_open(struct api *api, struct api_connection *connection,
-                                struct slice message, struct api_request **request)
+enum conclave_code request_open(struct rpc *rpc, struct rpc_connection *connection,
+                                struct slice message, struct rpc_request **request)
 {
-    ASSERT(api != NULL && connection != NULL && request != NULL);
+    ASSERT(rpc != NULL && connection != NULL && request != NULL);
     ASSERT(message.size > 0 && message.size <= LIMIT_FRAME_BYTES);
-    struct api_request *opened = make_request(api, message.size);
+    struct rpc_request *opened = make_request(rpc, message.size);
     if (opened == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    *opened = (struct api_request){
-        .api = api,
+    *opened = (struct rpc_request){
+        .rpc = rpc,
         .connection = connection,
         .connection_next = connection->requests,
         .tree = opened->tree,
-        .opened_us = api_now_us(api),
+        .opened_us = rpc_now_us(rpc),
         .message_size = message.size,
     };
     memcpy(opened->message, message.data, message.size);
@@ -107,9 +107,9 @@ enum conclave_code request_open(struct api *api, struct api_connection *connecti
     return CONCLAVE_OK;
 }
 
-static void leave_connection(struct api_request *request)
+static void leave_connection(struct rpc_request *request)
 {
-    struct api_connection *connection = request->connection;
+    struct rpc_connection *connection = request->connection;
     ASSERT(connection != NULL && connection->under_way > 0);
     if (request->connection_previous != NULL) {
         request->connection_previous->connection_next = request->connection_next;
@@ -126,14 +126,14 @@ static void leave_connection(struct api_request *request)
     request->connection = NULL;
 }
 
-static uint64_t *count_of(struct api_request *request)
+static uint64_t *count_of(struct rpc_request *request)
 {
-    return request->is_command ? &request->api->commands_under_way : &request->api->reads_under_way;
+    return request->is_command ? &request->rpc->commands_under_way : &request->rpc->reads_under_way;
 }
 
-static void leave_table(struct api_request *request)
+static void leave_table(struct rpc_request *request)
 {
-    struct api_request **link = bucket_of(request->api, request->token);
+    struct rpc_request **link = bucket_of(request->rpc, request->token);
     while (*link != request) {
         ASSERT(*link != NULL);
         link = &(*link)->bucket_next;
@@ -143,10 +143,10 @@ static void leave_table(struct api_request *request)
     (*count_of(request))--;
 }
 
-void request_close(struct api_request *request)
+void request_close(struct rpc_request *request)
 {
     ASSERT(request != NULL);
-    ASSERT(request->ready_next == NULL && request->api->ready_last != request);
+    ASSERT(request->ready_next == NULL && request->rpc->ready_last != request);
     if (request->connection != NULL) {
         leave_connection(request);
     }
@@ -158,7 +158,7 @@ void request_close(struct api_request *request)
     free_request(request);
 }
 
-void request_detach(struct api_request *request)
+void request_detach(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL);
     /* A new request is being processed, so its connection cannot close. */
@@ -166,7 +166,7 @@ void request_detach(struct api_request *request)
     leave_connection(request);
 }
 
-enum conclave_code request_wait(struct api_request *request, enum request_stage stage)
+enum conclave_code request_wait(struct rpc_request *request, enum request_stage stage)
 {
     ASSERT(request != NULL);
     ASSERT(stage < REQUEST_STAGES && stage_follows[request->stage][stage]);
@@ -177,51 +177,51 @@ enum conclave_code request_wait(struct api_request *request, enum request_stage 
             return CONCLAVE_BUSY;
         }
         (*count_of(request))++;
-        request->api->token_last++;
-        request->token = request->api->token_last;
-        struct api_request **bucket = bucket_of(request->api, request->token);
+        request->rpc->token_last++;
+        request->token = request->rpc->token_last;
+        struct rpc_request **bucket = bucket_of(request->rpc, request->token);
         request->bucket_next = *bucket;
         *bucket = request;
     }
     request->stage = stage;
-    request->stage_us = api_now_us(request->api);
+    request->stage_us = rpc_now_us(request->rpc);
     return CONCLAVE_OK;
 }
 
-void request_ready(struct api_request *request, enum conclave_code outcome)
+void request_ready(struct rpc_request *request, enum conclave_code outcome)
 {
     ASSERT(request != NULL && request->token != 0);
-    struct api *api = request->api;
-    ASSERT(request->ready_next == NULL && api->ready_last != request);
+    struct rpc *rpc = request->rpc;
+    ASSERT(request->ready_next == NULL && rpc->ready_last != request);
     request->outcome = outcome;
-    if (api->ready_last != NULL) {
-        api->ready_last->ready_next = request;
+    if (rpc->ready_last != NULL) {
+        rpc->ready_last->ready_next = request;
     } else {
-        api->ready_first = request;
+        rpc->ready_first = request;
     }
-    api->ready_last = request;
+    rpc->ready_last = request;
 }
 
-struct api_request *request_next_ready(struct api *api)
+struct rpc_request *request_next_ready(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    struct api_request *request = api->ready_first;
+    ASSERT(rpc != NULL);
+    struct rpc_request *request = rpc->ready_first;
     if (request == NULL) {
         return NULL;
     }
-    api->ready_first = request->ready_next;
-    if (api->ready_first == NULL) {
-        ASSERT(api->ready_last == request);
-        api->ready_last = NULL;
+    rpc->ready_first = request->ready_next;
+    if (rpc->ready_first == NULL) {
+        ASSERT(rpc->ready_last == request);
+        rpc->ready_last = NULL;
     }
     request->ready_next = NULL;
     return request;
 }
 
-struct api_request *request_find(struct api *api, uint64_t token)
+struct rpc_request *request_find(struct rpc *rpc, uint64_t token)
 {
-    ASSERT(api != NULL);
-    struct api_request *request = *bucket_of(api, token);
+    ASSERT(rpc != NULL);
+    struct rpc_request *request = *bucket_of(rpc, token);
     while (request != NULL && request->token != token) {
         request = request->bucket_next;
     }

@@ -24,18 +24,18 @@ static const struct codec_field prove_fields[] = {
 };
 
 /* Writes the statement that must have been signed on this connection. The request owns it. */
-static enum conclave_code write_statement(struct api_request *request)
+static enum conclave_code write_statement(struct rpc_request *request)
 {
-    struct api *api = request->api;
-    struct api_connection *connection = request->connection;
+    struct rpc *rpc = request->rpc;
+    struct rpc_connection *connection = request->connection;
     uint8_t binding[STATEMENT_BINDING_BYTES];
-    bool bound = api->host->channel_binding != NULL &&
-                 api->host->channel_binding(api->host->context, connection->id, binding);
+    bool bound = rpc->host->channel_binding != NULL &&
+                 rpc->host->channel_binding(rpc->host->context, connection->id, binding);
     struct replica_status status;
-    api->operations->status(api->replica, &status);
+    rpc->operations->status(rpc->replica, &status);
     struct buffer text;
     buffer_init(&text, STATEMENT_BYTES_MAX);
-    statement_session(&text, view_cluster_id(api), status.node_id, connection->challenge,
+    statement_session(&text, view_cluster_id(rpc), status.node_id, connection->challenge,
                       slice_of(binding, bound ? sizeof binding : 0), request->author);
     if (text.status != CONCLAVE_OK) {
         buffer_close(&text);
@@ -46,7 +46,7 @@ static enum conclave_code write_statement(struct api_request *request)
     return CONCLAVE_OK;
 }
 
-void prove_handle(struct api_request *request)
+void prove_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
     struct prove_params params = {0};
@@ -58,7 +58,7 @@ void prove_handle(struct api_request *request)
     if (!request_decode_wait(request, NULL)) {
         return;
     }
-    struct api_connection *connection = request->connection;
+    struct rpc_connection *connection = request->connection;
     if (!connection->challenged) {
         answer_refuse_code(request, CONCLAVE_BAD_REQUEST,
                            "there is no challenge to sign: ask `hello` on this connection first");
@@ -75,7 +75,7 @@ void prove_handle(struct api_request *request)
     author_check(request);
 }
 
-static void refuse_status(struct api_request *request)
+static void refuse_status(struct rpc_request *request)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_NOT_ACTIVE, "member \"%.*s\" is suspended",
@@ -84,7 +84,7 @@ static void refuse_status(struct api_request *request)
     answer_refuse(request, &error);
 }
 
-void prove_checked(struct api_request *request, enum author_key key)
+void prove_checked(struct rpc_request *request, enum author_key key)
 {
     ASSERT(request != NULL && request->connection != NULL);
     if (key == AUTHOR_KEY_NONE) {
@@ -109,7 +109,7 @@ void prove_checked(struct api_request *request, enum author_key key)
     answer_finish(request);
 }
 
-void prove_failed(struct api_request *request, enum conclave_code code)
+void prove_failed(struct rpc_request *request, enum conclave_code code)
 {
     ASSERT(code != CONCLAVE_OK);
     answer_refuse_code(request, code, "");

@@ -11,15 +11,15 @@
 #include "node/rpc/view.h"
 
 /* Waits for a final checkpoint that covers the receipt, at most until the request's deadline. */
-static void await_final(struct api_request *request)
+static void await_final(struct rpc_request *request)
 {
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct codec_error error = {.text = ""};
-    uint64_t now_ms = api_now_ms(api);
+    uint64_t now_ms = rpc_now_ms(rpc);
     uint64_t left_ms = request->deadline_ms > now_ms ? request->deadline_ms - now_ms : 0;
     enum conclave_code rv = request_wait(request, REQUEST_FINAL);
     if (rv == CONCLAVE_OK) {
-        rv = api->operations->await_receipt(api->replica, request->params, request->token, left_ms,
+        rv = rpc->operations->await_receipt(rpc->replica, request->params, request->token, left_ms,
                                             &error);
     }
     if (rv != CONCLAVE_OK) {
@@ -27,14 +27,14 @@ static void await_final(struct api_request *request)
     }
 }
 
-static void answer_now(struct api_request *request)
+static void answer_now(struct rpc_request *request)
 {
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct codec_error error = {.text = ""};
-    uint64_t since_us = api_now_us(api);
+    uint64_t since_us = rpc_now_us(rpc);
     struct buffer *answer = answer_start(request);
-    enum conclave_code rv = api->operations->query(
-        api->replica, slice_of_text(request->method->name), request->params, answer, &error);
+    enum conclave_code rv = rpc->operations->query(
+        rpc->replica, slice_of_text(request->method->name), request->params, answer, &error);
     rate_limit_charge_answer(request, answer->size, since_us);
     if (rv == CONCLAVE_OK || answer->status != CONCLAVE_OK) {
         answer_finish(request);
@@ -45,7 +45,7 @@ static void answer_now(struct api_request *request)
     }
 }
 
-static void refuse_unread(struct api_request *request, enum conclave_code code)
+static void refuse_unread(struct rpc_request *request, enum conclave_code code)
 {
     ASSERT(code != CONCLAVE_OK);
     struct answer_error error;
@@ -58,10 +58,10 @@ static void refuse_unread(struct api_request *request, enum conclave_code code)
                          request->timeout_ms);
         answer_error_add_u64(&error, "timeout_ms", request->timeout_ms);
     } else if (code == CONCLAVE_HALTED) {
-        view_halted(request->api, &error, "`stale: true` reads the state before that entry");
+        view_halted(request->rpc, &error, "`stale: true` reads the state before that entry");
     } else if (code == CONCLAVE_DISK_FULL) {
         view_disk_full(
-            request->api, &error,
+            request->rpc, &error,
             "committed entries cannot be applied (`stale: true` reads the current state)");
     } else {
         answer_error_set(&error, code, "%s", conclave_code_text(code));
@@ -69,7 +69,7 @@ static void refuse_unread(struct api_request *request, enum conclave_code code)
     answer_refuse(request, &error);
 }
 
-static void refuse_large(struct api_request *request)
+static void refuse_large(struct rpc_request *request)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_TOO_LARGE, "a request to read has at most %u bytes",
@@ -78,10 +78,10 @@ static void refuse_large(struct api_request *request)
     answer_refuse(request, &error);
 }
 
-void query_handle(struct api_request *request)
+void query_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     bool stale;
     if (request->message_size > LIMIT_QUERY_BYTES) {
         refuse_large(request);
@@ -99,14 +99,14 @@ void query_handle(struct api_request *request)
     }
     enum conclave_code rv = request_wait(request, REQUEST_READ);
     if (rv == CONCLAVE_OK) {
-        rv = api->operations->read(api->replica, request->token, request->timeout_ms);
+        rv = rpc->operations->read(rpc->replica, request->token, request->timeout_ms);
     }
     if (rv != CONCLAVE_OK) {
         refuse_unread(request, rv);
     }
 }
 
-void query_readable(struct api_request *request)
+void query_readable(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_READ);
     if (request->outcome != CONCLAVE_OK) {
@@ -119,7 +119,7 @@ void query_readable(struct api_request *request)
     }
 }
 
-void query_final(struct api_request *request)
+void query_final(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_FINAL);
     if (request->outcome == CONCLAVE_OK || request->outcome == CONCLAVE_NOT_FINAL) {

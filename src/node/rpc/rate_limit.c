@@ -32,20 +32,20 @@ struct rate_limit_members {
     struct member_rate rates[MEMBER_SETS][MEMBER_WAYS];
 };
 
-struct rate_limit api_disk_share(uint32_t mib_a_day)
+struct rate_limit rpc_disk_share(uint32_t mib_a_day)
 {
-    ASSERT(mib_a_day <= API_DISK_MIB_MOST);
+    ASSERT(mib_a_day <= RPC_DISK_MIB_MOST);
     uint32_t bytes = mib_a_day * 1024u * 1024u;
     return (struct rate_limit){.per_second = bytes / (24u * 3600u), .burst = bytes};
 }
 
-struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms)
+struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms)
 {
     ASSERT(connection_rate <= RATE_MOST && member_rate <= RATE_MOST);
-    return (struct api_limits){
+    return (struct rpc_limits){
         .connection = {connection_rate, connection_rate * BURST_CONNECTION_S},
         .member = {member_rate, member_rate * BURST_MEMBER_S},
-        .disk = api_disk_share(LIMIT_MEMBER_MIB_A_DAY),
+        .disk = rpc_disk_share(LIMIT_MEMBER_MIB_A_DAY),
         .idle_ms = idle_ms,
         .silent_ms = LIMIT_SILENT_MS,
         .message_ms = LIMIT_MESSAGE_MS,
@@ -53,29 +53,29 @@ struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, 
     };
 }
 
-enum conclave_code rate_limit_open(struct api *api, const struct api_limits *limits)
+enum conclave_code rate_limit_open(struct rpc *rpc, const struct rpc_limits *limits)
 {
-    ASSERT(api != NULL && limits != NULL);
+    ASSERT(rpc != NULL && limits != NULL);
     ASSERT(limits->connections <= LIMIT_CONNECTIONS);
-    api->limits = *limits;
+    rpc->limits = *limits;
     if (limits->connections == 0) {
-        api->limits.connections = LIMIT_CONNECTIONS;
+        rpc->limits.connections = LIMIT_CONNECTIONS;
     }
     if (limits->member.per_second == 0 && limits->disk.per_second == 0) {
         return CONCLAVE_OK;
     }
-    api->members = memory_allocate_zeroed(1, sizeof *api->members);
-    return api->members == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    rpc->members = memory_allocate_zeroed(1, sizeof *rpc->members);
+    return rpc->members == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
 }
 
-void rate_limit_close(struct api *api)
+void rate_limit_close(struct rpc *rpc)
 {
-    memory_free(api->members);
+    memory_free(rpc->members);
 }
 
 /* --- Rates --- */
 
-static void refuse(struct api_request *request, uint64_t wait_us, const char *whose)
+static void refuse(struct rpc_request *request, uint64_t wait_us, const char *whose)
 {
     uint64_t wait_ms = (wait_us + 999) / 1000;
     struct answer_error error;
@@ -87,73 +87,73 @@ static void refuse(struct api_request *request, uint64_t wait_us, const char *wh
     answer_refuse(request, &error);
 }
 
-static void hold_for_rate(struct api *api, struct api_connection *connection, uint64_t until_us)
+static void hold_for_rate(struct rpc *rpc, struct rpc_connection *connection, uint64_t until_us)
 {
     ASSERT(connection->hold == HOLD_NONE);
     connection->hold = HOLD_RATE;
     connection->held_until_us = until_us;
-    connection->held_next = api->rate_held;
-    api->rate_held = connection;
-    if (api->host->pause != NULL) {
-        api->host->pause(api->host->context, connection->id, true);
+    connection->held_next = rpc->rate_held;
+    rpc->rate_held = connection;
+    if (rpc->host->pause != NULL) {
+        rpc->host->pause(rpc->host->context, connection->id, true);
     }
 }
 
-bool rate_limit_hold_unread(struct api *api, struct api_connection *connection)
+bool rate_limit_hold_unread(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
-    if (api->host->unsent == NULL ||
-        api->host->unsent(api->host->context, connection->id) <= LIMIT_UNREAD_BYTES) {
+    ASSERT(rpc != NULL && connection != NULL);
+    if (rpc->host->unsent == NULL ||
+        rpc->host->unsent(rpc->host->context, connection->id) <= LIMIT_UNREAD_BYTES) {
         return false;
     }
-    hold_for_rate(api, connection, api_now_us(api) + HOLD_LEAST_US);
+    hold_for_rate(rpc, connection, rpc_now_us(rpc) + HOLD_LEAST_US);
     return true;
 }
 
-static bool is_overloaded(const struct api *api, uint64_t now_us)
+static bool is_overloaded(const struct rpc *rpc, uint64_t now_us)
 {
-    return api->limits.turn_us == 0 || now_us < api->overloaded_until_us;
+    return rpc->limits.turn_us == 0 || now_us < rpc->overloaded_until_us;
 }
 
-bool rate_limit_admit(struct api_request *request)
+bool rate_limit_admit(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL);
-    struct api *api = request->api;
-    const struct rate_limit *limit = &api->limits.connection;
-    struct api_connection *connection = request->connection;
+    struct rpc *rpc = request->rpc;
+    const struct rate_limit *limit = &rpc->limits.connection;
+    struct rpc_connection *connection = request->connection;
     uint64_t now_us = request->opened_us;
     uint64_t wait_us = rate_wait_us(&connection->rate, limit, now_us);
     if (wait_us == 0 ||
-        (!is_overloaded(api, now_us) && !rate_owes(&connection->rate, limit, now_us))) {
+        (!is_overloaded(rpc, now_us) && !rate_owes(&connection->rate, limit, now_us))) {
         rate_charge_to_empty(&connection->rate, limit, now_us, 1);
         return true;
     }
     wait_us = wait_us > HOLD_LEAST_US ? wait_us : HOLD_LEAST_US;
-    hold_for_rate(api, connection, now_us + wait_us);
+    hold_for_rate(rpc, connection, now_us + wait_us);
     refuse(request, wait_us, "this connection");
     return false;
 }
 
-void rate_limit_charge(struct api_request *request, uint32_t tokens)
+void rate_limit_charge(struct rpc_request *request, uint32_t tokens)
 {
     ASSERT(request != NULL);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     if (request->connection != NULL) {
-        rate_charge(&request->connection->rate, &api->limits.connection, api_now_us(api), tokens);
+        rate_charge(&request->connection->rate, &rpc->limits.connection, rpc_now_us(rpc), tokens);
     }
 }
 
-void rate_limit_charge_answer(struct api_request *request, size_t answer_bytes, uint64_t since_us)
+void rate_limit_charge_answer(struct rpc_request *request, size_t answer_bytes, uint64_t since_us)
 {
     ASSERT(request != NULL && request->connection != NULL);
-    struct api *api = request->api;
-    uint64_t now_us = api_look_us(api);
+    struct rpc *rpc = request->rpc;
+    uint64_t now_us = rpc_look_us(rpc);
     uint64_t tokens = answer_bytes / RATE_LIMIT_ANSWER_BYTES +
                       (now_us - since_us) / RATE_LIMIT_ANSWER_US;
     if (tokens > 0) {
         uint32_t charged = tokens < RATE_LIMIT_ANSWER_MOST ? (uint32_t)tokens
                                                            : RATE_LIMIT_ANSWER_MOST;
-        rate_charge_to_empty(&request->connection->rate, &api->limits.connection, now_us, charged);
+        rate_charge_to_empty(&request->connection->rate, &rpc->limits.connection, now_us, charged);
     }
 }
 
@@ -164,9 +164,9 @@ static uint64_t full_at(const struct member_rate *rate)
 }
 
 /* Returns the buckets of the command's author, or NULL if no limit applies. */
-static struct member_rate *member_rate_of(const struct api_request *request)
+static struct member_rate *member_rate_of(const struct rpc_request *request)
 {
-    struct rate_limit_members *members = request->api->members;
+    struct rate_limit_members *members = request->rpc->members;
     uint32_t member = request->keys.number;
     if (members == NULL || (request->keys.roles & ROLES_CHAIRS) != 0) {
         return NULL;
@@ -184,27 +184,27 @@ static struct member_rate *member_rate_of(const struct api_request *request)
     return spare;
 }
 
-bool rate_limit_writes_much(const struct api_request *request)
+bool rate_limit_writes_much(const struct rpc_request *request)
 {
     ASSERT(request != NULL);
     const struct member_rate *rate = member_rate_of(request);
-    struct rate_limit eighth = request->api->limits.disk;
+    struct rate_limit eighth = request->rpc->limits.disk;
     eighth.burst /= 8;
-    return rate != NULL && rate_owes(&rate->bytes, &eighth, api_now_us(request->api));
+    return rate != NULL && rate_owes(&rate->bytes, &eighth, rpc_now_us(request->rpc));
 }
 
 /* Historic members pay the normal price, because they can only send imported ballots. */
-static uint32_t disk_cost(const struct api_request *request)
+static uint32_t disk_cost(const struct rpc_request *request)
 {
     uint32_t bytes = (uint32_t)request->command.size + RATE_LIMIT_STATE_BYTES;
     bool normal = (request->keys.roles & (ROLES_MEMBERS | ROLE_SET(ROLE_HISTORIC))) != 0;
     return normal ? bytes : bytes * RATE_LIMIT_INACTIVE_FACTOR;
 }
 
-static bool charge_member(struct api_request *request, struct member_rate *rate)
+static bool charge_member(struct rpc_request *request, struct member_rate *rate)
 {
-    const struct api_limits *limits = &request->api->limits;
-    uint64_t now_us = api_now_us(request->api);
+    const struct rpc_limits *limits = &request->rpc->limits;
+    uint64_t now_us = rpc_now_us(request->rpc);
     uint64_t commands_us = rate_wait_us(&rate->commands, &limits->member, now_us);
     uint64_t bytes_us = rate_wait_us(&rate->bytes, &limits->disk, now_us);
     if (commands_us > 0 || bytes_us > 0) {
@@ -219,7 +219,7 @@ static bool charge_member(struct api_request *request, struct member_rate *rate)
     return true;
 }
 
-bool rate_limit_admit_member(struct api_request *request)
+bool rate_limit_admit_member(struct rpc_request *request)
 {
     ASSERT(request != NULL);
     struct member_rate *rate = member_rate_of(request);
@@ -227,107 +227,107 @@ bool rate_limit_admit_member(struct api_request *request)
         return false;
     }
     if (request->connection != NULL) {
-        rate_refund(&request->connection->rate, &request->api->limits.connection, 1);
+        rate_refund(&request->connection->rate, &request->rpc->limits.connection, 1);
     }
     return true;
 }
 
 /* --- Turns --- */
 
-bool rate_limit_turn_is_over(struct api *api)
+bool rate_limit_turn_is_over(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    if (api->limits.turn_us == 0) {
+    ASSERT(rpc != NULL);
+    if (rpc->limits.turn_us == 0) {
         return false;
     }
-    uint64_t now_us = api_now_us(api);
-    if (!api->turn_open) {
-        api->turn_open = true;
-        api->turn_us = now_us;
+    uint64_t now_us = rpc_now_us(rpc);
+    if (!rpc->turn_open) {
+        rpc->turn_open = true;
+        rpc->turn_us = now_us;
     }
-    return now_us - api->turn_us > api->limits.turn_us;
+    return now_us - rpc->turn_us > rpc->limits.turn_us;
 }
 
-void rate_limit_end_turn(struct api *api)
+void rate_limit_end_turn(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    api->turn_open = false;
+    ASSERT(rpc != NULL);
+    rpc->turn_open = false;
 }
 
-void rate_limit_end_work(struct api *api)
+void rate_limit_end_work(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    if (api_has_work(api)) {
-        api->overloaded_until_us = api_now_us(api) + OVERLOADED_US;
+    ASSERT(rpc != NULL);
+    if (rpc_has_work(rpc)) {
+        rpc->overloaded_until_us = rpc_now_us(rpc) + OVERLOADED_US;
     }
-    rate_limit_end_turn(api);
+    rate_limit_end_turn(rpc);
 }
 
-static void append(struct api *api, struct api_connection *connection)
+static void append(struct rpc *rpc, struct rpc_connection *connection)
 {
     connection->hold = HOLD_TURN;
     connection->held_next = NULL;
-    if (api->turn_last != NULL) {
-        api->turn_last->held_next = connection;
+    if (rpc->turn_last != NULL) {
+        rpc->turn_last->held_next = connection;
     } else {
-        api->turn_first = connection;
+        rpc->turn_first = connection;
     }
-    api->turn_last = connection;
+    rpc->turn_last = connection;
 }
 
-void rate_limit_hold_for_turn(struct api *api, struct api_connection *connection)
+void rate_limit_hold_for_turn(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL && connection->hold == HOLD_NONE);
-    append(api, connection);
-    if (api->host->pause != NULL) {
-        api->host->pause(api->host->context, connection->id, true);
+    ASSERT(rpc != NULL && connection != NULL && connection->hold == HOLD_NONE);
+    append(rpc, connection);
+    if (rpc->host->pause != NULL) {
+        rpc->host->pause(rpc->host->context, connection->id, true);
     }
 }
 
-struct api_connection *rate_limit_next(struct api *api)
+struct rpc_connection *rate_limit_next(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    struct api_connection *connection = api->turn_first;
+    ASSERT(rpc != NULL);
+    struct rpc_connection *connection = rpc->turn_first;
     if (connection == NULL) {
         return NULL;
     }
-    api->turn_first = connection->held_next;
-    if (api->turn_first == NULL) {
-        api->turn_last = NULL;
+    rpc->turn_first = connection->held_next;
+    if (rpc->turn_first == NULL) {
+        rpc->turn_last = NULL;
     }
     connection->held_next = NULL;
     connection->hold = HOLD_NONE;
-    if (!connection->closing && api->host->pause != NULL) {
-        api->host->pause(api->host->context, connection->id, false);
+    if (!connection->closing && rpc->host->pause != NULL) {
+        rpc->host->pause(rpc->host->context, connection->id, false);
     }
     return connection;
 }
 
-void rate_limit_release(struct api *api)
+void rate_limit_release(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    if (api->rate_held == NULL) {
+    ASSERT(rpc != NULL);
+    if (rpc->rate_held == NULL) {
         return;
     }
-    uint64_t now_us = api_now_us(api);
-    struct api_connection **link = &api->rate_held;
+    uint64_t now_us = rpc_now_us(rpc);
+    struct rpc_connection **link = &rpc->rate_held;
     while (*link != NULL) {
-        struct api_connection *connection = *link;
+        struct rpc_connection *connection = *link;
         if (connection->held_until_us > now_us) {
             link = &connection->held_next;
         } else {
             *link = connection->held_next;
-            append(api, connection); /* already paused by the host */
+            append(rpc, connection); /* already paused by the host */
         }
     }
 }
 
-void rate_limit_forget(struct api *api, struct api_connection *connection)
+void rate_limit_forget(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
+    ASSERT(rpc != NULL && connection != NULL);
     bool of_rate = connection->hold == HOLD_RATE;
-    struct api_connection **link = of_rate ? &api->rate_held : &api->turn_first;
-    struct api_connection *before = NULL;
+    struct rpc_connection **link = of_rate ? &rpc->rate_held : &rpc->turn_first;
+    struct rpc_connection *before = NULL;
     while (connection->hold != HOLD_NONE && *link != connection) {
         ASSERT(*link != NULL);
         before = *link;
@@ -337,23 +337,23 @@ void rate_limit_forget(struct api *api, struct api_connection *connection)
         return;
     }
     *link = connection->held_next;
-    if (!of_rate && api->turn_last == connection) {
-        api->turn_last = before;
+    if (!of_rate && rpc->turn_last == connection) {
+        rpc->turn_last = before;
     }
     connection->hold = HOLD_NONE;
 }
 
-bool api_has_work(const struct api *api)
+bool rpc_has_work(const struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    return api->ready_first != NULL || api->turn_first != NULL;
+    ASSERT(rpc != NULL);
+    return rpc->ready_first != NULL || rpc->turn_first != NULL;
 }
 
-uint64_t api_deadline_ms(const struct api *api)
+uint64_t rpc_deadline_ms(const struct rpc *rpc)
 {
-    ASSERT(api != NULL);
+    ASSERT(rpc != NULL);
     uint64_t deadline_us = UINT64_MAX;
-    for (const struct api_connection *at = api->rate_held; at != NULL; at = at->held_next) {
+    for (const struct rpc_connection *at = rpc->rate_held; at != NULL; at = at->held_next) {
         deadline_us = at->held_until_us < deadline_us ? at->held_until_us : deadline_us;
     }
     return deadline_us == UINT64_MAX ? UINT64_MAX : (deadline_us + 999) / 1000;

@@ -27,8 +27,8 @@
  * connections are in use, the one that was idle longest is closed for a new one. Of connections
  * that never sent a request, only LIMIT_SILENT are kept, and the oldest is closed.
  */
-#ifndef API_RATE_LIMIT_H
-#define API_RATE_LIMIT_H
+#ifndef RPC_RATE_LIMIT_H
+#define RPC_RATE_LIMIT_H
 
 #include "node/rpc/state.h"
 
@@ -45,69 +45,69 @@
 struct rate_limit_members;
 
 /* Errors: NO_MEMORY. */
-enum conclave_code rate_limit_open(struct api *api, const struct api_limits *limits) MUST_USE;
-void rate_limit_close(struct api *api);
+enum conclave_code rate_limit_open(struct rpc *rpc, const struct rpc_limits *limits) MUST_USE;
+void rate_limit_close(struct rpc *rpc);
 
 /* --- Rates --- */
 
 /* Takes a token for the request. If there is none, answers the request, holds its connection, and
  * returns false. */
-bool rate_limit_admit(struct api_request *request) MUST_USE;
+bool rate_limit_admit(struct rpc_request *request) MUST_USE;
 
 /* Charges a faulty request this many tokens more. The balance may become negative. */
-void rate_limit_charge(struct api_request *request, uint32_t tokens);
+void rate_limit_charge(struct rpc_request *request, uint32_t tokens);
 
 /* Charges for the size of the answer, and for the work on it since `since_us`. */
-void rate_limit_charge_answer(struct api_request *request, size_t answer_bytes, uint64_t since_us);
+void rate_limit_charge_answer(struct rpc_request *request, size_t answer_bytes, uint64_t since_us);
 
 /* Charges the author of a command with a valid signature, and returns the connection's token. If
  * the author has no token left, answers the request and returns false. */
-bool rate_limit_admit_member(struct api_request *request) MUST_USE;
+bool rate_limit_admit_member(struct rpc_request *request) MUST_USE;
 
 /* Returns true if the author of the command has used an eighth of their share of the disk. */
-bool rate_limit_writes_much(const struct api_request *request);
+bool rate_limit_writes_much(const struct rpc_request *request);
 
 /* --- Turns --- */
 
 /* rate_limit_turn_is_over returns true if clients have used their time. The first call begins the
  * turn. */
-bool rate_limit_turn_is_over(struct api *api) MUST_USE;
-void rate_limit_end_turn(struct api *api);
+bool rate_limit_turn_is_over(struct rpc *rpc) MUST_USE;
+void rate_limit_end_turn(struct rpc *rpc);
 
 /* Records whether all client work is done. If not, the node counts as overloaded for a second. */
-void rate_limit_end_work(struct api *api);
+void rate_limit_end_work(struct rpc *rpc);
 
 /* Returns true if the client does not read its answers. Its connection is then held for a moment,
  * and no further requests are read. */
-bool rate_limit_hold_unread(struct api *api, struct api_connection *connection);
+bool rate_limit_hold_unread(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Postpones the rest of the connection's input to a later turn. */
-void rate_limit_hold_for_turn(struct api *api, struct api_connection *connection);
+void rate_limit_hold_for_turn(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Releases the next waiting connection. Returns NULL if there is none. */
-struct api_connection *rate_limit_next(struct api *api);
+struct rpc_connection *rate_limit_next(struct rpc *rpc);
 
 /* Queues the connections whose waiting time has passed for their turn. */
-void rate_limit_release(struct api *api);
+void rate_limit_release(struct rpc *rpc);
 
 /* Removes a closing connection from the queues. */
-void rate_limit_forget(struct api *api, struct api_connection *connection);
+void rate_limit_forget(struct rpc *rpc, struct rpc_connection *connection);
 
 /* --- Idle connections --- */
 
 /* rate_limit_enter registers an opened connection, and returns BUSY if there is no place.
  * rate_limit_leave removes a connection that is closing or closed. */
-enum conclave_code rate_limit_enter(struct api *api, struct api_connection *connection) MUST_USE;
-void rate_limit_leave(struct api *api, struct api_connection *connection);
+enum conclave_code rate_limit_enter(struct rpc *rpc, struct rpc_connection *connection) MUST_USE;
+void rate_limit_leave(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Records that a complete message has arrived. */
-void rate_limit_received(struct api *api, struct api_connection *connection);
+void rate_limit_received(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Updates the memory used by the connection's input. Returns false if all inputs together use too
  * much. */
-bool rate_limit_count_input(struct api *api, struct api_connection *connection) MUST_USE;
+bool rate_limit_count_input(struct rpc *rpc, struct rpc_connection *connection) MUST_USE;
 
 /* Closes connections that have been idle for too long. Checks once a second. */
-void rate_limit_sweep(struct api *api);
+void rate_limit_sweep(struct rpc *rpc);
 
 #endif

@@ -11,55 +11,55 @@
 #define CLOSING_MOST        48u
 #define LOOKED_AT_FOR_SPACE 64u
 
-static void unlink_idle(struct api *api, struct api_connection *connection)
+static void unlink_idle(struct rpc *rpc, struct rpc_connection *connection)
 {
     if (connection->idle_previous != NULL) {
         connection->idle_previous->idle_next = connection->idle_next;
     } else {
-        api->idle_first = connection->idle_next;
+        rpc->idle_first = connection->idle_next;
     }
     if (connection->idle_next != NULL) {
         connection->idle_next->idle_previous = connection->idle_previous;
     } else {
-        api->idle_last = connection->idle_previous;
+        rpc->idle_last = connection->idle_previous;
     }
     connection->idle_next = connection->idle_previous = NULL;
 }
 
-static void link_idle(struct api *api, struct api_connection *connection)
+static void link_idle(struct rpc *rpc, struct rpc_connection *connection)
 {
-    connection->idle_previous = api->idle_last;
-    if (api->idle_last != NULL) {
-        api->idle_last->idle_next = connection;
+    connection->idle_previous = rpc->idle_last;
+    if (rpc->idle_last != NULL) {
+        rpc->idle_last->idle_next = connection;
     } else {
-        api->idle_first = connection;
+        rpc->idle_first = connection;
     }
-    api->idle_last = connection;
+    rpc->idle_last = connection;
 }
 
 /* Returns true if the connection has no request in progress, does not watch, and is not held. */
-static bool is_idle(const struct api_connection *connection)
+static bool is_idle(const struct rpc_connection *connection)
 {
     return connection->under_way == 0 && !connection->watching && connection->hold == HOLD_NONE;
 }
 
-static void end(struct api *api, struct api_connection *connection, const char *why)
+static void end(struct rpc *rpc, struct rpc_connection *connection, const char *why)
 {
     LOG_DEBUG("a client's connection is closed", FIELD_U64("connection", connection->id),
               FIELD_TEXT("why", why));
-    session_end(api, connection);
+    session_end(rpc, connection);
 }
 
 /* Closes the connection that was idle longest. */
-static bool close_longest_idle(struct api *api, uint64_t now_ms)
+static bool close_longest_idle(struct rpc *rpc, uint64_t now_ms)
 {
-    struct api_connection *at = api->idle_first;
+    struct rpc_connection *at = rpc->idle_first;
     for (unsigned i = 0; at != NULL && i < LOOKED_AT_FOR_SPACE; i++) {
         if (now_ms - at->active_ms < LIMIT_IDLE_LEAST_MS) {
             return false; /* the following ones were active even later */
         }
         if (is_idle(at)) {
-            end(api, at, "closed for a new connection");
+            end(rpc, at, "closed for a new connection");
             return true;
         }
         at = at->idle_next;
@@ -68,111 +68,111 @@ static bool close_longest_idle(struct api *api, uint64_t now_ms)
 }
 
 /* Closes the oldest connection that never sent a request. */
-static void close_oldest_silent(struct api *api)
+static void close_oldest_silent(struct rpc *rpc)
 {
-    for (struct api_connection *at = api->idle_first; at != NULL; at = at->idle_next) {
+    for (struct rpc_connection *at = rpc->idle_first; at != NULL; at = at->idle_next) {
         if (!at->asked) {
-            end(api, at, "too many connections without a request");
+            end(rpc, at, "too many connections without a request");
             return;
         }
     }
 }
 
-enum conclave_code rate_limit_enter(struct api *api, struct api_connection *connection)
+enum conclave_code rate_limit_enter(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
-    uint64_t now_ms = api_now_ms(api);
-    ASSERT(api->connection_count >= api->closing_count);
-    if (api->connection_count - api->closing_count >= api->limits.connections &&
-        (api->closing_count >= CLOSING_MOST || api->limits.idle_ms == 0 ||
-         !close_longest_idle(api, now_ms))) {
+    ASSERT(rpc != NULL && connection != NULL);
+    uint64_t now_ms = rpc_now_ms(rpc);
+    ASSERT(rpc->connection_count >= rpc->closing_count);
+    if (rpc->connection_count - rpc->closing_count >= rpc->limits.connections &&
+        (rpc->closing_count >= CLOSING_MOST || rpc->limits.idle_ms == 0 ||
+         !close_longest_idle(rpc, now_ms))) {
         return CONCLAVE_BUSY;
     }
-    if (api->limits.silent_ms > 0 && api->silent_count >= LIMIT_SILENT) {
-        close_oldest_silent(api);
+    if (rpc->limits.silent_ms > 0 && rpc->silent_count >= LIMIT_SILENT) {
+        close_oldest_silent(rpc);
     }
     connection->active_ms = now_ms;
-    link_idle(api, connection);
-    api->silent_count++;
+    link_idle(rpc, connection);
+    rpc->silent_count++;
     return CONCLAVE_OK;
 }
 
-void rate_limit_leave(struct api *api, struct api_connection *connection)
+void rate_limit_leave(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
-    unlink_idle(api, connection);
+    ASSERT(rpc != NULL && connection != NULL);
+    unlink_idle(rpc, connection);
     if (!connection->asked) {
-        ASSERT(api->silent_count > 0);
-        api->silent_count--;
+        ASSERT(rpc->silent_count > 0);
+        rpc->silent_count--;
     }
 }
 
-void rate_limit_received(struct api *api, struct api_connection *connection)
+void rate_limit_received(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL && !connection->closing);
+    ASSERT(rpc != NULL && connection != NULL && !connection->closing);
     if (!connection->asked) {
         connection->asked = true;
-        api->silent_count--;
+        rpc->silent_count--;
     }
-    connection->active_ms = api_now_ms(api);
-    if (api->idle_last != connection) {
-        unlink_idle(api, connection);
-        link_idle(api, connection);
+    connection->active_ms = rpc_now_ms(rpc);
+    if (rpc->idle_last != connection) {
+        unlink_idle(rpc, connection);
+        link_idle(rpc, connection);
     }
 }
 
-bool rate_limit_count_input(struct api *api, struct api_connection *connection)
+bool rate_limit_count_input(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
+    ASSERT(rpc != NULL && connection != NULL);
     size_t capacity = connection->input.capacity;
     size_t counted = capacity > INPUT_USUAL_BYTES ? capacity : 0;
-    ASSERT(api->input_bytes >= connection->input_counted);
-    api->input_bytes = api->input_bytes - connection->input_counted + counted;
+    ASSERT(rpc->input_bytes >= connection->input_counted);
+    rpc->input_bytes = rpc->input_bytes - connection->input_counted + counted;
     connection->input_counted = counted;
-    return counted == 0 || api->input_bytes <= LIMIT_INPUT_BYTES;
+    return counted == 0 || rpc->input_bytes <= LIMIT_INPUT_BYTES;
 }
 
-static void end_slow(struct api *api, struct api_connection *connection)
+static void end_slow(struct rpc *rpc, struct rpc_connection *connection)
 {
     uint32_t message_id;
     if (rpc_message_peek_id(buffer_slice(&connection->input), &message_id)) {
         struct answer_error error;
         answer_error_set(&error, CONCLAVE_BAD_REQUEST,
                          "the message was not complete within %u ms: the connection is closed",
-                         (unsigned)api->limits.message_ms);
-        answer_error_add_u64(&error, "limit", api->limits.message_ms);
-        answer_refusal(api, connection, message_id, &error);
+                         (unsigned)rpc->limits.message_ms);
+        answer_error_add_u64(&error, "limit", rpc->limits.message_ms);
+        answer_refusal(rpc, connection, message_id, &error);
     }
-    end(api, connection, "incomplete message");
+    end(rpc, connection, "incomplete message");
 }
 
-static void judge(struct api *api, struct api_connection *connection, uint64_t now_ms)
+static void judge(struct rpc *rpc, struct rpc_connection *connection, uint64_t now_ms)
 {
-    const struct api_limits *limits = &api->limits;
+    const struct rpc_limits *limits = &rpc->limits;
     uint64_t idle_ms = now_ms - connection->active_ms;
     if (limits->message_ms > 0 && connection->input.size > 0 && connection->hold == HOLD_NONE &&
         now_ms - connection->message_ms >= limits->message_ms) {
-        end_slow(api, connection);
+        end_slow(rpc, connection);
     } else if (limits->silent_ms > 0 && !connection->asked && connection->input.size == 0 &&
                connection->hold == HOLD_NONE && idle_ms >= limits->silent_ms) {
-        end(api, connection, "it said nothing");
+        end(rpc, connection, "it said nothing");
     } else if (limits->idle_ms > 0 && is_idle(connection) && idle_ms >= limits->idle_ms) {
-        end(api, connection, "it was idle");
+        end(rpc, connection, "it was idle");
     }
 }
 
-void rate_limit_sweep(struct api *api)
+void rate_limit_sweep(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    uint64_t now_ms = api_now_ms(api);
-    if (now_ms - api->swept_ms < SWEEP_MS) {
+    ASSERT(rpc != NULL);
+    uint64_t now_ms = rpc_now_ms(rpc);
+    if (now_ms - rpc->swept_ms < SWEEP_MS) {
         return;
     }
-    api->swept_ms = now_ms;
-    struct api_connection *at = api->idle_first;
+    rpc->swept_ms = now_ms;
+    struct rpc_connection *at = rpc->idle_first;
     while (at != NULL) {
-        struct api_connection *next = at->idle_next;
-        judge(api, at, now_ms);
+        struct rpc_connection *next = at->idle_next;
+        judge(rpc, at, now_ms);
         at = next;
     }
 }

@@ -20,7 +20,7 @@
 /* The methods of common/schema/session.h have handlers of their own, all others are queries. */
 #define QUERY(name_, FIELDS_, method_, ...) \
     {.name = (method_), .handle = query_handle, .linearizable = true},
-static const struct api_method methods[] = {
+static const struct rpc_method methods[] = {
     {.name = "hello", .handle = hello_handle},
     {.name = "submit", .handle = submit_handle, .checked = submit_checked, .failed = submit_failed},
     {.name = "prove", .handle = prove_handle, .checked = prove_checked, .failed = prove_failed},
@@ -30,7 +30,7 @@ static const struct api_method methods[] = {
     SCHEMA_QUERIES(QUERY)};
 #undef QUERY
 
-const struct api_method *request_method(struct slice name)
+const struct rpc_method *request_method(struct slice name)
 {
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         if (slice_is_text(name, methods[i].name)) {
@@ -54,7 +54,7 @@ static bool is_plain(struct slice name)
     return true;
 }
 
-static void refuse_method(struct api_request *request, struct slice name)
+static void refuse_method(struct rpc_request *request, struct slice name)
 {
     struct answer_error error;
     answer_error_set(
@@ -69,10 +69,10 @@ static void refuse_method(struct api_request *request, struct slice name)
 
 /* Limits the requests in progress on a connection, including this one. If there are too many,
  * answers the request and returns false. */
-static bool check_queue(struct api_request *request)
+static bool check_queue(struct rpc_request *request)
 {
     struct answer_error error;
-    const struct api_connection *connection = request->connection;
+    const struct rpc_connection *connection = request->connection;
     if (connection->under_way > LIMIT_CONNECTION_QUEUE) {
         answer_error_set(&error, CONCLAVE_BUSY,
                          "%u requests are under way on this connection already: wait for answers",
@@ -93,24 +93,24 @@ static bool check_queue(struct api_request *request)
 
 /* Handles a message of a wrong shape. Closes the connection, because the client seems to use
  * another protocol. */
-static void refuse_shape(struct api_request *request, const struct codec_error *error)
+static void refuse_shape(struct rpc_request *request, const struct codec_error *error)
 {
-    struct api *api = request->api;
-    struct api_connection *connection = request->connection;
+    struct rpc *rpc = request->rpc;
+    struct rpc_connection *connection = request->connection;
     struct slice message = slice_of(request->message, request->message_size);
     struct answer_error refusal;
     answer_error_set(&refusal, CONCLAVE_BAD_REQUEST, "%s: the connection is closed", error->text);
     uint32_t message_id;
     if (rpc_message_peek_id(message, &message_id)) {
-        answer_refusal(api, connection, message_id, &refusal);
+        answer_refusal(rpc, connection, message_id, &refusal);
     }
     request_close(request);
-    session_end(api, connection);
+    session_end(rpc, connection);
 }
 
-bool request_check_part(struct api_request *request)
+bool request_check_part(struct rpc_request *request)
 {
-    const char *refusal = view_refusal(request->api);
+    const char *refusal = view_refusal(request->rpc);
     if (refusal[0] == '\0') {
         return true;
     }
@@ -121,10 +121,10 @@ bool request_check_part(struct api_request *request)
     return false;
 }
 
-void request_handle(struct api_request *request)
+void request_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->connection != NULL);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct rpc_message message;
     struct codec_error error;
     if (rpc_message_decode(&request->tree.root, &message, &error) != CONCLAVE_OK) {
@@ -135,7 +135,7 @@ void request_handle(struct api_request *request)
     if (!rate_limit_admit(request) || !check_queue(request)) {
         return;
     }
-    if (api->stopping) {
+    if (rpc->stopping) {
         answer_refuse_code(request, CONCLAVE_SHUTTING_DOWN,
                            "the node is stopping: send the request to another node");
         return;
@@ -160,21 +160,21 @@ void request_handle(struct api_request *request)
 }
 
 /* Measures how long the request has waited in its stage. */
-static void count_stage(struct api_request *request)
+static void count_stage(struct rpc_request *request)
 {
-    static const enum api_stage stages[REQUEST_STAGES] = {[REQUEST_AUTHOR] = API_STAGE_AUTHOR,
-                                                          [REQUEST_VERIFY] = API_STAGE_VERIFY,
-                                                          [REQUEST_DECIDE] = API_STAGE_DECIDE,
-                                                          [REQUEST_READ] = API_STAGE_READ};
-    struct api *api = request->api;
+    static const enum rpc_stage stages[REQUEST_STAGES] = {[REQUEST_AUTHOR] = RPC_STAGE_AUTHOR,
+                                                          [REQUEST_VERIFY] = RPC_STAGE_VERIFY,
+                                                          [REQUEST_DECIDE] = RPC_STAGE_DECIDE,
+                                                          [REQUEST_READ] = RPC_STAGE_READ};
+    struct rpc *rpc = request->rpc;
     if (request->stage == REQUEST_FINAL) {
         return; /* it waits for other nodes, at most a second */
     }
-    metric_observe(&api->metrics.stage_us[stages[request->stage]],
-                   api_now_us(api) - request->stage_us);
+    metric_observe(&rpc->metrics.stage_us[stages[request->stage]],
+                   rpc_now_us(rpc) - request->stage_us);
 }
 
-void request_resume(struct api_request *request)
+void request_resume(struct rpc_request *request)
 {
     ASSERT(request != NULL);
     count_stage(request);
@@ -205,7 +205,7 @@ void request_resume(struct api_request *request)
     UNREACHABLE("stage of a request that waited");
 }
 
-bool request_decode_wait(struct api_request *request, bool *stale)
+bool request_decode_wait(struct rpc_request *request, bool *stale)
 {
     ASSERT(request != NULL && request->params != NULL);
     struct wait_params {
@@ -226,7 +226,7 @@ bool request_decode_wait(struct api_request *request, bool *stale)
         return false;
     }
     request->timeout_ms = params.timeout_ms;
-    request->deadline_ms = api_now_ms(request->api) + params.timeout_ms;
+    request->deadline_ms = rpc_now_ms(request->rpc) + params.timeout_ms;
     if (stale != NULL) {
         *stale = params.stale;
     }

@@ -23,98 +23,98 @@
 /* Limit of the input of a held connection. It includes data that the host had already read. */
 #define SESSION_INPUT_MOST_BYTES (LIMIT_FRAME_BYTES + 256u * 1024u)
 
-static struct api_connection **bucket_of(struct api *api, uint64_t connection_id)
+static struct rpc_connection **bucket_of(struct rpc *rpc, uint64_t connection_id)
 {
-    return &api->connections[connection_id % STATE_CONNECTION_BUCKETS];
+    return &rpc->connections[connection_id % STATE_CONNECTION_BUCKETS];
 }
 
-struct api_connection *session_find(struct api *api, uint64_t connection_id)
+struct rpc_connection *session_find(struct rpc *rpc, uint64_t connection_id)
 {
-    ASSERT(api != NULL);
-    struct api_connection *connection = *bucket_of(api, connection_id);
+    ASSERT(rpc != NULL);
+    struct rpc_connection *connection = *bucket_of(rpc, connection_id);
     while (connection != NULL && connection->id != connection_id) {
         connection = connection->bucket_next;
     }
     return connection;
 }
 
-enum conclave_code session_open(struct api *api, uint64_t connection_id)
+enum conclave_code session_open(struct rpc *rpc, uint64_t connection_id)
 {
-    ASSERT(api != NULL);
-    ASSERT(session_find(api, connection_id) == NULL);
-    struct api_connection *connection = memory_allocate(sizeof *connection);
+    ASSERT(rpc != NULL);
+    ASSERT(session_find(rpc, connection_id) == NULL);
+    struct rpc_connection *connection = memory_allocate(sizeof *connection);
     if (connection == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    struct api_connection **bucket = bucket_of(api, connection_id);
-    *connection = (struct api_connection){.id = connection_id, .bucket_next = *bucket};
-    enum conclave_code rv = rate_limit_enter(api, connection);
+    struct rpc_connection **bucket = bucket_of(rpc, connection_id);
+    *connection = (struct rpc_connection){.id = connection_id, .bucket_next = *bucket};
+    enum conclave_code rv = rate_limit_enter(rpc, connection);
     if (rv != CONCLAVE_OK) {
         memory_free(connection);
         return rv;
     }
     buffer_init(&connection->input, SESSION_INPUT_MOST_BYTES);
     *bucket = connection;
-    api->connection_count++;
+    rpc->connection_count++;
     return CONCLAVE_OK;
 }
 
-void session_end(struct api *api, struct api_connection *connection)
+void session_end(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
+    ASSERT(rpc != NULL && connection != NULL);
     if (connection->closing) {
         return;
     }
     connection->closing = true;
-    api->closing_count++;
-    rate_limit_leave(api, connection);
-    watch_leave(api, connection);
-    api->host->close(api->host->context, connection->id);
+    rpc->closing_count++;
+    rate_limit_leave(rpc, connection);
+    watch_leave(rpc, connection);
+    rpc->host->close(rpc->host->context, connection->id);
 }
 
-void session_close(struct api *api, struct api_connection *connection)
+void session_close(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL);
-    watch_leave(api, connection);
+    ASSERT(rpc != NULL && connection != NULL);
+    watch_leave(rpc, connection);
     while (connection->requests != NULL) {
         request_detach(connection->requests);
     }
     ASSERT(connection->under_way == 0);
-    struct api_connection **link = bucket_of(api, connection->id);
+    struct rpc_connection **link = bucket_of(rpc, connection->id);
     while (*link != connection) {
         ASSERT(*link != NULL);
         link = &(*link)->bucket_next;
     }
     *link = connection->bucket_next;
-    ASSERT(api->connection_count > 0);
-    api->connection_count--;
+    ASSERT(rpc->connection_count > 0);
+    rpc->connection_count--;
     if (connection->closing) {
-        ASSERT(api->closing_count > 0);
-        api->closing_count--;
+        ASSERT(rpc->closing_count > 0);
+        rpc->closing_count--;
     } else {
-        rate_limit_leave(api, connection);
+        rate_limit_leave(rpc, connection);
     }
     buffer_close(&connection->input);
-    bool fits = rate_limit_count_input(api, connection);
+    bool fits = rate_limit_count_input(rpc, connection);
     ASSERT(fits); /* the connection's input is empty now */
-    rate_limit_forget(api, connection);
+    rate_limit_forget(rpc, connection);
     memory_free(connection);
 }
 
 /* Answers the rejected message if its msgid can be read, and closes the connection. */
-static void refuse_input(struct api *api, struct api_connection *connection, struct slice bytes,
+static void refuse_input(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes,
                          const struct answer_error *error)
 {
     LOG_DEBUG("client connection refused", FIELD_U64("connection", connection->id),
               FIELD_TEXT("why", error->text));
     uint32_t message_id;
     if (rpc_message_peek_id(bytes, &message_id)) {
-        answer_refusal(api, connection, message_id, error);
+        answer_refusal(rpc, connection, message_id, error);
     }
-    session_end(api, connection);
+    session_end(rpc, connection);
 }
 
-static void refuse_malformed(struct api *api, struct api_connection *connection, struct slice bytes)
+static void refuse_malformed(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_BAD_REQUEST,
@@ -122,76 +122,76 @@ static void refuse_malformed(struct api *api, struct api_connection *connection,
                      "connection is closed",
                      LIMIT_NESTING);
     answer_error_add_u64(&error, "nesting", LIMIT_NESTING);
-    refuse_input(api, connection, bytes, &error);
+    refuse_input(rpc, connection, bytes, &error);
 }
 
-static void refuse_size(struct api *api, struct api_connection *connection, struct slice bytes)
+static void refuse_size(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_TOO_LARGE,
                      "a message has at most %u bytes: the connection is closed", LIMIT_FRAME_BYTES);
     answer_error_add_u64(&error, "limit", LIMIT_FRAME_BYTES);
-    refuse_input(api, connection, bytes, &error);
+    refuse_input(rpc, connection, bytes, &error);
 }
 
-static void refuse_memory(struct api *api, struct api_connection *connection, struct slice bytes)
+static void refuse_memory(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_NO_MEMORY,
                      "the node has no memory for the message: the connection is closed, and the "
                      "message was not processed");
-    refuse_input(api, connection, bytes, &error);
+    refuse_input(rpc, connection, bytes, &error);
 }
 
-static void take_message(struct api *api, struct api_connection *connection, struct slice message)
+static void take_message(struct rpc *rpc, struct rpc_connection *connection, struct slice message)
 {
-    struct api_request *request;
-    enum conclave_code rv = request_open(api, connection, message, &request);
+    struct rpc_request *request;
+    enum conclave_code rv = request_open(rpc, connection, message, &request);
     if (rv == CONCLAVE_NO_MEMORY) {
-        refuse_memory(api, connection, message);
+        refuse_memory(rpc, connection, message);
         return;
     }
     if (rv != CONCLAVE_OK) {
-        refuse_malformed(api, connection, message);
+        refuse_malformed(rpc, connection, message);
         return;
     }
     request_handle(request);
 }
 
-static void refuse_room(struct api *api, struct api_connection *connection)
+static void refuse_room(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_BUSY,
                      "the node cannot take more long messages now: the connection is closed, and "
                      "the message was not processed");
     answer_error_add_u64(&error, "limit", LIMIT_INPUT_BYTES);
-    refuse_input(api, connection, buffer_slice(&connection->input), &error);
+    refuse_input(rpc, connection, buffer_slice(&connection->input), &error);
 }
 
 /* Processes the complete messages in the input, up to the connection's share, and keeps the
  * rest. */
-static void take_messages(struct api *api, struct api_connection *connection)
+static void take_messages(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct buffer *input = &connection->input;
     size_t start = 0;
-    unsigned share = api->limits.turn_us > 0 ? RATE_LIMIT_SHARE : UINT_MAX;
+    unsigned share = rpc->limits.turn_us > 0 ? RATE_LIMIT_SHARE : UINT_MAX;
     while (start < input->size && !connection->closing && connection->hold == HOLD_NONE) {
-        if (share == 0 || rate_limit_turn_is_over(api)) {
-            rate_limit_hold_for_turn(api, connection);
+        if (share == 0 || rate_limit_turn_is_over(rpc)) {
+            rate_limit_hold_for_turn(rpc, connection);
             break;
         }
-        if (rate_limit_hold_unread(api, connection)) {
+        if (rate_limit_hold_unread(rpc, connection)) {
             break;
         }
         struct slice rest = slice_of(input->data + start, input->size - start);
         enum codec_scan_result result = codec_scan(&connection->scan, rest);
         if (result == CODEC_SCAN_MALFORMED) {
-            refuse_malformed(api, connection, rest);
+            refuse_malformed(rpc, connection, rest);
             return;
         }
         if (result == CODEC_SCAN_INCOMPLETE) {
             if (rpc_message_least_bytes(&connection->scan, rest) > LIMIT_FRAME_BYTES) {
-                refuse_size(api, connection, rest);
+                refuse_size(rpc, connection, rest);
                 return;
             }
             break;
@@ -199,15 +199,15 @@ static void take_messages(struct api *api, struct api_connection *connection)
         size_t size = connection->scan.offset;
         connection->scan = (struct codec_scan){0};
         if (size > LIMIT_FRAME_BYTES) {
-            refuse_size(api, connection, rest);
+            refuse_size(rpc, connection, rest);
             return;
         }
-        rate_limit_received(api, connection);
+        rate_limit_received(rpc, connection);
         share--;
-        take_message(api, connection, slice_of(rest.data, size));
+        take_message(rpc, connection, slice_of(rest.data, size));
         start += size;
         if (start < input->size) {
-            (void)api_look_us(api); /* processing the message took time */
+            (void)rpc_look_us(rpc); /* processing the message took time */
         }
     }
     buffer_consume(input, start);
@@ -216,47 +216,47 @@ static void take_messages(struct api *api, struct api_connection *connection)
     }
 }
 
-static void give_back_memory(struct api *api, struct api_connection *connection)
+static void give_back_memory(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct buffer *input = &connection->input;
     if (input->size == 0 && input->capacity > SESSION_INPUT_KEPT_BYTES) {
         buffer_close(input);
         buffer_init(input, SESSION_INPUT_MOST_BYTES);
     }
-    if (!rate_limit_count_input(api, connection) && !connection->closing) {
-        refuse_room(api, connection);
+    if (!rate_limit_count_input(rpc, connection) && !connection->closing) {
+        refuse_room(rpc, connection);
     }
 }
 
-void session_go_on(struct api *api, struct api_connection *connection)
+void session_go_on(struct rpc *rpc, struct rpc_connection *connection)
 {
-    ASSERT(api != NULL && connection != NULL && connection->hold == HOLD_NONE);
-    take_messages(api, connection);
-    give_back_memory(api, connection);
+    ASSERT(rpc != NULL && connection != NULL && connection->hold == HOLD_NONE);
+    take_messages(rpc, connection);
+    give_back_memory(rpc, connection);
 }
 
 /* Keeps input that arrives while the connection is held. Returns false if it is too much, which
  * cannot happen if the host can pause connections. */
-static bool keep(struct api *api, struct api_connection *connection, struct slice bytes)
+static bool keep(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes)
 {
     buffer_append(&connection->input, bytes.data, bytes.size);
     if (connection->input.status == CONCLAVE_OK) {
         return true;
     }
-    refuse_room(api, connection);
+    refuse_room(rpc, connection);
     return false;
 }
 
-void session_receive(struct api *api, struct api_connection *connection, struct slice bytes)
+void session_receive(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes)
 {
-    ASSERT(api != NULL && connection != NULL);
+    ASSERT(rpc != NULL && connection != NULL);
     struct buffer *input = &connection->input;
     if (input->size == 0) {
-        connection->message_ms = api_now_ms(api);
+        connection->message_ms = rpc_now_ms(rpc);
     }
     while (bytes.size > 0 && !connection->closing) {
         if (connection->hold != HOLD_NONE) {
-            if (keep(api, connection, bytes)) {
+            if (keep(rpc, connection, bytes)) {
                 break;
             }
             return;
@@ -267,11 +267,11 @@ void session_receive(struct api *api, struct api_connection *connection, struct 
         size_t size = bytes.size < room ? bytes.size : room;
         buffer_append(input, bytes.data, size);
         if (input->status != CONCLAVE_OK) {
-            refuse_memory(api, connection, input->size > 0 ? buffer_slice(input) : bytes);
+            refuse_memory(rpc, connection, input->size > 0 ? buffer_slice(input) : bytes);
             return;
         }
         bytes = slice_of(bytes.data + size, bytes.size - size);
-        take_messages(api, connection);
+        take_messages(rpc, connection);
     }
-    give_back_memory(api, connection);
+    give_back_memory(rpc, connection);
 }

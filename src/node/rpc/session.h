@@ -1,25 +1,25 @@
 /* Client connections: splits their bytes into messages, applies limits, and closes them. */
-#ifndef API_SESSION_H
-#define API_SESSION_H
+#ifndef RPC_SESSION_H
+#define RPC_SESSION_H
 
 #include "node/rpc/state.h"
 
-struct api_connection *session_find(struct api *api, uint64_t connection_id);
+struct rpc_connection *session_find(struct rpc *rpc, uint64_t connection_id);
 
 /* Errors: BUSY at the limit of connections; NO_MEMORY. */
-enum conclave_code session_open(struct api *api, uint64_t connection_id) MUST_USE;
+enum conclave_code session_open(struct rpc *rpc, uint64_t connection_id) MUST_USE;
 
 /* Processes received bytes, message by message. A malformed or too large message is answered if its
  * msgid can be read, and ends the connection. */
-void session_receive(struct api *api, struct api_connection *connection, struct slice bytes);
+void session_receive(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes);
 
 /* Processes the remaining input of a connection that is no longer held. */
-void session_go_on(struct api *api, struct api_connection *connection);
+void session_go_on(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Asks the host to close the connection. Ignores further input, and sends nothing more. */
-void session_end(struct api *api, struct api_connection *connection);
+void session_end(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Frees a closed connection, and detaches its requests. */
-void session_close(struct api *api, struct api_connection *connection);
+void session_close(struct rpc *rpc, struct rpc_connection *connection);
 
 #endif

@@ -1,16 +1,16 @@
-/* The data of the api: connections, their requests in progress, and results that wait for api_run.
+/* The data of the api: connections, their requests in progress, and results that wait for rpc_run.
  *
  * A request is in the table from request_open to request_close (pending.h). It belongs to its
  * connection until that closes. After that it remains until the operation in progress (on the
  * host's threads or in the replica) returns. It is then freed without an answer.
  */
-#ifndef API_STATE_H
-#define API_STATE_H
+#ifndef RPC_STATE_H
+#define RPC_STATE_H
 
 #include <conclave/limits.h>
 
-#include "node/rpc/api.h"
-#include "node/rpc/api_metrics.h"
+#include "node/rpc/rpc.h"
+#include "node/rpc/rpc_metrics.h"
 #include "common/auth/statement.h"
 #include "common/codec/envelope.h"
 #include "common/codec/reader.h"
@@ -36,7 +36,7 @@ enum request_stage {
     REQUEST_STAGES
 };
 
-struct api_request;
+struct rpc_request;
 
 /* Which key of the author verifies a signature. */
 enum author_key {
@@ -47,25 +47,25 @@ enum author_key {
 
 /* A method of PROTOCOL.md. `handle` answers the request, or moves it to a stage that waits. After a
  * signature check (author.h) `checked` is called, or `failed` if the check was not possible. */
-struct api_method {
+struct rpc_method {
     const char *name;
-    void (*handle)(struct api_request *request);
+    void (*handle)(struct rpc_request *request);
     bool linearizable;
-    void (*checked)(struct api_request *request, enum author_key key);
-    void (*failed)(struct api_request *request, enum conclave_code code);
+    void (*checked)(struct rpc_request *request, enum author_key key);
+    void (*failed)(struct rpc_request *request, enum conclave_code code);
 };
 
 /* Why a connection's input is not processed. */
-enum api_hold {
+enum rpc_hold {
     HOLD_NONE,
     HOLD_TURN, /* has used its share, and waits for its next turn */
     HOLD_RATE  /* has exceeded its rate, or does not read its answers; until `held_until_us` */
 };
 
-struct api_connection {
+struct rpc_connection {
     uint64_t id;
     bool closing; /* host->close was called: ignore input, and send nothing */
-    enum api_hold hold;
+    enum rpc_hold hold;
     bool asked; /* a complete message has arrived */
     struct rate_bucket rate;
     uint64_t held_until_us;
@@ -73,8 +73,8 @@ struct api_connection {
     uint64_t message_ms;  /* when the incomplete message began */
     size_t input_counted; /* this connection's share of api->input_bytes */
     size_t queue_bytes;   /* total size of the requests below */
-    struct api_connection *held_next;
-    struct api_connection *idle_next, *idle_previous; /* list, the longest idle first */
+    struct rpc_connection *held_next;
+    struct rpc_connection *idle_next, *idle_previous; /* list, the longest idle first */
     bool watching;
     bool challenged; /* `hello` has sent `challenge`, which is not signed yet */
     uint8_t challenge[STATEMENT_CHALLENGE_BYTES];
@@ -87,23 +87,23 @@ struct api_connection {
     uint32_t under_way;     /* number of requests in the list below */
     struct buffer input;    /* start of an incomplete message; at most LIMIT_FRAME_BYTES */
     struct codec_scan scan; /* how far `input` was scanned */
-    struct api_request *requests;
-    struct api_connection *bucket_next;
-    struct api_connection *watch_next, *watch_previous;
+    struct rpc_request *requests;
+    struct rpc_connection *bucket_next;
+    struct rpc_connection *watch_next, *watch_previous;
 };
 
-struct api_request {
-    struct api *api;
-    struct api_connection *connection; /* NULL once it has closed */
-    struct api_request *connection_next, *connection_previous;
-    struct api_request *bucket_next;
-    struct api_request *ready_next; /* in the queue of ready requests */
+struct rpc_request {
+    struct rpc *rpc;
+    struct rpc_connection *connection; /* NULL once it has closed */
+    struct rpc_request *connection_next, *connection_previous;
+    struct rpc_request *bucket_next;
+    struct rpc_request *ready_next; /* in the queue of ready requests */
     uint64_t token;
     uint32_t message_id;
     enum request_stage stage;
     bool is_ballot;
     bool is_command; /* counts against LIMIT_COMMANDS_IN_FLIGHT, else LIMIT_READS_IN_FLIGHT */
-    const struct api_method *method;
+    const struct rpc_method *method;
     const msgpack_object *params; /* the method's only parameter, a map in `tree` */
     struct codec_tree tree;
     uint64_t timeout_ms;
@@ -136,38 +136,38 @@ struct api_request {
     uint8_t message[];
 };
 
-struct api {
+struct rpc {
     struct replica *replica;
-    const struct api_replica_operations *operations;
+    const struct rpc_replica_operations *operations;
     const struct clock *clock;
-    uint64_t now_us; /* use api_now_us */
-    const struct api_host *host;
+    uint64_t now_us; /* use rpc_now_us */
+    const struct rpc_host *host;
     const char *version;
     const char *data_dir;
     uint64_t opened_at_ms;
     /* zeros until the replica knows it; read it by view_cluster_id */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool stopping;
-    struct api_metrics metrics;
+    struct rpc_metrics metrics;
 
-    struct api_connection *connections[STATE_CONNECTION_BUCKETS];
+    struct rpc_connection *connections[STATE_CONNECTION_BUCKETS];
     uint64_t connection_count;
 
-    struct api_request *requests[STATE_REQUEST_BUCKETS];
+    struct rpc_request *requests[STATE_REQUEST_BUCKETS];
     uint64_t commands_under_way;
     uint64_t reads_under_way;
     uint64_t token_last;
-    struct api_request *spare_requests; /* memory for reuse, linked by bucket_next: pending.c */
+    struct rpc_request *spare_requests; /* memory for reuse, linked by bucket_next: pending.c */
     unsigned spare_count;
 
-    struct api_request *ready_first, *ready_last;
+    struct rpc_request *ready_first, *ready_last;
 
-    struct api_limits limits;
+    struct rpc_limits limits;
     bool turn_open; /* client work began at `turn_us`: see rate_limit.h */
     uint64_t turn_us, overloaded_until_us;
-    struct api_connection *turn_first, *turn_last; /* connections with HOLD_TURN, in order */
-    struct api_connection *rate_held;              /* connections with HOLD_RATE */
-    struct api_connection *idle_first, *idle_last; /* all connections that are not closing */
+    struct rpc_connection *turn_first, *turn_last; /* connections with HOLD_TURN, in order */
+    struct rpc_connection *rate_held;              /* connections with HOLD_RATE */
+    struct rpc_connection *idle_first, *idle_last; /* all connections that are not closing */
     uint64_t closing_count, silent_count;
     uint64_t swept_ms;
     size_t input_bytes; /* total of the inputs that are larger than usual */
@@ -178,7 +178,7 @@ struct api {
     uint64_t reads_generation, reads_checked_ms;
     bool reads_public;
     uint64_t watchers_generation;
-    const struct api_method *ruled_method; /* the last checked method, and its rule */
+    const struct rpc_method *ruled_method; /* the last checked method, and its rule */
     const struct role_rule *rule;
 
     /* For authors with several keys: the place of the key in force that signed last. It is tried
@@ -186,7 +186,7 @@ struct api {
      * costs time. */
     uint8_t last_signers[STATE_LAST_SIGNERS];
 
-    struct api_connection *watchers;
+    struct rpc_connection *watchers;
     uint32_t watcher_count;
     struct buffer events; /* packed notifications that were not sent to watchers yet */
     bool events_lost;
@@ -195,26 +195,26 @@ struct api {
     struct buffer refusal; /* the error being written; its memory is allocated at the start */
 };
 
-/* Return the time of the last api_look_us, which is called at the begin of each call of the host
+/* Return the time of the last rpc_look_us, which is called at the begin of each call of the host
  * and after each piece of work. Reading the clock at every use would cost more than most uses. */
-static inline uint64_t api_now_us(const struct api *api)
+static inline uint64_t rpc_now_us(const struct rpc *rpc)
 {
-    return api->now_us;
+    return rpc->now_us;
 }
 
-static inline uint64_t api_now_ms(const struct api *api)
+static inline uint64_t rpc_now_ms(const struct rpc *rpc)
 {
-    return api->now_us / 1000;
+    return rpc->now_us / 1000;
 }
 
 /* Reads the clock. */
-static inline uint64_t api_look_us(struct api *api)
+static inline uint64_t rpc_look_us(struct rpc *rpc)
 {
-    api->now_us = clock_monotonic_us(api->clock);
-    return api->now_us;
+    rpc->now_us = clock_monotonic_us(rpc->clock);
+    return rpc->now_us;
 }
 
 /* Returns the time left until the request's deadline, or 0 if it has passed. */
-uint64_t api_time_left_ms(const struct api_request *request);
+uint64_t rpc_time_left_ms(const struct rpc_request *request);
 
 #endif

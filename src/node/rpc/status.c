@@ -55,7 +55,7 @@ static void write_offset(struct buffer *answer, bool known, int64_t offset_ms)
 /* Writes a peer. `raft` is NULL if the configuration does not contain the node. `link` is NULL if
  * the host has no connection for it. */
 static void write_peer(struct buffer *answer, uint64_t node_id, const struct replica_peer *raft,
-                       const struct api_peer *link)
+                       const struct rpc_peer *link)
 {
     codec_write_map(answer, 12);
     write_u64(answer, "node", node_id);
@@ -81,7 +81,7 @@ static void write_peer(struct buffer *answer, uint64_t node_id, const struct rep
     write_u64(answer, "forgeries", raft != NULL ? raft->forgeries : 0);
 }
 
-static const struct api_peer *link_of(const struct api_peer *links, unsigned link_count,
+static const struct rpc_peer *link_of(const struct rpc_peer *links, unsigned link_count,
                                       uint64_t node_id)
 {
     for (unsigned i = 0; i < link_count; i++) {
@@ -104,7 +104,7 @@ static bool in_configuration(const struct replica_status *status, uint64_t node_
 
 /* Writes the other nodes of the configuration, then those that are only connected. */
 static void write_peers(struct buffer *answer, const struct replica_status *status,
-                        const struct api_peer *links, unsigned link_count)
+                        const struct rpc_peer *links, unsigned link_count)
 {
     uint32_t count = 0;
     for (unsigned i = 0; i < status->peer_count; i++) {
@@ -130,9 +130,9 @@ static void write_peers(struct buffer *answer, const struct replica_status *stat
 
 /* Writes the latency histogram of commands: [[at most this many microseconds, number of commands],
  * ...], and last [nil, number of all commands]. */
-static void write_latency(struct buffer *answer, const struct api_metrics *metrics)
+static void write_latency(struct buffer *answer, const struct rpc_metrics *metrics)
 {
-    const struct metric_histogram *histogram = &metrics->request_us[API_KIND_COMMAND];
+    const struct metric_histogram *histogram = &metrics->request_us[RPC_KIND_COMMAND];
     struct metric_reading reading;
     metric_read(histogram, &reading);
     codec_write_text(answer, "latency");
@@ -148,7 +148,7 @@ static void write_latency(struct buffer *answer, const struct api_metrics *metri
     }
 }
 
-static void write_health(struct buffer *answer, const struct api_health *health)
+static void write_health(struct buffer *answer, const struct rpc_health *health)
 {
     codec_write_text(answer, "health");
     codec_write_text(answer, health->state);
@@ -166,9 +166,9 @@ static void write_health(struct buffer *answer, const struct api_health *health)
     }
 }
 
-static void write_security(struct buffer *answer, const struct api_host *host)
+static void write_security(struct buffer *answer, const struct rpc_host *host)
 {
-    struct api_security security = {.refusal = ""};
+    struct rpc_security security = {.refusal = ""};
     if (host->security != NULL) {
         host->security(host->context, &security);
     }
@@ -244,24 +244,24 @@ static void write_halt(struct buffer *answer, const struct replica_halt *halt)
     codec_write_text(answer, halt->cause);
 }
 
-void status_handle(struct api_request *request)
+void status_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct view_cluster cluster;
-    enum conclave_code rv = view_cluster_open(api, &cluster);
+    enum conclave_code rv = view_cluster_open(rpc, &cluster);
     if (rv != CONCLAVE_OK) {
         answer_refuse_code(request, rv, "");
         return;
     }
     struct replica_status status;
-    api->operations->status(api->replica, &status);
+    rpc->operations->status(rpc->replica, &status);
     ASSERT(status.peer_count <= LIMIT_NODES);
-    struct api_peer links[LIMIT_NODES] = {0};
-    unsigned link_count = api->host->peers(api->host->context, links);
+    struct rpc_peer links[LIMIT_NODES] = {0};
+    unsigned link_count = rpc->host->peers(rpc->host->context, links);
     ASSERT(link_count <= LIMIT_NODES);
-    struct api_health health = {0};
-    api->host->health(api->host->context, &health);
+    struct rpc_health health = {0};
+    rpc->host->health(rpc->host->context, &health);
 
     struct buffer *answer = answer_start(request);
     codec_write_map(answer, 33);
@@ -271,7 +271,7 @@ void status_handle(struct api_request *request)
     codec_write_text(answer, "name");
     codec_write_string(answer, cluster.name);
     codec_write_text(answer, "version");
-    codec_write_text(answer, api->version);
+    codec_write_text(answer, rpc->version);
     codec_write_text(answer, "state");
     codec_write_text(answer, state_name(status.state));
     codec_write_text(answer, "seat");
@@ -293,13 +293,13 @@ void status_handle(struct api_request *request)
     write_halt(answer, &status.halt);
     codec_write_text(answer, "ready");
     codec_write_bool(answer, status.ready && status.halt.place.entry == 0);
-    write_u64(answer, "uptime_ms", api_now_ms(api) - api->opened_at_ms);
+    write_u64(answer, "uptime_ms", rpc_now_ms(rpc) - rpc->opened_at_ms);
     write_peers(answer, &status, links, link_count);
-    write_security(answer, api->host);
-    write_u64(answer, "connections", api->connection_count);
+    write_security(answer, rpc->host);
+    write_u64(answer, "connections", rpc->connection_count);
     write_u64(answer, "in_flight", status.in_flight);
     write_health(answer, &health);
-    write_latency(answer, &api->metrics);
+    write_latency(answer, &rpc->metrics);
     write_u64(answer, "clock", status.clock_ms);
     write_offset(answer, status.has_clock, status.clock_offset_ms);
     view_cluster_close(&cluster);

@@ -29,7 +29,7 @@ static const struct codec_field submit_fields[] = {
     {"command", CODEC_BYTES, true, offsetof(struct submit_params, command), 0, 0},
 };
 
-static void refuse_large(struct api_request *request, const char *text, size_t limit)
+static void refuse_large(struct rpc_request *request, const char *text, size_t limit)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_TOO_LARGE, "%s", text);
@@ -39,7 +39,7 @@ static void refuse_large(struct api_request *request, const char *text, size_t l
 
 /* Checks the form of the command, and everything that does not need the state. Stores slices of the
  * request's own copy of the message for later steps. */
-static bool admit_form(struct api_request *request, struct slice command)
+static bool admit_form(struct rpc_request *request, struct slice command)
 {
     struct envelope envelope;
     struct codec_error error;
@@ -67,17 +67,17 @@ static bool admit_form(struct api_request *request, struct slice command)
         refuse_large(request, error.text, LIMIT_BALLOT_BYTES);
         return false;
     }
-    const uint8_t *own = view_cluster_id(request->api);
+    const uint8_t *own = view_cluster_id(request->rpc);
     if (!slice_equal(cluster, slice_of(own, AUTH_CLUSTER_ID_BYTES))) {
         struct answer_error refusal;
-        view_wrong_cluster(request->api, &refusal, "the command is signed for", cluster);
+        view_wrong_cluster(request->rpc, &refusal, "the command is signed for", cluster);
         answer_refuse(request, &refusal);
         return false;
     }
     return true;
 }
 
-static void refuse_late(struct api_request *request)
+static void refuse_late(struct rpc_request *request)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_BUSY,
@@ -89,15 +89,15 @@ static void refuse_late(struct api_request *request)
 }
 
 /* Answers a request that failed before the replica took the command or the read. */
-void submit_failed(struct api_request *request, enum conclave_code code)
+void submit_failed(struct rpc_request *request, enum conclave_code code)
 {
     ASSERT(code != CONCLAVE_OK);
     struct answer_error error;
     if (code == CONCLAVE_DISK_FULL) {
-        view_disk_full(request->api, &error, "the command is not in the log");
+        view_disk_full(request->rpc, &error, "the command is not in the log");
     } else if (code == CONCLAVE_HALTED) {
         /* An earlier try may be in the log. It may even be the cause. */
-        view_halted(request->api, &error, "they accept no command");
+        view_halted(request->rpc, &error, "they accept no command");
     } else {
         answer_error_set(&error, code, "%s; the command is not in the log: send it again",
                          conclave_code_text(code));
@@ -105,7 +105,7 @@ void submit_failed(struct api_request *request, enum conclave_code code)
     answer_refuse(request, &error);
 }
 
-void submit_handle(struct api_request *request)
+void submit_handle(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
     struct submit_params params = {0};
@@ -127,7 +127,7 @@ void submit_handle(struct api_request *request)
     author_check(request);
 }
 
-static void refuse_unknown_outcome(struct api_request *request, const char *why)
+static void refuse_unknown_outcome(struct rpc_request *request, const char *why)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_UNKNOWN_OUTCOME,
@@ -140,7 +140,7 @@ static void refuse_unknown_outcome(struct api_request *request, const char *why)
 }
 
 /* Answers with a packed reply. */
-static void answer_reply(struct api_request *request, struct slice reply)
+static void answer_reply(struct rpc_request *request, struct slice reply)
 {
     struct buffer *answer = answer_start(request);
     enum conclave_code code = reply_write_answer(answer, reply);
@@ -153,12 +153,12 @@ static void answer_reply(struct api_request *request, struct slice reply)
 
 /* Answers a command signed with an expired key. New commands are refused, but a repeated command
  * gets its stored reply. This node has it, because it has already applied the key's end. */
-static void answer_old_key(struct api_request *request)
+static void answer_old_key(struct rpc_request *request)
 {
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     struct buffer reply;
     buffer_init(&reply, LIMIT_FRAME_BYTES);
-    enum conclave_code rv = api->operations->reply(api->replica, request->author, request->nonce,
+    enum conclave_code rv = rpc->operations->reply(rpc->replica, request->author, request->nonce,
                                                    request->envelope, &reply);
     if (rv == CONCLAVE_OK) {
         answer_reply(request, buffer_slice(&reply));
@@ -172,15 +172,15 @@ static void answer_old_key(struct api_request *request)
 
 /* Returns true if the command is to be submitted. Otherwise answers it, or checks it again after a
  * linearizable read, because this node may lag behind a change of the author's status. */
-static bool passes_screen(struct api_request *request)
+static bool passes_screen(struct rpc_request *request)
 {
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     if ((request->keys.roles & ROLES_MEMBERS) != 0 && !rate_limit_writes_much(request)) {
         return true;
     }
     struct buffer reply;
     buffer_init(&reply, LIMIT_FRAME_BYTES);
-    enum conclave_code rv = api->operations->screen(api->replica, request->command, &reply);
+    enum conclave_code rv = rpc->operations->screen(rpc->replica, request->command, &reply);
     bool passes = rv == CONCLAVE_OK && reply.size == 0;
     if (rv != CONCLAVE_OK) {
         submit_failed(request, rv);
@@ -193,11 +193,11 @@ static bool passes_screen(struct api_request *request)
     return passes;
 }
 
-void submit_checked(struct api_request *request, enum author_key key)
+void submit_checked(struct rpc_request *request, enum author_key key)
 {
     ASSERT(request != NULL);
     ASSERT(request->stage == REQUEST_VERIFY || key == AUTHOR_KEY_NONE);
-    struct api *api = request->api;
+    struct rpc *rpc = request->rpc;
     if (key == AUTHOR_KEY_NONE) {
         author_refuse_signature(request);
         return;
@@ -209,20 +209,20 @@ void submit_checked(struct api_request *request, enum author_key key)
     if (!passes_screen(request) || !rate_limit_admit_member(request)) {
         return;
     }
-    uint64_t left_ms = api_time_left_ms(request);
+    uint64_t left_ms = rpc_time_left_ms(request);
     if (left_ms == 0) {
         refuse_late(request);
         return;
     }
     enum conclave_code rv = request_wait(request, REQUEST_DECIDE);
     ASSERT(rv == CONCLAVE_OK); /* the request already has a place in the table */
-    rv = api->operations->submit(api->replica, request->command, request->token, left_ms);
+    rv = rpc->operations->submit(rpc->replica, request->command, request->token, left_ms);
     if (rv != CONCLAVE_OK) {
         submit_failed(request, rv);
     }
 }
 
-void submit_decided(struct api_request *request)
+void submit_decided(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_DECIDE);
     if (request->outcome == CONCLAVE_UNKNOWN_OUTCOME) {

@@ -1,14 +1,14 @@
 /* Admits commands. docs/reference/PROTOCOL.md, "Commands" and `submit`, describes the method. */
-#ifndef API_SUBMIT_H
-#define API_SUBMIT_H
+#ifndef RPC_SUBMIT_H
+#define RPC_SUBMIT_H
 
 #include "node/rpc/state.h"
 
-void submit_handle(struct api_request *request);
+void submit_handle(struct rpc_request *request);
 
 /* Continue after the signature check (author.h), after a failed check, and after the decision. */
-void submit_checked(struct api_request *request, enum author_key key);
-void submit_failed(struct api_request *request, enum conclave_code code);
-void submit_decided(struct api_request *request);
+void submit_checked(struct rpc_request *request, enum author_key key);
+void submit_failed(struct rpc_request *request, enum conclave_code code);
+void submit_decided(struct rpc_request *request);
 
 #endif

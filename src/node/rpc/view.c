@@ -7,24 +7,24 @@
 
 #define VIEW_HEX_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
 
-const uint8_t *view_cluster_id(struct api *api)
+const uint8_t *view_cluster_id(struct rpc *rpc)
 {
-    ASSERT(api != NULL);
+    ASSERT(rpc != NULL);
     static const uint8_t unknown[AUTH_CLUSTER_ID_BYTES];
-    if (memcmp(api->cluster_id, unknown, sizeof unknown) == 0) {
+    if (memcmp(rpc->cluster_id, unknown, sizeof unknown) == 0) {
         struct replica_status status;
-        api->operations->status(api->replica, &status);
-        memcpy(api->cluster_id, status.cluster_id, sizeof api->cluster_id);
+        rpc->operations->status(rpc->replica, &status);
+        memcpy(rpc->cluster_id, status.cluster_id, sizeof rpc->cluster_id);
     }
-    return api->cluster_id;
+    return rpc->cluster_id;
 }
 
-const char *view_refusal(const struct api *api)
+const char *view_refusal(const struct rpc *rpc)
 {
-    ASSERT(api != NULL);
-    struct api_security security = {.refusal = ""};
-    if (api->host->security != NULL) {
-        api->host->security(api->host->context, &security);
+    ASSERT(rpc != NULL);
+    struct rpc_security security = {.refusal = ""};
+    if (rpc->host->security != NULL) {
+        rpc->host->security(rpc->host->context, &security);
     }
     return security.refusal;
 }
@@ -39,12 +39,12 @@ static void hex_of(const uint8_t *bytes, char hex[VIEW_HEX_BYTES])
     hex[VIEW_HEX_BYTES - 1] = '\0';
 }
 
-void view_wrong_cluster(struct api *api, struct answer_error *error, const char *subject,
+void view_wrong_cluster(struct rpc *rpc, struct answer_error *error, const char *subject,
                         struct slice cluster)
 {
     ASSERT(subject != NULL);
     ASSERT(cluster.size == AUTH_CLUSTER_ID_BYTES);
-    const uint8_t *own = view_cluster_id(api);
+    const uint8_t *own = view_cluster_id(rpc);
     char named[VIEW_HEX_BYTES], served[VIEW_HEX_BYTES];
     hex_of(cluster.data, named);
     hex_of(own, served);
@@ -53,16 +53,16 @@ void view_wrong_cluster(struct api *api, struct answer_error *error, const char 
     answer_error_add_bytes(error, "cluster", slice_of(own, AUTH_CLUSTER_ID_BYTES));
 }
 
-void view_disk_full(struct api *api, struct answer_error *error, const char *what)
+void view_disk_full(struct rpc *rpc, struct answer_error *error, const char *what)
 {
     ASSERT(what != NULL);
     struct replica_status status;
-    api->operations->status(api->replica, &status);
+    rpc->operations->status(rpc->replica, &status);
     if (status.disk_full) {
         answer_error_set(error, CONCLAVE_DISK_FULL,
                          "the disk with %s of node %" PRIu64
                          " is full: %s. Free space on that disk, and send it again",
-                         api->data_dir, status.node_id, what);
+                         rpc->data_dir, status.node_id, what);
     } else {
         answer_error_set(error, CONCLAVE_DISK_FULL,
                          "the disk of node %" PRIu64 ", which leads, is full (its log says "
@@ -72,11 +72,11 @@ void view_disk_full(struct api *api, struct answer_error *error, const char *wha
     answer_error_add_u64(error, "node", status.disk_full ? status.node_id : status.leader_id);
 }
 
-void view_halted(struct api *api, struct answer_error *error, const char *what)
+void view_halted(struct rpc *rpc, struct answer_error *error, const char *what)
 {
     ASSERT(what != NULL);
     struct replica_status status;
-    api->operations->status(api->replica, &status);
+    rpc->operations->status(rpc->replica, &status);
     uint64_t entry = status.halt.place.entry;
     if (entry == 0) {
         answer_error_set(error, CONCLAVE_HALTED,
@@ -104,14 +104,14 @@ static enum conclave_code decode_cluster(struct view_cluster *cluster)
     return rv == CONCLAVE_OK ? rv : CONCLAVE_INTERNAL;
 }
 
-enum conclave_code view_cluster_open(struct api *api, struct view_cluster *cluster)
+enum conclave_code view_cluster_open(struct rpc *rpc, struct view_cluster *cluster)
 {
-    ASSERT(api != NULL && cluster != NULL);
+    ASSERT(rpc != NULL && cluster != NULL);
     *cluster = (struct view_cluster){.name = slice_of_text("")};
     buffer_init(&cluster->answer, LIMIT_ANSWER_BYTES);
     const msgpack_object no_params = {.type = MSGPACK_OBJECT_MAP};
     struct codec_error error;
-    enum conclave_code rv = api->operations->query(api->replica, slice_of_text("cluster.get"),
+    enum conclave_code rv = rpc->operations->query(rpc->replica, slice_of_text("cluster.get"),
                                                    &no_params, &cluster->answer, &error);
     if (rv == CONCLAVE_NOT_FOUND) { /* genesis is not applied yet */
         buffer_clear(&cluster->answer);

@@ -26,8 +26,8 @@ struct world {
     struct net *net;
     struct clients *clients;
     struct fake_replica *replica;
-    struct api_host host;
-    struct api *api;
+    struct rpc_host host;
+    struct rpc *rpc;
     char address[LIMIT_ADDRESS_BYTES + 1];
     bool clients_closed, net_closed;
 };
@@ -45,8 +45,8 @@ static void host_close(void *context, uint64_t id)
 static void before_poll(void *context)
 {
     struct world *world = context;
-    if (world->api != NULL) {
-        api_run(world->api);
+    if (world->rpc != NULL) {
+        rpc_run(world->rpc);
     }
 }
 
@@ -63,15 +63,15 @@ static int setup(void **state)
     world->host.context = world;
     world->host.send = host_send;
     world->host.close = host_close;
-    const struct api_config config = {.replica = fake_replica_handle(world->replica),
+    const struct rpc_config config = {.replica = fake_replica_handle(world->replica),
                                       .operations = &fake_replica_operations,
                                       .clock = &clock_system,
                                       .host = &world->host,
                                       .version = "test"};
-    assert_int_equal(api_open(&config, &world->api), CONCLAVE_OK);
+    assert_int_equal(rpc_open(&config, &world->rpc), CONCLAVE_OK);
     loop_free_address(world->address, sizeof world->address);
     assert_int_equal(clients_listen(world->clients, world->address, false, &error), CONCLAVE_OK);
-    clients_serve(world->clients, world->api);
+    clients_serve(world->clients, world->rpc);
     *state = world;
     return 0;
 }
@@ -101,8 +101,8 @@ static int teardown(void **state)
     world->net = NULL;
     loop_finish(&world->loop);
     assert_true(world->net_closed);
-    assert_int_equal(api_connection_count(world->api), 0);
-    api_close(world->api);
+    assert_int_equal(rpc_connection_count(world->rpc), 0);
+    rpc_close(world->rpc);
     clients_close(world->clients);
     fake_replica_close(world->replica);
     free(world);
@@ -156,7 +156,7 @@ static void expect_code(struct world *world, struct raw *raw, const char *code)
 
 static bool nobody_is_connected(void *context)
 {
-    return api_connection_count(((struct world *)context)->api) == 0;
+    return rpc_connection_count(((struct world *)context)->rpc) == 0;
 }
 
 static void test_requests_are_answered(void **state)
@@ -168,7 +168,7 @@ static void test_requests_are_answered(void **state)
         (void)uv_run(&world->loop, UV_RUN_NOWAIT);
         raw_send(&raw, request + 3, sizeof request - 1 - 3);
         expect_code(world, &raw, "unknown_method");
-        assert_int_equal(api_connection_count(world->api), 1);
+        assert_int_equal(rpc_connection_count(world->rpc), 1);
         assert_int_equal(close(raw.socket), 0);
         assert_true(loop_run_until(&world->loop, nobody_is_connected, world, WAIT_MS));
     }
@@ -225,7 +225,7 @@ static void test_a_connection_above_the_limit_gets_an_answer(void **state)
         assert_true(sockets[i] >= 0);
         (void)uv_run(&world->loop, UV_RUN_NOWAIT);
     }
-    while (api_connection_count(world->api) < LIMIT_CONNECTIONS) {
+    while (rpc_connection_count(world->rpc) < LIMIT_CONNECTIONS) {
         (void)uv_run(&world->loop, UV_RUN_ONCE);
     }
     struct raw raw = {.socket = loop_connect(world->address)};
@@ -236,7 +236,7 @@ static void test_a_connection_above_the_limit_gets_an_answer(void **state)
 
     /* After one client has left, one more is accepted. */
     assert_int_equal(close(sockets[0]), 0);
-    while (api_connection_count(world->api) == LIMIT_CONNECTIONS) {
+    while (rpc_connection_count(world->rpc) == LIMIT_CONNECTIONS) {
         (void)uv_run(&world->loop, UV_RUN_ONCE);
     }
     raw = (struct raw){.socket = loop_connect(world->address)};

@@ -26,7 +26,7 @@ struct fixture {
     struct monitoring_server *http;
     struct monitoring_instruments instruments;
     struct replica_metrics replica;
-    struct api_metrics api;
+    struct rpc_metrics rpc;
     struct sockaddr_in address;
     struct clock clock;
     struct kv *kv;
@@ -80,7 +80,7 @@ static int open_fixture(void **state, uint64_t still_ms)
     metric_histogram_init(&fixture->replica.apply_us, &metric_scale_us);
     metric_histogram_init(&fixture->replica.replicate_us, &metric_scale_us);
     metric_histogram_init(&fixture->replica.batch_commands, &metric_scale_count);
-    api_metrics_init(&fixture->api);
+    rpc_metrics_init(&fixture->rpc);
     assert_int_equal(kv_memory_open(&fixture->kv), CONCLAVE_OK);
     assert_int_equal(log_memory_open(&fixture->log), CONCLAVE_OK);
     fixture->address = free_address();
@@ -184,7 +184,7 @@ static void test_pages(void **state)
     expect(get(fixture, "/metrics"), "200", "\nconclave_ready 0\n");
 
     struct monitoring_view view = ready_view(fixture);
-    monitoring_server_serve(fixture->http, &fixture->replica, &fixture->api);
+    monitoring_server_serve(fixture->http, &fixture->replica, &fixture->rpc);
     monitoring_server_publish(fixture->http, &view);
     expect(get(fixture, "/readyz"), "200", "\r\n\r\nok\n");
     expect(get(fixture, "/readyz?verbose"), "200", "[+] leader  ok: node 1, term 3\n");

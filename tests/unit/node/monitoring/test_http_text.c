@@ -188,7 +188,7 @@ static void test_health(void **state)
     struct monitoring_view view = healthy_view();
     expect_health(&view, HEALTH_OK, "");
 
-    view.peers[1] = (struct api_peer){.node_id = 3, .error = "timed_out"};
+    view.peers[1] = (struct rpc_peer){.node_id = 3, .error = "timed_out"};
     expect_health(&view, HEALTH_DEGRADED, "peers: not reached: node 3 (timed_out)");
     view.replica.leader_id = 0; /* the worst problem is shown */
     expect_health(&view, HEALTH_NOT_READY, "leader: none is known: the cluster may have no quorum");
@@ -370,7 +370,7 @@ static void test_verbose(void **state)
     struct health_report report;
     struct buffer text;
     view.read_ok_ms = NOW_MS - 2000;
-    view.peers[0] = (struct api_peer){.node_id = 2, .error = "refused"};
+    view.peers[0] = (struct rpc_peer){.node_id = 2, .error = "refused"};
     health_judge(&view, NOW_MS, &report);
     buffer_init(&text, 4096);
     health_write(&text, &report, true);
@@ -392,7 +392,7 @@ static void test_verbose(void **state)
                         "not ready: quorum: no majority has answered a read for 2000 ms\n");
     /* A connected node without its log takes no part. */
     view = healthy_view();
-    view.peers[0] = (struct api_peer){.node_id = 2, .connected = true, .error = API_PEER_LOG_LOST};
+    view.peers[0] = (struct rpc_peer){.node_id = 2, .connected = true, .error = RPC_PEER_LOG_LOST};
     health_judge(&view, NOW_MS, &report);
     buffer_clear(&text);
     health_write(&text, &report, false);
@@ -409,7 +409,7 @@ static unsigned count_series(struct monitoring_view *view, struct machine_overvi
 {
     struct monitoring_instruments instruments;
     struct replica_metrics replica = {0};
-    struct api_metrics api = {0};
+    struct rpc_metrics rpc = {0};
     struct process_usage process = {0};
     struct buffer text;
     struct kv *kv;
@@ -419,7 +419,7 @@ static unsigned count_series(struct monitoring_view *view, struct machine_overvi
     metric_histogram_init(&replica.apply_us, &metric_scale_us);
     metric_histogram_init(&replica.replicate_us, &metric_scale_us);
     metric_histogram_init(&replica.batch_commands, &metric_scale_count);
-    api_metrics_init(&api);
+    rpc_metrics_init(&rpc);
     assert_int_equal(kv_memory_open(&kv), CONCLAVE_OK);
     assert_int_equal(log_memory_open(&log), CONCLAVE_OK);
     const struct monitoring_config config = {
@@ -430,7 +430,7 @@ static unsigned count_series(struct monitoring_view *view, struct machine_overvi
                                           .view = view,
                                           .now_ms = NOW_MS,
                                           .replica = &replica,
-                                          .api = &api,
+                                          .rpc = &rpc,
                                           .overview = overview,
                                           .process = &process};
     metrics_write(&exposition, &source);
@@ -465,7 +465,7 @@ static void test_series_bounded(void **state)
     assert_int_equal(count_series(&view, &overview), quiet);
     view.peer_count = view.replica.peer_count = LIMIT_NODES - 1;
     for (unsigned i = 0; i < LIMIT_NODES - 1; i++) {
-        view.peers[i] = (struct api_peer){.node_id = UINT64_MAX - i, .error = ""};
+        view.peers[i] = (struct rpc_peer){.node_id = UINT64_MAX - i, .error = ""};
         view.replica.peers[i].node_id = UINT64_MAX - i;
         view.replica.peers[i].has_match = true;
         view.replica.peers[i].has_clock = true;

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "node/rpc/api_metrics.h"
-#include "support/api_fixture.h"
+#include "node/rpc/rpc_metrics.h"
+#include "support/rpc_fixture.h"
 
 /* {"code": "ok", "index": 7}, {"code": "ballot_final", "index": 7}, and bytes that are not a
  * reply */
@@ -38,7 +38,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static void cast(struct api_fixture *fixture, uint32_t message_id)
+static void cast(struct rpc_fixture *fixture, uint32_t message_id)
 {
     msgpack_sbuffer params;
     const struct fixture_command command = {.kind = "ballot.cast", .nonce = message_id};
@@ -51,30 +51,30 @@ static void cast(struct api_fixture *fixture, uint32_t message_id)
 static void expect_counts(const struct metric_counter *counters, uint64_t answered,
                           uint64_t refused, uint64_t failed, uint64_t unknown)
 {
-    assert_int_equal(metric_value(&counters[API_ANSWERED]), answered);
-    assert_int_equal(metric_value(&counters[API_REFUSED]), refused);
-    assert_int_equal(metric_value(&counters[API_FAILED]), failed);
-    assert_int_equal(metric_value(&counters[API_UNKNOWN]), unknown);
+    assert_int_equal(metric_value(&counters[RPC_ANSWERED]), answered);
+    assert_int_equal(metric_value(&counters[RPC_REFUSED]), refused);
+    assert_int_equal(metric_value(&counters[RPC_FAILED]), failed);
+    assert_int_equal(metric_value(&counters[RPC_UNKNOWN]), unknown);
 }
 
 static void test_outcomes(void **state)
 {
     (void)state;
-    assert_int_equal(api_outcome(CONCLAVE_OK), API_ANSWERED);
-    assert_int_equal(api_outcome(CONCLAVE_POLL_CLOSED), API_REFUSED);
-    assert_int_equal(api_outcome(CONCLAVE_BAD_REQUEST), API_REFUSED);
-    assert_int_equal(api_outcome(CONCLAVE_NOT_FOUND), API_REFUSED);
-    assert_int_equal(api_outcome(CONCLAVE_BAD_SIGNATURE), API_REFUSED);
-    assert_int_equal(api_outcome(CONCLAVE_NO_LEADER), API_FAILED);
-    assert_int_equal(api_outcome(CONCLAVE_BUSY), API_FAILED);
-    assert_int_equal(api_outcome(CONCLAVE_DISK_FULL), API_FAILED);
-    assert_int_equal(api_outcome(CONCLAVE_UNKNOWN_OUTCOME), API_UNKNOWN);
+    assert_int_equal(rpc_outcome(CONCLAVE_OK), RPC_ANSWERED);
+    assert_int_equal(rpc_outcome(CONCLAVE_POLL_CLOSED), RPC_REFUSED);
+    assert_int_equal(rpc_outcome(CONCLAVE_BAD_REQUEST), RPC_REFUSED);
+    assert_int_equal(rpc_outcome(CONCLAVE_NOT_FOUND), RPC_REFUSED);
+    assert_int_equal(rpc_outcome(CONCLAVE_BAD_SIGNATURE), RPC_REFUSED);
+    assert_int_equal(rpc_outcome(CONCLAVE_NO_LEADER), RPC_FAILED);
+    assert_int_equal(rpc_outcome(CONCLAVE_BUSY), RPC_FAILED);
+    assert_int_equal(rpc_outcome(CONCLAVE_DISK_FULL), RPC_FAILED);
+    assert_int_equal(rpc_outcome(CONCLAVE_UNKNOWN_OUTCOME), RPC_UNKNOWN);
 }
 
 static void test_ballots(void **state)
 {
-    struct api_fixture *fixture = *state;
-    const struct api_metrics *metrics = api_metrics(fixture->api);
+    struct rpc_fixture *fixture = *state;
+    const struct rpc_metrics *metrics = rpc_metrics(fixture->rpc);
     for (uint32_t id = 1; id <= 4; id++) {
         cast(fixture, id);
     }
@@ -93,12 +93,12 @@ static void test_ballots(void **state)
     assert_int_equal(metric_value(&metrics->codes[CONCLAVE_UNKNOWN_OUTCOME]), 1);
 
     struct metric_reading reading;
-    metric_read(&metrics->stage_us[API_STAGE_VERIFY], &reading);
+    metric_read(&metrics->stage_us[RPC_STAGE_VERIFY], &reading);
     assert_int_equal(reading.count, 4);
     assert_int_equal(reading.sum, 4 * 30000);
-    metric_read(&metrics->stage_us[API_STAGE_DECIDE], &reading);
+    metric_read(&metrics->stage_us[RPC_STAGE_DECIDE], &reading);
     assert_int_equal(reading.sum, 4 * 200000);
-    metric_read(&metrics->request_us[API_KIND_COMMAND], &reading);
+    metric_read(&metrics->request_us[RPC_KIND_COMMAND], &reading);
     assert_int_equal(reading.count, 4);
     assert_int_equal(reading.sum, 4 * 230000);
 
@@ -111,8 +111,8 @@ static void test_ballots(void **state)
 
 static void test_other_requests(void **state)
 {
-    struct api_fixture *fixture = *state;
-    const struct api_metrics *metrics = api_metrics(fixture->api);
+    struct rpc_fixture *fixture = *state;
+    const struct rpc_metrics *metrics = rpc_metrics(fixture->rpc);
     fixture_request(fixture, 1, 1, "status", FIXTURE_NO_PARAMS);
     fixture_request(fixture, 1, 2, "no.such", FIXTURE_NO_PARAMS);
     fixture_request(fixture, 1, 3, "tally", FIXTURE_NO_PARAMS);
@@ -121,9 +121,9 @@ static void test_other_requests(void **state)
     expect_counts(metrics->requests, 1, 1, 1, 0);
     expect_counts(metrics->ballots, 0, 0, 0, 0);
     struct metric_reading reading;
-    metric_read(&metrics->request_us[API_KIND_LOCAL], &reading);
+    metric_read(&metrics->request_us[RPC_KIND_LOCAL], &reading);
     assert_int_equal(reading.count, 2);
-    metric_read(&metrics->request_us[API_KIND_READ], &reading);
+    metric_read(&metrics->request_us[RPC_KIND_READ], &reading);
     assert_int_equal(reading.sum, 10000);
     fixture_feed(fixture, 1, FIXTURE_BYTES("\xc1")); /* not a message, so there is no answer */
     expect_counts(metrics->requests, 1, 1, 1, 0);

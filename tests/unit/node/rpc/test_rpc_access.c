@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "common/base/memory.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 #include "support/shape_check.h"
 
 #define MEMBER  ROLE_SET(ROLE_MEMBER)
@@ -17,7 +17,7 @@
 
 static int setup(void **state)
 {
-    struct api_fixture *fixture = fixture_open();
+    struct rpc_fixture *fixture = fixture_open();
     fixture->replica->authors[0].author.roles = MEMBER;
     fixture->replica->authors[0].author.key_index = 2;
     fixture->replica->cluster_answer = FIXTURE_BYTES("\x82\xa4name\xa4hive\xa5nodes\x90");
@@ -38,7 +38,7 @@ static void other_key(uint8_t public_key[32], uint8_t secret_key[64])
     assert_int_equal(crypto_sign_seed_keypair(public_key, secret_key, seed), 0);
 }
 
-static void expect_proved(struct api_fixture *fixture, uint32_t message_id, bool chair)
+static void expect_proved(struct rpc_fixture *fixture, uint32_t message_id, bool chair)
 {
     msgpack_unpacked message;
     const msgpack_object *result = fixture_expect_result(fixture, 1, message_id, &message);
@@ -49,7 +49,7 @@ static void expect_proved(struct api_fixture *fixture, uint32_t message_id, bool
     msgpack_unpacked_destroy(&message);
 }
 
-static void prove(struct api_fixture *fixture)
+static void prove(struct rpc_fixture *fixture)
 {
     fixture_hello(fixture, 1);
     fixture_send_proof(fixture, 901, "ada", (uint8_t)fixture->random_calls, fixture->secret_key,
@@ -59,30 +59,30 @@ static void prove(struct api_fixture *fixture)
 }
 
 /* Sends a stale read, which needs no round of heartbeats. */
-static void read_stale(struct api_fixture *fixture, uint64_t connection, uint32_t message_id)
+static void read_stale(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id)
 {
     fixture_request(fixture, connection, message_id, "tally", FIXTURE_BYTES("\x81\xa5stale\xc3"));
 }
 
-static void expect_read(struct api_fixture *fixture, uint64_t connection, uint32_t message_id)
+static void expect_read(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id)
 {
     msgpack_unpacked message;
     (void)fixture_expect_result(fixture, connection, message_id, &message);
     msgpack_unpacked_destroy(&message);
 }
 
-static void members_changed(struct api_fixture *fixture)
+static void members_changed(struct rpc_fixture *fixture)
 {
-    api_event(fixture->api, FIXTURE_BYTES("\x85\xa4type\xaemember.changed\xa5index\x09"));
+    rpc_event(fixture->rpc, FIXTURE_BYTES("\x85\xa4type\xaemember.changed\xa5index\x09"));
 }
 
 static void reads_are_for_members(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     read_stale(fixture, 1, 1);
     expect_read(fixture, 1, 1); /* reads are public by default */
     fixture->replica->reads_members = true;
-    api_event(fixture->api, FIXTURE_BYTES("\x84\xa4type\xaf"
+    rpc_event(fixture->rpc, FIXTURE_BYTES("\x84\xa4type\xaf"
                                           "cluster.changed\xa5index\x08"));
     read_stale(fixture, 1, 2);
     fixture_expect_error(fixture, 1, 2, "proof_needed", "prove");
@@ -96,7 +96,7 @@ static void reads_are_for_members(void **state)
 
 static void some_methods_need_no_proof(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->reads_members = true;
     fixture_hello(fixture, 1);
     fixture_request(fixture, 1, 2, "status", FIXTURE_NO_PARAMS);
@@ -107,7 +107,7 @@ static void some_methods_need_no_proof(void **state)
 
 static void a_proof_is_checked(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     uint8_t public_key[32], secret_key[64];
     other_key(public_key, secret_key);
     fixture_send_proof(fixture, 1, "ada", 1, fixture->secret_key, NULL);
@@ -140,7 +140,7 @@ static void a_proof_is_checked(void **state)
     fixture_hello(fixture, 1);
     fixture_request(fixture, 1, 7, "prove", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 7, "bad_request", "member");
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 static bool binding_of(void *context, uint64_t connection_id, uint8_t binding[32])
@@ -152,7 +152,7 @@ static bool binding_of(void *context, uint64_t connection_id, uint8_t binding[32
 
 static void a_proof_is_bound_to_the_channel(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     uint8_t binding[32];
     memset(binding, 0x77, sizeof binding);
     fixture->host.channel_binding = binding_of;
@@ -169,7 +169,7 @@ static void a_proof_is_bound_to_the_channel(void **state)
 
 static void the_status_decides_who_may_open_a_session(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     static const struct {
         role_set roles;
@@ -200,7 +200,7 @@ static void the_status_decides_who_may_open_a_session(void **state)
  * second. */
 static void a_session_ends_when_its_member_may_no_longer_read(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     fixture->replica->reads_members = true;
     uint8_t secret_key[64];
@@ -239,7 +239,7 @@ static void a_session_ends_when_its_member_may_no_longer_read(void **state)
 /* A session ends with the key that proved it, but not with other keys of the member. */
 static void a_session_depends_on_its_own_key(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     fixture->replica->reads_members = true;
@@ -275,7 +275,7 @@ static void a_session_depends_on_its_own_key(void **state)
  * learned of the end before the check was finished. */
 static void a_key_that_ends_meanwhile_proves_nothing(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     fixture->replica->reads_members = true;
@@ -293,7 +293,7 @@ static void a_key_that_ends_meanwhile_proves_nothing(void **state)
 /* A member who is suspended between the request and the end of its read round gets no answer. */
 static void a_read_is_checked_when_it_is_answered(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->reads_members = true;
     prove(fixture);
     fixture_request(fixture, 1, 1, "tally", FIXTURE_NO_PARAMS);
@@ -307,24 +307,24 @@ static void a_read_is_checked_when_it_is_answered(void **state)
 
 static void watchers_without_access_are_disconnected(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->reads_members = true;
     prove(fixture);
     fixture_request(fixture, 1, 1, "watch", FIXTURE_NO_PARAMS);
     expect_read(fixture, 1, 1);
     members_changed(fixture);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     assert_false(fixture->connections[1].close_asked); /* the change was about another member */
     assert_false(fixture_silent(fixture, 1));
     fixture->replica->authors[0].author.roles = ROLE_SET(ROLE_SUSPENDED);
     members_changed(fixture);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     assert_true(fixture->connections[1].close_asked);
 }
 
 /* --- commands signed with keys that have ended --- */
 
-static void submit(struct api_fixture *fixture, uint32_t message_id)
+static void submit(struct rpc_fixture *fixture, uint32_t message_id)
 {
     msgpack_sbuffer params;
     msgpack_sbuffer_init(&params);
@@ -334,7 +334,7 @@ static void submit(struct api_fixture *fixture, uint32_t message_id)
 }
 
 /* Makes the fixture's key a former key of ada, with `newer` keys after it. */
-static void replace_key(struct api_fixture *fixture, unsigned newer)
+static void replace_key(struct rpc_fixture *fixture, unsigned newer)
 {
     struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
@@ -349,7 +349,7 @@ static void replace_key(struct api_fixture *fixture, unsigned newer)
 
 static void a_former_key_cannot_sign_new_commands(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (unsigned newer = 0; newer < 8; newer++) {
         replace_key(fixture, newer);
         submit(fixture, newer);
@@ -362,14 +362,14 @@ static void a_former_key_cannot_sign_new_commands(void **state)
     assert_int_equal(fixture->replica->submit_count, 0);
     /* the key is known here, so no read is needed */
     assert_int_equal(fixture->replica->read_count, 0);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* Expects that a command signed with the last of 16 keys is accepted after the 15 others were
  * tried. */
 static void every_key_in_force_signs_commands(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     other_key(ada->public_key, secret_key);
@@ -389,7 +389,7 @@ static void every_key_in_force_signs_commands(void **state)
 
 static void a_repeated_command_of_a_former_key_gets_its_reply(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     replace_key(fixture, 0);
     fixture->replica->reply = FIXTURE_BYTES("\x82\xa4"
                                             "code\xa2ok\xa5index\x07");
@@ -405,7 +405,7 @@ static void a_repeated_command_of_a_former_key_gets_its_reply(void **state)
 
 static void a_revoked_key_has_another_error_than_a_bad_signature(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->authors[0].author.roles = ROLE_SET(ROLE_REVOKED);
     submit(fixture, 1);
     fixture_verify(fixture);
@@ -415,7 +415,7 @@ static void a_revoked_key_has_another_error_than_a_bad_signature(void **state)
 /* The node is behind: its state lacks the author's new key, with which the command is signed. */
 static void an_unknown_key_is_looked_up_in_a_newer_state(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct machine_author *ada = &fixture->replica->authors[0].author;
     uint8_t secret_key[64];
     other_key(ada->public_key, secret_key);
@@ -443,7 +443,7 @@ static void an_unknown_key_is_looked_up_in_a_newer_state(void **state)
  * between. */
 static void a_failed_allocation_does_not_half_prove_a_session(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->reads_members = true;
     bool proved = false;
     for (uint32_t countdown = 1; !proved && countdown < 100; countdown++) {

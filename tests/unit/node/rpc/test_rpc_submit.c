@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 /* {"code": "ok", "index": 7} */
 #define REPLY                \
@@ -26,7 +26,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static void submit(struct api_fixture *fixture, uint64_t connection, uint32_t message_id,
+static void submit(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                    const struct fixture_command *command, uint64_t timeout_ms)
 {
     msgpack_sbuffer params;
@@ -36,7 +36,7 @@ static void submit(struct api_fixture *fixture, uint64_t connection, uint32_t me
     msgpack_sbuffer_destroy(&params);
 }
 
-static void expect_reply(struct api_fixture *fixture, uint64_t connection, uint32_t message_id)
+static void expect_reply(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id)
 {
     msgpack_unpacked message;
     const msgpack_object *reply = fixture_expect_result(fixture, connection, message_id, &message);
@@ -47,7 +47,7 @@ static void expect_reply(struct api_fixture *fixture, uint64_t connection, uint3
 
 static void test_decided(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fixture_command command = {.body_bytes = 10};
     submit(fixture, 1, 5, &command, 3000);
     assert_int_equal(fixture->replica->submit_count, 0); /* the signature is checked first */
@@ -65,13 +65,13 @@ static void test_decided(void **state)
     assert_true(fixture_silent(fixture, 1));
     fixture_decide(fixture, 0, CONCLAVE_OK, REPLY);
     expect_reply(fixture, 1, 5);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
     assert_int_equal(fixture->replica->read_count, 0);
 }
 
 static void test_timeouts(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     submit(fixture, 1, 1, &(struct fixture_command){.nonce = 1}, 0);
     fixture_verify(fixture);
     assert_int_equal(fixture->replica->submits[0].timeout_ms, 5000); /* the default */
@@ -91,7 +91,7 @@ static void test_timeouts(void **state)
 
 static void test_bad_signature(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     submit(fixture, 1, 5, &(struct fixture_command){.bad_signature = true}, 0);
     fixture_verify(fixture);
     /* the author may have another key in a newer state, so the node first makes a linearizable
@@ -101,12 +101,12 @@ static void test_bad_signature(void **state)
     fixture_readable(fixture, 0, CONCLAVE_OK);
     fixture_expect_error(fixture, 1, 5, "bad_signature", "\"ada\"");
     assert_int_equal(fixture->replica->submit_count, 0);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 static void test_wrong_cluster(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const uint8_t zeros[16];
     submit(fixture, 1, 5, &(struct fixture_command){.cluster = zeros}, 0);
     fixture_expect_error(fixture, 1, 5, "wrong_cluster",
@@ -121,7 +121,7 @@ static void test_wrong_cluster(void **state)
 
 static void test_malformed_commands(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         struct slice params;
         const char *code, *fragment;
@@ -153,7 +153,7 @@ static void test_malformed_commands(void **state)
     submit(fixture, 1, 6, &(struct fixture_command){.author = "a b"}, 0);
     fixture_expect_error(fixture, 1, 6, "bad_request", "author");
     assert_int_equal(fixture->verify_count, 0);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* Returns the size of a body text that gives an envelope of this size. The rest of the envelope is:
@@ -166,7 +166,7 @@ static size_t body_for(size_t envelope_bytes, const char *kind)
 
 static void test_sizes(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         const char *kind;
         size_t envelope_bytes;
@@ -199,7 +199,7 @@ static void test_sizes(void **state)
 
 static void test_unknown_author(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     submit(fixture, 1, 5, &(struct fixture_command){.author = "bob"}, 2000);
     assert_true(fixture_silent(fixture, 1)); /* the author may be in a newer state */
     assert_int_equal(fixture->replica->read_count, 1);
@@ -207,13 +207,13 @@ static void test_unknown_author(void **state)
     fixture_readable(fixture, 0, CONCLAVE_OK);
     fixture_expect_error(fixture, 1, 5, "unknown_author", "\"bob\"");
     assert_int_equal(fixture->verify_count, 0);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* The author was admitted through another node a moment ago. */
 static void test_author_known_after_read(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fake_replica *fake = fixture->replica;
     submit(fixture, 1, 5, &(struct fixture_command){.author = "bob"}, 2000);
     fake->authors[1].id = "bob";
@@ -230,7 +230,7 @@ static void test_author_known_after_read(void **state)
 
 static void test_author_read_fails(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fixture_command command = {.author = "bob"};
     submit(fixture, 1, 1, &command, 0);
     fixture_readable(fixture, 0, CONCLAVE_NO_LEADER);
@@ -245,12 +245,12 @@ static void test_author_read_fails(void **state)
     fixture->replica->author_code = CONCLAVE_IO;
     submit(fixture, 1, 4, &command, 0);
     fixture_expect_error(fixture, 1, 4, "io", "");
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 static void test_replica_refuses(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         enum conclave_code code;
         const char *name, *fragment;
@@ -271,13 +271,13 @@ static void test_replica_refuses(void **state)
         fixture_verify(fixture);
         fixture_expect_error(fixture, 1, i, late[i].name, late[i].fragment);
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* An unknown outcome comes with the author and nonce of the command. */
 static void test_unknown_outcome_details(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     submit(fixture, 1, 5, &(struct fixture_command){.nonce = 0x0102}, 0);
     fixture_verify(fixture);
     fixture_decide(fixture, 0, CONCLAVE_UNKNOWN_OUTCOME, (struct slice){0});
@@ -297,7 +297,7 @@ static void test_unknown_outcome_details(void **state)
  * gives them the same answer. */
 static void test_duplicate(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fixture_command command = {.nonce = 9};
     fixture_connect(fixture, 2);
     submit(fixture, 1, 5, &command, 0);
@@ -317,20 +317,20 @@ static void test_duplicate(void **state)
     assert_true(fixture_silent(fixture, 1) && fixture_silent(fixture, 2));
 }
 
-/* The replica may answer before api_run, several requests at once, and in any order. */
+/* The replica may answer before rpc_run, several requests at once, and in any order. */
 static void test_answers_may_come_in_any_order(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (uint32_t i = 0; i < 200; i++) {
         submit(fixture, 1, i, &(struct fixture_command){.nonce = i}, 0);
     }
     fixture_verify(fixture);
     assert_int_equal(fixture->replica->submit_count, 200);
     for (unsigned i = 200; i > 0; i--) {
-        api_decided(fixture->api, fixture->replica->submits[i - 1].token, CONCLAVE_OK, REPLY);
+        rpc_decided(fixture->rpc, fixture->replica->submits[i - 1].token, CONCLAVE_OK, REPLY);
     }
-    assert_true(fixture_silent(fixture, 1)); /* answers are sent by api_run */
-    api_run(fixture->api);
+    assert_true(fixture_silent(fixture, 1)); /* answers are sent by rpc_run */
+    rpc_run(fixture->rpc);
     for (uint32_t i = 200; i > 0; i--) {
         expect_reply(fixture, 1, i - 1);
     }
@@ -338,7 +338,7 @@ static void test_answers_may_come_in_any_order(void **state)
 
 static void test_commands_limit(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     msgpack_sbuffer params;
     msgpack_sbuffer_init(&params);
     fixture_write_submit(fixture, &(struct fixture_command){0}, 0, &params);
@@ -348,7 +348,7 @@ static void test_commands_limit(void **state)
             fixture_request(fixture, id, i, "submit", fixture_slice(&params));
         }
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 8192);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 8192);
     fixture_request(fixture, 1, 5, "submit", fixture_slice(&params));
     fixture_expect_error(fixture, 1, 5, "busy", "not in the log");
     /* queries have their own limit */
@@ -372,7 +372,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
         STAGES
     };
     for (int stage = AUTHOR; stage < STAGES; stage++) {
-        struct api_fixture *fixture = fixture_open();
+        struct rpc_fixture *fixture = fixture_open();
         struct fake_replica *fake = fixture->replica;
         bool lookup = stage <= AUTHOR_BACK;
         submit(fixture, 1, 5, &(struct fixture_command){.author = lookup ? "bob" : NULL}, 0);
@@ -380,19 +380,19 @@ static void test_a_connection_may_close_at_every_stage(void **state)
             fixture_verify(fixture);
         }
         if (stage == AUTHOR_BACK) {
-            api_readable(fixture->api, fake->reads[0].token, CONCLAVE_OK);
+            rpc_readable(fixture->rpc, fake->reads[0].token, CONCLAVE_OK);
         } else if (stage == VERIFIED) {
             fixture->verify_first->valid = true;
-            api_verified(fixture->api, fixture->verify_first);
+            rpc_verified(fixture->rpc, fixture->verify_first);
             fixture->verify_first = fixture->verify_last = NULL;
         } else if (stage == DECIDED) {
-            api_decided(fixture->api, fake->submits[0].token, CONCLAVE_OK, REPLY);
+            rpc_decided(fixture->rpc, fake->submits[0].token, CONCLAVE_OK, REPLY);
         }
         fixture_disconnect(fixture, 1); /* runs the api, too */
-        assert_int_equal(api_connection_count(fixture->api), 0);
+        assert_int_equal(rpc_connection_count(fixture->rpc), 0);
         /* requests that others still work on come back later and are dropped */
         bool waits = stage == AUTHOR || stage == VERIFYING || stage == DECIDING;
-        assert_int_equal(api_requests_under_way(fixture->api), waits ? 1 : 0);
+        assert_int_equal(rpc_requests_under_way(fixture->rpc), waits ? 1 : 0);
         if (stage == AUTHOR) {
             fixture_readable(fixture, 0, CONCLAVE_OK);
         } else if (stage == VERIFYING) {
@@ -400,7 +400,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
         } else if (stage == DECIDING) {
             fixture_decide(fixture, 0, CONCLAVE_OK, REPLY);
         }
-        assert_int_equal(api_requests_under_way(fixture->api), 0);
+        assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
         assert_int_equal(fake->submit_count, stage >= DECIDING ? 1 : 0);
         assert_true(fixture_silent(fixture, 1));
         fixture_close(fixture);
@@ -410,7 +410,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
 /* Closes the api with requests in every stage. The address sanitizer finds leaks. */
 static void test_close_with_requests(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     submit(fixture, 1, 1, &(struct fixture_command){.nonce = 1}, 0);
     fixture_verify(fixture);
     submit(fixture, 1, 2, &(struct fixture_command){.nonce = 2}, 0);
@@ -419,16 +419,16 @@ static void test_close_with_requests(void **state)
     fixture_connect(fixture, 2);
     submit(fixture, 2, 1, &(struct fixture_command){.nonce = 3}, 0);
     fixture_disconnect(fixture, 2);
-    api_decided(fixture->api, fixture->replica->submits[0].token, CONCLAVE_OK, REPLY);
+    rpc_decided(fixture->rpc, fixture->replica->submits[0].token, CONCLAVE_OK, REPLY);
     fixture_feed(fixture, 1, FIXTURE_BYTES("\x94\x00\x07"));
-    assert_int_equal(api_requests_under_way(fixture->api), 5);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 5);
 }
 
 /* Sends a command on a new connection and lets the n-th allocation fail. Expects an answer or a
  * closed connection, and never a refusal of a command that was decided. */
 static bool way_with_failure(uint64_t countdown)
 {
-    struct api_fixture *fixture = fixture_open();
+    struct rpc_fixture *fixture = fixture_open();
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x05");
     msgpack_sbuffer stream;
     msgpack_sbuffer_init(&stream);
@@ -441,7 +441,7 @@ static bool way_with_failure(uint64_t countdown)
 
     bool hit;
     memory_fault_arm(countdown);
-    enum conclave_code rv = api_connection_opened(fixture->api, 2);
+    enum conclave_code rv = rpc_connection_opened(fixture->rpc, 2);
     if (rv == CONCLAVE_OK) {
         struct fixture_connection *connection = &fixture->connections[2];
         connection->open = true;
@@ -451,8 +451,8 @@ static bool way_with_failure(uint64_t countdown)
         if (submitted) {
             fixture_decide(fixture, 0, CONCLAVE_OK, REPLY);
         }
-        api_event(fixture->api, FIXTURE_BYTES("\x81\xa4type\xa1x"));
-        api_run(fixture->api);
+        rpc_event(fixture->rpc, FIXTURE_BYTES("\x81\xa4type\xa1x"));
+        rpc_run(fixture->rpc);
         hit = memory_fault_hit() != 0;
         memory_fault_arm(0);
         msgpack_unpacked message;
@@ -477,7 +477,7 @@ static bool way_with_failure(uint64_t countdown)
         hit = true;
         memory_fault_arm(0);
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
     msgpack_sbuffer_destroy(&stream);
     fixture_close(fixture);
     return hit;
@@ -497,18 +497,18 @@ static void test_allocation_failures(void **state)
 
 static void test_open_without_memory(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (uint64_t countdown = 1; countdown <= 2; countdown++) {
-        struct api_config config = {
+        struct rpc_config config = {
             .replica = fake_replica_handle(fixture->replica),
             .operations = &fake_replica_operations,
             .clock = &fixture->clock,
             .host = &fixture->host,
             .version = "1",
         };
-        struct api *api;
+        struct rpc *rpc;
         memory_fault_arm(countdown);
-        assert_int_equal(api_open(&config, &api), CONCLAVE_NO_MEMORY);
+        assert_int_equal(rpc_open(&config, &rpc), CONCLAVE_NO_MEMORY);
         memory_fault_arm(0);
     }
 }

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 #define MEMBER ROLE_SET(ROLE_MEMBER)
 
@@ -19,15 +19,15 @@
     "\x82\xa4"  \
     "code\xaanot_active\xa7message\xa2no"
 
-static struct api_fixture *open_as(role_set roles)
+static struct rpc_fixture *open_as(role_set roles)
 {
-    const struct api_limits limits = {.disk = {.per_second = 1000, .burst = 200000}};
-    struct api_fixture *fixture = fixture_open_limited(&limits);
+    const struct rpc_limits limits = {.disk = {.per_second = 1000, .burst = 200000}};
+    struct rpc_fixture *fixture = fixture_open_limited(&limits);
     fixture->replica->authors[0].author.roles = roles;
     return fixture;
 }
 
-static void submit(struct api_fixture *fixture, uint32_t message_id)
+static void submit(struct rpc_fixture *fixture, uint32_t message_id)
 {
     msgpack_sbuffer params;
     msgpack_sbuffer_init(&params);
@@ -38,20 +38,20 @@ static void submit(struct api_fixture *fixture, uint32_t message_id)
     fixture_verify(fixture);
 }
 
-static void submit_many(struct api_fixture *fixture, uint32_t count)
+static void submit_many(struct rpc_fixture *fixture, uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
         submit(fixture, i);
     }
 }
 
-static void finish_read(struct api_fixture *fixture)
+static void finish_read(struct rpc_fixture *fixture)
 {
     fixture_readable(fixture, fixture->replica->read_count - 1, CONCLAVE_OK);
     fixture_verify(fixture);
 }
 
-static void expect_screened(struct api_fixture *fixture, uint32_t message_id)
+static void expect_screened(struct rpc_fixture *fixture, uint32_t message_id)
 {
     msgpack_unpacked message;
     const msgpack_object *reply = fixture_expect_result(fixture, 1, message_id, &message);
@@ -72,7 +72,7 @@ static void each_status_has_its_share_of_the_disk(void **state)
                  {ROLE_SET(ROLE_RETIRED), 3},
                  {MEMBER | ROLE_SET(ROLE_CHAIR), 30}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct api_fixture *fixture = open_as(cases[i].roles);
+        struct rpc_fixture *fixture = open_as(cases[i].roles);
         submit_many(fixture, 30);
         assert_int_equal(fixture->replica->submit_count, cases[i].accepted);
         fixture_close(fixture);
@@ -82,7 +82,7 @@ static void each_status_has_its_share_of_the_disk(void **state)
 static void the_share_returns_with_time_and_not_with_a_new_key(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_as(MEMBER);
+    struct rpc_fixture *fixture = open_as(MEMBER);
     struct machine_author *author = &fixture->replica->authors[0].author;
     submit_many(fixture, 19);
     memcpy(author->more_keys[author->more_key_count++], author->public_key, 32);
@@ -101,7 +101,7 @@ static void the_share_returns_with_time_and_not_with_a_new_key(void **state)
 static void copies_use_only_an_eighth_of_the_share(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_as(MEMBER);
+    struct rpc_fixture *fixture = open_as(MEMBER);
     fixture->replica->screened = FIXTURE_BYTES(REFUSED);
     submit_many(fixture, 3);
     for (uint32_t i = 3; i < 30; i++) {
@@ -119,7 +119,7 @@ static void copies_use_only_an_eighth_of_the_share(void **state)
 static void a_lagging_node_catches_up_before_it_refuses(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_as(ROLE_SET(ROLE_SUSPENDED));
+    struct rpc_fixture *fixture = open_as(ROLE_SET(ROLE_SUSPENDED));
     fixture->replica->screened = FIXTURE_BYTES(REFUSED);
     submit(fixture, 1);
     assert_true(fixture_silent(fixture, 1));

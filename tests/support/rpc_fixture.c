@@ -1,5 +1,5 @@
 /* A host and a client for tests of src/node/rpc. */
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
-static struct fixture_connection *connection_of(struct api_fixture *fixture, uint64_t id)
+static struct fixture_connection *connection_of(struct rpc_fixture *fixture, uint64_t id)
 {
     ASSERT(id >= 1 && id < FIXTURE_CONNECTIONS);
     return &fixture->connections[id];
@@ -47,7 +47,7 @@ static size_t host_unsent(void *context, uint64_t id)
 
 static void host_verify(void *context, struct auth_verification *verification)
 {
-    struct api_fixture *fixture = context;
+    struct rpc_fixture *fixture = context;
     verification->next = NULL;
     if (fixture->verify_last != NULL) {
         fixture->verify_last->next = verification;
@@ -61,22 +61,22 @@ static void host_verify(void *context, struct auth_verification *verification)
 /* Fills the n-th request with bytes of value n, so that challenges differ. */
 static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
 {
-    struct api_fixture *fixture = context;
+    struct rpc_fixture *fixture = context;
     fixture->random_calls++;
     memset(bytes, (int)fixture->random_calls, size);
 }
 
-static unsigned host_peers(void *context, struct api_peer *peers)
+static unsigned host_peers(void *context, struct rpc_peer *peers)
 {
-    struct api_fixture *fixture = context;
+    struct rpc_fixture *fixture = context;
     memcpy(peers, fixture->peers, sizeof fixture->peers);
     return fixture->peer_count;
 }
 
-static void host_health(void *context, struct api_health *health)
+static void host_health(void *context, struct rpc_health *health)
 {
     (void)context;
-    *health = (struct api_health){.state = "degraded",
+    *health = (struct rpc_health){.state = "degraded",
                                   .why = "peers: node 3",
                                   .http = "127.0.0.1:7301",
                                   .disk_size_bytes = 5000,
@@ -85,13 +85,13 @@ static void host_health(void *context, struct api_health *health)
 
 static uint64_t clock_now(void *context)
 {
-    return ((struct api_fixture *)context)->now_ms;
+    return ((struct rpc_fixture *)context)->now_ms;
 }
 
-struct api_fixture *fixture_prepare(void)
+struct rpc_fixture *fixture_prepare(void)
 {
     ASSERT(sodium_init() >= 0);
-    struct api_fixture *fixture = calloc(1, sizeof *fixture);
+    struct rpc_fixture *fixture = calloc(1, sizeof *fixture);
     ASSERT(fixture != NULL);
     fixture->connections = calloc(FIXTURE_CONNECTIONS, sizeof *fixture->connections);
     ASSERT(fixture->connections != NULL);
@@ -99,7 +99,7 @@ struct api_fixture *fixture_prepare(void)
     static const uint8_t seed[32] = "the seed of ada's key, 32 bytes";
     ASSERT(crypto_sign_seed_keypair(fixture->public_key, fixture->secret_key, seed) == 0);
     fixture->clock = (struct clock){fixture, clock_now, clock_now, NULL};
-    fixture->host = (struct api_host){.context = fixture,
+    fixture->host = (struct rpc_host){.context = fixture,
                                       .send = host_send,
                                       .close = host_close,
                                       .pause = host_pause,
@@ -111,10 +111,10 @@ struct api_fixture *fixture_prepare(void)
     return fixture;
 }
 
-void fixture_start(struct api_fixture *fixture, struct replica *replica,
-                   const struct api_replica_operations *operations)
+void fixture_start(struct rpc_fixture *fixture, struct replica *replica,
+                   const struct rpc_replica_operations *operations)
 {
-    struct api_config config = {
+    struct rpc_config config = {
         .replica = replica,
         .operations = operations,
         .clock = &fixture->clock,
@@ -122,18 +122,18 @@ void fixture_start(struct api_fixture *fixture, struct replica *replica,
         .version = "9.8.7",
         .limits = fixture->limits,
     };
-    ASSERT(api_open(&config, &fixture->api) == CONCLAVE_OK);
+    ASSERT(rpc_open(&config, &fixture->rpc) == CONCLAVE_OK);
     fixture_connect(fixture, 1);
 }
 
-struct api_fixture *fixture_open(void)
+struct rpc_fixture *fixture_open(void)
 {
-    return fixture_open_limited(&(struct api_limits){.idle_ms = 0});
+    return fixture_open_limited(&(struct rpc_limits){.idle_ms = 0});
 }
 
-struct api_fixture *fixture_open_limited(const struct api_limits *limits)
+struct rpc_fixture *fixture_open_limited(const struct rpc_limits *limits)
 {
-    struct api_fixture *fixture = fixture_prepare();
+    struct rpc_fixture *fixture = fixture_prepare();
     fixture->limits = *limits;
     struct fake_replica *fake = fake_replica_open();
     fixture->replica = fake;
@@ -147,9 +147,9 @@ struct api_fixture *fixture_open_limited(const struct api_limits *limits)
     return fixture;
 }
 
-void fixture_close(struct api_fixture *fixture)
+void fixture_close(struct rpc_fixture *fixture)
 {
-    api_close(fixture->api);
+    rpc_close(fixture->rpc);
     for (size_t i = 0; i < FIXTURE_CONNECTIONS; i++) {
         free(fixture->connections[i].output);
     }
@@ -160,25 +160,25 @@ void fixture_close(struct api_fixture *fixture)
     free(fixture);
 }
 
-void fixture_connect(struct api_fixture *fixture, uint64_t id)
+void fixture_connect(struct rpc_fixture *fixture, uint64_t id)
 {
     struct fixture_connection *connection = connection_of(fixture, id);
     ASSERT(!connection->open);
     connection->open = true;
-    assert_int_equal(api_connection_opened(fixture->api, id), CONCLAVE_OK);
+    assert_int_equal(rpc_connection_opened(fixture->rpc, id), CONCLAVE_OK);
 }
 
-void fixture_disconnect(struct api_fixture *fixture, uint64_t id)
+void fixture_disconnect(struct rpc_fixture *fixture, uint64_t id)
 {
     struct fixture_connection *connection = connection_of(fixture, id);
     ASSERT(connection->open);
     connection->open = false;
     connection->close_asked = false;
-    api_connection_closed(fixture->api, id);
-    api_run(fixture->api);
+    rpc_connection_closed(fixture->rpc, id);
+    rpc_run(fixture->rpc);
 }
 
-void fixture_feed(struct api_fixture *fixture, uint64_t id, struct slice bytes)
+void fixture_feed(struct rpc_fixture *fixture, uint64_t id, struct slice bytes)
 {
     /* Copy to a block of the exact size, so that the address sanitizer finds a read past the
      * end. */
@@ -187,7 +187,7 @@ void fixture_feed(struct api_fixture *fixture, uint64_t id, struct slice bytes)
     if (bytes.size > 0) {
         memcpy(copy, bytes.data, bytes.size);
     }
-    api_connection_received(fixture->api, id, slice_of(copy, bytes.size));
+    rpc_connection_received(fixture->rpc, id, slice_of(copy, bytes.size));
     free(copy);
 }
 
@@ -220,18 +220,18 @@ void fixture_pack_request(msgpack_sbuffer *out, uint32_t message_id, const char 
     }
 }
 
-void fixture_request(struct api_fixture *fixture, uint64_t connection, uint32_t message_id,
+void fixture_request(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                      const char *method, struct slice params)
 {
     msgpack_sbuffer request;
     msgpack_sbuffer_init(&request);
     fixture_pack_request(&request, message_id, method, params);
     fixture_feed(fixture, connection, fixture_slice(&request));
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     msgpack_sbuffer_destroy(&request);
 }
 
-void fixture_verify(struct api_fixture *fixture)
+void fixture_verify(struct rpc_fixture *fixture)
 {
     while (fixture->verify_first != NULL) {
         struct auth_verification *verification = fixture->verify_first;
@@ -242,33 +242,33 @@ void fixture_verify(struct api_fixture *fixture)
         verification->valid =
             crypto_sign_verify_detached(verification->signature, verification->message.data,
                                         verification->message.size, verification->public_key) == 0;
-        api_verified(fixture->api, verification);
+        rpc_verified(fixture->rpc, verification);
     }
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
 }
 
-void fixture_decide(struct api_fixture *fixture, unsigned number, enum conclave_code code,
+void fixture_decide(struct rpc_fixture *fixture, unsigned number, enum conclave_code code,
                     struct slice reply)
 {
     ASSERT(number < fixture->replica->submit_count);
-    api_decided(fixture->api, fixture->replica->submits[number].token, code, reply);
-    api_run(fixture->api);
+    rpc_decided(fixture->rpc, fixture->replica->submits[number].token, code, reply);
+    rpc_run(fixture->rpc);
 }
 
-void fixture_readable(struct api_fixture *fixture, unsigned number, enum conclave_code code)
+void fixture_readable(struct rpc_fixture *fixture, unsigned number, enum conclave_code code)
 {
     ASSERT(number < fixture->replica->read_count);
-    api_readable(fixture->api, fixture->replica->reads[number].token, code);
-    api_run(fixture->api);
+    rpc_readable(fixture->rpc, fixture->replica->reads[number].token, code);
+    rpc_run(fixture->rpc);
 }
 
-bool fixture_silent(struct api_fixture *fixture, uint64_t id)
+bool fixture_silent(struct rpc_fixture *fixture, uint64_t id)
 {
     struct fixture_connection *connection = connection_of(fixture, id);
     return connection->taken == connection->size;
 }
 
-bool fixture_next(struct api_fixture *fixture, uint64_t id, msgpack_unpacked *message)
+bool fixture_next(struct rpc_fixture *fixture, uint64_t id, msgpack_unpacked *message)
 {
     struct fixture_connection *connection = connection_of(fixture, id);
     msgpack_unpacked_init(message);
@@ -296,7 +296,7 @@ const msgpack_object *fixture_get(const msgpack_object *map, const char *key)
 }
 
 /* Checks that a message is [1, msgid, error, result]. Returns the array's elements. */
-static const msgpack_object *expect_response(struct api_fixture *fixture, uint64_t connection,
+static const msgpack_object *expect_response(struct rpc_fixture *fixture, uint64_t connection,
                                              uint32_t message_id, msgpack_unpacked *message)
 {
     if (!fixture_next(fixture, connection, message)) {
@@ -311,7 +311,7 @@ static const msgpack_object *expect_response(struct api_fixture *fixture, uint64
 }
 
 /* Returns the three elements of an error. */
-static const msgpack_object *expect_error(struct api_fixture *fixture, uint64_t connection,
+static const msgpack_object *expect_error(struct rpc_fixture *fixture, uint64_t connection,
                                           uint32_t message_id, msgpack_unpacked *message,
                                           const char *code)
 {
@@ -331,7 +331,7 @@ static const msgpack_object *expect_error(struct api_fixture *fixture, uint64_t 
     return error;
 }
 
-void fixture_expect_error(struct api_fixture *fixture, uint64_t connection, uint32_t message_id,
+void fixture_expect_error(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                           const char *code, const char *fragment)
 {
     msgpack_unpacked message;
@@ -343,7 +343,7 @@ void fixture_expect_error(struct api_fixture *fixture, uint64_t connection, uint
     msgpack_unpacked_destroy(&message);
 }
 
-void fixture_expect_limit(struct api_fixture *fixture, uint64_t connection, uint32_t message_id,
+void fixture_expect_limit(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                           const char *code, const char *detail, uint64_t detail_value)
 {
     msgpack_unpacked message;
@@ -354,7 +354,7 @@ void fixture_expect_limit(struct api_fixture *fixture, uint64_t connection, uint
     msgpack_unpacked_destroy(&message);
 }
 
-const msgpack_object *fixture_expect_result(struct api_fixture *fixture, uint64_t connection,
+const msgpack_object *fixture_expect_result(struct rpc_fixture *fixture, uint64_t connection,
                                             uint32_t message_id, msgpack_unpacked *message)
 {
     const msgpack_object *items = expect_response(fixture, connection, message_id, message);
@@ -366,7 +366,7 @@ const msgpack_object *fixture_expect_result(struct api_fixture *fixture, uint64_
 }
 
 /* Packs the envelope's seven elements as in PROTOCOL.md, "Commands". */
-static void pack_envelope(struct api_fixture *fixture, const struct fixture_command *command,
+static void pack_envelope(struct rpc_fixture *fixture, const struct fixture_command *command,
                           msgpack_sbuffer *out)
 {
     msgpack_packer packer;
@@ -394,7 +394,7 @@ static void pack_envelope(struct api_fixture *fixture, const struct fixture_comm
     free(text);
 }
 
-void fixture_write_command(struct api_fixture *fixture, const struct fixture_command *command,
+void fixture_write_command(struct rpc_fixture *fixture, const struct fixture_command *command,
                            msgpack_sbuffer *out)
 {
     msgpack_sbuffer envelope;
@@ -412,7 +412,7 @@ void fixture_write_command(struct api_fixture *fixture, const struct fixture_com
     msgpack_sbuffer_destroy(&envelope);
 }
 
-void fixture_write_submit(struct api_fixture *fixture, const struct fixture_command *command,
+void fixture_write_submit(struct rpc_fixture *fixture, const struct fixture_command *command,
                           uint64_t timeout_ms, msgpack_sbuffer *params)
 {
     msgpack_sbuffer packed;
@@ -432,7 +432,7 @@ void fixture_write_submit(struct api_fixture *fixture, const struct fixture_comm
 
 /* --- sessions --- */
 
-void fixture_hello(struct api_fixture *fixture, uint64_t connection)
+void fixture_hello(struct rpc_fixture *fixture, uint64_t connection)
 {
     msgpack_unpacked message;
     fixture_request(fixture, connection, 900, "hello", FIXTURE_NO_PARAMS);
@@ -464,7 +464,7 @@ static size_t statement(uint8_t text[256], const char *member, uint8_t challenge
     return size + strlen(member);
 }
 
-void fixture_send_proof(struct api_fixture *fixture, uint32_t message_id, const char *member,
+void fixture_send_proof(struct rpc_fixture *fixture, uint32_t message_id, const char *member,
                         uint8_t challenge, const uint8_t secret_key[64], const uint8_t *binding)
 {
     uint8_t text[256], signature[64];

@@ -3,19 +3,19 @@
  *
  * The host (the daemon or the simulator) passes on received bytes and sends the answers. It also
  * verifies signatures, on threads of its choice, and forwards the calls of the replica's host
- * functions (api_decided, api_readable, api_event). Those calls only queue their results. api_run
+ * functions (rpc_decided, rpc_readable, rpc_event). Those calls only queue their results. rpc_run
  * processes the queue, and may call the replica.
  *
  * The happy path of `submit` is: bytes -> codec_scan -> request -> envelope_decode -> author's key
- * (replica_author) -> host->verify -> api_verified -> replica_submit -> api_decided -> response.
+ * (replica_author) -> host->verify -> rpc_verified -> replica_submit -> rpc_decided -> response.
  * The failure modes are: the refusals of PROTOCOL.md; an author who is unknown on this node but may
  * be known on others (a linearizable read and a second lookup precede `unknown_author`); and a
  * connection that closes early (its requests are dropped, but submitted commands continue).
  *
  * Single-threaded. docs/reference/PROTOCOL.md is the contract with clients.
  */
-#ifndef API_API_H
-#define API_API_H
+#ifndef RPC_RPC_H
+#define RPC_RPC_H
 
 #include <conclave/codes.h>
 
@@ -26,13 +26,13 @@
 #include "common/base/rate.h"
 #include "node/consensus/replica.h"
 
-struct api;
+struct rpc;
 
 /* The error of a connected peer that has lost its log, and takes no part until it has a new one. */
-#define API_PEER_LOG_LOST "log_lost"
+#define RPC_PEER_LOG_LOST "log_lost"
 
 /* The connection to a peer, for `status`. */
-struct api_peer {
+struct rpc_peer {
     uint64_t node_id;
     bool connected;
     const char *error; /* static text: "", "refused", "wrong_cluster", "timed_out", ... */
@@ -43,30 +43,30 @@ struct api_peer {
 };
 
 /* The health of the node, for `status`. */
-#define API_WHY_BYTES 192u
-struct api_health {
+#define RPC_WHY_BYTES 192u
+struct rpc_health {
     const char *state;       /* static text: "ok", "degraded", "not ready" */
-    char why[API_WHY_BYTES]; /* reason; "" if the node is healthy */
+    char why[RPC_WHY_BYTES]; /* reason; "" if the node is healthy */
     const char *http;        /* address of its HTTP server, or "" */
     /* Of the disk with the data directory. 0 and 0 if they are not known. */
     uint64_t disk_size_bytes, disk_free_bytes;
 };
 
 /* The security of the node's connections, for `status`. */
-struct api_security {
+struct rpc_security {
     bool encrypted;
     uint64_t certificate_ends_ms, ca_ends_ms; /* only if encrypted */
     /* Reason why other nodes refuse this one, or ""; valid as long as `reason` above. */
     const char *refusal;
 };
 
-struct api_host {
+struct rpc_host {
     void *context;
     /* Sends bytes on a connection, in order. It cannot fail: if the connection cannot take the
-     * bytes, the host closes it and calls api_connection_closed later. */
+     * bytes, the host closes it and calls rpc_connection_closed later. */
     void (*send)(void *context, uint64_t connection_id, struct slice bytes);
-    /* Closes a connection after its pending data is sent. api_connection_closed follows later. Of
-     * all host functions, only `verify` may call the api before it returns, by api_verified. */
+    /* Closes a connection after its pending data is sent. rpc_connection_closed follows later. Of
+     * all host functions, only `verify` may call the api before it returns, by rpc_verified. */
     void (*close)(void *context, uint64_t connection_id);
     /* Stops or resumes reading from a connection. Data already received may still arrive. NULL:
      * reading cannot be paused. */
@@ -80,14 +80,14 @@ struct api_host {
      * TLS. NULL: no connection has TLS. */
     bool (*channel_binding)(void *context, uint64_t connection_id, uint8_t binding[32]);
     /* Fills in the current connections to peers, at most LIMIT_NODES. Returns their number. */
-    unsigned (*peers)(void *context, struct api_peer *peers);
-    void (*health)(void *context, struct api_health *health);
+    unsigned (*peers)(void *context, struct rpc_peer *peers);
+    void (*health)(void *context, struct rpc_health *health);
     /* NULL: connections are not encrypted. */
-    void (*security)(void *context, struct api_security *security);
+    void (*security)(void *context, struct rpc_security *security);
 };
 
 /* Limits for clients. 0 means no limit. */
-struct api_limits {
+struct rpc_limits {
     struct rate_limit
         connection;           /* requests on one connection; rate_limit.h has the higher costs */
     struct rate_limit member; /* commands of one member; chairs are exempt */
@@ -101,68 +101,68 @@ struct api_limits {
 };
 
 /* Returns the limits of limits.h, with these rates (0: no limit) and this idle time. */
-struct api_limits api_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms);
+struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms);
 
-/* Returns the value of api_limits.disk for this many MiB a day (0: no limit), which a member may
+/* Returns the value of rpc_limits.disk for this many MiB a day (0: no limit), which a member may
  * also use at once. */
-#define API_DISK_MIB_MOST 4000u
-struct rate_limit api_disk_share(uint32_t mib_a_day);
+#define RPC_DISK_MIB_MOST 4000u
+struct rate_limit rpc_disk_share(uint32_t mib_a_day);
 
-struct api_config {
+struct rpc_config {
     struct replica *replica; /* not owned */
-    const struct api_replica_operations
+    const struct rpc_replica_operations
         *operations; /* NULL: those of replica.h; tests pass others */
     const struct clock *clock;
-    const struct api_host *host;
+    const struct rpc_host *host;
     const char *version;  /* of the program */
     const char *data_dir; /* for error messages about the disk; NULL: none */
-    struct api_limits limits;
+    struct rpc_limits limits;
 };
 
 /* Opens the api. Errors: NO_MEMORY. The config is copied. What it points to must outlive the
  * api. */
-enum conclave_code api_open(const struct api_config *config, struct api **api) MUST_USE;
+enum conclave_code rpc_open(const struct rpc_config *config, struct rpc **rpc) MUST_USE;
 
 /* Frees everything. Open requests get no answer. Every verification must have returned, or never
  * return, and the replica must not use its tokens any more. */
-void api_close(struct api *api);
+void rpc_close(struct rpc *rpc);
 
 /* Adds a client connection. Returns BUSY if there are too many; the host then closes it. Connection
  * ids must never be reused. */
-enum conclave_code api_connection_opened(struct api *api, uint64_t connection_id) MUST_USE;
+enum conclave_code rpc_connection_opened(struct rpc *rpc, uint64_t connection_id) MUST_USE;
 
 /* Receives bytes of a connection, in order. Ignores them after host->close. */
-void api_connection_received(struct api *api, uint64_t connection_id, struct slice bytes);
+void rpc_connection_received(struct rpc *rpc, uint64_t connection_id, struct slice bytes);
 
 /* Removes a connection. Call this exactly once for every connection, whoever closed it. */
-void api_connection_closed(struct api *api, uint64_t connection_id);
+void rpc_connection_closed(struct rpc *rpc, uint64_t connection_id);
 
 /* Returns a verified signature. Only queues it. */
-void api_verified(struct api *api, struct auth_verification *verification);
+void rpc_verified(struct rpc *rpc, struct auth_verification *verification);
 
 /* Forward the calls of the replica's host functions. Only queue the results. */
-void api_decided(struct api *api, uint64_t token, enum conclave_code code, struct slice reply);
-void api_readable(struct api *api, uint64_t token, enum conclave_code code);
-void api_event(struct api *api, struct slice event);
+void rpc_decided(struct rpc *rpc, uint64_t token, enum conclave_code code, struct slice reply);
+void rpc_readable(struct rpc *rpc, uint64_t token, enum conclave_code code);
+void rpc_event(struct rpc *rpc, struct slice event);
 
 /* Processes the queue. Call it on the event loop after every call into the replica or the api. */
-void api_run(struct api *api);
+void rpc_run(struct rpc *rpc);
 
-/* api_has_work returns true if work was postponed in favour of other clients. The event loop must
- * not wait then. api_deadline_ms returns the monotonic time at which api_run must be called at the
+/* rpc_has_work returns true if work was postponed in favour of other clients. The event loop must
+ * not wait then. rpc_deadline_ms returns the monotonic time at which rpc_run must be called at the
  * latest, or UINT64_MAX if only new input requires it. */
-bool api_has_work(const struct api *api);
-uint64_t api_deadline_ms(const struct api *api);
+bool rpc_has_work(const struct rpc *rpc);
+uint64_t rpc_deadline_ms(const struct rpc *rpc);
 
 /* Answers new requests with `shutting_down` from now on. Requests in progress continue. */
-void api_stop(struct api *api);
+void rpc_stop(struct rpc *rpc);
 
 /* Returns the counters since the api was opened. Any thread may read them until the api closes. */
-struct api_metrics;
-const struct api_metrics *api_metrics(const struct api *api);
+struct rpc_metrics;
+const struct rpc_metrics *rpc_metrics(const struct rpc *rpc);
 
-uint64_t api_connection_count(const struct api *api);
-uint64_t api_commands_under_way(const struct api *api);
-uint64_t api_requests_under_way(const struct api *api); /* commands and reads */
+uint64_t rpc_connection_count(const struct rpc *rpc);
+uint64_t rpc_commands_under_way(const struct rpc *rpc);
+uint64_t rpc_requests_under_way(const struct rpc *rpc); /* commands and reads */
 
 #endif

@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "node/rpc/rpc_message.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 static int setup(void **state)
 {
@@ -20,7 +20,7 @@ static int teardown(void **state)
     return 0;
 }
 
-static bool asked_to_close(const struct api_fixture *fixture, uint64_t connection)
+static bool asked_to_close(const struct rpc_fixture *fixture, uint64_t connection)
 {
     return fixture->connections[connection].close_asked;
 }
@@ -28,10 +28,10 @@ static bool asked_to_close(const struct api_fixture *fixture, uint64_t connectio
 /* Compares an answer with bytes that are written by hand from the specifications. */
 static void test_bytes_of_an_answer(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->status.applied_index = 300;
     fixture_feed(fixture, 1, FIXTURE_BYTES("\x94\x00\x07\xa5watch\x91\x80"));
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     static const char expected[] = "\x94\x01\x07\xc0\x81\xa5index\xcd\x01\x2c";
     assert_int_equal(fixture->connections[1].size, sizeof expected - 1);
     assert_memory_equal(fixture->connections[1].output, expected, sizeof expected - 1);
@@ -39,7 +39,7 @@ static void test_bytes_of_an_answer(void **state)
 
 static void test_bytes_of_an_error(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_feed(fixture, 1,
                  FIXTURE_BYTES("\x94\x00\xce\xff\xff\xff\xff\xa3"
                                "ask\x91\x80"));
@@ -51,7 +51,7 @@ static void test_bytes_of_an_error(void **state)
 }
 
 /* Writes five requests of different kinds in a row. */
-static void write_stream(struct api_fixture *fixture, msgpack_sbuffer *stream)
+static void write_stream(struct rpc_fixture *fixture, msgpack_sbuffer *stream)
 {
     msgpack_sbuffer params;
     msgpack_sbuffer_init(&params);
@@ -68,7 +68,7 @@ static void write_stream(struct api_fixture *fixture, msgpack_sbuffer *stream)
  * that the api sent. */
 static struct slice outcome_of(struct slice stream, size_t piece, size_t cut)
 {
-    struct api_fixture *fixture = fixture_open();
+    struct rpc_fixture *fixture = fixture_open();
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x09");
     if (cut > 0) {
         fixture_feed(fixture, 1, slice_of(stream.data, cut));
@@ -91,7 +91,7 @@ static struct slice outcome_of(struct slice stream, size_t piece, size_t cut)
 
 static void test_fragments(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     msgpack_sbuffer stream;
     msgpack_sbuffer_init(&stream);
     write_stream(fixture, &stream);
@@ -125,7 +125,7 @@ static void test_fragments(void **state)
 
 static void test_pipeline(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x05");
     msgpack_sbuffer stream;
     msgpack_sbuffer_init(&stream);
@@ -133,8 +133,8 @@ static void test_pipeline(void **state)
         fixture_pack_request(&stream, i, "poll.list", FIXTURE_NO_PARAMS);
     }
     fixture_feed(fixture, 1, fixture_slice(&stream));
-    api_run(fixture->api);
-    assert_int_equal(api_requests_under_way(fixture->api), 256);
+    rpc_run(fixture->rpc);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 256);
     fixture_expect_limit(fixture, 1, 256, "busy", "limit", 256);
     assert_true(fixture_silent(fixture, 1));
     /* each connection has its own queue */
@@ -153,7 +153,7 @@ static void test_pipeline(void **state)
         fixture_expect_result(fixture, 1, i, &message);
         msgpack_unpacked_destroy(&message);
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 2);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 2);
     assert_false(asked_to_close(fixture, 1));
     msgpack_sbuffer_destroy(&stream);
 }
@@ -161,7 +161,7 @@ static void test_pipeline(void **state)
 /* Expects a message of exactly 1 MiB to be accepted, and one more byte to be refused. */
 static void test_largest_message(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (size_t extra = 0; extra < 2; extra++) {
         size_t size = (size_t)1024 * 1024 + extra;
         uint8_t *bytes = calloc(1, size);
@@ -204,7 +204,7 @@ static void test_declared_too_large(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct api_fixture *fixture = fixture_open();
+        struct rpc_fixture *fixture = fixture_open();
         fixture_feed(fixture, 1, cases[i].head);
         fixture_expect_limit(fixture, 1, 9, "too_large", "limit", 1048576);
         assert_true(asked_to_close(fixture, 1));
@@ -218,7 +218,7 @@ static void test_declared_too_large(void **state)
 /* Expects an endless message of small parts to be refused when the total reaches the limit. */
 static void test_endless_message(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     /* params: an array of 300 */
     fixture_feed(fixture, 1, FIXTURE_BYTES("\x94\x00\x09\xa5hello\xdc\x01\x2c"));
     uint8_t text[4096] = {0xda, 0x0f, 0xfd}; /* a text of 4,093 bytes */
@@ -280,9 +280,9 @@ static void test_malformed(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct api_fixture *fixture = fixture_open();
+        struct rpc_fixture *fixture = fixture_open();
         fixture_feed(fixture, 1, cases[i].bytes);
-        api_run(fixture->api);
+        rpc_run(fixture->rpc);
         if (cases[i].code != NULL) {
             fixture_expect_error(fixture, 1, 7, cases[i].code, cases[i].fragment);
         }
@@ -290,7 +290,7 @@ static void test_malformed(void **state)
             fail_msg("case %zu: not closed, or more was said", i);
         }
         fixture_disconnect(fixture, 1);
-        assert_int_equal(api_connection_count(fixture->api), 0);
+        assert_int_equal(rpc_connection_count(fixture->rpc), 0);
         fixture_close(fixture);
     }
 }
@@ -298,7 +298,7 @@ static void test_malformed(void **state)
 /* A well-formed request with invalid content is refused, and the connection stays open. */
 static void test_wrong_params(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         struct slice bytes;
         const char *code, *fragment;
@@ -334,13 +334,13 @@ static void test_wrong_params(void **state)
         assert_true(fixture_silent(fixture, 1));
     }
     assert_false(asked_to_close(fixture, 1));
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* Expects a valid request to be answered if malformed bytes follow it. */
 static void test_a_valid_request_before_malformed_bytes_is_answered(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_feed(fixture, 1,
                  FIXTURE_BYTES("\x94\x00\x01\xa5hello\x91\x80\xc1\x94\x00\x02\xa5hello\x91\x80"));
     msgpack_unpacked message;
@@ -352,12 +352,12 @@ static void test_a_valid_request_before_malformed_bytes_is_answered(void **state
 
 static void test_connection_limit(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (uint64_t id = 2; id <= 4096; id++) {
         fixture_connect(fixture, id);
     }
-    assert_int_equal(api_connection_count(fixture->api), 4096);
-    assert_int_equal(api_connection_opened(fixture->api, 4097), CONCLAVE_BUSY);
+    assert_int_equal(rpc_connection_count(fixture->rpc), 4096);
+    assert_int_equal(rpc_connection_opened(fixture->rpc, 4097), CONCLAVE_BUSY);
     fixture_disconnect(fixture, 77);
     fixture_connect(fixture, 4098);
     fixture_request(fixture, 4098, 1, "watch", FIXTURE_NO_PARAMS);
@@ -368,7 +368,7 @@ static void test_connection_limit(void **state)
 
 static void test_reads_limit(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->query_answer = FIXTURE_BYTES("\x80");
     for (uint64_t id = 2; id <= 33; id++) { /* 32 x 256 = 8192 */
         fixture_connect(fixture, id);
@@ -377,7 +377,7 @@ static void test_reads_limit(void **state)
         }
         assert_true(fixture_silent(fixture, id));
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 8192);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 8192);
     fixture_request(fixture, 1, 5, "tally", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 5, "busy", "");
     fixture_readable(fixture, 0, CONCLAVE_OK);
@@ -387,10 +387,10 @@ static void test_reads_limit(void **state)
 
 static void test_stop(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x05");
     fixture_request(fixture, 1, 1, "tally", FIXTURE_NO_PARAMS);
-    api_stop(fixture->api);
+    rpc_stop(fixture->rpc);
     fixture_request(fixture, 1, 2, "tally", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 2, "shutting_down", "another node");
     fixture_request(fixture, 1, 3, "hello", FIXTURE_NO_PARAMS);
@@ -399,21 +399,21 @@ static void test_stop(void **state)
     msgpack_unpacked message;
     fixture_expect_result(fixture, 1, 1, &message);
     msgpack_unpacked_destroy(&message);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* Sends requests with bytes flipped, removed and repeated. Expects the api to answer or to close
  * the connection, and to release everything afterwards. */
 static void test_damaged_streams(void **state)
 {
-    struct api_fixture *prototype = *state;
+    struct rpc_fixture *prototype = *state;
     msgpack_sbuffer stream;
     msgpack_sbuffer_init(&stream);
     write_stream(prototype, &stream);
     uint64_t random = 88172645463325252u; /* xorshift64, Marsaglia 2003 */
     unsigned closed = 0;
     for (unsigned round = 0; round < 3000; round++) {
-        struct api_fixture *fixture = fixture_open();
+        struct rpc_fixture *fixture = fixture_open();
         fixture->replica->query_answer = FIXTURE_BYTES("\x80");
         uint8_t *bytes = malloc(stream.size);
         assert_non_null(bytes);
@@ -428,7 +428,7 @@ static void test_damaged_streams(void **state)
         fixture_feed(fixture, 1, slice_of(bytes, cut));
         fixture_feed(fixture, 1, slice_of(bytes + cut, stream.size - cut));
         free(bytes);
-        api_run(fixture->api);
+        rpc_run(fixture->rpc);
         fixture_verify(fixture);
         msgpack_unpacked message;
         while (fixture_next(fixture, 1, &message)) { /* all output is valid MessagePack */
@@ -441,7 +441,7 @@ static void test_damaged_streams(void **state)
         for (unsigned i = 0; i < fixture->replica->submit_count; i++) {
             fixture_decide(fixture, i, CONCLAVE_OK, FIXTURE_BYTES("\x80"));
         }
-        assert_int_equal(api_requests_under_way(fixture->api), 0);
+        assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
         fixture_close(fixture);
     }
     /* some connections were closed, and some were not */

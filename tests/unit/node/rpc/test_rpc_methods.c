@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 /* A cluster.get answer: {"index": 4, "name": "hive", "chair": nil, "nodes": [[1, "a:1", "a:2"], [2,
  * "b:1", "b:2"]]} */
@@ -21,7 +21,7 @@
 
 static int setup(void **state)
 {
-    struct api_fixture *fixture = fixture_open();
+    struct rpc_fixture *fixture = fixture_open();
     fixture->replica->cluster_answer = CLUSTER;
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x05");
     *state = fixture;
@@ -73,7 +73,7 @@ static void expect_bytes(const msgpack_object *map, const char *key, uint8_t byt
 
 static void test_hello(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->status.leader_id = 3;
     fixture->replica->status.log_now_ms = UINT64_C(1700000000000);
     fixture->replica->status.has_clock = true;
@@ -108,16 +108,16 @@ static void test_hello(void **state)
     msgpack_unpacked_destroy(&message);
 }
 
-static void refused_security(void *context, struct api_security *security)
+static void refused_security(void *context, struct rpc_security *security)
 {
     (void)context;
-    *security = (struct api_security){.refusal = "node 2 was removed from the cluster: stop it"};
+    *security = (struct rpc_security){.refusal = "node 2 was removed from the cluster: stop it"};
 }
 
 /* A node that was removed must not send clients to the leader that it remembers. */
 static void test_hello_of_a_removed_node_names_no_leader(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->status.leader_id = 3;
     fixture->host.security = refused_security;
     fixture_request(fixture, 1, 5, "hello", FIXTURE_BYTES("\x80"));
@@ -130,7 +130,7 @@ static void test_hello_of_a_removed_node_names_no_leader(void **state)
 
 static void test_hello_refused(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_request(fixture, 1, 5, "hello",
                     FIXTURE_BYTES("\x81\xa7"
                                   "cluster\xc4\x10\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01"
@@ -152,7 +152,7 @@ static void test_hello_refused(void **state)
 
 static void test_hello_before_genesis(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture->replica->cluster_answer = (struct slice){0};
     fixture_request(fixture, 1, 5, "hello", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
@@ -168,7 +168,7 @@ static void test_hello_before_genesis(void **state)
 
 static void test_status(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct replica_status *status = &fixture->replica->status;
     status->state = REPLICA_LEADER;
     status->node_id = 2;
@@ -194,8 +194,8 @@ static void test_status(void **state)
         (struct replica_peer){2, "127.0.0.1:7102", true, 3, true, 14, 0, true, 40, 0};
     status->peers[2] =
         (struct replica_peer){3, "127.0.0.1:7103", true, 0, false, 0, 0, false, 0, 0};
-    fixture->peers[0] = (struct api_peer){3, false, "refused", "", true, 900};
-    fixture->peers[1] = (struct api_peer){7, true, "", "", false, 0}; /* not in the configuration */
+    fixture->peers[0] = (struct rpc_peer){3, false, "refused", "", true, 900};
+    fixture->peers[1] = (struct rpc_peer){7, true, "", "", false, 0}; /* not in the configuration */
     fixture->peer_count = 2;
     fixture->now_ms += 1234;
     fixture_connect(fixture, 2);
@@ -270,7 +270,7 @@ static void test_status(void **state)
 
 static void test_states(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         enum replica_state state;
         const char *name;
@@ -287,7 +287,7 @@ static void test_states(void **state)
     assert_int_equal(fixture->replica->read_count, 0); /* status needs no read round */
 }
 
-static void expect_index(struct api_fixture *fixture, uint32_t message_id, uint64_t index)
+static void expect_index(struct rpc_fixture *fixture, uint32_t message_id, uint64_t index)
 {
     msgpack_unpacked message;
     expect_u64(fixture_expect_result(fixture, 1, message_id, &message), "index", index);
@@ -296,7 +296,7 @@ static void expect_index(struct api_fixture *fixture, uint32_t message_id, uint6
 
 static void test_query(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fake_replica *fake = fixture->replica;
     /* a linearizable query is answered after its read round */
     fixture_request(fixture, 1, 5, "ballot.get",
@@ -321,7 +321,7 @@ static void test_query(void **state)
 /* Expects every query of docs/reference/PROTOCOL.md to exist and to be linearizable. */
 static void test_all_queries(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const char *const names[] = {
         "request",     "cluster.get", "member.get",   "member.list",   "policy.get",
         "policy.list", "poll.get",    "proposal.get", "proposal.list", "poll.list",
@@ -340,7 +340,7 @@ static void test_all_queries(void **state)
 
 static void test_query_refused(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     struct fake_replica *fake = fixture->replica;
     struct slice stale = FIXTURE_BYTES("\x81\xa5stale\xc3");
     fake->query_code = CONCLAVE_UNKNOWN_POLL;
@@ -371,13 +371,13 @@ static void test_query_refused(void **state)
     fake->read_code = CONCLAVE_BUSY;
     fixture_request(fixture, 1, 6, "poll.get", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 6, "busy", "");
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
 /* Answers may exceed 1 MiB, because one log entry may, but not 4 MiB. */
 static void test_answer_sizes(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     static const struct {
         size_t content;
         bool fits;
@@ -409,14 +409,14 @@ static void test_answer_sizes(void **state)
 
 static void test_query_closed(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_request(fixture, 1, 1, "tally", FIXTURE_NO_PARAMS);
     fixture_request(fixture, 1, 2, "tally", FIXTURE_NO_PARAMS);
-    api_readable(fixture->api, fixture->replica->reads[0].token, CONCLAVE_OK);
+    rpc_readable(fixture->rpc, fixture->replica->reads[0].token, CONCLAVE_OK);
     fixture_disconnect(fixture, 1);
-    assert_int_equal(api_requests_under_way(fixture->api), 1);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 1);
     fixture_readable(fixture, 1, CONCLAVE_OK);
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
     assert_int_equal(fixture->replica->query_count, 0); /* no query runs for a closed connection */
 }
 
@@ -428,7 +428,7 @@ static struct slice event_of(uint8_t index, uint8_t bytes[26])
     return slice_of(bytes, 25);
 }
 
-static void expect_event(struct api_fixture *fixture, uint64_t connection, uint8_t index)
+static void expect_event(struct rpc_fixture *fixture, uint64_t connection, uint8_t index)
 {
     msgpack_unpacked message;
     assert_true(fixture_next(fixture, connection, &message));
@@ -442,13 +442,13 @@ static void expect_event(struct api_fixture *fixture, uint64_t connection, uint8
     msgpack_unpacked_destroy(&message);
 }
 
-static void send_event(struct api_fixture *fixture, uint8_t index)
+static void send_event(struct rpc_fixture *fixture, uint8_t index)
 {
     uint8_t bytes[26];
-    api_event(fixture->api, event_of(index, bytes));
+    rpc_event(fixture->rpc, event_of(index, bytes));
 }
 
-static void watch(struct api_fixture *fixture, uint64_t connection, uint64_t index)
+static void watch(struct rpc_fixture *fixture, uint64_t connection, uint64_t index)
 {
     fixture->replica->status.applied_index = index;
     fixture_request(fixture, connection, 5, "watch", FIXTURE_NO_PARAMS);
@@ -459,18 +459,18 @@ static void watch(struct api_fixture *fixture, uint64_t connection, uint64_t ind
 
 static void test_watch(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_connect(fixture, 2);
     fixture_connect(fixture, 3);
     send_event(fixture, 1); /* there are no watchers */
     watch(fixture, 1, 40);
     send_event(fixture, 41);
     send_event(fixture, 42);
-    assert_true(fixture_silent(fixture, 1)); /* events are sent by api_run */
+    assert_true(fixture_silent(fixture, 1)); /* events are sent by rpc_run */
     watch(fixture, 2, 42);                   /* begins at index 42, so it gets neither 41 nor 42 */
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     send_event(fixture, 43);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     expect_event(fixture, 1, 41);
     expect_event(fixture, 1, 42);
     expect_event(fixture, 1, 43);
@@ -484,7 +484,7 @@ static void test_watch(void **state)
     expect_event(fixture, 2, 44);
     fixture_disconnect(fixture, 2);
     send_event(fixture, 45);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     expect_event(fixture, 1, 45);
     for (uint64_t id = 1; id <= 3; id++) {
         assert_true(fixture_silent(fixture, id));
@@ -493,7 +493,7 @@ static void test_watch(void **state)
 
 static void test_watch_limit(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     for (uint64_t id = 2; id <= 258; id++) {
         fixture_connect(fixture, id);
     }
@@ -506,7 +506,7 @@ static void test_watch_limit(void **state)
     fixture_disconnect(fixture, 100);
     watch(fixture, 258, 3);
     send_event(fixture, 9);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     for (uint64_t id = 1; id <= 258; id++) {
         if (id != 100 && id != 257) {
             expect_event(fixture, id, 9);
@@ -519,36 +519,36 @@ static void test_watch_limit(void **state)
  * gap. */
 static void test_watch_overflow(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     fixture_connect(fixture, 2);
     watch(fixture, 1, 1);
     uint8_t *large = calloc(1, 1024 * 1024);
     assert_non_null(large);
     memcpy(large, "\x81\xa4type\xc6\x00\x0f\xff\xf5", 11);
     for (unsigned i = 0; i < 9; i++) {
-        api_event(fixture->api, slice_of(large, 1024 * 1024));
+        rpc_event(fixture->rpc, slice_of(large, 1024 * 1024));
     }
     free(large);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     assert_true(fixture_silent(fixture, 1));
     assert_true(fixture->connections[1].close_asked);
     assert_false(fixture->connections[2].close_asked);
     fixture_disconnect(fixture, 1);
     watch(fixture, 2, 3); /* watches again */
     send_event(fixture, 4);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     expect_event(fixture, 2, 4);
 }
 
 /* Expects no more events for a watcher that is closed because of malformed bytes. */
 static void test_watch_malformed(void **state)
 {
-    struct api_fixture *fixture = *state;
+    struct rpc_fixture *fixture = *state;
     watch(fixture, 1, 1);
     send_event(fixture, 2);
     fixture_feed(fixture, 1, FIXTURE_BYTES("\xc1"));
     send_event(fixture, 3);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     assert_true(fixture->connections[1].close_asked);
     assert_true(fixture_silent(fixture, 1));
 }
@@ -558,7 +558,7 @@ static bool ask_with_failure(uint64_t countdown)
     static const char *const names[] = {"hello", "status", "watch", "tally"};
     void *opened;
     assert_int_equal(setup(&opened), 0);
-    struct api_fixture *fixture = opened;
+    struct rpc_fixture *fixture = opened;
     memory_fault_arm(countdown);
     for (uint32_t i = 0; i < 4 && !fixture->connections[1].close_asked; i++) {
         fixture_request(fixture, 1, i, names[i], FIXTURE_NO_PARAMS);
@@ -580,7 +580,7 @@ static bool ask_with_failure(uint64_t countdown)
     if (!hit) {
         assert_int_equal(errors, 0);
     }
-    assert_int_equal(api_requests_under_way(fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
     fixture_close(fixture);
     return hit;
 }

@@ -10,11 +10,11 @@
 
 #include "common/kv/kv_memory.h"
 #include "node/log/log_memory.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 #include "support/shape_check.h"
 
 struct node {
-    struct api_fixture *fixture;
+    struct rpc_fixture *fixture;
     struct replica *replica;
     struct log *log;
     struct kv *kv;
@@ -41,19 +41,19 @@ static void node_persist(void *context, const struct replica_write *write)
 
 static void node_decided(void *context, uint64_t token, enum conclave_code code, struct slice reply)
 {
-    api_decided(((struct node *)context)->fixture->api, token, code, reply);
+    rpc_decided(((struct node *)context)->fixture->rpc, token, code, reply);
 }
 
 static void node_readable(void *context, uint64_t token, enum conclave_code code)
 {
-    api_readable(((struct node *)context)->fixture->api, token, code);
+    rpc_readable(((struct node *)context)->fixture->rpc, token, code);
 }
 
 static void node_event(void *context, struct slice event)
 {
     struct node *node = context;
-    if (node->fixture->api != NULL) {
-        api_event(node->fixture->api, event);
+    if (node->fixture->rpc != NULL) {
+        rpc_event(node->fixture->rpc, event);
     }
 }
 
@@ -85,7 +85,7 @@ static void pack_text(msgpack_packer *packer, const char *text)
 
 /* Writes the genesis of a cluster of `node_count` nodes whose chair is "ada". Sets the fixture's
  * cluster id as defined in PROTOCOL.md. */
-static void write_genesis(struct api_fixture *fixture, unsigned node_count, msgpack_sbuffer *out)
+static void write_genesis(struct rpc_fixture *fixture, unsigned node_count, msgpack_sbuffer *out)
 {
     msgpack_sbuffer body;
     msgpack_sbuffer_init(&body);
@@ -150,7 +150,7 @@ static void node_settle(struct node *node)
                                                         write->entries, write->entry_count));
         }
         replica_tick(node->replica);
-        api_run(node->fixture->api);
+        rpc_run(node->fixture->rpc);
         fixture_verify(node->fixture);
         busy = busy || node->write != NULL;
     }
@@ -481,7 +481,7 @@ static void test_pipeline(void **state)
         place_last = place;
         msgpack_unpacked_destroy(&message);
     }
-    assert_int_equal(api_requests_under_way(node->fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(node->fixture->rpc), 0);
 }
 
 /* Runs one of three nodes alone. Requests that need a majority are refused within their timeout,
@@ -496,7 +496,7 @@ static void test_no_quorum(void **state)
     ask(node, 6, "cluster.get", FIXTURE_NO_PARAMS);
     node_wait(node, 6000);
     fixture_expect_error(node->fixture, 1, 6, "no_leader", "`stale: true`");
-    assert_int_equal(api_requests_under_way(node->fixture->api), 0);
+    assert_int_equal(rpc_requests_under_way(node->fixture->rpc), 0);
     ask(node, 7, "status", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
     const msgpack_object *status = fixture_expect_result(node->fixture, 1, 7, &message);

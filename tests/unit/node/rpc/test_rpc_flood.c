@@ -6,25 +6,25 @@
 
 #include <cmocka.h>
 
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 #define MEMBER ROLE_SET(ROLE_MEMBER)
 #define CHAIR  (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_CHAIR))
 
-static struct api_fixture *open_with(struct api_limits limits)
+static struct rpc_fixture *open_with(struct rpc_limits limits)
 {
-    struct api_fixture *fixture = fixture_open_limited(&limits);
+    struct rpc_fixture *fixture = fixture_open_limited(&limits);
     fixture->replica->authors[0].author.roles = MEMBER;
     fixture->replica->query_answer = FIXTURE_BYTES("\x81\xa5index\x07");
     return fixture;
 }
 
-static void ask(struct api_fixture *fixture, uint64_t connection, uint32_t message_id)
+static void ask(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id)
 {
     fixture_request(fixture, connection, message_id, "status", FIXTURE_NO_PARAMS);
 }
 
-static void expect_answers(struct api_fixture *fixture, uint64_t connection, uint32_t first,
+static void expect_answers(struct rpc_fixture *fixture, uint64_t connection, uint32_t first,
                            uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++) {
@@ -34,7 +34,7 @@ static void expect_answers(struct api_fixture *fixture, uint64_t connection, uin
     }
 }
 
-static void submit_on(struct api_fixture *fixture, uint64_t connection, uint32_t message_id,
+static void submit_on(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                       bool bad_signature)
 {
     msgpack_sbuffer params;
@@ -45,15 +45,15 @@ static void submit_on(struct api_fixture *fixture, uint64_t connection, uint32_t
     msgpack_sbuffer_destroy(&params);
 }
 
-static void submit(struct api_fixture *fixture, uint32_t message_id, bool bad_signature)
+static void submit(struct rpc_fixture *fixture, uint32_t message_id, bool bad_signature)
 {
     submit_on(fixture, 1, message_id, bad_signature);
 }
 
-static void pass(struct api_fixture *fixture, uint64_t ms)
+static void pass(struct rpc_fixture *fixture, uint64_t ms)
 {
     fixture->now_ms += ms;
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
 }
 
 /* --- rates --- */
@@ -61,7 +61,7 @@ static void pass(struct api_fixture *fixture, uint64_t ms)
 static void a_connection_has_a_rate(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.connection = {10, 20}});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {10, 20}});
     for (uint32_t i = 0; i < 20; i++) {
         ask(fixture, 1, i);
     }
@@ -74,7 +74,7 @@ static void a_connection_has_a_rate(void **state)
     ask(fixture, 1, 21);
     ask(fixture, 1, 22);
     assert_true(fixture_silent(fixture, 1));
-    assert_int_equal(api_deadline_ms(fixture->api), FIXTURE_NOW_MS + 100);
+    assert_int_equal(rpc_deadline_ms(fixture->rpc), FIXTURE_NOW_MS + 100);
     pass(fixture, 99);
     assert_true(fixture_silent(fixture, 1));
     pass(fixture, 1);
@@ -87,7 +87,7 @@ static void a_connection_has_a_rate(void **state)
     /* the bucket is full again after two seconds */
     pass(fixture, 2100);
     assert_false(fixture->connections[1].paused);
-    assert_int_equal(api_deadline_ms(fixture->api), UINT64_MAX);
+    assert_int_equal(rpc_deadline_ms(fixture->rpc), UINT64_MAX);
     for (uint32_t i = 0; i < 20; i++) {
         ask(fixture, 1, 100 + i);
     }
@@ -100,7 +100,7 @@ static void a_connection_has_a_rate(void **state)
 static void good_commands_cost_a_connection_nothing(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.connection = {1, 2}});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {1, 2}});
     for (uint32_t i = 0; i < 1000; i++) {
         submit(fixture, i, false);
         fixture_verify(fixture);
@@ -117,7 +117,7 @@ static void good_commands_cost_a_connection_nothing(void **state)
 static void bad_signatures_cost_much(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.connection = {40, 80}});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {40, 80}});
     for (uint32_t i = 0; i < 4; i++) {
         submit(fixture, i, true);
         fixture_verify(fixture);
@@ -134,7 +134,7 @@ static void bad_signatures_cost_much(void **state)
 static void unknown_authors_cost_much(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.connection = {10, 20}});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {10, 20}});
     fixture->replica->author_count = 0;
     for (uint32_t i = 0; i < 2; i++) {
         submit(fixture, i, false);
@@ -154,7 +154,7 @@ static void long_answers_cost_more(void **state)
     static uint8_t page[40960];
     memset(page, 0, sizeof page);
     memcpy(page, "\xc5\x9f\xf9", 3); /* together with four more bytes, 40,960 */
-    struct api_fixture *fixture = open_with((struct api_limits){.connection = {10, 6}});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {10, 6}});
     fixture->replica->query_answer = slice_of(page, 3 + 0x9ff9);
     for (uint32_t i = 0; i < 2; i++) {
         fixture_request(fixture, 1, i, "log.read", FIXTURE_BYTES("\x81\xa5stale\xc3"));
@@ -168,8 +168,8 @@ static void long_answers_cost_more(void **state)
 static void a_member_has_a_rate(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.connection = {1000, 2000}, .member = {5, 10}});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.connection = {1000, 2000}, .member = {5, 10}});
     for (uint32_t i = 0; i < 10; i++) {
         submit(fixture, i, false);
         fixture_verify(fixture);
@@ -209,8 +209,8 @@ static void a_member_has_a_rate(void **state)
 static void commands_by_many_keys_cost_more(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.connection = {1000, 2000}, .member = {5, 40}});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.connection = {1000, 2000}, .member = {5, 40}});
     struct machine_author *author = &fixture->replica->authors[0].author;
     memcpy(author->more_keys[14], author->public_key, 32);
     memset(author->more_keys, 3, sizeof author->more_keys - 32);
@@ -241,7 +241,7 @@ static uint64_t tick(void *context)
     return ticking_us;
 }
 
-static void feed_requests(struct api_fixture *fixture, uint64_t connection, uint32_t count)
+static void feed_requests(struct rpc_fixture *fixture, uint64_t connection, uint32_t count)
 {
     msgpack_sbuffer stream;
     msgpack_sbuffer_init(&stream);
@@ -252,7 +252,7 @@ static void feed_requests(struct api_fixture *fixture, uint64_t connection, uint
     msgpack_sbuffer_destroy(&stream);
 }
 
-static uint32_t count_answers(struct api_fixture *fixture, uint64_t connection)
+static uint32_t count_answers(struct rpc_fixture *fixture, uint64_t connection)
 {
     uint32_t count = 0;
     msgpack_unpacked message;
@@ -266,20 +266,20 @@ static uint32_t count_answers(struct api_fixture *fixture, uint64_t connection)
 static void a_connection_gets_a_limited_share_of_each_iteration(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.turn_us = 1000000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.turn_us = 1000000});
     fixture_connect(fixture, 2);
     feed_requests(fixture, 1, 200);
     expect_answers(fixture, 1, 0, 64);
     assert_true(fixture_silent(fixture, 1));
     assert_true(fixture->connections[1].paused);
-    assert_true(api_has_work(fixture->api));
+    assert_true(rpc_has_work(fixture->rpc));
     feed_requests(fixture, 2, 1);
     expect_answers(fixture, 2, 0, 1); /* another connection is answered at once */
     /* the remaining requests are answered when no other connection has any */
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     expect_answers(fixture, 1, 64, 136);
     assert_false(fixture->connections[1].paused);
-    assert_false(api_has_work(fixture->api));
+    assert_false(rpc_has_work(fixture->rpc));
     fixture_close(fixture);
 }
 
@@ -288,7 +288,7 @@ static void a_connection_gets_a_limited_share_of_each_iteration(void **state)
 static void connections_are_served_in_turn(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.turn_us = 2000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.turn_us = 2000});
     fixture->clock.monotonic_us = tick;
     for (uint64_t id = 2; id <= 50; id++) {
         fixture_connect(fixture, id);
@@ -298,8 +298,8 @@ static void connections_are_served_in_turn(void **state)
     }
     uint32_t answered[51] = {0}, total = 0;
     unsigned loop_time = 0;
-    while (api_has_work(fixture->api)) {
-        api_run(fixture->api);
+    while (rpc_has_work(fixture->rpc)) {
+        rpc_run(fixture->rpc);
         loop_time++;
         uint32_t in_turn = 0, most = 0, least = UINT32_MAX;
         for (uint64_t id = 1; id <= 50; id++) {
@@ -325,8 +325,8 @@ static void connections_are_served_in_turn(void **state)
 static void cheap_requests_are_limited_only_under_load(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.connection = {10, 20}, .turn_us = 2000});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.connection = {10, 20}, .turn_us = 2000});
     for (uint32_t i = 0; i < 50; i++) {
         ask(fixture, 1, i);
     }
@@ -336,8 +336,8 @@ static void cheap_requests_are_limited_only_under_load(void **state)
     ticking_us = 1000 * FIXTURE_NOW_MS;
     fixture_connect(fixture, 2);
     feed_requests(fixture, 2, 200);
-    api_run(fixture->api);
-    assert_true(api_has_work(fixture->api));
+    rpc_run(fixture->rpc);
+    assert_true(rpc_has_work(fixture->rpc));
     fixture->clock.monotonic_us = NULL;
     fixture->now_ms = (ticking_us + 999) / 1000;
     ask(fixture, 1, 60);
@@ -356,8 +356,8 @@ static void cheap_requests_are_limited_only_under_load(void **state)
 static void a_waiting_connection_can_be_closed(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.connection = {10, 300}, .turn_us = 1000000});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.connection = {10, 300}, .turn_us = 1000000});
     for (uint64_t id = 2; id <= 4; id++) {
         fixture_connect(fixture, id);
         feed_requests(fixture, id, 100);
@@ -368,7 +368,7 @@ static void a_waiting_connection_can_be_closed(void **state)
     fixture_disconnect(fixture, 4);
     fixture_connect(fixture, 5);
     feed_requests(fixture, 5, 400);
-    api_run(fixture->api);
+    rpc_run(fixture->rpc);
     assert_int_equal(count_answers(fixture, 2), 36);
     assert_int_equal(count_answers(fixture, 5), 400);
     submit_on(fixture, 5, 500, true); /* the cost exceeds the connection's tokens */
@@ -378,15 +378,15 @@ static void a_waiting_connection_can_be_closed(void **state)
     ask(fixture, 5, 600);
     assert_true(fixture->connections[5].paused);
     fixture_disconnect(fixture, 5); /* close a connection that has exceeded its rate */
-    assert_int_equal(api_deadline_ms(fixture->api), UINT64_MAX);
-    assert_false(api_has_work(fixture->api));
+    assert_int_equal(rpc_deadline_ms(fixture->rpc), UINT64_MAX);
+    assert_false(rpc_has_work(fixture->rpc));
     fixture_close(fixture);
 }
 
 static void a_client_that_does_not_read_gets_no_more_answers(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.turn_us = 1000000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.turn_us = 1000000});
     fixture->connections[1].unsent = 1048576;
     ask(fixture, 1, 1);
     expect_answers(fixture, 1, 1, 1);
@@ -408,7 +408,7 @@ static void a_client_that_does_not_read_gets_no_more_answers(void **state)
 
 /* --- patience --- */
 
-static bool asked_to_close(const struct api_fixture *fixture, uint64_t connection)
+static bool asked_to_close(const struct rpc_fixture *fixture, uint64_t connection)
 {
     return fixture->connections[connection].close_asked;
 }
@@ -416,8 +416,8 @@ static bool asked_to_close(const struct api_fixture *fixture, uint64_t connectio
 static void a_connection_without_requests_is_closed(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.silent_ms = 10000, .message_ms = 30000, .idle_ms = 600000});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.silent_ms = 10000, .message_ms = 30000, .idle_ms = 600000});
     for (uint64_t id = 2; id <= 6; id++) {
         fixture_connect(fixture, id);
     }
@@ -453,7 +453,7 @@ static void a_connection_without_requests_is_closed(void **state)
 static void the_time_limit_of_a_message_begins_after_the_previous_one(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.message_ms = 1000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.message_ms = 1000});
     for (uint32_t i = 0; i < 5; i++) {
         fixture_feed(fixture, 1, FIXTURE_BYTES("\x94\x00\x05\xa6stat"));
         pass(fixture, 900);
@@ -471,14 +471,14 @@ static void the_time_limit_of_a_message_begins_after_the_previous_one(void **sta
 static void the_connection_idle_for_longest_is_closed_for_a_new_one(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.idle_ms = 600000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.idle_ms = 600000});
     fixture_request(fixture, 1, 1, "watch", FIXTURE_NO_PARAMS);
     for (uint64_t id = 2; id <= 4096; id++) {
         fixture_connect(fixture, id);
         ask(fixture, id, 1);
     }
     pass(fixture, 9999);
-    assert_int_equal(api_connection_opened(fixture->api, 4097), CONCLAVE_BUSY);
+    assert_int_equal(rpc_connection_opened(fixture->rpc, 4097), CONCLAVE_BUSY);
     ask(fixture, 2, 2);
     pass(fixture, 1);
     fixture_connect(fixture, 4098);
@@ -491,7 +491,7 @@ static void the_connection_idle_for_longest_is_closed_for_a_new_one(void **state
     for (uint64_t id = 4100; id < 4100 + 46; id++) {
         fixture_connect(fixture, id);
     }
-    assert_int_equal(api_connection_opened(fixture->api, 4200), CONCLAVE_BUSY);
+    assert_int_equal(rpc_connection_opened(fixture->rpc, 4200), CONCLAVE_BUSY);
     fixture_close(fixture);
 }
 
@@ -499,8 +499,8 @@ static void the_connection_idle_for_longest_is_closed_for_a_new_one(void **state
 static void the_host_sets_the_limit_of_connections(void **state)
 {
     (void)state;
-    struct api_fixture *fixture =
-        open_with((struct api_limits){.idle_ms = 600000, .connections = 3});
+    struct rpc_fixture *fixture =
+        open_with((struct rpc_limits){.idle_ms = 600000, .connections = 3});
     for (uint64_t id = 1; id <= 3; id++) {
         if (id > 1) {
             fixture_connect(fixture, id);
@@ -508,7 +508,7 @@ static void the_host_sets_the_limit_of_connections(void **state)
         ask(fixture, id, 1);
     }
     pass(fixture, 9999);
-    assert_int_equal(api_connection_opened(fixture->api, 4), CONCLAVE_BUSY);
+    assert_int_equal(rpc_connection_opened(fixture->rpc, 4), CONCLAVE_BUSY);
     pass(fixture, 1);
     fixture_connect(fixture, 5);
     assert_true(asked_to_close(fixture, 1));
@@ -519,7 +519,7 @@ static void the_host_sets_the_limit_of_connections(void **state)
 static void the_oldest_unused_connection_is_closed_for_a_new_one(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.silent_ms = 10000});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.silent_ms = 10000});
     for (uint64_t id = 2; id <= 1025; id++) {
         fixture_connect(fixture, id);
         if (id == 2) {
@@ -541,7 +541,7 @@ static void the_oldest_unused_connection_is_closed_for_a_new_one(void **state)
 static void a_connection_has_a_memory_limit(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.idle_ms = 0});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.idle_ms = 0});
     unsigned taken = 0;
     for (uint32_t i = 0; i < 180; i++) {
         msgpack_sbuffer params;
@@ -563,7 +563,7 @@ static void a_connection_has_a_memory_limit(void **state)
 static void the_request_of_a_read_has_a_size_limit(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.idle_ms = 0});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.idle_ms = 0});
     char params[5000];
     memset(params, 'x', sizeof params);
     memcpy(params, "\x81\xa2id\xda\x12\x00", 7); /* begins a text of 4,608 bytes */
@@ -577,7 +577,7 @@ static void the_request_of_a_read_has_a_size_limit(void **state)
 static void incomplete_messages_have_a_memory_limit(void **state)
 {
     (void)state;
-    struct api_fixture *fixture = open_with((struct api_limits){.idle_ms = 0});
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.idle_ms = 0});
     size_t size = 700000;
     uint8_t *part = calloc(1, size);
     assert_non_null(part);

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "common/schema/schema.h"
-#include "support/api_fixture.h"
+#include "support/rpc_fixture.h"
 
 /* The authors of requests. Those with "was" in their names had proved their identity before they
  * were suspended or revoked. */
@@ -76,9 +76,9 @@ static const struct {
 /* Methods in which a signature names the author. They are tested below. */
 static const char *const signed_methods[] = {"submit", "prove"};
 
-static struct api_fixture *open_as(enum actor actor, bool members_only)
+static struct rpc_fixture *open_as(enum actor actor, bool members_only)
 {
-    struct api_fixture *fixture = fixture_open();
+    struct rpc_fixture *fixture = fixture_open();
     struct machine_author *author = &fixture->replica->authors[0].author;
     fixture->replica->reads_members = members_only;
     fixture->replica->cluster_answer = FIXTURE_BYTES("\x82\xa4name\xa4hive\xa5nodes\x90");
@@ -95,7 +95,7 @@ static struct api_fixture *open_as(enum actor actor, bool members_only)
         msgpack_unpacked_destroy(&message);
     }
     author->roles = actors[actor].is;
-    api_event(fixture->api, FIXTURE_BYTES("\x85\xa4type\xaemember.changed\xa5index\x09"));
+    rpc_event(fixture->rpc, FIXTURE_BYTES("\x85\xa4type\xaemember.changed\xa5index\x09"));
     if (actor == NOBODY) {
         fixture->replica->author_count = 0;
     }
@@ -103,7 +103,7 @@ static struct api_fixture *open_as(enum actor actor, bool members_only)
 }
 
 /* Returns "ok" or the error code. Completes read rounds on the way. */
-static void take_code(struct api_fixture *fixture, uint32_t message_id, char code[64])
+static void take_code(struct rpc_fixture *fixture, uint32_t message_id, char code[64])
 {
     while (fixture->verify_first != NULL) {
         fixture_verify(fixture);
@@ -135,7 +135,7 @@ static void ask_as_everybody(const char *method, const char *members_only)
     assert_int_equal(strlen(members_only), ACTORS);
     for (size_t actor = 0; actor < 2 * ACTORS; actor++) {
         bool for_members = actor >= ACTORS;
-        struct api_fixture *fixture = open_as((enum actor)(actor % ACTORS), for_members);
+        struct rpc_fixture *fixture = open_as((enum actor)(actor % ACTORS), for_members);
         const char *expected = for_members && members_only[actor % ACTORS] == 'p' ? "proof_needed"
                                                                                   : "ok";
         char code[64];
@@ -169,7 +169,7 @@ static void what_is_signed(void **state)
         enum actor actor = (enum actor)(i % ACTORS);
         const bool hidden = actor == NOBODY && i >= ACTORS;
         char code[64];
-        struct api_fixture *fixture = open_as(actor, i >= ACTORS);
+        struct rpc_fixture *fixture = open_as(actor, i >= ACTORS);
         fixture_hello(fixture, 1);
         fixture_send_proof(fixture, 7, "ada", (uint8_t)fixture->random_calls, fixture->secret_key,
                            NULL);
@@ -196,7 +196,7 @@ struct sight {
     unsigned checks, reads;
 };
 
-static void call_falsely(struct api_fixture *fixture, bool proves, struct sight *sight)
+static void call_falsely(struct rpc_fixture *fixture, bool proves, struct sight *sight)
 {
     unsigned checks = fixture->verify_count;
     msgpack_unpacked message;
@@ -235,7 +235,7 @@ static void strangers_do_not_learn_who_is_a_member(void **state)
     for (size_t i = 0; i < 2 * sizeof names / sizeof names[0]; i++) {
         for (unsigned old_keys = 0; old_keys <= MACHINE_OLD_KEYS; old_keys += 4) {
             struct sight sight;
-            struct api_fixture *fixture = open_as(NOBODY, true);
+            struct rpc_fixture *fixture = open_as(NOBODY, true);
             struct machine_author *author = &fixture->replica->authors[0].author;
             fixture->replica->author_count = names[i / 2] == NOBODY ? 0 : 1;
             author->roles = actors[names[i / 2]].is;
