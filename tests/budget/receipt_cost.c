@@ -5,8 +5,8 @@
  * grows the tree in the state to the wanted number of leaves, with the wanted number of commands in
  * each entry. These entries are in no log. Then the node starts, ballots are cast, and a final
  * checkpoint covers all leaves. The program asks for receipts of the ballots and for proofs of
- * random leaves with replica_query, as the api does. The first requests find none of the file's
- * pages in memory, and the later ones find all of them.
+ * random leaves with replica_query, as the RPC server does. The first requests find none of the
+ * file's pages in memory, and the later ones find all of them.
  */
 #include <fcntl.h>
 #include <stdio.h>

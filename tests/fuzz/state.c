@@ -296,8 +296,8 @@ static void make_polls(void)
 
 static void make_tracks(void)
 {
-    static const char *const travellers[] = {"checked", "returned", "talked",
-                                             "voted",   "worked",   "over"};
+    static const char *const on_tracks[] = {"checked", "returned", "talked",
+                                            "voted",   "worked",   "over"};
     static const char *const moves[][2] = {
         {"talked", "talk"}, {"voted", "vote"}, {"worked", "work"}, {"over", "done"}};
     ok("chair", "track.put",
@@ -307,10 +307,10 @@ static void make_tracks(void)
        "'at_most': 100000, 'late': 'next'}, {'name': 'vote', 'kind': 'vote', 'policy': 'yesno', "
        "'open_for': 50000}, {'name': 'work', 'kind': 'work', 'within': 100000, 'report_every': "
        "1000, 'late': 'escalate'}]}}");
-    for (size_t i = 0; i < sizeof travellers / sizeof *travellers; i++) {
+    for (size_t i = 0; i < sizeof on_tracks / sizeof *on_tracks; i++) {
         (void)machine_ok(fixture, "ann", "proposal.submit",
                          "{'id': '%s', 'title': 'T', 'body': 'text', 'category': 'art'}",
-                         travellers[i]);
+                         on_tracks[i]);
     }
     for (size_t i = 0; i < sizeof moves / sizeof *moves; i++) {
         (void)machine_ok(fixture, "chair", "proposal.move", "{'id': '%s', 'to': '%s', 'why': 'w'}",

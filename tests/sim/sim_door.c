@@ -16,7 +16,7 @@
 /* A connection of a client. */
 struct caller {
     uint64_t id; /* 0: unused */
-    bool closed; /* the node closed it, and the api must still be told */
+    bool closed; /* the node closed it, and the RPC server must still be told */
     struct buffer heard;
 };
 
@@ -224,7 +224,7 @@ static void mesh_closed(void *context)
     ((struct sim_door *)context)->peers_closed = true;
 }
 
-/* --- The api --- */
+/* --- The RPC server --- */
 
 static enum conclave_code door_submit(struct replica *replica, struct slice command, uint64_t token,
                                       uint64_t timeout_ms)

@@ -8,7 +8,7 @@
 
 #include "sim/sim.h"
 
-/* Base of the tokens of the api's requests, which tells them from those of sim_submit. */
+/* Base of the tokens of the RPC server's requests, which tells them from those of sim_submit. */
 #define SIM_DOOR_TOKENS (UINT64_C(1) << 40)
 
 struct net;
@@ -25,8 +25,8 @@ bool sim_door_knows_disk(const struct sim_door *door, unsigned node, struct disk
 void sim_door_open(struct sim_node *node);
 void sim_door_close(struct sim_node *node);
 
-/* Pass the replica's answers and events to the api. sim_door_run then does the api's and the mesh's
- * remaining work after each event. */
+/* Pass the replica's answers and events to the RPC server. sim_door_run then does the RPC server's
+ * and the mesh's remaining work after each event. */
 void sim_door_decided(struct sim_door *door, uint64_t token, enum conclave_code code,
                       struct slice reply);
 void sim_door_readable(struct sim_door *door, uint64_t token, enum conclave_code code);

@@ -1,4 +1,4 @@
-/* Proposals that travel along a track: random commands, and an independent implementation of
+/* Proposals that move along a track: random commands, and an independent implementation of
  * docs/guides/TRACKS.md.
  *
  * The chair creates versions of a track with random steps. Members submit proposals on it, and

@@ -1,4 +1,4 @@
-/* A replica with prepared answers, for tests of the api without consensus or state.
+/* A replica with prepared answers, for tests of the RPC server without consensus or state.
  *
  * Reads and commands are kept until the test answers them by rpc_readable and rpc_decided, as a
  * host does. The fake replica allocates with the C library, so that counted allocation failures hit
@@ -45,7 +45,7 @@ struct fake_replica {
      * gives NOT_FOUND. */
     struct slice cluster_answer;
     struct slice query_answer;
-    char query_method[64];      /* of the last query, without the api's own cluster.get */
+    char query_method[64];      /* of the last query, without the RPC server's own cluster.get */
     uint32_t query_param_count; /* number of its params */
     unsigned query_count;
 };

@@ -18,7 +18,7 @@ static void host_send(void *context, uint64_t id, struct slice bytes)
 {
     struct fixture_connection *connection = connection_of(context, id);
     ASSERT(connection->open);
-    ASSERT(!connection->close_asked); /* the api sends nothing after a close */
+    ASSERT(!connection->close_asked); /* the RPC server sends nothing after a close */
     ASSERT(bytes.size > 0);
     connection->output = realloc(connection->output, connection->size + bytes.size);
     ASSERT(connection->output != NULL);

@@ -22,20 +22,20 @@
     }
 #define FIXTURE_NO_PARAMS ((struct slice){0})
 
-/* Everything that the api sent on a connection. */
+/* Everything that the RPC server sent on a connection. */
 struct fixture_connection {
     uint8_t *output;
     size_t size;
     size_t taken; /* bytes that the test has read */
     bool open;
-    bool close_asked; /* the api called host->close */
-    bool paused;      /* the api called host->pause */
+    bool close_asked; /* the RPC server called host->close */
+    bool paused;      /* the RPC server called host->pause */
     size_t unsent;    /* returned by host->unsent */
 };
 
 struct rpc_fixture {
     struct rpc *rpc;
-    struct fake_replica *replica; /* NULL when the api uses a real replica */
+    struct fake_replica *replica; /* NULL when the RPC server uses a real replica */
     struct rpc_host host;
     struct clock clock;
     uint64_t now_ms;
@@ -66,18 +66,18 @@ void fixture_close(struct rpc_fixture *fixture);
 void fixture_connect(struct rpc_fixture *fixture, uint64_t connection);
 void fixture_disconnect(struct rpc_fixture *fixture, uint64_t connection);
 
-/* Gives bytes to the api without calling rpc_run. */
+/* Gives bytes to the RPC server without calling rpc_run. */
 void fixture_feed(struct rpc_fixture *fixture, uint64_t connection, struct slice bytes);
 
-/* Sends [0, msgid, method, [params]] and runs the api. `params` is a packed map; NULL data stands
- * for an empty map. */
+/* Sends [0, msgid, method, [params]] and runs the RPC server. `params` is a packed map; NULL data
+ * stands for an empty map. */
 void fixture_request(struct rpc_fixture *fixture, uint64_t connection, uint32_t message_id,
                      const char *method, struct slice params);
 
-/* Checks the waiting signatures and runs the api. */
+/* Checks the waiting signatures and runs the RPC server. */
 void fixture_verify(struct rpc_fixture *fixture);
 
-/* Answers the fake replica's submit or read with this number, and runs the api. */
+/* Answers the fake replica's submit or read with this number, and runs the RPC server. */
 void fixture_decide(struct rpc_fixture *fixture, unsigned number, enum conclave_code code,
                     struct slice reply);
 void fixture_readable(struct rpc_fixture *fixture, unsigned number, enum conclave_code code);

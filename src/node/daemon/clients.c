@@ -1,5 +1,5 @@
-/* Maps client connections to the connection ids of the api. An id is the slot's number plus a
- * multiple of the number of slots. So it is found without a search, and is never used twice. */
+/* Maps client connections to the connection ids of the RPC server. An id is the slot's number plus
+ * a multiple of the number of slots. So it is found without a search, and is never used twice. */
 #include "node/daemon/clients.h"
 
 #include "common/base/log_repeat.h"
@@ -14,7 +14,7 @@ struct client {
     struct clients *clients;
     struct net_connection *connection; /* NULL: the slot is free */
     uint64_t id;
-    bool turned_away; /* answered `busy`; unknown to the api */
+    bool turned_away; /* answered `busy`; unknown to the RPC server */
     struct client *next_free;
 };
 

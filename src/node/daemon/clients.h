@@ -1,4 +1,4 @@
-/* Maps client connections to the connection ids of the api. */
+/* Maps client connections to the connection ids of the RPC server. */
 #ifndef DAEMON_CLIENTS_H
 #define DAEMON_CLIENTS_H
 
@@ -7,7 +7,7 @@
 
 struct clients;
 
-/* Connections beyond those that the api serves. They are answered `busy` and closed. */
+/* Connections beyond those that the RPC server serves. They are answered `busy` and closed. */
 #define CLIENTS_TURNED_AWAY 64u
 #define CLIENTS_MOST        (LIMIT_CONNECTIONS + CLIENTS_TURNED_AWAY)
 
@@ -16,14 +16,14 @@ struct clients;
 enum conclave_code clients_open(struct net *net, uint32_t most, struct clients **clients) MUST_USE;
 
 /* Listens at `address`. With TLS, clients must show a certificate if `certificates_required` is
- * set. Connections are accepted once the event loop runs. clients_serve must have set the api by
- * then. Errors are those of net_listen. */
+ * set. Connections are accepted once the event loop runs. clients_serve must have set the RPC
+ * server by then. Errors are those of net_listen. */
 enum conclave_code clients_listen(struct clients *clients, const char *address,
                                   bool certificates_required, struct codec_error *error) MUST_USE;
 void clients_serve(struct clients *clients, struct rpc *rpc);
 
-/* These functions are the api's host functions send, close and pause. They ignore ids of closed
- * connections. */
+/* These functions are the RPC server's host functions send, close and pause. They ignore ids of
+ * closed connections. */
 void clients_send(struct clients *clients, uint64_t connection_id, struct slice bytes);
 void clients_hang_up(struct clients *clients, uint64_t connection_id);
 bool clients_binding(struct clients *clients, uint64_t connection_id, uint8_t binding[32]) MUST_USE;

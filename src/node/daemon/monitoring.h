@@ -15,10 +15,10 @@ struct monitoring {
     uint64_t read_ok_ms;
 };
 
-/* The token of the node's own reads. The api counts its tokens up from 1. */
+/* The token of the node's own reads. The RPC server counts its tokens up from 1. */
 #define MONITORING_TOKEN UINT64_MAX
 
-/* Starts monitoring. The replica and the api must be open. */
+/* Starts monitoring. The replica and the RPC server must be open. */
 void monitoring_serve(struct node *node);
 
 /* Call monitoring_update in each iteration of the event loop. monitoring_deadline_ms returns when

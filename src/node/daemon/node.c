@@ -3,10 +3,10 @@
  * they have collected and sets the timer. Log writes and signature checks run on threads of their
  * own.
  *
- * The happy path is: open storage, replica, api and listeners -> report READY -> run -> shut down
- * (node_stop.c). The failure modes are: an error at the start (one line and an exit status), and a
- * replica that cannot continue. The second ends the process immediately, because after a failed
- * write no request may be answered.
+ * The happy path is: open storage, replica, RPC server and listeners -> report READY -> run -> shut
+ * down (node_stop.c). The failure modes are: an error at the start (one line and an exit status),
+ * and a replica that cannot continue. The second ends the process immediately, because after a
+ * failed write no request may be answered.
  */
 #include "node/daemon/crash_note.h"
 #include "node/daemon/node_internal.h"
@@ -41,7 +41,7 @@ static void host_persist(void *context, const struct replica_write *write)
 static void host_decided(void *context, uint64_t token, enum conclave_code code, struct slice reply)
 {
     struct node *node = context;
-    ASSERT(node->rpc != NULL); /* only the api creates these tokens */
+    ASSERT(node->rpc != NULL); /* only the RPC server creates these tokens */
     rpc_decided(node->rpc, token, code, reply);
 }
 
@@ -137,7 +137,7 @@ static void host_failed(void *context, enum conclave_code code, const char *what
                                        : NODE_FAILED);
 }
 
-/* --- Host functions of the api --- */
+/* --- Host functions of the RPC server --- */
 
 static void host_client_send(void *context, uint64_t connection_id, struct slice bytes)
 {

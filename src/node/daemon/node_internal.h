@@ -61,7 +61,7 @@ struct node {
     uint64_t scrub_index; /* entry at which the scrub is paused; 0: it is not */
     struct signing_store signing_store;
     bool signing_store_open;
-    struct verifier *verifier;         /* for the api */
+    struct verifier *verifier;         /* for the RPC server */
     struct verifier *replica_verifier; /* for commands from other nodes */
     struct checked_file checked_file;
     uint64_t checked_saved_ms; /* event-loop time */
@@ -121,8 +121,8 @@ enum conclave_code node_open_signatures(struct node *node) MUST_USE;
 void node_verify_for_api(void *context, struct auth_verification *verification);
 void node_verify_for_replica(void *context, struct auth_verification *verification);
 
-/* Runs the api and ends the replica's iteration, and starts the verifications that they ask for.
- * Called in each iteration of the event loop. */
+/* Runs the RPC server and ends the replica's iteration, and starts the verifications that they ask
+ * for. Called in each iteration of the event loop. */
 void node_run_signatures(struct node *node);
 
 /* Saves the file `checked`, and frees the verifiers. Call it before the replica is closed. */

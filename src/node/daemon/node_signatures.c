@@ -1,5 +1,5 @@
-/* Connects the api and the replica with the threads that verify signatures (verifier.h), and saves
- * how far the log has been checked (checked_file.h). */
+/* Connects the RPC server and the replica with the threads that verify signatures (verifier.h), and
+ * saves how far the log has been checked (checked_file.h). */
 #include "node/daemon/node_internal.h"
 
 #define CHECKED_SAVE_MS 10000u

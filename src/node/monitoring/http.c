@@ -51,8 +51,8 @@ struct monitoring_server {
     struct machine_overview overview;
     struct guard_failure overview_failure;
 
-    /* Held while a request is answered, so that the stores, the replica and the api stay open. Also
-     * guards the stores in `config`. Lock it before `lock`. */
+    /* Held while a request is answered, so that the stores, the replica and the RPC server stay
+     * open. Also guards the stores in `config`. Lock it before `lock`. */
     pthread_mutex_t answering;
     const struct replica_metrics *replica;
     const struct rpc_metrics *rpc;

@@ -90,12 +90,12 @@ enum conclave_code monitoring_server_open(const struct monitoring_config *config
 /* Publishes the metrics of log and state from now on. Both must be open. */
 void monitoring_server_show_stores(struct monitoring_server *http, struct log *log, struct kv *kv);
 
-/* Publishes the metrics of the replica and the api from now on. */
+/* Publishes the metrics of the replica and the RPC server from now on. */
 void monitoring_server_serve(struct monitoring_server *http, const struct replica_metrics *replica,
                              const struct rpc_metrics *rpc);
 
-/* Stops reading the stores, the replica and the api, so that they can be closed. Waits for the
- * request that is being answered. */
+/* Stops reading the stores, the replica and the RPC server, so that they can be closed. Waits for
+ * the request that is being answered. */
 void monitoring_server_withdraw(struct monitoring_server *http);
 
 /* Publishes a new view. Any thread may call this function. */

@@ -12,7 +12,7 @@ struct metrics_source {
     const struct monitoring_view *view;
     uint64_t now_ms;                         /* monotonic */
     const struct replica_metrics *replica;   /* NULL until the replica is open */
-    const struct rpc_metrics *rpc;           /* NULL until the api is open */
+    const struct rpc_metrics *rpc;           /* NULL until the RPC server is open */
     const struct machine_overview *overview; /* NULL if the state could not be read */
     const struct process_usage *process;
 };

@@ -1,4 +1,4 @@
-/* The replica functions that the api calls, as a table. Tests can replace them. */
+/* The replica functions that the RPC server calls, as a table. Tests can replace them. */
 #ifndef RPC_OPERATIONS_H
 #define RPC_OPERATIONS_H
 

@@ -1,4 +1,4 @@
-/* The functions of the api that its host calls. */
+/* The functions of the RPC server that its host calls. */
 #include "node/rpc/rpc.h"
 
 #include "node/rpc/access.h"

@@ -66,7 +66,8 @@ struct rpc_host {
      * bytes, the host closes it and calls rpc_connection_closed later. */
     void (*send)(void *context, uint64_t connection_id, struct slice bytes);
     /* Closes a connection after its pending data is sent. rpc_connection_closed follows later. Of
-     * all host functions, only `verify` may call the api before it returns, by rpc_verified. */
+     * all host functions, only `verify` may call the RPC server before it returns, by rpc_verified.
+     */
     void (*close)(void *context, uint64_t connection_id);
     /* Stops or resumes reading from a connection. Data already received may still arrive. NULL:
      * reading cannot be paused. */
@@ -119,7 +120,7 @@ struct rpc_config {
     struct rpc_limits limits;
 };
 
-/* Opens the api. Errors: NO_MEMORY. The config is copied. What it points to must outlive the
+/* Opens the RPC server. Errors: NO_MEMORY. The config is copied. What it points to must outlive the
  * api. */
 enum conclave_code rpc_open(const struct rpc_config *config, struct rpc **rpc) MUST_USE;
 
@@ -145,7 +146,8 @@ void rpc_decided(struct rpc *rpc, uint64_t token, enum conclave_code code, struc
 void rpc_readable(struct rpc *rpc, uint64_t token, enum conclave_code code);
 void rpc_event(struct rpc *rpc, struct slice event);
 
-/* Processes the queue. Call it on the event loop after every call into the replica or the api. */
+/* Processes the queue. Call it on the event loop after every call into the replica or the RPC
+ * server. */
 void rpc_run(struct rpc *rpc);
 
 /* rpc_has_work returns true if work was postponed in favour of other clients. The event loop must
@@ -157,7 +159,8 @@ uint64_t rpc_deadline_ms(const struct rpc *rpc);
 /* Answers new requests with `shutting_down` from now on. Requests in progress continue. */
 void rpc_stop(struct rpc *rpc);
 
-/* Returns the counters since the api was opened. Any thread may read them until the api closes. */
+/* Returns the counters since the RPC server was opened. Any thread may read them until the RPC
+ * server closes. */
 struct rpc_metrics;
 const struct rpc_metrics *rpc_metrics(const struct rpc *rpc);
 

@@ -1,4 +1,4 @@
-/* Implements the counters of the api. */
+/* Implements the counters of the RPC server. */
 #include "node/rpc/rpc_metrics.h"
 
 enum rpc_outcome rpc_outcome(enum conclave_code code)

@@ -1,4 +1,4 @@
-/* Counters of the api's work. Times are in microseconds.
+/* Counters of the RPC server's work. Times are in microseconds.
  *
  * Every answered request is counted once, by its outcome. Refused and failed requests are also
  * counted by their code.

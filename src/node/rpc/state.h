@@ -1,4 +1,5 @@
-/* The data of the api: connections, their requests in progress, and results that wait for rpc_run.
+/* The data of the RPC server: connections, their requests in progress, and results that wait for
+ * rpc_run.
  *
  * A request is in the table from request_open to request_close (pending.h). It belongs to its
  * connection until that closes. After that it remains until the operation in progress (on the
@@ -27,7 +28,7 @@
 #define STATE_TIMEOUT_DEFAULT_MS 5000u
 
 enum request_stage {
-    REQUEST_NEW,    /* being processed by the api */
+    REQUEST_NEW,    /* being processed by the RPC server */
     REQUEST_AUTHOR, /* waits for a linearizable read, before the author is looked up again */
     REQUEST_VERIFY, /* waits for the signature check */
     REQUEST_DECIDE, /* waits for the replica to decide the command */

@@ -1,4 +1,4 @@
-/* This node's view of the cluster, for answers that the api writes itself. */
+/* This node's view of the cluster, for answers that the RPC server writes itself. */
 #include "node/rpc/view.h"
 
 #include <inttypes.h>

@@ -1,11 +1,11 @@
-/* Facts about the cluster that the api needs: its id, name and nodes. */
+/* Facts about the cluster that the RPC server needs: its id, name and nodes. */
 #ifndef RPC_VIEW_H
 #define RPC_VIEW_H
 
 #include "node/rpc/answer.h"
 #include "node/rpc/state.h"
 
-/* Returns the cluster id, AUTH_CLUSTER_ID_BYTES bytes that are valid as long as the api. */
+/* Returns the cluster id, AUTH_CLUSTER_ID_BYTES bytes that are valid as long as the RPC server. */
 const uint8_t *view_cluster_id(struct rpc *rpc);
 
 /* Returns the reason why the other nodes refuse this one, or "". A refused node takes no part in

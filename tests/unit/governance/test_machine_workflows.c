@@ -1,4 +1,4 @@
-/* Tests how proposals travel along their tracks: each kind of step, what follows when a step is
+/* Tests how proposals move along their tracks: each kind of step, what follows when a step is
  * late, and moves by chairs. */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,7 @@
 /* Tests how replicas check signatures: once for each command and node, not again in a rebuild, and
- * without blaming an honest node. A test that submits a forgery stands for the api of a lying node.
- * The simulator and tests/process/test_lying_node.mjs have nodes that also accept their forgeries.
+ * without blaming an honest node. A test that submits a forgery stands for the RPC server of a
+ * lying node. The simulator and tests/process/test_lying_node.mjs have nodes that also accept their
+ * forgeries.
  */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,7 @@
-/* Tests clients' connections between net and api: bytes are passed on, the end of a connection is
- * reported once, and a connection above the limit gets an answer. Requests and answers are written
- * by hand from docs/reference/PROTOCOL.md. The method "nope" needs no replica. */
+/* Tests clients' connections between net and RPC server: bytes are passed on, the end of a
+ * connection is reported once, and a connection above the limit gets an answer. Requests and
+ * answers are written by hand from docs/reference/PROTOCOL.md. The method "nope" needs no replica.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -174,8 +175,8 @@ static void test_requests_are_answered(void **state)
     }
 }
 
-/* The api closes a connection that sends malformed MessagePack. The error message arrives before
- * the end. */
+/* The RPC server closes a connection that sends malformed MessagePack. The error message arrives
+ * before the end. */
 static void test_malformed_bytes_end_the_connection(void **state)
 {
     struct world *world = *state;

@@ -283,8 +283,8 @@ static void a_connection_gets_a_limited_share_of_each_iteration(void **state)
     fixture_close(fixture);
 }
 
-/* Expects all connections to be served in turn, for 2 ms in each run of the api. A connection with
- * more requests gets no more time. */
+/* Expects all connections to be served in turn, for 2 ms in each run of the RPC server. A
+ * connection with more requests gets no more time. */
 static void connections_are_served_in_turn(void **state)
 {
     (void)state;
@@ -320,8 +320,8 @@ static void connections_are_served_in_turn(void **state)
     fixture_close(fixture);
 }
 
-/* While the api can answer everything in time, only expensive requests are limited. Under load,
- * each connection has a rate. */
+/* While the RPC server can answer everything in time, only expensive requests are limited. Under
+ * load, each connection has a rate. */
 static void cheap_requests_are_limited_only_under_load(void **state)
 {
     (void)state;

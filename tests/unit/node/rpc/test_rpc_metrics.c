@@ -1,4 +1,4 @@
-/* Tests the api's counters: each request is counted once, by its outcome, its code and its
+/* Tests the RPC server's counters: each request is counted once, by its outcome, its code and its
  * duration. */
 #include <setjmp.h>
 #include <stdarg.h>

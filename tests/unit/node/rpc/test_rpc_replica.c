@@ -1,5 +1,5 @@
-/* Tests the api with a real replica: one node with in-memory backends and a test clock, from a
- * client's bytes to the log and back. The expected answers are from docs/reference/PROTOCOL.md.
+/* Tests the RPC server with a real replica: one node with in-memory backends and a test clock, from
+ * a client's bytes to the log and back. The expected answers are from docs/reference/PROTOCOL.md.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -137,7 +137,8 @@ static void write_genesis(struct rpc_fixture *fixture, unsigned node_count, msgp
     msgpack_unpacked_destroy(&command);
 }
 
-/* Completes all work that is due: writes, signatures, the api's queue and the replica's timers. */
+/* Completes all work that is due: writes, signatures, the RPC server's queue and the replica's
+ * timers. */
 static void node_settle(struct node *node)
 {
     bool busy = true;

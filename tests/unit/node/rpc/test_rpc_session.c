@@ -65,7 +65,7 @@ static void write_stream(struct rpc_fixture *fixture, msgpack_sbuffer *stream)
 }
 
 /* Feeds the stream in the pieces [0, first), [first, second) and [second, end). Returns everything
- * that the api sent. */
+ * that the RPC server sent. */
 static struct slice outcome_of(struct slice stream, size_t piece, size_t cut)
 {
     struct rpc_fixture *fixture = fixture_open();
@@ -402,8 +402,8 @@ static void test_stop(void **state)
     assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
 }
 
-/* Sends requests with bytes flipped, removed and repeated. Expects the api to answer or to close
- * the connection, and to release everything afterwards. */
+/* Sends requests with bytes flipped, removed and repeated. Expects the RPC server to answer or to
+ * close the connection, and to release everything afterwards. */
 static void test_damaged_streams(void **state)
 {
     struct rpc_fixture *prototype = *state;

@@ -388,7 +388,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
         } else if (stage == DECIDED) {
             rpc_decided(fixture->rpc, fake->submits[0].token, CONCLAVE_OK, REPLY);
         }
-        fixture_disconnect(fixture, 1); /* runs the api, too */
+        fixture_disconnect(fixture, 1); /* runs the RPC server, too */
         assert_int_equal(rpc_connection_count(fixture->rpc), 0);
         /* requests that others still work on come back later and are dropped */
         bool waits = stage == AUTHOR || stage == VERIFYING || stage == DECIDING;
@@ -407,7 +407,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
     }
 }
 
-/* Closes the api with requests in every stage. The address sanitizer finds leaks. */
+/* Closes the RPC server with requests in every stage. The address sanitizer finds leaks. */
 static void test_close_with_requests(void **state)
 {
     struct rpc_fixture *fixture = *state;

@@ -1,4 +1,4 @@
-/* Tests the auditor's check of how proposals travel along their tracks: with histories written by
+/* Tests the auditor's check of how proposals move along their tracks: with histories written by
  * hand from docs/guides/TRACKS.md, and with random ones of the state machine. */
 #include <setjmp.h>
 #include <stdarg.h>
