@@ -26,7 +26,7 @@ static bool is_before(struct conclave_place a, struct conclave_place b)
 /* --- Pages --- */
 
 /* Reads the first value in `rest`, and removes it from there. */
-static bool take_value(struct slice *rest, struct slice *value)
+static bool consume_value(struct slice *rest, struct slice *value)
 {
     struct codec_scan scan = {0};
     if (rest->size == 0 || codec_scan(&scan, *rest) != CODEC_SCAN_COMPLETE) {
@@ -78,7 +78,7 @@ static enum conclave_code read_page(struct client_follow *follow, struct slice a
     for (uint32_t i = 0; i < pairs; i++) {
         struct slice key;
         struct slice value;
-        if (!take_value(&rest, &key) || !take_value(&rest, &value)) {
+        if (!consume_value(&rest, &key) || !consume_value(&rest, &value)) {
             return CONCLAVE_BAD_REQUEST;
         }
         if (slice_equal(key, slice_of(items_key, sizeof items_key))) {
@@ -192,8 +192,8 @@ static enum conclave_code next_of_page(struct conclave_client *client, struct co
     struct slice packed;
     struct slice rest =
         slice_of(follow->page.data + follow->page_offset, follow->page.size - follow->page_offset);
-    enum conclave_code rv = take_value(&rest, &packed) ? read_event(follow, packed, event)
-                                                       : CONCLAVE_BAD_REQUEST;
+    enum conclave_code rv = consume_value(&rest, &packed) ? read_event(follow, packed, event)
+                                                          : CONCLAVE_BAD_REQUEST;
     if (rv != CONCLAVE_OK) {
         return client_fail(client, rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_INTERNAL, NULL,
                            "a stored event was not understood");

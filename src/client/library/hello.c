@@ -84,10 +84,10 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
     if (client->has_epoch) {
         memcpy(client->epoch, hello.epoch.data, sizeof client->epoch);
     }
-    client_time_take(&client->time, client->clock, hello.time_ms, client->round_trip_ms);
+    client_time_update(&client->time, client->clock, hello.time_ms, client->round_trip_ms);
     if (hello.time_ms > clock_wall_ms(client->clock) + BELIEVED_AHEAD_MS &&
         !most_tell(client, hello.time_ms, deadline_ms)) {
-        client_time_take(&client->time, client->clock, 0, 0);
+        client_time_update(&client->time, client->clock, 0, 0);
     } else if (hello.clock_ms != 0 && hello.time_ms > hello.clock_ms + LIMIT_CLOCK_OFFSET_MS) {
         client->time.ahead_ms = hello.time_ms - hello.clock_ms;
     }

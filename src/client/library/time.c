@@ -8,8 +8,8 @@ static uint64_t distance(uint64_t a, uint64_t b)
     return a > b ? a - b : b - a;
 }
 
-void client_time_take(struct client_time *time, const struct clock *clock, uint64_t told_ms,
-                      uint64_t round_trip_ms)
+void client_time_update(struct client_time *time, const struct clock *clock, uint64_t told_ms,
+                        uint64_t round_trip_ms)
 {
     ASSERT(time != NULL && clock != NULL);
     *time = (struct client_time){.asked = true,

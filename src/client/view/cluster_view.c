@@ -195,7 +195,7 @@ static void take_time(struct cluster_view *view, const json_t *status, uint64_t 
 {
     uint64_t time_ms = convert_u64(status, "clock");
     if (time_ms != 0 && !convert_is_null(status, "clock_offset_ms")) {
-        client_time_take(&view->time, &clock_system, time_ms, round_trip_ms);
+        client_time_update(&view->time, &clock_system, time_ms, round_trip_ms);
     }
 }
 

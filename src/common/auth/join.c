@@ -88,7 +88,7 @@ static bool next_line(struct parser *parser)
     return false;
 }
 
-static bool take_id(struct slice word, uint64_t *id)
+static bool parse_id(struct slice word, uint64_t *id)
 {
     *id = 0;
     for (size_t i = 0; i < word.size; i++) {
@@ -102,7 +102,7 @@ static bool take_id(struct slice word, uint64_t *id)
 }
 
 /* Copies an address without checking its form. The code that listens or connects checks that. */
-static bool take_address(struct slice word, char address[LIMIT_ADDRESS_BYTES + 1])
+static bool copy_address(struct slice word, char address[LIMIT_ADDRESS_BYTES + 1])
 {
     if (word.size == 0 || word.size > LIMIT_ADDRESS_BYTES ||
         memchr(word.data, '\0', word.size) != NULL) {
@@ -113,14 +113,14 @@ static bool take_address(struct slice word, char address[LIMIT_ADDRESS_BYTES + 1
     return true;
 }
 
-static bool take_token(struct slice word, struct join_ticket *ticket)
+static bool parse_token(struct slice word, struct join_ticket *ticket)
 {
     ticket->has_token = !slice_is_text(word, "-");
     return !ticket->has_token ||
            auth_decode_32_bytes((const char *)word.data, word.size, ticket->token);
 }
 
-static bool take_cluster(struct slice word, struct join_ticket *ticket)
+static bool parse_cluster(struct slice word, struct join_ticket *ticket)
 {
     size_t size;
     return word.size == CLUSTER_TEXT - 1 &&
@@ -133,16 +133,16 @@ static bool parse_head(struct parser *parser, struct join_ticket *ticket)
 {
     return next_line(parser) && parser->word_count == 4 &&
            slice_is_text(parser->words[0], "conclave-join-v1") &&
-           take_cluster(parser->words[1], ticket) && take_id(parser->words[2], &ticket->node_id) &&
-           take_token(parser->words[3], ticket);
+           parse_cluster(parser->words[1], ticket) &&
+           parse_id(parser->words[2], &ticket->node_id) && parse_token(parser->words[3], ticket);
 }
 
 static bool parse_self(struct parser *parser, struct join_ticket *ticket)
 {
     return next_line(parser) && parser->word_count == 3 &&
            slice_is_text(parser->words[0], "self") &&
-           take_address(parser->words[1], ticket->peer_address) &&
-           take_address(parser->words[2], ticket->client_address);
+           copy_address(parser->words[1], ticket->peer_address) &&
+           copy_address(parser->words[2], ticket->client_address);
 }
 
 /* Returns true if the ticket does not list the node yet, and it is not the joining node. */
@@ -163,8 +163,8 @@ static bool parse_node(const struct parser *parser, struct join_ticket *ticket)
     }
     struct join_node *node = &ticket->nodes[ticket->node_count];
     bool ok = parser->word_count == 3 && slice_is_text(parser->words[0], "node") &&
-              take_id(parser->words[1], &node->node_id) && is_new(ticket, node->node_id) &&
-              take_address(parser->words[2], node->address);
+              parse_id(parser->words[1], &node->node_id) && is_new(ticket, node->node_id) &&
+              copy_address(parser->words[2], node->address);
     ticket->node_count += ok ? 1 : 0;
     return ok;
 }

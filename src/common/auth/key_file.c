@@ -171,7 +171,7 @@ static void format_plain(char text[KEY_FILE_TEXT_BYTES], size_t *size, const cha
 
 /* Reads the next line, without the LF or CRLF at its end. Returns false at the end of the text. The
  * last line may have no LF. */
-static bool take_line(struct slice *text, struct slice *line)
+static bool consume_line(struct slice *text, struct slice *line)
 {
     if (text->size == 0) {
         return false;
@@ -185,7 +185,7 @@ static bool take_line(struct slice *text, struct slice *line)
     return true;
 }
 
-static bool take_number(struct slice *line, uint64_t *number)
+static bool consume_number(struct slice *line, uint64_t *number)
 {
     size_t i = 0;
     *number = 0;
@@ -216,9 +216,9 @@ static bool parse_cost(struct slice line, struct key_file *file)
         return false;
     }
     line = slice_of(line.data + sizeof name - 1, line.size - (sizeof name - 1));
-    return take_number(&line, &file->cost.passes) && take_number(&line, &file->cost.memory_kib) &&
-           file->cost.passes <= PASSES_MAX && file->cost.memory_kib >= MEMORY_MIN_KIB &&
-           file->cost.memory_kib <= MEMORY_MAX_KIB &&
+    return consume_number(&line, &file->cost.passes) &&
+           consume_number(&line, &file->cost.memory_kib) && file->cost.passes <= PASSES_MAX &&
+           file->cost.memory_kib >= MEMORY_MIN_KIB && file->cost.memory_kib <= MEMORY_MAX_KIB &&
            decode_base64(line, file->salt, sizeof file->salt);
 }
 
@@ -227,7 +227,7 @@ static bool parse_locked(struct slice text, struct key_file *file)
     struct slice lines[3];
     char public_key[AUTH_PUBLIC_KEY_TEXT_BYTES];
     for (size_t i = 0; i < 3; i++) {
-        if (!take_line(&text, &lines[i])) {
+        if (!consume_line(&text, &lines[i])) {
             return false;
         }
     }
@@ -250,7 +250,7 @@ static bool parse_plain(struct slice text, struct key_file *file)
 {
     struct slice line;
     uint8_t seed[SEED_BYTES];
-    bool parsed = take_line(&text, &line) && text.size == 0 &&
+    bool parsed = consume_line(&text, &line) && text.size == 0 &&
                   auth_decode_32_bytes((const char *)line.data, line.size, seed);
     if (parsed) {
         auth_key_from_seed(&file->key, seed);
@@ -264,7 +264,7 @@ enum conclave_code key_file_parse(struct slice text, struct key_file *file)
     ASSERT(file != NULL);
     *file = (struct key_file){.locked = false};
     struct slice line;
-    if (text.size < HEADER_BYTES || !take_line(&text, &line) || line.size <= HEADER_BYTES) {
+    if (text.size < HEADER_BYTES || !consume_line(&text, &line) || line.size <= HEADER_BYTES) {
         return CONCLAVE_BAD_REQUEST;
     }
     bool plain = memcmp(line.data, PLAIN_HEADER, HEADER_BYTES) == 0;

@@ -32,7 +32,7 @@ static int write_behind_end(int file, uint64_t to)
     return write_zeros(file, (uint64_t)status.st_size, to);
 }
 
-static int take(int file, uint64_t from, uint64_t to)
+static int allocate_range(int file, uint64_t from, uint64_t to)
 {
     int rv;
     do {
@@ -41,18 +41,18 @@ static int take(int file, uint64_t from, uint64_t to)
     return rv == EOPNOTSUPP || rv == ENOSYS ? write_behind_end(file, to) : rv;
 }
 
-enum conclave_code file_space_take(struct file_space *room, int file, uint64_t wanted,
-                                   uint64_t ahead)
+enum conclave_code file_space_reserve(struct file_space *room, int file, uint64_t wanted,
+                                      uint64_t ahead)
 {
     ASSERT(room != NULL && file >= 0 && wanted <= INT64_MAX - ahead);
     if (room->end >= wanted) {
         return CONCLAVE_OK;
     }
     uint64_t end = wanted + ahead;
-    int rv = take(file, room->end, end);
+    int rv = allocate_range(file, room->end, end);
     if (rv == ENOSPC || rv == EDQUOT) {
         end = wanted;
-        rv = take(file, room->end, end);
+        rv = allocate_range(file, room->end, end);
     }
     if (rv != 0) {
         return rv == ENOSPC || rv == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;

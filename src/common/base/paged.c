@@ -142,7 +142,7 @@ static void fill(struct paged *heap, uint8_t *to, const uint8_t *from, size_t si
 }
 
 /* Returns a block with any contents, or NULL. */
-static void *take(struct paged *heap, size_t size)
+static void *allocate_block(struct paged *heap, size_t size)
 {
     size_t size_class = class_of(size);
     if (size_class == CLASSES) {
@@ -169,7 +169,7 @@ void *paged_allocate(struct paged *heap, size_t count, size_t size)
     if (heap == NULL) {
         return memory_allocate_zeroed(count, size);
     }
-    void *block = count > SIZE_MAX / size ? NULL : take(heap, count * size);
+    void *block = count > SIZE_MAX / size ? NULL : allocate_block(heap, count * size);
     if (block != NULL) {
         fill(heap, block, NULL, count * size);
     }
@@ -188,7 +188,7 @@ void *paged_resize(struct paged *heap, void *block, size_t size)
     if (size <= room) {
         return block;
     }
-    void *larger = take(heap, size);
+    void *larger = allocate_block(heap, size);
     if (larger != NULL) {
         fill(heap, larger, block, room);
         paged_free(heap, block);

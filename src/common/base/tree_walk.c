@@ -60,7 +60,7 @@ struct walk {
 
 /* Marks a page as visited. Returns false if it was visited before, because each page may have only
  * one reference. */
-static bool take_page(struct look *look, uint64_t number)
+static bool visit_page(struct look *look, uint64_t number)
 {
     if (number < 2 || number > look->last_page ||
         (look->seen[number / 8] & (1u << number % 8)) != 0) {
@@ -91,7 +91,7 @@ static bool read_at(struct look *look, uint64_t page, uint8_t *bytes, size_t siz
 static const uint8_t *copy_page(struct look *look, uint64_t number)
 {
     ASSERT(look->level < LEVELS_MAX);
-    if (number >= look->page_count || !take_page(look, number)) {
+    if (number >= look->page_count || !visit_page(look, number)) {
         return NULL;
     }
     uint8_t *copy = look->copies + look->level * look->page_bytes;
@@ -175,7 +175,7 @@ static void end_part(struct walk *walk, struct slice last)
 /* Visits the pages of a long value. The first page has a header with their number. There may be
  * more pages than the value needs, because LMDB keeps them when a shorter value replaces it in the
  * same transaction. */
-static bool take_big(struct walk *walk, const struct tree_node *node, uint64_t *number)
+static bool visit_overflow(struct walk *walk, const struct tree_node *node, uint64_t *number)
 {
     struct look *look = walk->look;
     uint8_t head[TREE_PAGE_HEAD];
@@ -200,7 +200,7 @@ static bool take_big(struct walk *walk, const struct tree_node *node, uint64_t *
         return false;
     }
     for (uint64_t i = 0; i < pages; i++) {
-        if (!take_page(look, *number + i)) {
+        if (!visit_page(look, *number + i)) {
             return false;
         }
     }
@@ -210,7 +210,7 @@ static bool take_big(struct walk *walk, const struct tree_node *node, uint64_t *
 
 /* Visits the free pages in a list: their number, and then the page numbers, the greatest first. A
  * list may be empty, because LMDB keeps a record that turned out not to be needed. */
-static bool take_free_pages(struct look *look, const uint8_t *value, size_t size)
+static bool visit_free_pages(struct look *look, const uint8_t *value, size_t size)
 {
     if (size < sizeof(uint64_t) || size % sizeof(uint64_t) != 0) {
         return false;
@@ -222,7 +222,7 @@ static bool take_free_pages(struct look *look, const uint8_t *value, size_t size
     uint64_t before = TREE_NO_PAGE;
     for (uint64_t i = 1; i <= count; i++) {
         uint64_t number = tree_load64(value + i * sizeof number);
-        if (number >= before || !take_page(look, number)) {
+        if (number >= before || !visit_page(look, number)) {
             return false;
         }
         before = number;
@@ -230,7 +230,7 @@ static bool take_free_pages(struct look *look, const uint8_t *value, size_t size
     return true;
 }
 
-static bool take_big_free_pages(struct look *look, uint64_t number, size_t size)
+static bool visit_overflow_free_pages(struct look *look, uint64_t number, size_t size)
 {
     uint8_t *bytes = memory_allocate(TREE_PAGE_HEAD + size);
     if (bytes == NULL) {
@@ -238,7 +238,7 @@ static bool take_big_free_pages(struct look *look, uint64_t number, size_t size)
         return false;
     }
     bool valid = read_at(look, number, bytes, TREE_PAGE_HEAD + size) &&
-                 take_free_pages(look, bytes + TREE_PAGE_HEAD, size);
+                 visit_free_pages(look, bytes + TREE_PAGE_HEAD, size);
     memory_free(bytes);
     return valid;
 }
@@ -261,14 +261,14 @@ static bool walk_sub(struct walk *walk, const struct tree_node *node)
     return valid;
 }
 
-static bool take_leaf(struct walk *walk, const struct tree_node *node)
+static bool visit_leaf(struct walk *walk, const struct tree_node *node)
 {
     uint64_t number = TREE_NO_PAGE;
     walk->met.entries++;
     if ((node->flags & ~(TREE_NODE_BIG | TREE_NODE_SUB)) != 0) {
         return false;
     }
-    if ((node->flags & TREE_NODE_BIG) != 0 ? !take_big(walk, node, &number)
+    if ((node->flags & TREE_NODE_BIG) != 0 ? !visit_overflow(walk, node, &number)
                                            : node->low > node->room) {
         return false;
     }
@@ -277,8 +277,8 @@ static bool take_leaf(struct walk *walk, const struct tree_node *node)
                walk_sub(walk, node);
     }
     if (walk->kind == TREE_FREE_LIST) {
-        return number == TREE_NO_PAGE ? take_free_pages(walk->look, node->value, node->low)
-                                      : take_big_free_pages(walk->look, number, node->low);
+        return number == TREE_NO_PAGE ? visit_free_pages(walk->look, node->value, node->low)
+                                      : visit_overflow_free_pages(walk->look, number, node->low);
     }
     return true;
 }
@@ -330,7 +330,7 @@ static bool walk_leaf(struct walk *walk, const uint8_t *page, const struct bound
     for (uint16_t i = 0; i < count && !walk->look->enough; i++) {
         struct tree_node node = tree_page_node(page, page_bytes, i);
         if (!key_fits(walk, node.key, bounds, before) ||
-            (!is_done(walk, node.key) && !take_leaf(walk, &node))) {
+            (!is_done(walk, node.key) && !visit_leaf(walk, &node))) {
             return false;
         }
         before = node.key;
@@ -345,7 +345,7 @@ static bool walk_page(struct walk *walk, uint64_t number, unsigned depth,
     bool is_leaf = depth == walk->tree.depth;
     if (is_leaf && walk->skips_leaves) {
         walk->met.leaf_pages++;
-        return number < walk->look->page_count && take_page(walk->look, number);
+        return number < walk->look->page_count && visit_page(walk->look, number);
     }
     const uint8_t *page = copy_page(walk->look, number);
     uint16_t kind = is_leaf ? TREE_PAGE_LEAF : TREE_PAGE_BRANCH;

@@ -128,7 +128,7 @@ bool whole_file_append(const struct whole_file *file, struct slice bytes)
 
 /* --- Committing --- */
 
-static bool take_place(const char *beside, const char *path, enum whole_file_place place)
+static bool move_into_place(const char *beside, const char *path, enum whole_file_place place)
 {
     if (place != WHOLE_FILE_NEW) {
         return rename(beside, path) == 0;
@@ -169,7 +169,7 @@ static bool give_name(struct whole_file *file, enum whole_file_place place)
             return false;
         }
     }
-    if (!take_place(file->temporary, file->path, place)) {
+    if (!move_into_place(file->temporary, file->path, place)) {
         return false;
     }
     file->temporary[0] = '\0';

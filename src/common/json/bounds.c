@@ -37,7 +37,7 @@ void bounds_close(struct bounds *bounds)
 
 /* Takes a byte outside of strings. An item is counted at its first byte, which in a map is that of
  * its key. */
-static void take_mark(struct bounds *bounds, uint8_t byte)
+static void scan_structure(struct bounds *bounds, uint8_t byte)
 {
     switch (byte) {
     case '\n':
@@ -74,13 +74,13 @@ static void take_mark(struct bounds *bounds, uint8_t byte)
     }
 }
 
-bool bounds_take_json(struct bounds *bounds, struct slice piece)
+bool bounds_scan_json(struct bounds *bounds, struct slice piece)
 {
     ASSERT(bounds != NULL);
     for (size_t i = 0; i < piece.size && bounds->fault == BOUNDS_KEPT; i++) {
         uint8_t byte = piece.data[i];
         if (!bounds->in_string) {
-            take_mark(bounds, byte);
+            scan_structure(bounds, byte);
         } else if (byte == '"' && !bounds->escaped) {
             bounds->in_string = false;
         } else {

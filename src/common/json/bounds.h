@@ -33,7 +33,7 @@ struct bounds {
     uint32_t line;           /* from 1: the current line, or that of the fault */
     size_t depth, values;
     size_t items[BOUNDS_DEPTH + 1]; /* of the open lists and maps, by depth */
-    /* The state of bounds_take_json. */
+    /* The state of bounds_scan_json. */
     size_t value_bytes;
     bool in_string, escaped, in_item;
 };
@@ -41,7 +41,7 @@ struct bounds {
 void bounds_init(struct bounds *bounds, const struct bounds_limits *limits);
 
 /* Counts the next piece of JSON. Returns false if the text is past a limit. */
-bool bounds_take_json(struct bounds *bounds, struct slice piece) MUST_USE;
+bool bounds_scan_json(struct bounds *bounds, struct slice piece) MUST_USE;
 
 /* Count a value of any kind, and the begin and end of the items of a list or map. */
 void bounds_value(struct bounds *bounds);

@@ -162,7 +162,7 @@ static struct slice guess_value(struct comparison *comparison, const char *key)
     return slice_of(start, end == NULL ? 0 : (size_t)(end - start));
 }
 
-static uint64_t take_number(struct comparison *comparison, const char *key)
+static uint64_t consume_number(struct comparison *comparison, const char *key)
 {
     char text[U64_TEXT_BYTES] = "";
     uint64_t number = 0;
@@ -198,7 +198,7 @@ static void expect_envelope(struct comparison *comparison, const struct envelope
     expect_value(comparison, envelope->body, slice_of_text(""));
 }
 
-static void take_command(struct comparison *comparison, struct entry_line *line)
+static void consume_command(struct comparison *comparison, struct entry_line *line)
 {
     struct envelope envelope;
     struct codec_error error;
@@ -232,23 +232,23 @@ static void expect_empty_list(struct comparison *comparison, const char *key)
     expect_token(comparison, yajl_gen_array_close);
 }
 
-static void take_entry(struct comparison *comparison, struct entry_line *line)
+static void consume_entry(struct comparison *comparison, struct entry_line *line)
 {
     expect_token(comparison, yajl_gen_map_open);
     expect_word(comparison, "schema");
     expect_word(comparison, "conclave.entry.v1");
-    line->index = take_number(comparison, "index");
-    line->term = take_number(comparison, "term");
+    line->index = consume_number(comparison, "index");
+    line->term = consume_number(comparison, "term");
     expect_word(comparison, "type");
     expect_word(comparison, "batch");
-    line->time_ms = take_number(comparison, "time");
+    line->time_ms = consume_number(comparison, "time");
     line->has_log_time = comes_next(comparison, ",\"log_time\"");
-    line->log_time_ms = line->has_log_time ? take_number(comparison, "log_time") : 0;
+    line->log_time_ms = line->has_log_time ? consume_number(comparison, "log_time") : 0;
     expect_empty_list(comparison, "closes");
     expect_word(comparison, "commands");
     expect_token(comparison, yajl_gen_array_open);
     while (!comparison->differs && !comes_next(comparison, "]")) {
-        take_command(comparison, line);
+        consume_command(comparison, line);
     }
     expect_token(comparison, yajl_gen_array_close);
     line->with_internal_commands = comes_next(comparison, ",");
@@ -281,7 +281,7 @@ bool entry_line_recognise(struct entry_line *line, struct slice text)
     ASSERT(configured != 0);
     buffer_clear(&line->bytes);
     line->command_count = 0;
-    take_entry(&comparison, line);
+    consume_entry(&comparison, line);
     yajl_gen_free(comparison.generator);
     /* Set the addresses last, because the buffer may move while it grows. */
     for (size_t i = 0, offset = 0; i < line->command_count; offset += line->commands[i++].size) {

@@ -93,8 +93,8 @@ enum conclave_code kv_environment_reserve_space(struct kv_environment *environme
     mdb_filehandle_t file;
     int rv = mdb_env_get_fd(environment->env, &file);
     ASSERT(rv == 0);
-    return file_space_take(&environment->room, file, kv_environment_end(environment) + bytes,
-                           LIMIT_DISK_AHEAD_BYTES);
+    return file_space_reserve(&environment->room, file, kv_environment_end(environment) + bytes,
+                              LIMIT_DISK_AHEAD_BYTES);
 }
 
 bool kv_environment_is_full(struct kv_environment *environment)

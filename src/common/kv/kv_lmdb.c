@@ -254,8 +254,8 @@ static void pack_checksum(struct slice key, struct slice value, XXH64_canonical_
 }
 
 /* Checks and removes the checksum of a value. `value` may be NULL. */
-static enum conclave_code take_value(struct lmdb_transaction *transaction, struct slice key,
-                                     MDB_val found, struct slice *value)
+static enum conclave_code strip_checksum(struct lmdb_transaction *transaction, struct slice key,
+                                         MDB_val found, struct slice *value)
 {
     XXH64_canonical_t checksum;
     struct slice stored = slice_of(found.mv_data, found.mv_size);
@@ -295,7 +295,7 @@ static enum conclave_code hand_out(struct lmdb_transaction *transaction, int rv,
         return read_result(transaction, rv);
     }
     *key = slice_of(found_key.mv_data, found_key.mv_size);
-    return take_value(transaction, *key, found_value, value);
+    return strip_checksum(transaction, *key, found_value, value);
 }
 
 /* Checks the pairs beside the place of a key that was not found. If a bit of a stored key has
@@ -327,7 +327,7 @@ static enum conclave_code lmdb_get(struct kv_transaction *base, struct slice key
     MDB_val found;
     int rv = mdb_get(transaction->txn, lmdb_of(base->kv)->environment.database, &wanted, &found);
     if (rv == 0) {
-        return take_value(transaction, key, found, value);
+        return strip_checksum(transaction, key, found, value);
     }
     return rv == MDB_NOTFOUND && !base->write ? check_neighbours(transaction, key)
                                               : read_result(transaction, rv);

@@ -133,7 +133,7 @@ static struct net_connection *adopt(struct net_listener *listener, int file)
     return connection;
 }
 
-static void take(struct net_listener *listener, int file)
+static void adopt_socket(struct net_listener *listener, int file)
 {
     struct net_connection *connection = adopt(listener, file);
     if (connection == NULL) {
@@ -183,7 +183,7 @@ static void on_readable(uv_poll_t *poll, int status, int events)
     for (unsigned i = 0; i < LISTENER_AT_ONCE && !uv_is_closing((uv_handle_t *)poll); i++) {
         int file = accept4(listener->file, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (file >= 0) {
-            take(listener, file);
+            adopt_socket(listener, file);
         } else if (errno == EAGAIN || errno == EWOULDBLOCK) {
             return;
         } else if (errno != EINTR && errno != ECONNABORTED) {

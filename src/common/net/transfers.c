@@ -75,7 +75,7 @@ static void queue(struct io_uring *ring, struct transfer *transfer)
     io_uring_sqe_set_data(entry, transfer);
 }
 
-static unsigned take_results(struct io_uring *ring)
+static unsigned reap_completions(struct io_uring *ring)
 {
     struct io_uring_cqe *result;
     unsigned head, count = 0;
@@ -103,7 +103,7 @@ void transfers_run(struct transfers *transfers)
     }
     /* The transfers complete within this call, because none of them waits. If the kernel has no
      * memory for some at the moment, they stay in the ring and are submitted again. */
-    for (unsigned done = 0; done < transfers->count; done += take_results(&transfers->ring)) {
+    for (unsigned done = 0; done < transfers->count; done += reap_completions(&transfers->ring)) {
         int rv = io_uring_submit_and_wait(&transfers->ring, transfers->count - done);
         ASSERT(rv >= 0 || rv == -EINTR || rv == -EAGAIN || rv == -EBUSY || rv == -ENOMEM);
     }

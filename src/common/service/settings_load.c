@@ -63,8 +63,8 @@ static enum conclave_code refuse_flag(const struct loading *loading, const char 
     return CONCLAVE_CONFIG;
 }
 
-static enum conclave_code take_setting(const struct loading *loading, unsigned setting,
-                                       const char *argument)
+static enum conclave_code apply_setting(const struct loading *loading, unsigned setting,
+                                        const char *argument)
 {
     char where[64];
     (void)snprintf(where, sizeof where, "--%s", settings_info(loading->settings, setting)->flag);
@@ -75,8 +75,8 @@ static enum conclave_code take_setting(const struct loading *loading, unsigned s
     return settings_set(loading->settings, setting, argument, where, loading->error);
 }
 
-static enum conclave_code take_flag(const struct loading *loading, unsigned flag,
-                                    const char *argument)
+static enum conclave_code apply_flag(const struct loading *loading, unsigned flag,
+                                     const char *argument)
 {
     unsigned count = loading->settings->table->count;
     switch (flag) {
@@ -94,7 +94,7 @@ static enum conclave_code take_flag(const struct loading *loading, unsigned flag
         return CONCLAVE_OK;
     default:
         if (flag < FLAG_SETTINGS + count) {
-            return take_setting(loading, flag - FLAG_SETTINGS, argument);
+            return apply_setting(loading, flag - FLAG_SETTINGS, argument);
         }
         *loading->request->flags[flag - FLAG_SETTINGS - count].argument = argument;
         return CONCLAVE_OK;
@@ -127,7 +127,7 @@ static enum conclave_code read_flags(const struct loading *loading, int argc, ch
             return refuse_flag(loading, argv[place]);
         }
         unsigned flag = option == 'h' ? FLAG_HELP : (unsigned)(option - FLAG_VALUE);
-        enum conclave_code code = take_flag(loading, flag, optarg);
+        enum conclave_code code = apply_flag(loading, flag, optarg);
         if (code != CONCLAVE_OK || loading->request->action >= SETTINGS_HELP) {
             return code;
         }

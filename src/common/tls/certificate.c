@@ -103,7 +103,7 @@ static bool parse_node_id(const char *text, uint64_t *id)
 }
 
 /* Reads the identity from a URI of Conclave. Ignores other URIs. */
-static void take_uri(struct certificate *certificate, const char *uri, size_t size)
+static void parse_uri(struct certificate *certificate, const char *uri, size_t size)
 {
     char text[URI_BYTES_MAX];
     struct certificate found = *certificate;
@@ -144,14 +144,14 @@ static void add_host(struct certificate *certificate, const char *host)
                    used == 0 ? "" : ", ", host);
 }
 
-static void take_name(struct certificate *certificate, const GENERAL_NAME *name)
+static void parse_name(struct certificate *certificate, const GENERAL_NAME *name)
 {
     int type;
     const ASN1_STRING *value = GENERAL_NAME_get0_value(name, &type);
     char host[CERTIFICATE_TEXT_BYTES];
     if (type == GEN_URI) {
-        take_uri(certificate, (const char *)ASN1_STRING_get0_data(value),
-                 (size_t)ASN1_STRING_length(value));
+        parse_uri(certificate, (const char *)ASN1_STRING_get0_data(value),
+                  (size_t)ASN1_STRING_length(value));
     } else if (type == GEN_DNS) {
         (void)snprintf(host, sizeof host, "%.*s", ASN1_STRING_length(value),
                        (const char *)ASN1_STRING_get0_data(value));
@@ -165,7 +165,7 @@ static void take_name(struct certificate *certificate, const GENERAL_NAME *name)
     }
 }
 
-static void take_algorithm(struct certificate *certificate, X509 *x509)
+static void read_algorithm(struct certificate *certificate, X509 *x509)
 {
     EVP_PKEY *key = X509_get0_pubkey(x509);
     char group[sizeof certificate->algorithm] = "";
@@ -198,10 +198,10 @@ void certificate_of(X509 *x509, struct certificate *certificate)
     if (X509_digest(x509, EVP_sha256(), certificate->fingerprint, &size) != 1) {
         memset(certificate->fingerprint, 0, sizeof certificate->fingerprint);
     }
-    take_algorithm(certificate, x509);
+    read_algorithm(certificate, x509);
     GENERAL_NAMES *names = X509_get_ext_d2i(x509, NID_subject_alt_name, NULL, NULL);
     for (int i = 0; i < sk_GENERAL_NAME_num(names); i++) {
-        take_name(certificate, sk_GENERAL_NAME_value(names, i));
+        parse_name(certificate, sk_GENERAL_NAME_value(names, i));
     }
     GENERAL_NAMES_free(names);
     ERR_clear_error();

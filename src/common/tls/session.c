@@ -232,7 +232,7 @@ void tls_input(struct tls *tls, struct slice bytes)
     tls->input = bytes;
 }
 
-static void take_peer(struct tls *tls)
+static void read_peer(struct tls *tls)
 {
     X509 *x509 = SSL_get0_peer_certificate(tls->ssl);
     if (x509 != NULL) {
@@ -260,7 +260,7 @@ enum tls_status tls_handshake(struct tls *tls)
     }
     int rv = SSL_do_handshake(tls->ssl);
     if (rv == 1) {
-        take_peer(tls);
+        read_peer(tls);
         /* Remove errors left by a successful handshake, because tls_read would report them. */
         ERR_clear_error();
         return TLS_DONE;

@@ -40,8 +40,8 @@ static enum conclave_code begin(struct change *change, struct machine_context *c
     return code == CONCLAVE_OK ? node_list_load(context->transaction, &change->list) : code;
 }
 
-static enum conclave_code take_role(struct machine_context *context, struct slice text,
-                                    enum node_role *role)
+static enum conclave_code parse_role(struct machine_context *context, struct slice text,
+                                     enum node_role *role)
 {
     if (slice_is_text(text, "voter")) {
         *role = NODE_VOTER;
@@ -119,7 +119,7 @@ static enum conclave_code read_new(struct change *change, struct node_record *no
 {
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
-    enum conclave_code code = take_role(context, body->role, &node->role);
+    enum conclave_code code = parse_role(context, body->role, &node->role);
     if (code == CONCLAVE_OK) {
         code = check_text(context, "peer", body->peer, 1, LIMIT_ADDRESS_BYTES);
     }
@@ -196,7 +196,7 @@ static enum conclave_code check_voters(struct change *change, const struct node_
 }
 
 /* Takes the given addresses. A missing address stays the same. */
-static enum conclave_code take_addresses(struct change *change, struct node_record *node)
+static enum conclave_code copy_addresses(struct change *change, struct node_record *node)
 {
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
@@ -217,7 +217,7 @@ static enum conclave_code change_role(struct change *change, struct node_record 
     struct machine_context *context = change->context;
     const struct node_body *body = &change->body;
     enum node_role role = NODE_VOTER;
-    enum conclave_code code = take_role(context, body->role, &role);
+    enum conclave_code code = parse_role(context, body->role, &role);
     if (code == CONCLAVE_OK && role == NODE_VOTER && body->spare) {
         code = refuse(context, REFUSAL_SPARE_NOT_STANDBY);
     }
@@ -266,7 +266,7 @@ enum conclave_code node_apply_update(struct machine_context *context, const stru
     code = moves && body->role.data == NULL ? find_present(&change, body->id, &node)
                                             : change_role(&change, &node);
     if (code == CONCLAVE_OK && moves) {
-        code = take_addresses(&change, &node);
+        code = copy_addresses(&change, &node);
     }
     return code == CONCLAVE_OK ? node_change(context, &node) : code;
 }

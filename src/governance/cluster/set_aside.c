@@ -80,8 +80,9 @@ enum conclave_code set_aside_check(struct kv_transaction *transaction, struct sl
 
 /* Adds the warrant's part to `parts` if the warrant is valid for the entry `index`, and the part is
  * new. Returns OK then, and sets `warrant`. Otherwise returns NOT_FOUND or a failure. */
-static enum conclave_code take(struct kv_transaction *transaction, uint64_t index,
-                               struct slice bytes, struct parts *parts, struct warrant *warrant)
+static enum conclave_code add_warrant(struct kv_transaction *transaction, uint64_t index,
+                                      struct slice bytes, struct parts *parts,
+                                      struct warrant *warrant)
 {
     static const struct part whole = {.kind = PART_ENTRY};
     enum conclave_code code = warrant_read(warrant, bytes);
@@ -118,7 +119,7 @@ static enum conclave_code add(struct kv_transaction *transaction, uint64_t index
                               struct slice bytes, struct amendment *amendment)
 {
     struct warrant warrant;
-    enum conclave_code code = take(transaction, index, bytes, &amendment->parts, &warrant);
+    enum conclave_code code = add_warrant(transaction, index, bytes, &amendment->parts, &warrant);
     if (code == CONCLAVE_OK) {
         amendment->warrants[amendment->parts.aside_count - 1] = bytes;
     }
@@ -230,9 +231,9 @@ enum conclave_code set_aside_begin(struct machine_context *context, const struct
 {
     for (uint32_t i = 0; i < batch->internal_count; i++) {
         struct warrant warrant;
-        enum conclave_code code = take(context->transaction, context->index,
-                                       bytes_of(&batch->internal_commands[i]), context->parts,
-                                       &warrant);
+        enum conclave_code code = add_warrant(context->transaction, context->index,
+                                              bytes_of(&batch->internal_commands[i]),
+                                              context->parts, &warrant);
         if (code == CONCLAVE_OK) {
             struct key key;
             uint8_t hash[AUTH_SHA256_BYTES];

@@ -100,7 +100,7 @@ static size_t skip_fence(const struct finder *finder, size_t at)
 }
 
 /* Adds the name after the @ at `at`, if there is one. Returns the offset after the name. */
-static size_t take_name(struct finder *finder, size_t start, size_t at, size_t end)
+static size_t scan_name(struct finder *finder, size_t start, size_t at, size_t end)
 {
     uint8_t before = at == start ? ' ' : finder->text[at - 1];
     size_t from = at + 1;
@@ -154,7 +154,7 @@ static void search_paragraph(struct finder *finder, size_t start, size_t end)
     for (size_t at = start; at < end && finder->count < LIMIT_MENTIONS;) {
         uint8_t byte = finder->text[at];
         at = byte == '`'   ? skip_span(finder, at, end, last)
-             : byte == '@' ? take_name(finder, start, at, end)
+             : byte == '@' ? scan_name(finder, start, at, end)
                            : at + 1;
     }
 }

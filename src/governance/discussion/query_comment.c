@@ -8,7 +8,7 @@
 #define COMMENT_PAIRS 15u
 
 /* Reads the subject that the params name. */
-static enum conclave_code take_subject(const struct query *query, struct slice on,
+static enum conclave_code load_subject(const struct query *query, struct slice on,
                                        struct subject *subject)
 {
     static const enum conclave_code unknown[] = {[SUBJECT_PROPOSAL] = CONCLAVE_UNKNOWN_PROPOSAL,
@@ -317,7 +317,7 @@ enum conclave_code query_comment_list(const struct query *query)
     enum conclave_code code = query_decode(query, &params);
     params.since = params.since == SCHEMA_ABSENT ? 0 : params.since;
     if (code == CONCLAVE_OK) {
-        code = take_subject(query, params.on, &subject);
+        code = load_subject(query, params.on, &subject);
     }
     if (code == CONCLAVE_OK) {
         code = begin_scan(query, &subject, &params, &scan);
@@ -332,7 +332,7 @@ enum conclave_code query_comment_count(const struct query *query)
     struct discussion_counts counts;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {
-        code = take_subject(query, params.on, &subject);
+        code = load_subject(query, params.on, &subject);
     }
     if (code == CONCLAVE_OK) {
         code = discussion_count(query->transaction, &subject, &counts);

@@ -67,7 +67,7 @@ static enum conclave_code fill(const struct query *query, struct scan *scan,
         if (code == CONCLAVE_OK) {
             code = write_thread(query, &subject, about, &page->item);
         }
-        if (code != CONCLAVE_OK || !page_take(page)) {
+        if (code != CONCLAVE_OK || !page_claim_item(page)) {
             return code;
         }
         skip_subject(scan, &subject);

@@ -88,8 +88,9 @@ static enum conclave_code find_number(struct machine_context *context, struct sl
 
 /* Counts the item in the share that the comment's author has of the member's to-do list. If this
  * share is full, sets `full` instead. */
-static enum conclave_code take_share(struct machine_context *context, const struct comment *comment,
-                                     uint32_t member, const struct share_item *item, bool *full)
+static enum conclave_code charge_share(struct machine_context *context,
+                                       const struct comment *comment, uint32_t member,
+                                       const struct share_item *item, bool *full)
 {
     struct key share;
     uint32_t author;
@@ -201,7 +202,7 @@ static enum conclave_code add_mention(struct machine_context *context,
     const struct share_item item = {SHARE_MENTIONS, comment->number, member};
     struct key key;
     bool full;
-    enum conclave_code code = take_share(context, comment, member, &item, &full);
+    enum conclave_code code = charge_share(context, comment, member, &item, &full);
     waiting_key(&key, member, &subject, comment->number);
     return code == CONCLAVE_OK && !full ? store_put_u32(context->transaction, &key, comment->kind)
                                         : code;
@@ -313,7 +314,7 @@ static enum conclave_code put_open(struct machine_context *context, const struct
     }
     poll_free(about.poll);
     if (code == CONCLAVE_OK && owner != 0) {
-        code = take_share(context, comment, owner, &item, &full);
+        code = charge_share(context, comment, owner, &item, &full);
     }
     open_key(&key, &subject, comment->number);
     return code == CONCLAVE_OK

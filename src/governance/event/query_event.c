@@ -77,7 +77,7 @@ static enum conclave_code add_record(const struct query *query, struct slice rec
             return CONCLAVE_OK;
         }
         code = write_event(query, next->index, reader.time_ms, &event, &page->item);
-        if (code == CONCLAVE_OK && !page_take(page)) {
+        if (code == CONCLAVE_OK && !page_claim_item(page)) {
             return page->items.status;
         }
         next->position = event.position + 1;

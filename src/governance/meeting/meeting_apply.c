@@ -57,7 +57,7 @@ static enum conclave_code check_topic(struct machine_context *context, const msg
 
 /* Checks the agenda of a command, and packs it for the record. `list` is NULL if the command has
  * none. */
-static enum conclave_code take_agenda(struct machine_context *context, const msgpack_object *list,
+static enum conclave_code pack_agenda(struct machine_context *context, const msgpack_object *list,
                                       struct buffer *agenda)
 {
     uint32_t count = list == NULL ? 0 : list->via.array.size;
@@ -77,8 +77,8 @@ static enum conclave_code take_agenda(struct machine_context *context, const msg
     return code == CONCLAVE_OK ? agenda->status : code;
 }
 
-static enum conclave_code take_repeat(struct machine_context *context, struct slice word,
-                                      uint8_t *repeat)
+static enum conclave_code parse_repeat(struct machine_context *context, struct slice word,
+                                       uint8_t *repeat)
 {
     *repeat = meeting_repeat_from_name(word);
     return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPEAT, .value = word) : CONCLAVE_OK;
@@ -160,13 +160,13 @@ static enum conclave_code call(struct machine_context *context, const struct com
                               .changed_ms = context->head.time_ms};
     enum conclave_code code = check_new(context, body->id);
     if (code == CONCLAVE_OK && body->repeat.data != NULL) {
-        code = take_repeat(context, body->repeat, &meeting.times.repeat);
+        code = parse_repeat(context, body->repeat, &meeting.times.repeat);
     }
     if (code == CONCLAVE_OK) {
         code = meeting_check_beginning(context, body->at);
     }
     if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_take(context, body->zone, &drafting->offsets, &meeting.times.zone);
+        code = meeting_zone_parse(context, body->zone, &drafting->offsets, &meeting.times.zone);
     }
     if (code == CONCLAVE_OK) {
         code = set_first(context, body->at, body->local, &meeting.times);
@@ -175,7 +175,7 @@ static enum conclave_code call(struct machine_context *context, const struct com
         code = check_day(context, &meeting.times);
     }
     if (code == CONCLAVE_OK) {
-        code = take_agenda(context, body->agenda, &drafting->agenda);
+        code = pack_agenda(context, body->agenda, &drafting->agenda);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -336,13 +336,13 @@ static enum conclave_code change_times(struct machine_context *context,
     enum conclave_code code = CONCLAVE_OK;
     times->for_ms = body->for_ms == SCHEMA_ABSENT ? was.for_ms : body->for_ms;
     if (body->repeat.data != NULL) {
-        code = take_repeat(context, body->repeat, &times->repeat);
+        code = parse_repeat(context, body->repeat, &times->repeat);
     }
     if (code == CONCLAVE_OK && has_at) {
         code = meeting_check_beginning(context, body->at);
     }
     if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_take(context, body->zone, &drafting->offsets, &times->zone);
+        code = meeting_zone_parse(context, body->zone, &drafting->offsets, &times->zone);
     }
     if (code == CONCLAVE_OK && has_at) {
         code = set_first(context, body->at, body->local, times);
@@ -388,7 +388,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
     meeting.changed_ms = context->head.time_ms;
     code = change_times(context, body, drafting, &meeting);
     if (code == CONCLAVE_OK && body->agenda != NULL) {
-        code = take_agenda(context, body->agenda, &drafting->agenda);
+        code = pack_agenda(context, body->agenda, &drafting->agenda);
         meeting.agenda = buffer_slice(&drafting->agenda);
     }
     if (code == CONCLAVE_OK) {

@@ -126,8 +126,8 @@ static enum conclave_code pack_changes(struct machine_context *context,
     return code;
 }
 
-enum conclave_code meeting_zone_take(struct machine_context *context, const msgpack_object *map,
-                                     struct buffer *packed, struct meeting_zone *zone)
+enum conclave_code meeting_zone_parse(struct machine_context *context, const msgpack_object *map,
+                                      struct buffer *packed, struct meeting_zone *zone)
 {
     struct zone_body {
         struct slice name;

@@ -14,7 +14,7 @@
 /* The slices point into a record or a command. A zone of zeros is "no zone", and counts as UTC. */
 struct meeting_zone {
     struct slice name;    /* only for people and calendars; it never decides an offset */
-    struct slice offsets; /* packed by meeting_zone_take */
+    struct slice offsets; /* packed by meeting_zone_parse */
 };
 
 static inline bool meeting_zone_given(const struct meeting_zone *zone)
@@ -23,8 +23,8 @@ static inline bool meeting_zone_given(const struct meeting_zone *zone)
 }
 
 /* Checks the field `zone` of a command, and sets `zone`. Its offsets point into `packed`. */
-enum conclave_code meeting_zone_take(struct machine_context *context, const msgpack_object *map,
-                                     struct buffer *packed, struct meeting_zone *zone) MUST_USE;
+enum conclave_code meeting_zone_parse(struct machine_context *context, const msgpack_object *map,
+                                      struct buffer *packed, struct meeting_zone *zone) MUST_USE;
 
 /* Returns whether a stored zone has a size that the functions below can read. */
 bool meeting_zone_valid(const struct meeting_zone *zone);

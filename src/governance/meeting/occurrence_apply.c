@@ -5,9 +5,9 @@
 #include "common/schema/meeting.h"
 
 /* Sets all of `wanted` from the command, but its beginning only if it is moved. */
-static enum conclave_code take_wanted(struct machine_context *context,
-                                      const struct meeting_set_occurrence_body *body,
-                                      struct meeting_occurrence *wanted)
+static enum conclave_code parse_wanted(struct machine_context *context,
+                                       const struct meeting_set_occurrence_body *body,
+                                       struct meeting_occurrence *wanted)
 {
     *wanted = (struct meeting_occurrence){.at_ms = body->at, .reason = body->reason};
     if (!meeting_date_parse(body->day, &wanted->day)) {
@@ -106,7 +106,7 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     struct meeting was;
     struct meeting_occurrence wanted;
     uint64_t replaced = 0;
-    enum conclave_code code = take_wanted(context, body, &wanted);
+    enum conclave_code code = parse_wanted(context, body, &wanted);
     if (code == CONCLAVE_OK) {
         code = meeting_load_coming(context, body->id, copy, &was);
     }

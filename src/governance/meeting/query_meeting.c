@@ -115,7 +115,7 @@ static void fill_occurrences(const struct meeting_times *times, uint64_t day, ui
     uint64_t last_day = (now_ms / MEETING_DAY_MS) + (LIMIT_MEETING_AHEAD_MS / MEETING_DAY_MS);
     while (occurrence.day <= last_day && !page_full(page)) {
         write_occurrence(&page->item, times, &occurrence);
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             break;
         }
         occurrence = meeting_coming_from(times, occurrence.day + 1u, now_ms);
@@ -228,7 +228,7 @@ static enum conclave_code fill(const struct query *query, const struct meeting_c
         }
         codec_write_map(&page->item, MEETING_PAIRS);
         write_meeting(&page->item, &meeting, now_ms);
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             break;
         }
     }

@@ -59,7 +59,7 @@ static const struct member_key *append_key(struct machine_context *context,
 }
 
 /* Removes a key from those in force, adds it to those that ended last, and returns it. */
-static struct member_key take_key(struct member_keys *keys, uint32_t place)
+static struct member_key end_key(struct member_keys *keys, uint32_t place)
 {
     ASSERT(place < keys->count);
     struct member_key key = keys->items[place];
@@ -178,7 +178,7 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
         return refuse(context, REFUSAL_KEY_LAST, .member = before->id);
     }
     struct member after = *before;
-    const struct member_key removed = take_key(&keys, place);
+    const struct member_key removed = end_key(&keys, place);
     code = member_key_end(context, after.number, &removed, MEMBER_KEY_REMOVED, body->reason);
     if (code == CONCLAVE_OK) {
         code = member_keys_save(context, &keys, &after);
@@ -279,7 +279,7 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
         return code;
     }
     struct member after = *before;
-    const struct member_key old = take_key(&keys, place);
+    const struct member_key old = end_key(&keys, place);
     const struct member_key *key =
         append_key(context, &keys, &after, body->key, member_key_name(&old));
     code = member_key_end(context, after.number, &old, MEMBER_KEY_REPLACED, slice_of_text(""));

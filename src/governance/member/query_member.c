@@ -155,7 +155,7 @@ static enum conclave_code list_spellings(const struct query *query, struct slice
     page_open(&page, MEMBER_SPELLINGS_MAX);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < found.count && !page_full(&page); i++) {
         code = write_numbered(query, found.members[i], &page.item);
-        if (code == CONCLAVE_OK && !page_take(&page)) {
+        if (code == CONCLAVE_OK && !page_claim_item(&page)) {
             break;
         }
     }

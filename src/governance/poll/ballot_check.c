@@ -335,9 +335,9 @@ static enum conclave_code read_plain(struct machine_context *context, struct ans
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_answer(struct machine_context *context, const struct poll *poll,
-                                      const struct roll_voter *voter, const msgpack_object *map,
-                                      uint32_t nth, struct ballot *ballot)
+static enum conclave_code parse_answer(struct machine_context *context, const struct poll *poll,
+                                       const struct roll_voter *voter, const msgpack_object *map,
+                                       uint32_t nth, struct ballot *ballot)
 {
     struct answer_body body = {0};
     enum conclave_code code = read_body(context, poll, map, &body);
@@ -388,7 +388,7 @@ enum conclave_code ballot_check_answers(struct machine_context *context, const s
     memset(ballot->options, 0, poll->question_count * sizeof ballot->options[0]);
     ballot->answer_count = poll->question_count;
     for (uint32_t i = 0; i < count; i++) {
-        enum conclave_code code = take_answer(context, poll, voter, &items[i], i, ballot);
+        enum conclave_code code = parse_answer(context, poll, voter, &items[i], i, ballot);
         if (code != CONCLAVE_OK) {
             return code;
         }

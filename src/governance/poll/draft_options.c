@@ -22,9 +22,9 @@ static bool can_reject_all(const struct tally_rule *rule)
 /* --- One option --- */
 
 /* Refuses a proposal whose stage does not allow a vote, or that the poll asks about already. */
-static enum conclave_code take_proposal(struct machine_context *context, const struct poll *poll,
-                                        const struct poll_question *question,
-                                        struct poll_option *option)
+static enum conclave_code attach_proposal(struct machine_context *context, const struct poll *poll,
+                                          const struct poll_question *question,
+                                          struct poll_option *option)
 {
     struct proposal proposal;
     if (poll->imported) {
@@ -58,8 +58,8 @@ static enum conclave_code take_proposal(struct machine_context *context, const s
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_option(struct machine_context *context, struct poll *poll,
-                                      struct poll_question *question, const msgpack_object *map)
+static enum conclave_code parse_option(struct machine_context *context, struct poll *poll,
+                                       struct poll_question *question, const msgpack_object *map)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct option_body, id), 0, 0},
@@ -87,7 +87,7 @@ static enum conclave_code take_option(struct machine_context *context, struct po
     struct poll_option *option = &poll->options[poll->option_count];
     *option = (struct poll_option){.id = body.id, .title = body.title, .proposal = body.proposal};
     if (body.proposal.size > 0) {
-        code = take_proposal(context, poll, question, option);
+        code = attach_proposal(context, poll, question, option);
     }
     if (code == CONCLAVE_OK && option->title.size == 0) {
         return refuse(context, REFUSAL_OPTION_UNTITLED, .value = body.id, .question = question->id);
@@ -101,8 +101,8 @@ static enum conclave_code take_option(struct machine_context *context, struct po
 
 /* --- The question --- */
 
-static enum conclave_code take_options(struct machine_context *context, struct poll *poll,
-                                       struct poll_question *question, const msgpack_object *array)
+static enum conclave_code parse_options(struct machine_context *context, struct poll *poll,
+                                        struct poll_question *question, const msgpack_object *array)
 {
     const msgpack_object *items;
     uint32_t count;
@@ -120,14 +120,14 @@ static enum conclave_code take_options(struct machine_context *context, struct p
     question->first_option = poll->option_count;
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = take_option(context, poll, question, &items[i]);
+        code = parse_option(context, poll, question, &items[i]);
     }
     return code;
 }
 
 /* Sets the number of winners. An stv count needs more options than seats. */
-static enum conclave_code take_seats(struct machine_context *context,
-                                     struct poll_question *question, uint64_t winners)
+static enum conclave_code parse_seats(struct machine_context *context,
+                                      struct poll_question *question, uint64_t winners)
 {
     const struct tally_rule *rule = &question->policy.rule;
     uint32_t most = question->option_count - (rule->method == TALLY_STV ? 1 : 0);
@@ -148,9 +148,9 @@ static enum conclave_code take_seats(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_presentation(struct machine_context *context,
-                                            struct poll_question *question,
-                                            const struct poll_draft_question *body)
+static enum conclave_code parse_presentation(struct machine_context *context,
+                                             struct poll_question *question,
+                                             const struct poll_draft_question *body)
 {
     bool has_none = can_reject_all(&question->policy.rule);
     if (body->none.data != NULL && !has_none) {
@@ -204,12 +204,12 @@ enum conclave_code draft_options(struct machine_context *context, struct poll *p
     if (question->proposal.size > 0) {
         return refuse(context, REFUSAL_OPTIONS_AND_PROPOSAL, .question = question->id);
     }
-    enum conclave_code code = take_options(context, poll, question, body->options);
+    enum conclave_code code = parse_options(context, poll, question, body->options);
     if (code == CONCLAVE_OK) {
-        code = take_seats(context, question, body->winners);
+        code = parse_seats(context, question, body->winners);
     }
     if (code == CONCLAVE_OK) {
-        code = take_presentation(context, question, body);
+        code = parse_presentation(context, question, body);
     }
     if (code == CONCLAVE_OK) {
         code = check_links(context, poll, question);

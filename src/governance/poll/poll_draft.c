@@ -56,8 +56,8 @@ static uint8_t label_place(struct slice *labels, uint32_t *count, struct slice l
     return (uint8_t)(*count)++;
 }
 
-static enum conclave_code take_policy(struct machine_context *context, struct poll *poll,
-                                      struct poll_question *question)
+static enum conclave_code attach_policy(struct machine_context *context, struct poll *poll,
+                                        struct poll_question *question)
 {
     struct policy_version found;
     enum conclave_code code = policy_load(context->transaction, question->policy_id, 0, &found);
@@ -85,8 +85,8 @@ static enum conclave_code take_policy(struct machine_context *context, struct po
 
 /* Refuses a proposal whose stage does not allow a vote. Takes the question's title and revision
  * from the proposal. */
-static enum conclave_code take_proposal(struct machine_context *context,
-                                        struct poll_question *question)
+static enum conclave_code attach_proposal(struct machine_context *context,
+                                          struct poll_question *question)
 {
     struct proposal proposal;
     enum conclave_code code = proposal_load(context->transaction, question->proposal, &proposal);
@@ -160,7 +160,7 @@ enum conclave_code poll_draft_question(struct machine_context *context, struct p
                                        .supersedes = body->supersedes};
     enum conclave_code code = check_unique(context, poll, question);
     if (code == CONCLAVE_OK) {
-        code = take_policy(context, poll, question);
+        code = attach_policy(context, poll, question);
     }
     if (code == CONCLAVE_OK) {
         code = draft_options(context, poll, question, body);
@@ -172,7 +172,7 @@ enum conclave_code poll_draft_question(struct machine_context *context, struct p
         code = supersede_check(context, poll, question);
     }
     if (code == CONCLAVE_OK && body->proposal.data != NULL) {
-        code = take_proposal(context, question);
+        code = attach_proposal(context, question);
     }
     if (code == CONCLAVE_OK && question->title.size == 0) {
         return refuse(context, REFUSAL_QUESTION_EMPTY, .question = question->id);

@@ -226,7 +226,7 @@ static enum conclave_code fill_newest(const struct query *query, struct poll_ite
         } else if (page->count == page->limit) {
             page->more = true;
             return CONCLAVE_OK;
-        } else if (!page_take(page)) {
+        } else if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
     }
@@ -367,7 +367,7 @@ static enum conclave_code fill_roll(const struct query *query, const struct poll
         if (code != CONCLAVE_OK) {
             return code;
         }
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
         after = voter.member;
@@ -385,7 +385,7 @@ static enum conclave_code add_one_voter(const struct query *query, const struct 
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     code = write_voter(query, &page->item, poll, &voter);
-    (void)(code == CONCLAVE_OK && page_take(page));
+    (void)(code == CONCLAVE_OK && page_claim_item(page));
     return code;
 }
 

@@ -23,7 +23,7 @@ static enum conclave_code fill_page(const struct query *query, struct open_polls
             return CONCLAVE_OK;
         }
         query_put_item(query, &item, &page->item);
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
     }

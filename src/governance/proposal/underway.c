@@ -93,7 +93,7 @@ static enum conclave_code fill_page(const struct query *query, struct merge *mer
         }
         bool is_omitted = page->item.size == 0 && page->item.status == CONCLAVE_OK;
         if (is_omitted ? ++omitted == LIMIT_PAGE_ITEMS
-                       : page->count == page->limit || !page_take(page)) {
+                       : page->count == page->limit || !page_claim_item(page)) {
             page->more = true;
             page->next = is_omitted ? id : page->next;
             return CONCLAVE_OK;

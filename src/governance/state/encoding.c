@@ -50,7 +50,7 @@ struct decoder decoder_of(struct slice bytes)
 
 /* Returns the next `size` bytes. If there are fewer, returns NULL and marks the decoder as
  * failed. */
-static const uint8_t *take(struct decoder *decoder, size_t size)
+static const uint8_t *consume(struct decoder *decoder, size_t size)
 {
     ASSERT(decoder->offset <= decoder->bytes.size);
     if (decoder->failed || decoder->bytes.size - decoder->offset < size) {
@@ -64,32 +64,32 @@ static const uint8_t *take(struct decoder *decoder, size_t size)
 
 uint8_t decode_u8(struct decoder *decoder)
 {
-    const uint8_t *bytes = take(decoder, 1);
+    const uint8_t *bytes = consume(decoder, 1);
     return bytes == NULL ? 0 : *bytes;
 }
 
 uint16_t decode_u16(struct decoder *decoder)
 {
-    const uint8_t *bytes = take(decoder, 2);
+    const uint8_t *bytes = consume(decoder, 2);
     return bytes == NULL ? 0 : load_be16(bytes);
 }
 
 uint32_t decode_u32(struct decoder *decoder)
 {
-    const uint8_t *bytes = take(decoder, 4);
+    const uint8_t *bytes = consume(decoder, 4);
     return bytes == NULL ? 0 : load_be32(bytes);
 }
 
 uint64_t decode_u64(struct decoder *decoder)
 {
-    const uint8_t *bytes = take(decoder, 8);
+    const uint8_t *bytes = consume(decoder, 8);
     return bytes == NULL ? 0 : load_be64(bytes);
 }
 
 void decode_bytes(struct decoder *decoder, void *bytes, size_t size)
 {
     ASSERT(bytes != NULL && size > 0);
-    const uint8_t *from = take(decoder, size);
+    const uint8_t *from = consume(decoder, size);
     if (from == NULL) {
         memset(bytes, 0, size);
     } else {
@@ -100,7 +100,7 @@ void decode_bytes(struct decoder *decoder, void *bytes, size_t size)
 struct slice decode_slice(struct decoder *decoder)
 {
     size_t size = decode_u16(decoder);
-    const uint8_t *bytes = take(decoder, size);
+    const uint8_t *bytes = consume(decoder, size);
     return bytes == NULL ? slice_of("", 0) : slice_of(bytes, size);
 }
 

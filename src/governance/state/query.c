@@ -119,7 +119,7 @@ bool page_full(struct page *page)
     return false;
 }
 
-bool page_take(struct page *page)
+bool page_claim_item(struct page *page)
 {
     if (page->item.status != CONCLAVE_OK) {
         page->items.status = page->item.status;
@@ -185,7 +185,7 @@ static enum conclave_code fill_page(const struct query *query, struct scan *scan
             page->more = true;
             return CONCLAVE_OK;
         }
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             return CONCLAVE_OK;
         }
     }

@@ -65,7 +65,7 @@ bool page_full(struct page *page);
 
 /* Adds the packed item to the page. Returns false if it does not fit, because then the page is
  * full. */
-bool page_take(struct page *page);
+bool page_claim_item(struct page *page);
 
 /* Writes the whole answer {index, items, more}. */
 enum conclave_code page_finish(struct page *page, const struct query *query) MUST_USE;

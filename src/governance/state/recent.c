@@ -148,7 +148,7 @@ static enum conclave_code fill_page(const struct query *query, struct scan *scan
         }
         bool is_omitted = page->item.size == 0 && page->item.status == CONCLAVE_OK;
         if (is_omitted ? ++omitted > LIMIT_PAGE_ITEMS
-                       : page->count == page->limit || !page_take(page)) {
+                       : page->count == page->limit || !page_claim_item(page)) {
             page->more = true;
             return CONCLAVE_OK;
         }

@@ -108,7 +108,7 @@ static enum conclave_code fill(const struct query *query, struct scan *scan, uin
         if (code != CONCLAVE_OK) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
         }
-        if (page->item.size > 0 && !page_take(page)) {
+        if (page->item.size > 0 && !page_claim_item(page)) {
             return CONCLAVE_OK;
         }
     }

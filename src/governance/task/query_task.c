@@ -151,7 +151,7 @@ static enum conclave_code list_tasks(const struct query *query, struct scan *sca
         }
         codec_write_map(&page->item, TASK_PAIRS);
         code = write_task(query, &page->item, &task);
-        if (code != CONCLAVE_OK || !page_take(page)) {
+        if (code != CONCLAVE_OK || !page_claim_item(page)) {
             return code;
         }
     }
@@ -283,7 +283,7 @@ static enum conclave_code list_changes(const struct query *query, const struct t
         if (code == CONCLAVE_OK) {
             code = write_change(query, &page->item, i + 1, &change);
         }
-        if (code != CONCLAVE_OK || !page_take(page)) {
+        if (code != CONCLAVE_OK || !page_claim_item(page)) {
             break;
         }
     }

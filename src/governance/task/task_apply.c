@@ -97,7 +97,7 @@ static enum conclave_code insert(struct machine_context *context, const struct c
                         .changed_ms = context->head.time_ms};
     enum conclave_code code = task_next_number(context->transaction, &task.number);
     if (code == CONCLAVE_OK) {
-        code = task_share_take(context, command, NULL, &task, false);
+        code = task_share_charge(context, command, NULL, &task, false);
     }
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, NULL, &task);
@@ -259,7 +259,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
         code = change(context, command, body, manages, &task);
     }
     if (code == CONCLAVE_OK) {
-        code = task_share_take(context, command, &was, &task, only_finishes(context, body));
+        code = task_share_charge(context, command, &was, &task, only_finishes(context, body));
     }
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, &was, &task);

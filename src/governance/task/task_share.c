@@ -61,9 +61,9 @@ static enum conclave_code check_given(struct machine_context *context,
                                : code;
 }
 
-enum conclave_code task_share_take(struct machine_context *context, const struct command *command,
-                                   const struct task *was, const struct task *task,
-                                   bool only_finishes)
+enum conclave_code task_share_charge(struct machine_context *context, const struct command *command,
+                                     const struct task *was, const struct task *task,
+                                     bool only_finishes)
 {
     const struct share_item item = {.kind = SHARE_GIVEN_TASKS, .number = task->number};
     struct key used;

@@ -216,7 +216,7 @@ static enum conclave_code answer(const struct query *query, struct todo_list *li
     for (size_t i = 0; i < list->count && !page_full(page); i++) {
         const struct entry *entry = &list->entries[i];
         codec_write_raw(&page->item, slice_of(list->items.data + entry->offset, entry->size));
-        if (!page_take(page)) {
+        if (!page_claim_item(page)) {
             break;
         }
     }

@@ -192,7 +192,7 @@ static enum conclave_code list_steps(const struct query *query, struct history *
             break;
         }
         code = write_past(query, history, (uint32_t)number, &page.item);
-        if (code != CONCLAVE_OK || !page_take(&page)) {
+        if (code != CONCLAVE_OK || !page_claim_item(&page)) {
             break;
         }
     }

@@ -164,8 +164,8 @@ static enum conclave_code check_time(struct machine_context *context, const stru
                   .got_ms = time_ms, .limit_ms = LIMIT_STEP_MS);
 }
 
-static enum conclave_code take_review(struct machine_context *context, const struct step_map *map,
-                                      struct track_step *step)
+static enum conclave_code parse_review(struct machine_context *context, const struct step_map *map,
+                                       struct track_step *step)
 {
     if (!envelope_label_valid(map->by)) {
         return refuse(context, REFUSAL_STEP_LABEL, .step = step->name, .label = map->by,
@@ -182,8 +182,8 @@ static enum conclave_code take_review(struct machine_context *context, const str
     return code;
 }
 
-static enum conclave_code take_discussion(struct machine_context *context,
-                                          const struct step_map *map, struct track_step *step)
+static enum conclave_code parse_discussion(struct machine_context *context,
+                                           const struct step_map *map, struct track_step *step)
 {
     step->at_least_ms = map->at_least_ms;
     if (map->at_least_ms > map->within_ms) {
@@ -207,8 +207,8 @@ static enum conclave_code check_policy(struct machine_context *context,
                : code;
 }
 
-static enum conclave_code take_policies(struct machine_context *context, const msgpack_object *map,
-                                        struct track_step *step)
+static enum conclave_code parse_policies(struct machine_context *context, const msgpack_object *map,
+                                         struct track_step *step)
 {
     if (map->via.map.size > LIMIT_STEP_POLICIES) {
         return refuse(context, REFUSAL_STEP_POLICIES, .step = step->name,
@@ -235,13 +235,13 @@ static enum conclave_code take_policies(struct machine_context *context, const m
     return CONCLAVE_OK;
 }
 
-static enum conclave_code take_vote(struct machine_context *context, const struct step_map *map,
-                                    struct track_step *step)
+static enum conclave_code parse_vote(struct machine_context *context, const struct step_map *map,
+                                     struct track_step *step)
 {
     enum conclave_code code = check_policy(context, step, map->policy);
     step->policy = map->policy;
     if (code == CONCLAVE_OK && map->policies != NULL) {
-        code = take_policies(context, map->policies, step);
+        code = parse_policies(context, map->policies, step);
     }
     if (code == CONCLAVE_OK && map->classes != NULL) {
         code = labels_parse(context, "classes", map->classes, LIMIT_CLASSES, &step->classes);
@@ -255,8 +255,8 @@ static enum conclave_code take_vote(struct machine_context *context, const struc
                : code;
 }
 
-static enum conclave_code take_work(struct machine_context *context, const struct step_map *map,
-                                    struct track_step *step)
+static enum conclave_code parse_work(struct machine_context *context, const struct step_map *map,
+                                     struct track_step *step)
 {
     step->report_ms = map->report_ms;
     if (map->report_ms != 0 && map->report_ms < LIMIT_REPORT_LEAST_MS) {
@@ -349,16 +349,16 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
     }
     switch (step->kind) {
     case STEP_REVIEW:
-        return take_review(context, &map, step);
+        return parse_review(context, &map, step);
     case STEP_DISCUSSION:
-        return take_discussion(context, &map, step);
+        return parse_discussion(context, &map, step);
     case STEP_VOTE:
         if (track_find_vote(track) < track->step_count) {
             return refuse(context, REFUSAL_STEP_SECOND_VOTE, .step = step->name);
         }
-        return take_vote(context, &map, step);
+        return parse_vote(context, &map, step);
     case STEP_WORK:
-        return take_work(context, &map, step);
+        return parse_work(context, &map, step);
     }
     UNREACHABLE("kind of step");
 }

@@ -41,7 +41,7 @@ enum conclave_code workflow_proposal(const struct workflow *workflow, struct pro
 
 /* --- Timers --- */
 
-static void take_sooner(uint64_t *soonest_ms, uint64_t time_ms)
+static void keep_sooner(uint64_t *soonest_ms, uint64_t time_ms)
 {
     if (*soonest_ms == 0 || time_ms < *soonest_ms) {
         *soonest_ms = time_ms;
@@ -70,13 +70,13 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
      * is 0. */
     if (step->kind == STEP_DISCUSSION &&
         workflow->context->head.time_ms <= run->since_ms + step->at_least_ms) {
-        take_sooner(&soonest_ms, run->since_ms + step->at_least_ms);
+        keep_sooner(&soonest_ms, run->since_ms + step->at_least_ms);
     }
     if (run->late == 0) {
-        take_sooner(&soonest_ms, run->due_ms);
+        keep_sooner(&soonest_ms, run->due_ms);
     }
     if (run->report_ms != 0) {
-        take_sooner(&soonest_ms, run->report_ms);
+        keep_sooner(&soonest_ms, run->report_ms);
     }
     if (soonest_ms == 0) {
         return CONCLAVE_OK;

@@ -427,7 +427,8 @@ static void step_configuration(struct replica *replica)
 /* Handles an error of a store at this entry. */
 static void fail_at(struct replica *replica, enum conclave_code code, uint64_t index)
 {
-    if (code == CONCLAVE_DISK_FULL || (code == CONCLAVE_CORRUPT && repair_take(replica, index))) {
+    if (code == CONCLAVE_DISK_FULL ||
+        (code == CONCLAVE_CORRUPT && repair_request(replica, index))) {
         return;
     }
     if (code == CONCLAVE_ARCHIVED) {

@@ -105,7 +105,7 @@ static enum conclave_code fail(struct archiving *archiving, const char *what,
 /* --- Arguments --- */
 
 /* Opens the data directory named by `word`, or by the configuration file `word`. */
-static enum conclave_code take_directory(struct archiving *archiving, const char *word)
+static enum conclave_code open_named_directory(struct archiving *archiving, const char *word)
 {
     struct stat information;
     char data[SETTINGS_VALUE_BYTES + 32u];
@@ -151,7 +151,7 @@ static bool parse_index(const char *text, uint64_t *index)
 }
 
 /* Returns -1 to continue, else the exit status. */
-static int take_words(struct archiving *archiving, int argc, char **argv)
+static int parse_arguments(struct archiving *archiving, int argc, char **argv)
 {
     static const struct option options[] = {
         {"before", required_argument, NULL, 'b'},
@@ -346,7 +346,7 @@ static enum conclave_code check_allowed(struct archiving *archiving)
 
 static enum conclave_code open_all(struct archiving *archiving, const char *word)
 {
-    enum conclave_code code = take_directory(archiving, word);
+    enum conclave_code code = open_named_directory(archiving, word);
     if (code == CONCLAVE_OK) {
         code = data_dir_open(archiving->path, &archiving->directory, &archiving->error);
         archiving->held = code == CONCLAVE_OK;
@@ -447,7 +447,7 @@ int archive_run(int argc, char **argv)
         return ARCHIVE_FAILED;
     }
     logger_configure(LOGGER_ERROR, LOGGER_LOGFMT, 0);
-    int status = take_words(&archiving, argc, argv);
+    int status = parse_arguments(&archiving, argc, argv);
     if (status >= 0) {
         return status;
     }

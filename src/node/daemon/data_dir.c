@@ -62,7 +62,7 @@ static enum conclave_code refuse_locked(int lock, const char *path, struct setti
 
 /* Locks the directory itself, because people delete LOCK files that seem stale. Some file systems
  * cannot lock a directory. The lock on LOCK must be enough there. */
-static enum conclave_code take_folder(const char *path, int *folder, struct settings_error *error)
+static enum conclave_code lock_folder(const char *path, int *folder, struct settings_error *error)
 {
     *folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (*folder < 0 || flock(*folder, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) {
@@ -77,7 +77,7 @@ static enum conclave_code take_folder(const char *path, int *folder, struct sett
     return code;
 }
 
-static enum conclave_code take_lock(const char *path, int *lock, struct settings_error *error)
+static enum conclave_code acquire_lock(const char *path, int *lock, struct settings_error *error)
 {
     char name[DATA_DIR_PATH_BYTES];
     char why[FILE_OWNER_TEXT_BYTES];
@@ -124,12 +124,12 @@ enum conclave_code data_dir_open(const char *path, struct data_dir *data_dir,
         code = sync_above(path, error);
     }
     if (code == CONCLAVE_OK) {
-        code = take_folder(path, &data_dir->folder, error);
+        code = lock_folder(path, &data_dir->folder, error);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = take_lock(path, &data_dir->lock, error);
+    code = acquire_lock(path, &data_dir->lock, error);
     if (code != CONCLAVE_OK) {
         release_folder(data_dir);
         return code;

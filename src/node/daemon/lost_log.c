@@ -91,7 +91,7 @@ static void finish(struct lost *lost, enum lost_log_end end)
     uv_close((uv_handle_t *)&lost->timer, NULL);
     if (lost->signals_open) {
         uv_close((uv_handle_t *)&lost->signals.poll, NULL);
-        signals_take(SIGNALS_STARTING, 0);
+        signals_install(SIGNALS_STARTING, 0);
     }
     if (lost->peers != NULL) {
         peers_close(lost->peers, on_peers_closed, lost);
@@ -395,7 +395,7 @@ static enum conclave_code open_parts(struct lost *lost)
 
 /* Adds the addresses in the ticket, because all other nodes may have been replaced since this
  * node's last contact. */
-static void take_ticket(const struct config *config, struct node_file *node_file)
+static void add_ticket_addresses(const struct config *config, struct node_file *node_file)
 {
     struct join_ticket given;
     struct settings_error why;
@@ -423,7 +423,7 @@ enum lost_log_end lost_log_wait(const struct config *config, const struct probes
                          .node_file = node_file,
                          .http = probes->http,
                          .error = error};
-    take_ticket(config, node_file);
+    add_ticket_addresses(config, node_file);
     if (count_start(&lost) != CONCLAVE_OK) {
         return LOST_LOG_FAILED;
     }

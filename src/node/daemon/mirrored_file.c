@@ -44,7 +44,7 @@ static bool write_in_place(const char *path, struct slice bytes)
 
 /* Exchanges the two files. Renames if that fails: the first write has nothing to exchange, and some
  * file systems do not support it. */
-static bool take_place(const char *beside, const char *path)
+static bool move_into_place(const char *beside, const char *path)
 {
     return renameat2(AT_FDCWD, beside, AT_FDCWD, path, RENAME_EXCHANGE) == 0 ||
            rename(beside, path) == 0;
@@ -56,7 +56,7 @@ enum conclave_code mirrored_file_write(const char *path, struct slice bytes, int
     char beside[MIRRORED_FILE_PATH_BYTES + 8];
     copy_path(beside, path);
     errno = 0;
-    bool written = write_in_place(beside, bytes) && take_place(beside, path) &&
+    bool written = write_in_place(beside, bytes) && move_into_place(beside, path) &&
                    write_in_place(beside, bytes) && sync_directory(path);
     *why = written ? 0 : errno;
     return written                            ? CONCLAVE_OK

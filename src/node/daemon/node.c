@@ -622,7 +622,7 @@ enum node_status node_run(const struct config *config)
         settings_error_set(&node.error, "cannot start: no descriptor for signals");
         return node_report(&node, code);
     }
-    signals_take(SIGNALS_STARTING, NODE_STOPPED);
+    signals_install(SIGNALS_STARTING, NODE_STOPPED);
     code = probes_open(config, &probes, &node.error);
     enum node_status status = code == CONCLAVE_OK ? NODE_STOPPED : node_report(&node, code);
     bool again = code == CONCLAVE_OK;

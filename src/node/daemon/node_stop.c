@@ -88,7 +88,7 @@ void node_close(struct node *node)
     uv_close((uv_handle_t *)&node->watch, NULL);
     if (node->signals_open) {
         uv_close((uv_handle_t *)&node->signals.poll, NULL);
-        signals_take("stopped at once, on a second request", NODE_FAILED);
+        signals_install("stopped at once, on a second request", NODE_FAILED);
     }
     if (node->writer != NULL) {
         log_writer_close(node->writer);

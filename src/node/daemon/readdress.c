@@ -204,7 +204,7 @@ static void help(void)
         stdout);
 }
 
-static enum conclave_code take_address(const char *text, size_t size, char *address,
+static enum conclave_code copy_address(const char *text, size_t size, char *address,
                                        struct settings_error *error)
 {
     union net_address parsed;
@@ -238,8 +238,9 @@ static const char *old_address(const struct node_file *node_file, uint64_t node_
 }
 
 /* Parses an argument such as "2=10.0.0.2:7101,10.0.0.2:7201". */
-static enum conclave_code take_word(const char *word, const struct node_file *node_file,
-                                    struct new_addresses *addresses, struct settings_error *error)
+static enum conclave_code parse_argument(const char *word, const struct node_file *node_file,
+                                         struct new_addresses *addresses,
+                                         struct settings_error *error)
 {
     uint64_t node_id = 0;
     int start = 0;
@@ -260,8 +261,8 @@ static enum conclave_code take_word(const char *word, const struct node_file *no
     node->node_id = node_id;
     (void)snprintf(node->old, sizeof node->old, "%s", old);
     enum conclave_code code =
-        take_address(word + start, (size_t)(comma - word - start), node->peer, error);
-    return code == CONCLAVE_OK ? take_address(comma + 1, strlen(comma + 1), node->client, error)
+        copy_address(word + start, (size_t)(comma - word - start), node->peer, error);
+    return code == CONCLAVE_OK ? copy_address(comma + 1, strlen(comma + 1), node->client, error)
                                : code;
 }
 
@@ -278,7 +279,7 @@ static enum conclave_code readdress(const struct offline *offline, char **words,
         return CONCLAVE_CONFIG;
     }
     for (int i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = take_word(words[i], &node_file, addresses, error);
+        code = parse_argument(words[i], &node_file, addresses, error);
     }
     return code == CONCLAVE_OK ? new_addresses_save(offline->path, addresses, error) : code;
 }

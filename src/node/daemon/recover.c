@@ -146,7 +146,7 @@ static void choose_work(struct recover *recover)
 }
 
 /* Returns -1 to continue, else the exit status. */
-static int take_words(struct recover *recover, int argc, char **argv)
+static int parse_arguments(struct recover *recover, int argc, char **argv)
 {
     static const struct option options[] = {
         {"dry-run", no_argument, NULL, 'n'},
@@ -426,7 +426,7 @@ static int finish(struct recover *recover)
 
 static int run(struct recover *recover, int argc, char **argv)
 {
-    int status = take_words(recover, argc, argv);
+    int status = parse_arguments(recover, argc, argv);
     if (status >= 0) {
         return status;
     }

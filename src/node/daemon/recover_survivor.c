@@ -52,7 +52,8 @@ static bool is_held(int file)
 
 /* Locks the directory and LOCK, as a node does, so that no node can start. LOCK may have been
  * deleted. */
-static enum conclave_code take_lock(struct recover_survivor *survivor, struct settings_error *error)
+static enum conclave_code acquire_lock(struct recover_survivor *survivor,
+                                       struct settings_error *error)
 {
     char path[2 * DATA_DIR_PATH_BYTES];
     struct stat information;
@@ -329,7 +330,7 @@ enum conclave_code recover_survivor_open(struct recover_survivor *survivor, cons
         return CONCLAVE_CONFIG;
     }
     memcpy(survivor->path, path, strlen(path) + 1);
-    enum conclave_code code = take_lock(survivor, error);
+    enum conclave_code code = acquire_lock(survivor, error);
     if (code == CONCLAVE_OK) {
         code = make_copy(survivor, work, error);
     }

@@ -101,7 +101,7 @@ enum conclave_code signals_open(void)
     return process.signal_file >= 0 && process.end_file >= 0 ? CONCLAVE_OK : CONCLAVE_IO;
 }
 
-void signals_take(const char *message, int status)
+void signals_install(const char *message, int status)
 {
     ASSERT(message != NULL && process.signal_file >= 0);
     atomic_store(&process.message, message);

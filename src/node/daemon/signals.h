@@ -33,7 +33,7 @@ enum conclave_code signals_open(void) MUST_USE;
 
 /* Lets the thread handle the signals. On SIGTERM or SIGINT it logs `message` and ends the process
  * with `status`. Another call changes both. */
-void signals_take(const char *message, int status);
+void signals_install(const char *message, int status);
 
 /* Lets an event loop handle the signals. Sends a SIGHUP again that the thread received, because the
  * owner of the loop may have to reload more than the log file. */

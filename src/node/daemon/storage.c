@@ -179,7 +179,7 @@ static enum conclave_code join(const struct config *config, struct storage *stor
 /* A service may name the same ticket at every start. But a log that was made in the place of a lost
  * one has a token of its own, which is in the file `seat`. That file also has the nodes that there
  * were last. They come first until the log itself says who is there (members_report). */
-static void take_last(struct storage *storage)
+static void use_last_known_nodes(struct storage *storage)
 {
     struct join_ticket *ticket = &storage->ticket;
     uint64_t last_index = log_last_index(storage->log);
@@ -204,7 +204,7 @@ static enum conclave_code find_ticket(const struct config *config, struct storag
     if (config->join != NULL) {
         storage->joined = true;
         if (storage->node_file_known) {
-            take_last(storage);
+            use_last_known_nodes(storage);
         }
         return CONCLAVE_OK;
     }
@@ -222,7 +222,7 @@ static enum conclave_code find_ticket(const struct config *config, struct storag
     }
     storage->joined = code == CONCLAVE_OK;
     if (storage->joined && storage->node_file_known) {
-        take_last(storage);
+        use_last_known_nodes(storage);
     }
     return code == CONCLAVE_NOT_FOUND && !storage->identity.joined ? CONCLAVE_OK : code;
 }

@@ -104,7 +104,7 @@ static void on_worked(uv_work_t *work, int status)
 
 /* Removes a batch from the front of the queue: an equal share for each worker, at most
  * VERIFIER_BATCH. */
-static struct auth_verification *take_batch(struct verifier *verifier)
+static struct auth_verification *dequeue_batch(struct verifier *verifier)
 {
     unsigned share = (verifier->waiting + verifier->workers - 1) / verifier->workers;
     unsigned count = share < VERIFIER_BATCH ? share : VERIFIER_BATCH;
@@ -125,7 +125,7 @@ bool verifier_run(struct verifier *verifier)
 {
     ASSERT(verifier != NULL);
     if (verifier->waiting == 1 && verifier->jobs_busy == 0) {
-        struct auth_verification *only = take_batch(verifier);
+        struct auth_verification *only = dequeue_batch(verifier);
         only->valid = is_signed(only);
         verifier->done(verifier->context, only);
         return true;
@@ -136,7 +136,7 @@ bool verifier_run(struct verifier *verifier)
             continue;
         }
         job->busy = true;
-        job->list = take_batch(verifier);
+        job->list = dequeue_batch(verifier);
         verifier->jobs_busy++;
         int rv = uv_queue_work(verifier->loop, &job->work, on_work, on_worked);
         ASSERT(rv == 0);

@@ -149,7 +149,7 @@ enum conclave_code log_environment_reserve_space(struct log_environment *environ
     int rv = mdb_env_get_fd(environment->env, &file);
     ASSERT(rv == 0);
     uint64_t end = ((uint64_t)info.me_last_pgno + 1) * environment->page_bytes;
-    return file_space_take(&environment->room, file, end + bytes, LIMIT_DISK_AHEAD_BYTES);
+    return file_space_reserve(&environment->room, file, end + bytes, LIMIT_DISK_AHEAD_BYTES);
 }
 
 /* Returns true if a commit failed while writing its meta page. Only then does LMDB reject all
@@ -234,7 +234,7 @@ static int sync_directory(int folder)
 }
 
 /* Locks the directory. Returns BUSY if any process, including this one, has it open. */
-static enum conclave_code take_lock(struct log_environment *environment, int folder)
+static enum conclave_code acquire_lock(struct log_environment *environment, int folder)
 {
     environment->lock_file =
         openat(folder, LOCK_FILE_NAME, O_RDWR | O_CREAT | O_CLOEXEC, FILE_MODE);
@@ -296,7 +296,7 @@ enum conclave_code log_environment_open(struct log_environment *environment, con
     if (folder < 0) {
         return log_environment_code(errno);
     }
-    enum conclave_code rv = take_lock(environment, folder);
+    enum conclave_code rv = acquire_lock(environment, folder);
     if (rv != CONCLAVE_OK) {
         goto err_after_folder;
     }

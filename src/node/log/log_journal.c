@@ -45,8 +45,8 @@ static bool find_place(const struct log_journal *journal, uint64_t size, uint64_
 }
 
 /* Waits until there is space in the file and in the tail. */
-static enum conclave_code take_place(struct log_journal *journal, uint64_t size, size_t entry_count,
-                                     uint64_t *offset, uint64_t *skipped)
+static enum conclave_code wait_for_space(struct log_journal *journal, uint64_t size,
+                                         size_t entry_count, uint64_t *offset, uint64_t *skipped)
 {
     enum conclave_code code = CONCLAVE_OK;
     journal_lock(journal);
@@ -156,7 +156,7 @@ static enum conclave_code append_frame(struct log_journal *journal, uint64_t fir
     uint64_t skipped;
     enum conclave_code code = reserve_frame(journal, (size_t)size);
     if (code == CONCLAVE_OK) {
-        code = take_place(journal, size, entry_count, &offset, &skipped);
+        code = wait_for_space(journal, size, entry_count, &offset, &skipped);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -243,13 +243,13 @@ static uint64_t journal_last_index(struct log *log)
 
 /* Returns the entry at `index`, with a reference for the caller. Returns NULL if the journal does
  * not have it, and sets `*below_last` to the last entry in LMDB. */
-static struct log_tail_entry *take_entry(struct log_journal *journal, uint64_t index,
-                                         uint64_t *below_last)
+static struct log_tail_entry *retain_entry(struct log_journal *journal, uint64_t index,
+                                           uint64_t *below_last)
 {
     journal_lock(journal);
     struct log_tail_entry *entry = log_tail_get(&journal->tail, index);
     if (entry != NULL) {
-        log_tail_entry_take(entry);
+        log_tail_entry_retain(entry);
     }
     *below_last = journal->tail.first_index - 1;
     journal_unlock(journal);
@@ -284,7 +284,7 @@ static enum conclave_code journal_read(struct log *log, uint64_t first_index, ui
     uint64_t index = first_index;
     while (code == CONCLAVE_OK && index <= last_index) {
         uint64_t below_last;
-        struct log_tail_entry *entry = take_entry(journal, index, &below_last);
+        struct log_tail_entry *entry = retain_entry(journal, index, &below_last);
         if (entry != NULL) {
             code = read_tail_entry(journal, entry, index, callback, context);
             index++;
@@ -305,7 +305,7 @@ static enum conclave_code journal_read_header(struct log *log, uint64_t index, u
     ASSERT(term != NULL && type != NULL);
     struct log_journal *journal = journal_of(log);
     uint64_t below_last;
-    struct log_tail_entry *entry = take_entry(journal, index, &below_last);
+    struct log_tail_entry *entry = retain_entry(journal, index, &below_last);
     if (entry == NULL) {
         return index > below_last ? CONCLAVE_NOT_FOUND
                                   : log_read_header(journal->below, index, term, type);

@@ -56,7 +56,7 @@ static enum conclave_code round_begin(struct log_journal *journal, bool open, st
         }
     }
     for (size_t i = 0; i < tail->count; i++) {
-        round->entries[i] = log_tail_entry_take(log_tail_get(tail, tail->first_index + i));
+        round->entries[i] = log_tail_entry_retain(log_tail_get(tail, tail->first_index + i));
         round->records[i] = log_tail_entry_record(round->entries[i]);
     }
     round->count = tail->count;

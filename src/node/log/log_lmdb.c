@@ -71,7 +71,7 @@ static uint64_t disk_space_of_record(uint64_t record_bytes)
 }
 
 /* Reserves disk space. Called within the transaction, so that there is no other writer. */
-static int take_room(struct log_lmdb *lmdb, const struct write_room *room)
+static int reserve_space(struct log_lmdb *lmdb, const struct write_room *room)
 {
     if (room->bytes == 0) {
         return 0;
@@ -133,7 +133,7 @@ static int try_write(struct log_lmdb *lmdb, log_lmdb_work work, const void *cont
         mdb_txn_abort(txn);
         return EIO;
     }
-    rv = take_room(lmdb, room);
+    rv = reserve_space(lmdb, room);
     if (rv == 0) {
         rv = work(lmdb, txn, context);
     }

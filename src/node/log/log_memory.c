@@ -194,7 +194,7 @@ static enum conclave_code memory_read(struct log *log, uint64_t first_index, uin
     return rv;
 }
 
-/* Records the archive. There is no real file: the data stays in memory, and log_memory_take_archive
+/* Records the archive. There is no real file: the data stays in memory, and log_memory_hide_archive
  * can hide it. */
 static enum conclave_code memory_archive(struct log *log, const struct log_archive *archive)
 {
@@ -423,7 +423,7 @@ void log_memory_corrupt_head(struct log *log, uint64_t index, size_t bit)
     unlock(memory);
 }
 
-void log_memory_take_archive(struct log *log, bool away)
+void log_memory_hide_archive(struct log *log, bool away)
 {
     struct log_memory *memory = lock(log);
     memory->archive_away = away;

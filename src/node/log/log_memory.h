@@ -26,6 +26,6 @@ void log_memory_corrupt(struct log *log, uint64_t index, size_t bit);
 void log_memory_corrupt_head(struct log *log, uint64_t index, size_t bit);
 
 /* For tests: hides the archive's file, or shows it again. */
-void log_memory_take_archive(struct log *log, bool away);
+void log_memory_hide_archive(struct log *log, bool away);
 
 #endif

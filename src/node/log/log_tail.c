@@ -122,7 +122,7 @@ struct log_tail_entry *log_tail_entry_copy(struct slice record)
     return made;
 }
 
-struct log_tail_entry *log_tail_entry_take(struct log_tail_entry *entry)
+struct log_tail_entry *log_tail_entry_retain(struct log_tail_entry *entry)
 {
     ASSERT(entry->references > 0 && entry->references < UINT32_MAX);
     entry->references++;

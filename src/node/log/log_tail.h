@@ -51,7 +51,7 @@ static inline uint64_t log_tail_next_index(const struct log_tail *tail)
  * memory. */
 struct log_tail_entry *log_tail_entry_make(uint64_t index, const struct log_entry *entry) MUST_USE;
 struct log_tail_entry *log_tail_entry_copy(struct slice record) MUST_USE;
-struct log_tail_entry *log_tail_entry_take(struct log_tail_entry *entry);
+struct log_tail_entry *log_tail_entry_retain(struct log_tail_entry *entry);
 void log_tail_entry_release(struct log_tail_entry *entry);
 
 static inline struct slice log_tail_entry_record(const struct log_tail_entry *entry)

@@ -118,7 +118,7 @@ static const struct machine_overview *read_overview(struct monitoring_server *ht
     return http->overview_known ? &http->overview : NULL;
 }
 
-static void take_view(struct monitoring_server *http, struct monitoring_view *view,
+static void read_view(struct monitoring_server *http, struct monitoring_view *view,
                       struct metrics_source *source)
 {
     lock(&http->lock);
@@ -135,7 +135,7 @@ static void answer_metrics(struct monitoring_server *http, bool openmetrics)
     struct monitoring_view view;
     struct metrics_source source;
     struct process_usage process;
-    take_view(http, &view, &source);
+    read_view(http, &view, &source);
     process_read(http->config.data_dir, &process);
     source.process = &process;
     source.overview = source.rpc == NULL ? NULL : read_overview(http);
@@ -148,7 +148,7 @@ static unsigned answer_ready(struct monitoring_server *http, bool verbose)
     struct monitoring_view view;
     struct metrics_source source;
     struct health_report report;
-    take_view(http, &view, &source);
+    read_view(http, &view, &source);
     health_judge(&view, source.now_ms, &report);
     health_write(&http->answer, &report, verbose);
     return report.health == HEALTH_NOT_READY ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
@@ -164,7 +164,7 @@ static unsigned answer_alive(struct monitoring_server *http)
     struct monitoring_view view;
     struct metrics_source source;
     char why[HEALTH_TEXT_BYTES];
-    take_view(http, &view, &source);
+    read_view(http, &view, &source);
     if (health_alive(&view, source.now_ms, why)) {
         write_text(http, "ok\n");
         return MHD_HTTP_OK;

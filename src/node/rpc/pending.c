@@ -26,7 +26,7 @@ static struct rpc_request **bucket_of(struct rpc *rpc, uint64_t token)
 #define SPARES_MOST (SANITIZED ? 0u : 1024u)
 #define SHORT_BYTES 256u
 
-static struct rpc_request *take_spare(struct rpc *rpc, size_t message_bytes)
+static struct rpc_request *reuse_spare(struct rpc *rpc, size_t message_bytes)
 {
     struct rpc_request *spare = message_bytes <= SHORT_BYTES ? rpc->spare_requests : NULL;
     if (spare != NULL) {
@@ -38,7 +38,7 @@ static struct rpc_request *take_spare(struct rpc *rpc, size_t message_bytes)
 
 static struct rpc_request *make_request(struct rpc *rpc, size_t message_bytes)
 {
-    struct rpc_request *request = take_spare(rpc, message_bytes);
+    struct rpc_request *request = reuse_spare(rpc, message_bytes);
     if (request != NULL) {
         return request;
     }
@@ -67,7 +67,7 @@ static void free_request(struct rpc_request *request)
 void requests_close(struct rpc *rpc)
 {
     ASSERT(rpc != NULL);
-    for (struct rpc_request *spare; (spare = take_spare(rpc, 0)) != NULL;) {
+    for (struct rpc_request *spare; (spare = reuse_spare(rpc, 0)) != NULL;) {
         codec_tree_close(&spare->tree);
         memory_free(spare);
     }

@@ -40,7 +40,7 @@ enum conclave_code rpc_message_decode(const msgpack_object *message, struct rpc_
 }
 
 /* Reads `size` bytes as a big-endian number, and skips them. */
-static bool take_number(struct slice *bytes, size_t size, uint64_t *number)
+static bool consume_number(struct slice *bytes, size_t size, uint64_t *number)
 {
     if (bytes->size < size) {
         return false;
@@ -54,10 +54,10 @@ static bool take_number(struct slice *bytes, size_t size, uint64_t *number)
 }
 
 /* Reads and skips an array's header. Returns false if there is none. */
-static bool take_array(struct slice *bytes, uint64_t *count)
+static bool consume_array(struct slice *bytes, uint64_t *count)
 {
     uint64_t first;
-    if (!take_number(bytes, 1, &first)) {
+    if (!consume_number(bytes, 1, &first)) {
         return false;
     }
     if (first >= 0x90 && first <= 0x9f) {
@@ -65,16 +65,16 @@ static bool take_array(struct slice *bytes, uint64_t *count)
         return true;
     }
     if (first == 0xdc || first == 0xdd) {
-        return take_number(bytes, first == 0xdc ? 2 : 4, count);
+        return consume_number(bytes, first == 0xdc ? 2 : 4, count);
     }
     return false;
 }
 
 /* Reads and skips an unsigned integer. Returns false if there is none. */
-static bool take_unsigned(struct slice *bytes, uint64_t *number)
+static bool consume_unsigned(struct slice *bytes, uint64_t *number)
 {
     uint64_t first;
-    if (!take_number(bytes, 1, &first)) {
+    if (!consume_number(bytes, 1, &first)) {
         return false;
     }
     if (first <= 0x7f) {
@@ -82,7 +82,7 @@ static bool take_unsigned(struct slice *bytes, uint64_t *number)
         return true;
     }
     if (first >= 0xcc && first <= 0xcf) {
-        return take_number(bytes, (size_t)1 << (first - 0xcc), number);
+        return consume_number(bytes, (size_t)1 << (first - 0xcc), number);
     }
     return false;
 }
@@ -91,8 +91,8 @@ bool rpc_message_peek_id(struct slice bytes, uint32_t *message_id)
 {
     ASSERT(message_id != NULL);
     uint64_t count, type, id;
-    if (!take_array(&bytes, &count) || count < 2 || !take_unsigned(&bytes, &type) ||
-        type != MESSAGE_TYPE_REQUEST || !take_unsigned(&bytes, &id) || id > UINT32_MAX) {
+    if (!consume_array(&bytes, &count) || count < 2 || !consume_unsigned(&bytes, &type) ||
+        type != MESSAGE_TYPE_REQUEST || !consume_unsigned(&bytes, &id) || id > UINT32_MAX) {
         return false;
     }
     *message_id = (uint32_t)id;
@@ -110,8 +110,8 @@ size_t rpc_message_least_bytes(const struct codec_scan *scan, struct slice input
     struct slice rest = slice_of(input.data + scan->offset, input.size - scan->offset);
     uint64_t first, declared;
     /* bin 32 and str 32: only these can exceed a limit by themselves */
-    if (take_number(&rest, 1, &first) && (first == 0xc6 || first == 0xdb) &&
-        take_number(&rest, 4, &declared)) {
+    if (consume_number(&rest, 1, &first) && (first == 0xc6 || first == 0xdb) &&
+        consume_number(&rest, 4, &declared)) {
         least += 4 + declared;
     }
     /* The declared size ends within the input, but at least one byte is missing. */

@@ -143,7 +143,8 @@ static void refuse_memory(struct rpc *rpc, struct rpc_connection *connection, st
     refuse_input(rpc, connection, bytes, &error);
 }
 
-static void take_message(struct rpc *rpc, struct rpc_connection *connection, struct slice message)
+static void process_message(struct rpc *rpc, struct rpc_connection *connection,
+                            struct slice message)
 {
     struct rpc_request *request;
     enum conclave_code rv = request_open(rpc, connection, message, &request);
@@ -170,7 +171,7 @@ static void refuse_room(struct rpc *rpc, struct rpc_connection *connection)
 
 /* Processes the complete messages in the input, up to the connection's share, and keeps the
  * rest. */
-static void take_messages(struct rpc *rpc, struct rpc_connection *connection)
+static void process_messages(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct buffer *input = &connection->input;
     size_t start = 0;
@@ -204,7 +205,7 @@ static void take_messages(struct rpc *rpc, struct rpc_connection *connection)
         }
         rate_limit_received(rpc, connection);
         share--;
-        take_message(rpc, connection, slice_of(rest.data, size));
+        process_message(rpc, connection, slice_of(rest.data, size));
         start += size;
         if (start < input->size) {
             (void)rpc_look_us(rpc); /* processing the message took time */
@@ -231,7 +232,7 @@ static void give_back_memory(struct rpc *rpc, struct rpc_connection *connection)
 void session_go_on(struct rpc *rpc, struct rpc_connection *connection)
 {
     ASSERT(rpc != NULL && connection != NULL && connection->hold == HOLD_NONE);
-    take_messages(rpc, connection);
+    process_messages(rpc, connection);
     give_back_memory(rpc, connection);
 }
 
@@ -271,7 +272,7 @@ void session_receive(struct rpc *rpc, struct rpc_connection *connection, struct 
             return;
         }
         bytes = slice_of(bytes.data + size, bytes.size - size);
-        take_messages(rpc, connection);
+        process_messages(rpc, connection);
     }
     give_back_memory(rpc, connection);
 }

@@ -155,7 +155,7 @@ static enum conclave_code check_signature(struct audit_case *command,
                                  !effect, rotates ? &command->signer : NULL);
 }
 
-static enum conclave_code take_genesis(struct audit_case *command)
+static enum conclave_code process_genesis(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const msgpack_object *chair = value_get(command->envelope->body, "chair");
@@ -173,7 +173,7 @@ static enum conclave_code take_genesis(struct audit_case *command)
         return code;
     }
     memcpy(audit->cluster_id, cluster_id, sizeof cluster_id);
-    audit_links_take(&audit->links, command->envelope);
+    audit_links_apply(&audit->links, command->envelope);
     audit->has_cluster = true;
     audit->founded_index = command->index;
     code = audit_policies_upgrade(&audit->policies, audit->links.rules);
@@ -210,7 +210,7 @@ static enum conclave_code check_restored(struct audit_case *command, const struc
 }
 
 /* Applies a restore. The rest of the log belongs to the new cluster, with the same members. */
-static enum conclave_code take_restore(struct audit_case *command, struct slice bytes)
+static enum conclave_code process_restore(struct audit_case *command, struct slice bytes)
 {
     struct audit *audit = command->audit;
     struct genesis genesis;
@@ -242,15 +242,15 @@ static enum conclave_code take_restore(struct audit_case *command, struct slice 
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
-    return audit_take_restored(audit, command->index, bytes);
+    return audit_record_restored(audit, command->index, bytes);
 }
 
-static enum conclave_code take_envelope(struct audit_case *command)
+static enum conclave_code process_envelope(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
     if (!audit->has_cluster) {
-        return take_genesis(command);
+        return process_genesis(command);
     }
     bool ok = command->code == CONCLAVE_OK;
     bool ours =
@@ -281,7 +281,7 @@ static enum conclave_code take_envelope(struct audit_case *command)
                                                              : audit_opinion_command(command);
 }
 
-static enum conclave_code take_command(struct audit_case *command, struct slice bytes)
+static enum conclave_code process_command(struct audit_case *command, struct slice bytes)
 {
     struct envelope envelope;
     enum conclave_code code = envelope_decode(&envelope, bytes, &command->error);
@@ -297,13 +297,13 @@ static enum conclave_code take_command(struct audit_case *command, struct slice 
     bool restores = command->audit->has_cluster && genesis_founds(&envelope) &&
                     slice_is_text(envelope.kind, GENESIS_RESTORE_KIND);
     if (restores) {
-        code = command->code == CONCLAVE_OK ? take_restore(command, bytes) : CONCLAVE_OK;
+        code = command->code == CONCLAVE_OK ? process_restore(command, bytes) : CONCLAVE_OK;
     } else {
         code = command->audit->proof_only ? CONCLAVE_OK : audit_opinion_before(command);
-        code = code == CONCLAVE_OK ? take_envelope(command) : code;
+        code = code == CONCLAVE_OK ? process_envelope(command) : code;
     }
     if (code == CONCLAVE_OK && command->audit->proof_only) {
-        code = audit_replayed_take(command);
+        code = audit_replayed_apply(command);
     }
     command->envelope = NULL;
     envelope_close(&envelope);
@@ -354,7 +354,7 @@ static enum conclave_code replay_batch(struct audit *audit, const struct audit_e
                                 conclave_code_text(code));
 }
 
-static enum conclave_code take_commands(struct audit *audit, const struct audit_entry *entry)
+static enum conclave_code process_commands(struct audit *audit, const struct audit_entry *entry)
 {
     for (uint32_t i = 0; i < entry->command_count; i++) {
         struct audit_case command = {.audit = audit,
@@ -373,7 +373,7 @@ static enum conclave_code take_commands(struct audit *audit, const struct audit_
         }
         audit->summary.commands++;
         audit->summary.refused += command.code != CONCLAVE_OK;
-        enum conclave_code code = take_command(&command, entry->commands[i].bytes);
+        enum conclave_code code = process_command(&command, entry->commands[i].bytes);
         if (code != CONCLAVE_OK) {
             return code;
         }
@@ -415,7 +415,7 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
     buffer_clear(&audit->replayed.new_keys);
     audit->summary.set_back = audit->times.was_set;
     if (!audit->has_cluster && entry->command_count > 0) {
-        code = audit_take_nodes(audit, entry->index, entry->commands[0].bytes);
+        code = audit_record_nodes(audit, entry->index, entry->commands[0].bytes);
     }
     if (code == CONCLAVE_OK) {
         code = replay_batch(audit, entry);
@@ -428,11 +428,11 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
     code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
-            code = audit_take_link(audit, entry->internal_commands[i], false);
+            code = audit_record_link(audit, entry->internal_commands[i], false);
         }
     }
     if (code == CONCLAVE_OK) { /* before the tree, because their errors are more specific */
-        code = take_commands(audit, entry);
+        code = process_commands(audit, entry);
     }
     if (code == CONCLAVE_OK && !audit->proof_only) {
         code = audit_opinion_end(audit, entry);

@@ -71,9 +71,9 @@ static const char *read_about_options(const struct audit_question *question,
                : NULL;
 }
 
-static enum conclave_code take_answer(const struct audit_poll *poll,
-                                      const struct audit_voter *voter, const msgpack_object *map,
-                                      struct audit_ballot *ballot, struct codec_error *error)
+static enum conclave_code parse_answer(const struct audit_poll *poll,
+                                       const struct audit_voter *voter, const msgpack_object *map,
+                                       struct audit_ballot *ballot, struct codec_error *error)
 {
     struct slice id = value_bytes(value_get(map, "q"));
     unsigned q = 0;
@@ -167,7 +167,7 @@ static enum conclave_code replace_ballot(const struct audit_polls *polls, struct
     memset(ballot.marks, 0, poll->contest_count * sizeof ballot.marks[0]);
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(list); i++) {
-        code = take_answer(poll, voter, value_item(list, i), &ballot, error);
+        code = parse_answer(poll, voter, value_item(list, i), &ballot, error);
     }
     if (code == CONCLAVE_OK) {
         code = check_revote(polls, poll, voter->member, ballot.answers, error);

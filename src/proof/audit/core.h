@@ -89,7 +89,7 @@ void audit_replayed_open(struct audit_replayed *replayed);
 void audit_replayed_close(struct audit_replayed *replayed);
 
 /* Notes the effects of a command on which the proof depends, if there is no second opinion. */
-enum conclave_code audit_replayed_take(const struct audit_case *command) MUST_USE;
+enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_USE;
 
 /* Counts the decisions in the replayed state. */
 enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
@@ -106,25 +106,26 @@ enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
 
 /* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint
  * to verify. */
-enum conclave_code audit_take_nodes(struct audit *audit, uint64_t index, struct slice genesis)
+enum conclave_code audit_record_nodes(struct audit *audit, uint64_t index, struct slice genesis)
     MUST_USE;
 
 /* Reads the signer set from the command that restored the cluster. From then on the nodes of the
  * new cluster sign. */
-enum conclave_code audit_take_restored(struct audit *audit, uint64_t index, struct slice command)
+enum conclave_code audit_record_restored(struct audit *audit, uint64_t index, struct slice command)
     MUST_USE;
 
 /* Handles an applied internal command or an accepted cluster.signers, either of which may change
  * the signer set. */
-enum conclave_code audit_take_link(struct audit *audit, struct slice link, bool by_chair) MUST_USE;
+enum conclave_code audit_record_link(struct audit *audit, struct slice link, bool by_chair)
+    MUST_USE;
 
 /* Adds polls that the cluster itself opened in the last entry: those opened before the command at
  * `position`, and by that command (requested.c). */
-enum conclave_code audit_take_requested(struct audit *audit, uint64_t index, uint32_t position)
+enum conclave_code audit_record_requested(struct audit *audit, uint64_t index, uint32_t position)
     MUST_USE;
 
 /* Sets the hash of a new poll's questions. `body` is the body of its poll.open. */
-enum conclave_code audit_take_asked(struct audit *audit, const msgpack_object *body) MUST_USE;
+enum conclave_code audit_record_asked(struct audit *audit, const msgpack_object *body) MUST_USE;
 
 /* Query one object of the replayed state by its id. audit_ask_after continues the object's list
  * after item `after`. The caller closes `tree` and `answer`, also after an error. */
@@ -136,14 +137,14 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
 
 /* Check proposals on tracks (workflow.c): an accepted proposal.submit, which may be an application;
  * and at the end of the log the steps of all proposals. */
-enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,
-                                     const struct envelope *envelope, struct codec_error *error)
+enum conclave_code audit_record_submit(struct audit *audit, const struct audit_person *author,
+                                       const struct envelope *envelope, struct codec_error *error)
     MUST_USE;
 enum conclave_code audit_check_workflow(struct audit *audit) MUST_USE;
 
 /* Checks and counts an accepted proposal.review, or removes the review of the new author after a
- * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_take does. */
-enum conclave_code audit_reviews_take(struct audit_case *command) MUST_USE;
+ * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_apply does. */
+enum conclave_code audit_reviews_apply(struct audit_case *command) MUST_USE;
 
 /* Check the steps of proposals that an entry ended or began (workflow_run.c). A step can end by a
  * vote about the proposal, by a deadline, for which the leader proposes an internal command, or by

@@ -61,7 +61,7 @@ static void drop_other_matters(struct audit_links *links)
     }
 }
 
-void audit_links_take(struct audit_links *links, const struct envelope *envelope)
+void audit_links_apply(struct audit_links *links, const struct envelope *envelope)
 {
     ASSERT(links != NULL && envelope != NULL);
     const msgpack_object *rules = value_get(envelope->body, "rules");

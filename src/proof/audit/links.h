@@ -72,7 +72,7 @@ void audit_links_close(struct audit_links *links);
 
 /* Updates the state machine version from an accepted genesis or cluster.upgrade. Ignores other
  * commands. */
-void audit_links_take(struct audit_links *links, const struct envelope *envelope);
+void audit_links_apply(struct audit_links *links, const struct envelope *envelope);
 
 /* Adds the questions of an accepted poll.open. Errors: BAD_REQUEST if a question supersedes one
  * that does not exist; NO_MEMORY. */

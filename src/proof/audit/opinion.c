@@ -7,7 +7,7 @@
 
 /* --- Commands --- */
 
-enum conclave_code audit_take_asked(struct audit *audit, const msgpack_object *body)
+enum conclave_code audit_record_asked(struct audit *audit, const msgpack_object *body)
 {
     struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
     ASSERT(poll != NULL);
@@ -22,7 +22,7 @@ static enum conclave_code open_poll(struct audit_case *command, struct audit_mom
     enum conclave_code code =
         audit_polls_begin(&audit->polls, &audit->policies, moment, body, &command->error);
     if (code == CONCLAVE_OK) {
-        code = audit_take_asked(audit, body);
+        code = audit_record_asked(audit, body);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -57,7 +57,7 @@ static enum conclave_code revoke(struct audit *audit, const msgpack_object *body
 }
 
 /* Updates the auditor's records after an accepted command. */
-static enum conclave_code take_effect(struct audit_case *command)
+static enum conclave_code record_effect(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
@@ -107,37 +107,37 @@ static enum conclave_code take_effect(struct audit_case *command)
         return audit_delegations_end(&audit->polls.delegations, command->author->number,
                                      envelope->body);
     }
-    audit_times_take(&audit->times, envelope, audit->links.rules);
-    audit_links_take(&audit->links, envelope);
+    audit_times_apply(&audit->times, envelope, audit->links.rules);
+    audit_links_apply(&audit->links, envelope);
     if (slice_is_text(envelope->kind, "cluster.upgrade")) {
         return audit_policies_upgrade(&audit->policies, audit->links.rules);
     }
     if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
-        return audit_take_link(audit, command->bytes, true);
+        return audit_record_link(audit, command->bytes, true);
     }
-    enum conclave_code code = audit_replaced_take(&audit->links, envelope);
-    return code == CONCLAVE_OK ? audit_tracks_take(&audit->tracks, envelope) : code;
+    enum conclave_code code = audit_replaced_apply(&audit->links, envelope);
+    return code == CONCLAVE_OK ? audit_tracks_apply(&audit->tracks, envelope) : code;
 }
 
 /* Handles an accepted command that is no repeated copy. */
-static enum conclave_code take_accepted(struct audit_case *command)
+static enum conclave_code handle_accepted(struct audit_case *command)
 {
     const char *objection = audit_times_object(&command->audit->times, command->envelope);
     if (objection != NULL) {
         return audit_fault_of(command, objection);
     }
-    enum conclave_code code = audit_rights_take(&command->audit->rights, command->author,
-                                                command->audit->times.now_ms, command->envelope,
-                                                &command->error);
+    enum conclave_code code = audit_rights_apply(&command->audit->rights, command->author,
+                                                 command->audit->times.now_ms, command->envelope,
+                                                 &command->error);
     if (code == CONCLAVE_OK && slice_is_text(command->envelope->kind, "proposal.submit")) {
-        code =
-            audit_take_submit(command->audit, command->author, command->envelope, &command->error);
+        code = audit_record_submit(command->audit, command->author, command->envelope,
+                                   &command->error);
     }
     if (code == CONCLAVE_OK) {
-        code = audit_reviews_take(command);
+        code = audit_reviews_apply(command);
     }
     if (code == CONCLAVE_OK) {
-        code = take_effect(command);
+        code = record_effect(command);
     }
     if (code == CONCLAVE_OK) {
         code =
@@ -149,7 +149,7 @@ static enum conclave_code take_accepted(struct audit_case *command)
     return audit_fault_of(command, command->error.text);
 }
 
-static enum conclave_code take_refused(struct audit_case *command)
+static enum conclave_code handle_refused(struct audit_case *command)
 {
     enum conclave_code code = audit_rights_refuse(&command->audit->rights, command->author,
                                                   command->audit->times.now_ms, command->envelope,
@@ -159,7 +159,7 @@ static enum conclave_code take_refused(struct audit_case *command)
 
 enum conclave_code audit_opinion_command(struct audit_case *command)
 {
-    return command->code == CONCLAVE_OK ? take_accepted(command) : take_refused(command);
+    return command->code == CONCLAVE_OK ? handle_accepted(command) : handle_refused(command);
 }
 
 /* Adds the polls that the cluster opened before the command. A command about a proposal can open a
@@ -170,8 +170,8 @@ enum conclave_code audit_opinion_before(const struct audit_case *command)
     bool opens = kind.size > 9 && memcmp(kind.data, "proposal.", 9) == 0;
     return opens && command->position == 0
                ? CONCLAVE_OK
-               : audit_take_requested(command->audit, command->index,
-                                      command->position - (opens ? 1 : 0));
+               : audit_record_requested(command->audit, command->index,
+                                        command->position - (opens ? 1 : 0));
 }
 
 /* --- Entries --- */
@@ -210,7 +210,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
 
 enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry)
 {
-    enum conclave_code code = audit_take_requested(audit, entry->index, entry->command_count);
+    enum conclave_code code = audit_record_requested(audit, entry->index, entry->command_count);
     if (code == CONCLAVE_OK) {
         code = audit_workflow_run_finish(audit);
     }

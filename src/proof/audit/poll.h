@@ -61,7 +61,7 @@ struct audit_poll {
     uint32_t roll;             /* number of its roll (roll.h) */
     size_t voter_count;        /* on the roll */
     uint64_t cast_count;       /* ballots, including those that were replaced */
-    uint8_t asked[32];         /* hash of the questions; set by audit_take_asked */
+    uint8_t asked[32];         /* hash of the questions; set by audit_record_asked */
     struct audit_poll *next;   /* in the order of opening */
 };
 

@@ -112,8 +112,8 @@ static enum conclave_code fault_twice(struct audit *audit, const struct audit_pu
 
 /* Checks without a second opinion that the decision is in the replayed state, and is published
  * once. The caller of audit_decision compares the two. */
-static enum conclave_code take_replayed(struct audit *audit,
-                                        const struct audit_published *published)
+static enum conclave_code check_replayed(struct audit *audit,
+                                         const struct audit_published *published)
 {
     struct buffer answer;
     struct codec_tree tree = {0};
@@ -142,7 +142,7 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
 {
     ASSERT(audit != NULL && published != NULL && !audit->fault.found);
     if (audit->proof_only) {
-        return take_replayed(audit, published);
+        return check_replayed(audit, published);
     }
     struct audit_poll *poll = audit_polls_find(&audit->polls, published->poll);
     unsigned q = 0;

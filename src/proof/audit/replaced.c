@@ -34,7 +34,7 @@ static struct audit_proposal *find_or_add(struct audit_links *links, const char 
     return code == CONCLAVE_OK ? made : NULL;
 }
 
-enum conclave_code audit_replaced_take(struct audit_links *links, const struct envelope *envelope)
+enum conclave_code audit_replaced_apply(struct audit_links *links, const struct envelope *envelope)
 {
     ASSERT(links != NULL && envelope != NULL);
     const msgpack_object *replaces = value_get(envelope->body, "replaces");

@@ -22,7 +22,7 @@ void audit_replaced_close(struct audit_links *links);
 
 /* Reads the list of an accepted proposal.submit or proposal.revise. Ignores other commands. Errors:
  * BAD_REQUEST if it is no list of ids; NO_MEMORY. */
-enum conclave_code audit_replaced_take(struct audit_links *links, const struct envelope *envelope)
+enum conclave_code audit_replaced_apply(struct audit_links *links, const struct envelope *envelope)
     MUST_USE;
 
 /* Updates the proposals after a question was decided. Errors: NO_MEMORY. */

@@ -90,7 +90,7 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
 
 /* --- Commands --- */
 
-enum conclave_code audit_replayed_take(const struct audit_case *command)
+enum conclave_code audit_replayed_apply(const struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
@@ -98,7 +98,7 @@ enum conclave_code audit_replayed_take(const struct audit_case *command)
         return CONCLAVE_OK;
     }
     if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
-        return audit_take_link(audit, command->bytes, true);
+        return audit_record_link(audit, command->bytes, true);
     }
     audit->summary.ballots += slice_is_text(envelope->kind, "ballot.cast");
     audit->times.was_set = audit->times.was_set || slice_is_text(envelope->kind, "cluster.time");

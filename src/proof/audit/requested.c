@@ -146,7 +146,7 @@ static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpa
         code = audit_polls_begin(&audit->polls, &audit->policies, moment, &tree.root, &error);
     }
     if (code == CONCLAVE_OK) {
-        code = audit_take_asked(audit, &tree.root);
+        code = audit_record_asked(audit, &tree.root);
     }
     if (code == CONCLAVE_OK) {
         code = audit_links_begin(&audit->links, &tree.root);
@@ -159,7 +159,7 @@ static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpa
                                 error.text);
 }
 
-static enum conclave_code take(struct audit *audit, uint64_t index, struct slice id)
+static enum conclave_code record_request(struct audit *audit, uint64_t index, struct slice id)
 {
     struct buffer answer;
     struct codec_tree tree = {0};
@@ -177,14 +177,14 @@ static enum conclave_code take(struct audit *audit, uint64_t index, struct slice
     return code;
 }
 
-enum conclave_code audit_take_requested(struct audit *audit, uint64_t index, uint32_t position)
+enum conclave_code audit_record_requested(struct audit *audit, uint64_t index, uint32_t position)
 {
     struct audit_opened *opened = &audit->replay.opened;
     enum conclave_code code = CONCLAVE_OK;
     while (code == CONCLAVE_OK && opened->taken < opened->count &&
            opened->polls[opened->taken].position <= position) {
         const struct audit_opened_poll *poll = &opened->polls[opened->taken++];
-        code = take(audit, index, slice_of_text(poll->id));
+        code = record_request(audit, index, slice_of_text(poll->id));
     }
     return code;
 }

@@ -55,7 +55,7 @@ static const char *object_to_review(const struct audit_workflow_run *run,
                : NULL;
 }
 
-enum conclave_code audit_reviews_take(struct audit_case *command)
+enum conclave_code audit_reviews_apply(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const msgpack_object *body = command->envelope->body;
@@ -65,7 +65,7 @@ enum conclave_code audit_reviews_take(struct audit_case *command)
     }
     struct audit_authorship *proposal =
         audit_authorship_find(&audit->rights, value_bytes(value_get(body, "id")));
-    ASSERT(proposal != NULL); /* audit_rights_take has found it */
+    ASSERT(proposal != NULL); /* audit_rights_apply has found it */
     if (transfers) {          /* the review of the new author no longer counts */
         return set_review(audit, proposal, proposal->author, VERDICT_NONE);
     }

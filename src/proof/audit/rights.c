@@ -86,9 +86,9 @@ static bool removes_foreign_key(const struct audit_action *action)
            !slice_is_text(value_bytes(id), action->author->id);
 }
 
-enum conclave_code audit_rights_take(struct audit_rights *rights, const struct audit_person *author,
-                                     uint64_t time_ms, const struct envelope *envelope,
-                                     struct codec_error *error)
+enum conclave_code audit_rights_apply(struct audit_rights *rights,
+                                      const struct audit_person *author, uint64_t time_ms,
+                                      const struct envelope *envelope, struct codec_error *error)
 {
     ASSERT(rights != NULL && author != NULL && envelope != NULL && error != NULL);
     const struct audit_action action = {.rights = rights,
@@ -118,19 +118,19 @@ enum conclave_code audit_rights_take(struct audit_rights *rights, const struct a
         return audit_action_wrong(&action, "the author was no chair");
     }
     if (begins(action.kind, "comment.")) {
-        return audit_comment_take(&action);
+        return audit_comment_apply(&action);
     }
     if (begins(action.kind, "task.")) {
-        return audit_task_take(&action);
+        return audit_task_apply(&action);
     }
     if (begins(action.kind, "meeting.")) {
-        return audit_meeting_take(&action);
+        return audit_meeting_apply(&action);
     }
     if (audit_action_is(&action, "delegation.set")) {
-        return audit_delegation_take(&action);
+        return audit_delegation_apply(&action);
     }
     return begins(action.kind, "proposal.") || audit_action_is(&action, "poll.open")
-               ? audit_proposal_take(&action)
+               ? audit_proposal_apply(&action)
                : CONCLAVE_OK;
 }
 
@@ -178,7 +178,7 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
     if (code == CONCLAVE_NOT_CHAIR && !is_chair(author) && sets_late_category(rights, envelope)) {
         return CONCLAVE_OK;
     }
-    noted = audit_rights_take(rights, author, time_ms, envelope, error);
+    noted = audit_rights_apply(rights, author, time_ms, envelope, error);
     if (noted != CONCLAVE_OK) {
         return noted == CONCLAVE_BAD_REQUEST ? CONCLAVE_OK : noted;
     }

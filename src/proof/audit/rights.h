@@ -127,12 +127,13 @@ void audit_rights_close(struct audit_rights *rights);
 /* Checks an accepted command against everything before it, and then records it. Call it before the
  * other records change. Errors: BAD_REQUEST with the reason in `error`; NO_MEMORY; those of the
  * store. */
-enum conclave_code audit_rights_take(struct audit_rights *rights, const struct audit_person *author,
-                                     uint64_t time_ms, const struct envelope *envelope,
-                                     struct codec_error *error) MUST_USE;
+enum conclave_code audit_rights_apply(struct audit_rights *rights,
+                                      const struct audit_person *author, uint64_t time_ms,
+                                      const struct envelope *envelope, struct codec_error *error)
+    MUST_USE;
 
 /* Checks a refused command. If `code` says that the author was not allowed to send it, this must be
- * true. Fails as audit_rights_take does. After an error, the caller may only close `rights`. */
+ * true. Fails as audit_rights_apply does. After an error, the caller may only close `rights`. */
 enum conclave_code audit_rights_refuse(struct audit_rights *rights,
                                        const struct audit_person *author, uint64_t time_ms,
                                        const struct envelope *envelope, enum conclave_code code,
@@ -169,11 +170,11 @@ bool audit_action_by_chair(const struct audit_action *action);
 bool audit_contributes(const struct audit_person *person);
 
 /* Records that an accepted proposal.submit is an application, because of its track. Fails as
- * audit_rights_take does if the author was not an applicant, or had another open application. */
-enum conclave_code audit_rights_apply(struct audit_rights *rights,
-                                      const struct audit_person *author,
-                                      const struct envelope *envelope, struct codec_error *error)
-    MUST_USE;
+ * audit_rights_apply does if the author was not an applicant, or had another open application. */
+enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
+                                                 const struct audit_person *author,
+                                                 const struct envelope *envelope,
+                                                 struct codec_error *error) MUST_USE;
 
 /* Returns the hash of a poll's questions, which ballots have in `by.question`. `body` is the body
  * of an accepted poll.open, and `cluster` the id of the cluster. Errors: BAD_REQUEST, NO_MEMORY. */
@@ -185,12 +186,12 @@ struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, stru
 struct audit_subject audit_subject_find(const struct audit_rights *rights, struct slice reference);
 
 /* Checks a delegation.set (docs/reference/SEMANTICS.md, "Delegation"). */
-enum conclave_code audit_delegation_take(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_delegation_apply(const struct audit_action *action) MUST_USE;
 
 /* Check and record a command about proposals, comments, tasks or meetings. */
-enum conclave_code audit_proposal_take(const struct audit_action *action) MUST_USE;
-enum conclave_code audit_comment_take(const struct audit_action *action) MUST_USE;
-enum conclave_code audit_task_take(const struct audit_action *action) MUST_USE;
-enum conclave_code audit_meeting_take(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_proposal_apply(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_comment_apply(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_task_apply(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_meeting_apply(const struct audit_action *action) MUST_USE;
 
 #endif

@@ -143,7 +143,7 @@ static enum conclave_code change(const struct audit_action *action, struct audit
                                                               : CONCLAVE_OK;
 }
 
-enum conclave_code audit_comment_take(const struct audit_action *action)
+enum conclave_code audit_comment_apply(const struct audit_action *action)
 {
     if (audit_action_is(action, "comment.add")) {
         return add(action);

@@ -16,7 +16,7 @@ static enum conclave_code check_may_vote(const struct audit_action *action, stru
                : code;
 }
 
-enum conclave_code audit_delegation_take(const struct audit_action *action)
+enum conclave_code audit_delegation_apply(const struct audit_action *action)
 {
     const msgpack_object *poll = value_get(action->body, "poll");
     struct slice to = value_bytes(value_get(action->body, "to"));

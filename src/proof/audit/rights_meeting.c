@@ -48,7 +48,7 @@ static enum conclave_code check_agenda(const struct audit_action *action)
     return CONCLAVE_OK;
 }
 
-static bool take_offset(const msgpack_object *seconds, int32_t *offset_ms)
+static bool parse_offset(const msgpack_object *seconds, int32_t *offset_ms)
 {
     bool valid = seconds != NULL && (seconds->type == MSGPACK_OBJECT_NEGATIVE_INTEGER
                                          ? seconds->via.i64 > -AUDIT_DAY_MS / 1000
@@ -57,7 +57,7 @@ static bool take_offset(const msgpack_object *seconds, int32_t *offset_ms)
     return valid;
 }
 
-static bool take_zone(const msgpack_object *map, struct audit_zone *zone)
+static bool parse_zone(const msgpack_object *map, struct audit_zone *zone)
 {
     struct slice name = value_bytes(value_get(map, "name"));
     const msgpack_object *changes = value_get(map, "changes");
@@ -67,11 +67,11 @@ static bool take_zone(const msgpack_object *map, struct audit_zone *zone)
         return false;
     }
     memcpy(zone->name, name.data, name.size);
-    bool valid = take_offset(value_get(map, "offset"), &zone->offsets_ms[0]);
+    bool valid = parse_offset(value_get(map, "offset"), &zone->offsets_ms[0]);
     for (uint32_t i = 0; valid && i < zone->change_count; i++) {
         const msgpack_object *change = value_item(changes, i);
         zone->changes_ms[i] = time_of(value_u64(value_item(change, 0), 0));
-        valid = take_offset(value_item(change, 1), &zone->offsets_ms[i + 1]) &&
+        valid = parse_offset(value_item(change, 1), &zone->offsets_ms[i + 1]) &&
                 zone->changes_ms[i] - (i == 0 ? 0 : zone->changes_ms[i - 1]) >= 2 * AUDIT_DAY_MS;
     }
     return valid;
@@ -130,7 +130,8 @@ static enum conclave_code carry_exceptions(const struct audit_action *action,
 }
 
 /* Changes the times of the meeting as the command says. */
-static enum conclave_code take_times(const struct audit_action *action, struct audit_series *series)
+static enum conclave_code apply_times(const struct audit_action *action,
+                                      struct audit_series *series)
 {
     const struct audit_series was = *series;
     const msgpack_object *repeat = value_get(action->body, "repeat");
@@ -143,7 +144,7 @@ static enum conclave_code take_times(const struct audit_action *action, struct a
                                                        : AUDIT_MEETING_ONCE;
     }
     series->for_ms = value_u64(value_get(action->body, "for_ms"), series->for_ms);
-    if (zone != NULL && !take_zone(zone, &series->zone)) {
+    if (zone != NULL && !parse_zone(zone, &series->zone)) {
         return audit_action_wrong(action, "its time zone was not valid");
     }
     if (value_get(action->body, "local") != NULL && (at_ms == 0 || series->zone.name[0] == '\0')) {
@@ -184,7 +185,7 @@ static enum conclave_code call(const struct audit_action *action)
         return audit_action_wrong(action, "the meeting has no valid id");
     }
     memcpy(draft.id, id.data, id.size);
-    enum conclave_code code = take_times(action, &draft.series);
+    enum conclave_code code = apply_times(action, &draft.series);
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
@@ -267,7 +268,7 @@ static enum conclave_code set_occurrence(const struct audit_action *action,
 
 /* --- Commands --- */
 
-enum conclave_code audit_meeting_take(const struct audit_action *action)
+enum conclave_code audit_meeting_apply(const struct audit_action *action)
 {
     if (action->rights->links->rules < RULES_ZONES &&
         (audit_action_is(action, "meeting.set-occurrence") ||
@@ -295,7 +296,7 @@ enum conclave_code audit_meeting_take(const struct audit_action *action)
     struct audit_meeting changed = *meeting;
     enum conclave_code code = audit_action_is(action, "meeting.set-occurrence")
                                   ? set_occurrence(action, &changed.series)
-                                  : take_times(action, &changed.series);
+                                  : apply_times(action, &changed.series);
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }

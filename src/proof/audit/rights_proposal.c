@@ -114,9 +114,10 @@ static enum conclave_code submit(const struct audit_action *action)
     return note_text(action, proposal);
 }
 
-enum conclave_code audit_rights_apply(struct audit_rights *rights,
-                                      const struct audit_person *author,
-                                      const struct envelope *envelope, struct codec_error *error)
+enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
+                                                 const struct audit_person *author,
+                                                 const struct envelope *envelope,
+                                                 struct codec_error *error)
 {
     const struct audit_action action = {.rights = rights,
                                         .author = author,
@@ -125,7 +126,7 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
                                         .error = error};
     struct audit_authorship *proposal =
         audit_authorship_find(rights, value_bytes(value_get(envelope->body, "id")));
-    ASSERT(proposal != NULL && !proposal->admits); /* audit_rights_take has added it */
+    ASSERT(proposal != NULL && !proposal->admits); /* audit_rights_apply has added it */
     if (!author->applies) {
         return audit_action_wrong(&action, "its track is for applicants");
     }
@@ -221,7 +222,7 @@ static enum conclave_code transfer(const struct audit_action *action,
     return CONCLAVE_OK;
 }
 
-enum conclave_code audit_proposal_take(const struct audit_action *action)
+enum conclave_code audit_proposal_apply(const struct audit_action *action)
 {
     if (audit_action_is(action, "poll.open")) {
         return open_poll(action);

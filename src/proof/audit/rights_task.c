@@ -130,7 +130,7 @@ static enum conclave_code update(const struct audit_action *action, struct audit
     return CONCLAVE_OK;
 }
 
-enum conclave_code audit_task_take(const struct audit_action *action)
+enum conclave_code audit_task_apply(const struct audit_action *action)
 {
     if (audit_action_is(action, "task.add")) {
         return add(action);

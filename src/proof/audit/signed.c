@@ -97,7 +97,7 @@ static enum conclave_code prove_note(struct audit *audit)
     return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK;
 }
 
-enum conclave_code audit_take_link(struct audit *audit, struct slice bytes, bool by_chair)
+enum conclave_code audit_record_link(struct audit *audit, struct slice bytes, bool by_chair)
 {
     struct signers_link link;
     struct codec_error error;
@@ -121,7 +121,7 @@ enum conclave_code audit_take_link(struct audit *audit, struct slice bytes, bool
 
 /* Verifies the checkpoint that came with the log, once the signers' keys are known: from genesis,
  * or from the command that restored the log for the current cluster. */
-static enum conclave_code take_note(struct audit *audit, uint64_t index)
+static enum conclave_code verify_note(struct audit *audit, uint64_t index)
 {
     char origin[CHECKPOINT_ORIGIN_BYTES];
     struct checkpoint_verdict verdict;
@@ -166,22 +166,22 @@ static enum conclave_code take_note(struct audit *audit, uint64_t index)
 
 /* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint
  * to verify. */
-enum conclave_code audit_take_nodes(struct audit *audit, uint64_t index, struct slice genesis)
+enum conclave_code audit_record_nodes(struct audit *audit, uint64_t index, struct slice genesis)
 {
     enum conclave_code code = audit_signers_begin(&audit->signers, genesis, NULL, &audit->no_nodes);
     audit->founders = audit->signers;
     if (code != CONCLAVE_NO_MEMORY) {
-        code = take_note(audit, index);
+        code = verify_note(audit, index);
     }
     return code == CONCLAVE_OK ? prove_note(audit) : code;
 }
 
-enum conclave_code audit_take_restored(struct audit *audit, uint64_t index, struct slice command)
+enum conclave_code audit_record_restored(struct audit *audit, uint64_t index, struct slice command)
 {
     enum conclave_code code = audit_signers_begin(&audit->signers, command, NULL, &audit->no_nodes);
     audit->founders = audit->signers;
     if (code != CONCLAVE_NO_MEMORY) {
-        code = audit->note_waits ? take_note(audit, index) : CONCLAVE_OK;
+        code = audit->note_waits ? verify_note(audit, index) : CONCLAVE_OK;
     }
     return code == CONCLAVE_OK ? prove_note(audit) : code;
 }

@@ -43,7 +43,7 @@ static void count_epoch(struct audit_times *times, const uint8_t hash[AUTH_SHA25
     memcpy(epoch + 2, &number, sizeof number);
 }
 
-void audit_times_take(struct audit_times *times, const struct envelope *envelope, uint64_t rules)
+void audit_times_apply(struct audit_times *times, const struct envelope *envelope, uint64_t rules)
 {
     ASSERT(times != NULL && envelope != NULL);
     if (!slice_is_text(envelope->kind, "cluster.time")) {

@@ -24,7 +24,7 @@ void audit_times_enter(struct audit_times *times, uint64_t stamp_ms);
 
 /* Handles a command that state machine version `rules` accepted. A cluster.time sets log time back.
  */
-void audit_times_take(struct audit_times *times, const struct envelope *envelope, uint64_t rules);
+void audit_times_apply(struct audit_times *times, const struct envelope *envelope, uint64_t rules);
 
 /* Returns the reason why a command could not have been accepted at this time, or NULL. */
 const char *audit_times_object(const struct audit_times *times, const struct envelope *envelope);

@@ -130,7 +130,7 @@ static enum conclave_code add_version(struct paged *heap, struct audit_track *tr
     return CONCLAVE_OK;
 }
 
-enum conclave_code audit_tracks_take(struct audit_tracks *tracks, const struct envelope *envelope)
+enum conclave_code audit_tracks_apply(struct audit_tracks *tracks, const struct envelope *envelope)
 {
     ASSERT(tracks != NULL && envelope != NULL);
     if (!slice_is_text(envelope->kind, "track.put")) {

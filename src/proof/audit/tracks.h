@@ -21,7 +21,7 @@ void audit_tracks_close(struct audit_tracks *tracks);
 
 /* Adds the next version of a track from an accepted track.put. Ignores other commands. Errors:
  * BAD_REQUEST, NO_MEMORY. */
-enum conclave_code audit_tracks_take(struct audit_tracks *tracks, const struct envelope *envelope)
+enum conclave_code audit_tracks_apply(struct audit_tracks *tracks, const struct envelope *envelope)
     MUST_USE;
 
 enum audit_step_kind {

@@ -104,8 +104,8 @@ static enum conclave_code find_track(const struct audit *audit, struct slice id,
     return code;
 }
 
-enum conclave_code audit_take_submit(struct audit *audit, const struct audit_person *author,
-                                     const struct envelope *envelope, struct codec_error *error)
+enum conclave_code audit_record_submit(struct audit *audit, const struct audit_person *author,
+                                       const struct envelope *envelope, struct codec_error *error)
 {
     struct audit_track_steps track;
     if (audit->links.rules < RULES_TRACKS ||
@@ -116,7 +116,7 @@ enum conclave_code audit_take_submit(struct audit *audit, const struct audit_per
     enum conclave_code code =
         find_track(audit, value_bytes(value_get(envelope->body, "id")), &track);
     return code == CONCLAVE_OK && track.admits
-               ? audit_rights_apply(&audit->rights, author, envelope, error)
+               ? audit_rights_mark_application(&audit->rights, author, envelope, error)
                : code;
 }
 

@@ -89,7 +89,7 @@ struct edges {
 };
 
 /* Parses the last line of the first `*size` bytes, and takes it from `size`. */
-static json_t *take_last_line(const char *text, size_t *size)
+static json_t *consume_last_line(const char *text, size_t *size)
 {
     const char *newline = *size < 2 ? NULL : memrchr(text, '\n', *size - 1);
     if (newline == NULL) {
@@ -124,8 +124,8 @@ static bool read_edges(const char *path, struct edges *edges)
     int why = errno;
     (void)close(fd);
     size_t size = got < 0 ? 0 : (size_t)got;
-    edges->checksum = take_last_line(text, &size);
-    edges->end = take_last_line(text, &size);
+    edges->checksum = consume_last_line(text, &size);
+    edges->end = consume_last_line(text, &size);
     errno = why;
     return got >= 0;
 }

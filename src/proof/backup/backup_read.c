@@ -140,7 +140,7 @@ static enum conclave_code read_entry(struct reading *reading, const json_t *line
     return reading->on_entry(reading->context, &entry, reading->error);
 }
 
-static enum conclave_code take_usual_entry(const struct reading *reading)
+static enum conclave_code read_usual_entry(const struct reading *reading)
 {
     const struct entry_line *line = &reading->usual;
     const struct backup_entry entry = {.index = line->index,
@@ -158,7 +158,7 @@ static enum conclave_code read_line(struct reading *reading, struct slice text)
     char limit[BOUNDS_PROBLEM_BYTES];
     json_error_t problem;
     if (entry_line_recognise(&reading->usual, text)) {
-        return take_usual_entry(reading);
+        return read_usual_entry(reading);
     }
     if (!backup_line_check(text, limit)) {
         return bad_line(reading, limit);

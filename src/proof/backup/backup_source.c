@@ -148,7 +148,7 @@ static void make_head(struct joining *joining)
     joining->stage++;
 }
 
-static void take_checkpoint(struct joining *joining)
+static void join_checkpoint(struct joining *joining)
 {
     if (open_part(joining, 0) && read_line(joining) && read_line(joining)) {
         if (LINE_IS(joining, "checkpoint")) {
@@ -185,7 +185,7 @@ static void end_entries(struct joining *joining)
     }
 }
 
-static void take_entry(struct joining *joining)
+static void join_entry(struct joining *joining)
 {
     if (!(joining->part == NULL ? begin_entries(joining) : read_on(joining))) {
         return;
@@ -197,7 +197,7 @@ static void take_entry(struct joining *joining)
     }
 }
 
-static void take_decision(struct joining *joining)
+static void join_decision(struct joining *joining)
 {
     bool is_open = joining->part != NULL ||
                    open_part(joining, joining->entries_end[joining->number]);
@@ -240,8 +240,8 @@ static void make_checksum(struct joining *joining)
 static ssize_t on_read(void *context, char *bytes, size_t capacity)
 {
     static void (*const stages[])(struct joining *) = {
-        [STAGE_HEAD] = make_head,     [STAGE_CHECKPOINT] = take_checkpoint,
-        [STAGE_ENTRIES] = take_entry, [STAGE_DECISIONS] = take_decision,
+        [STAGE_HEAD] = make_head,     [STAGE_CHECKPOINT] = join_checkpoint,
+        [STAGE_ENTRIES] = join_entry, [STAGE_DECISIONS] = join_decision,
         [STAGE_END] = make_end,       [STAGE_CHECKSUM] = make_checksum};
     struct joining *joining = context;
     while (joining->pending.size == 0 && joining->stage < STAGE_OVER) {
@@ -310,7 +310,7 @@ bool backup_line_check(struct slice line, char problem[BOUNDS_PROBLEM_BYTES])
                                                 .values = BACKUP_LINE_VALUES_MAX};
     struct bounds bounds;
     bounds_init(&bounds, &limits);
-    if (bounds_take_json(&bounds, line)) {
+    if (bounds_scan_json(&bounds, line)) {
         return true;
     }
     (void)bounds_problem(&bounds, problem);

@@ -146,7 +146,7 @@ static void check_csv_or_json(struct outline *outline, bool is_csv)
     for (; bounds.fault == BOUNDS_KEPT && fill(outline); outline->at = outline->size) {
         if (is_csv) {
             count_csv(&table, unread(outline), &bounds);
-        } else if (!bounds_take_json(&bounds, unread(outline))) {
+        } else if (!bounds_scan_json(&bounds, unread(outline))) {
             break;
         }
     }

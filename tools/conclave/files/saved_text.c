@@ -193,7 +193,7 @@ json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limi
     }
     struct bounds bounds;
     bounds_init(&bounds, limits);
-    if (!bounds_take_json(&bounds, buffer_slice(contents))) {
+    if (!bounds_scan_json(&bounds, buffer_slice(contents))) {
         char text[BOUNDS_PROBLEM_BYTES];
         set_problem(problem, (int)bounds.line, 0, "%s", bounds_problem(&bounds, text));
         return NULL;

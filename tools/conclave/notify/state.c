@@ -93,7 +93,7 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
     enum conclave_code code = kept_file_read(path, &text);
     struct bounds bounds;
     bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, FILE_VALUES_MAX});
-    if (code == CONCLAVE_OK && !bounds_take_json(&bounds, buffer_slice(&text))) {
+    if (code == CONCLAVE_OK && !bounds_scan_json(&bounds, buffer_slice(&text))) {
         char problem[BOUNDS_PROBLEM_BYTES];
         status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged: %s", path,
                            bounds_problem(&bounds, problem));

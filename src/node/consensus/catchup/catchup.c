@@ -390,7 +390,7 @@ uint64_t catchup_deadline_ms(const struct replica *replica)
 
 /* Gives a chunk to the core as an append of its leader. Returns false if the core did not accept
  * it. */
-static bool take_in(struct replica *replica, struct message *message)
+static bool append_chunk(struct replica *replica, struct message *message)
 {
     const struct message_catchup_chunk *chunk = &message->catchup_chunk;
     struct raft *raft = &replica->raft;
@@ -450,7 +450,7 @@ void catchup_answered(struct replica *replica, uint64_t node_id, struct message 
         catchup->ask_ms = replica->now_ms + RETRY_MS;
         return;
     }
-    if (!take_in(replica, message)) {
+    if (!append_chunk(replica, message)) {
         if (!phase_allows(replica, PHASE_STEPS)) {
             return;
         }

@@ -156,7 +156,7 @@ void catchup_read_done(struct replica *replica)
                       FIELD_U64("index", reading->chunk.first_index),
                       FIELD_TEXT("code", conclave_code_name(reading->code)));
         if (reading->code == CONCLAVE_CORRUPT) {
-            (void)repair_take(replica, reading->chunk.first_index + reading->chunk.entry_count);
+            (void)repair_request(replica, reading->chunk.first_index + reading->chunk.entry_count);
         }
         return;
     }

@@ -19,7 +19,7 @@ static enum conclave_code look(struct replica *replica, uint64_t index)
     return log_read(replica->config.log, index, index, ignore, NULL);
 }
 
-bool repair_take(struct replica *replica, uint64_t index)
+bool repair_request(struct replica *replica, uint64_t index)
 {
     uint64_t term;
     enum log_entry_type type;
@@ -160,7 +160,7 @@ enum conclave_code replica_repair(struct replica *replica, uint64_t index)
     if (code != CONCLAVE_CORRUPT) {
         return code;
     }
-    (void)repair_take(replica, index);
+    (void)repair_request(replica, index);
     if (replica->repair.index == 0) {
         return CONCLAVE_CORRUPT;
     }

@@ -27,7 +27,7 @@ struct repair {
 
 /* Begins the repair of an entry whose read returned CORRUPT. Returns false if it cannot be
  * repaired. */
-bool repair_take(struct replica *replica, uint64_t index);
+bool repair_request(struct replica *replica, uint64_t index);
 
 /* Sends the next request, if it is time. */
 void repair_run(struct replica *replica);

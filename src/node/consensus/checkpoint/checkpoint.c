@@ -540,7 +540,7 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
 }
 
 /* Takes over the offered final checkpoint once the tree has reached its size. */
-static void take_offered(struct replica *replica)
+static void adopt_offered(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     const struct checkpoint_claim claim = checkpoints->offered;
@@ -598,7 +598,7 @@ void checkpoint_run(struct replica *replica)
     }
     check_kept(replica);
     if (phase_allows(replica, PHASE_STEPS)) {
-        take_offered(replica);
+        adopt_offered(replica);
     }
     note_growth(replica);
     checkpoint_pace_run(replica);

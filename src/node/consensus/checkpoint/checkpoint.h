@@ -140,7 +140,7 @@ void checkpoint_nodes_of(struct checkpoint_nodes *nodes,
                          const struct signer_set *set);
 
 /* Replaces the signers. */
-void checkpoint_take_signers(struct replica *replica, const struct signer_set *set);
+void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *set);
 
 /* Does the work that is possible after entries were applied. */
 void checkpoint_run(struct replica *replica);

@@ -272,7 +272,7 @@ enum conclave_code checkpoint_load_kept(struct replica *replica, struct slice by
 
 /* --- Opening --- */
 
-static enum conclave_code take_genesis(struct replica *replica, struct slice command)
+static enum conclave_code parse_genesis(struct replica *replica, struct slice command)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct genesis genesis;
@@ -306,12 +306,12 @@ struct founding {
     uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES]; /* id of the cluster that it founds */
 };
 
-static enum conclave_code take_founding(struct founding *founding, struct slice command)
+static enum conclave_code parse_founding(struct founding *founding, struct slice command)
 {
     struct genesis genesis;
     struct codec_error error;
     if (founding->replica != NULL) {
-        return take_genesis(founding->replica, command);
+        return parse_genesis(founding->replica, command);
     }
     enum conclave_code rv = genesis_decode(&genesis, command, &error);
     if (rv != CONCLAVE_OK) {
@@ -333,7 +333,7 @@ static enum conclave_code read_founding(void *context, uint64_t index,
     }
     rv = CONCLAVE_CORRUPT;
     if (batch.command_count == 1 && codec_get_bytes(&batch.commands[0], &command) == CONCLAVE_OK) {
-        rv = take_founding(context, command);
+        rv = parse_founding(context, command);
     }
     batch_close(&batch);
     return rv;

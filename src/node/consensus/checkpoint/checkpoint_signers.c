@@ -40,7 +40,7 @@ void checkpoint_nodes_of(struct checkpoint_nodes *nodes,
     }
 }
 
-void checkpoint_take_signers(struct replica *replica, const struct signer_set *set)
+void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *set)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     const struct replica_signer *signer = replica->config.signer;

@@ -200,7 +200,7 @@ void signing_receive_key(struct replica *replica, uint64_t node_id,
 
 /* --- The set in force --- */
 
-static void take_set(struct replica *replica, const struct view *view)
+static void adopt_set(struct replica *replica, const struct view *view)
 {
     struct signing *signing = &replica->signing;
     const struct replica_signer *signer = replica->config.signer;
@@ -214,7 +214,7 @@ static void take_set(struct replica *replica, const struct view *view)
     signing->refused = refused;
     if (view->in_force.number != signing->number) {
         signing->number = view->in_force.number;
-        checkpoint_take_signers(replica, &view->in_force);
+        checkpoint_adopt_signers(replica, &view->in_force);
         LOG_INFO("a new set of nodes signs checkpoints", FIELD_U64("set", signing->number),
                  FIELD_U64("nodes", view->in_force.count),
                  FIELD_TEXT("this_node", own != NULL ? "signs" : "does not sign"));
@@ -380,8 +380,8 @@ static void answer(struct replica *replica, uint64_t node_id, const struct signe
     buffer_close(&packed);
 }
 
-static void take_endorsement(struct replica *replica, uint64_t node_id,
-                             const struct signer_set *set, struct slice signature)
+static void receive_endorsement(struct replica *replica, uint64_t node_id,
+                                const struct signer_set *set, struct slice signature)
 {
     struct signing *signing = &replica->signing;
     struct view view;
@@ -424,7 +424,7 @@ void signing_received(struct replica *replica, uint64_t node_id,
     } else if (signers->signature.size == 0) {
         answer(replica, node_id, &set);
     } else {
-        take_endorsement(replica, node_id, &set, signers->signature);
+        receive_endorsement(replica, node_id, &set, signers->signature);
     }
 }
 
@@ -458,7 +458,7 @@ void signing_run(struct replica *replica)
         replica_fail(replica, code, "cannot read the signers from the state");
         return;
     }
-    take_set(replica, &view);
+    adopt_set(replica, &view);
     uint64_t self = replica->config.node_id;
     bool comes = signers_find(&view.wanted, self) != NULL &&
                  signers_find(&view.in_force, self) == NULL;

@@ -50,7 +50,7 @@ static enum conclave_code scan(struct replica *replica, struct scanning *scannin
 }
 
 /* Acts on a new warrant. */
-static void take(struct replica *replica, uint64_t entry, struct part part)
+static void handle_warrant(struct replica *replica, uint64_t entry, struct part part)
 {
     if (entry == replica->halt.at.place.entry) {
         halt_resume(replica);
@@ -84,7 +84,7 @@ enum conclave_code lookahead_run(struct replica *replica, uint64_t last_index)
     halt->scanned_index = scanning.index;
     /* A rebuild empties the list, and begins the scan again. */
     for (size_t i = known; i < halt->warrants.count && phase_allows(replica, PHASE_STEPS); i++) {
-        take(replica, halt->warrants.items[i].entry, halt->warrants.items[i].part);
+        handle_warrant(replica, halt->warrants.items[i].entry, halt->warrants.items[i].part);
     }
     return halt->scanned_index == scanning.index ? rv : CONCLAVE_OK;
 }

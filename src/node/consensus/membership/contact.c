@@ -18,7 +18,7 @@ static size_t find(const struct replica *replica, uint64_t node_id)
 
 /* Returns the contact of a node. If all places are taken, a new node replaces the one that has been
  * silent for longest. */
-static struct contact *find_or_take(struct replica *replica, uint64_t node_id)
+static struct contact *find_or_add(struct replica *replica, uint64_t node_id)
 {
     size_t place = find(replica, node_id);
     if (place < LIMIT_NODES) {
@@ -37,7 +37,7 @@ static struct contact *find_or_take(struct replica *replica, uint64_t node_id)
 
 void contact_record(struct replica *replica, uint64_t node_id)
 {
-    struct contact *contact = find_or_take(replica, node_id);
+    struct contact *contact = find_or_add(replica, node_id);
     if (contact->lost_log_ms == 0 || replica->now_ms - contact->lost_log_ms >= LATE_MS) {
         contact->last_ms = replica->now_ms;
     }
@@ -45,7 +45,7 @@ void contact_record(struct replica *replica, uint64_t node_id)
 
 void contact_lost_log(struct replica *replica, uint64_t node_id)
 {
-    struct contact *contact = find_or_take(replica, node_id);
+    struct contact *contact = find_or_add(replica, node_id);
     contact->last_ms = 0;
     contact->lost_log_ms = replica->now_ms;
 }

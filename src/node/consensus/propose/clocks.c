@@ -36,7 +36,7 @@ static unsigned find(const struct clocks *clocks, uint64_t node_id)
     return place;
 }
 
-static struct clock_known *find_or_take(struct clocks *clocks, uint64_t node_id)
+static struct clock_known *find_or_add(struct clocks *clocks, uint64_t node_id)
 {
     unsigned place = find(clocks, node_id);
     if (place < LIMIT_NODES) {
@@ -54,7 +54,7 @@ static struct clock_known *find_or_take(struct clocks *clocks, uint64_t node_id)
 void clocks_expect(struct clocks *clocks, uint64_t node_id)
 {
     ASSERT(clocks != NULL && node_id != 0);
-    find_or_take(clocks, node_id)->due_ms = 0;
+    find_or_add(clocks, node_id)->due_ms = 0;
     clocks->due_ms = 0;
 }
 
@@ -323,7 +323,7 @@ static void ask_others(struct replica *replica)
         if (!answers(replica, node_id)) {
             continue;
         }
-        struct clock_known *known = find_or_take(clocks, node_id);
+        struct clock_known *known = find_or_add(clocks, node_id);
         if (replica->now_ms >= known->due_ms) {
             const struct message_clock ask = {.ask = clock_monotonic_us(replica->config.clock)};
             known->due_ms = replica->now_ms + (known->answered_ms == 0 || known->stale

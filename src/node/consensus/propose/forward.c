@@ -91,7 +91,7 @@ static struct forward_window *window_of(struct replica *replica, uint64_t node_i
 }
 
 /* Records an attempt. Returns false if it has arrived before. */
-static bool window_take(struct forward_window *window, uint64_t incarnation, uint64_t attempt)
+static bool window_record(struct forward_window *window, uint64_t incarnation, uint64_t attempt)
 {
     if (window->incarnation != incarnation) {
         *window = (struct forward_window){.node_id = window->node_id, .incarnation = incarnation};
@@ -153,7 +153,7 @@ void forward_receive(struct replica *replica, uint64_t node_id,
         replica->messages_dropped++; /* the sender finds out who leads, and sends it again */
         return;
     }
-    if (!window_take(window_of(replica, node_id), forward->incarnation, forward->attempt) &&
+    if (!window_record(window_of(replica, node_id), forward->incarnation, forward->attempt) &&
         !MUTANT(41)) {
         replica->messages_dropped++;
         return;

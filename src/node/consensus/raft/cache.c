@@ -100,7 +100,7 @@ struct cache_entry *cache_get(const struct cache *cache, uint64_t index)
     return *place_of(cache, (size_t)(index - cache->first_index));
 }
 
-struct cache_entry *cache_entry_take(struct cache_entry *entry)
+struct cache_entry *cache_entry_retain(struct cache_entry *entry)
 {
     ASSERT(entry->references > 0 && entry->references < UINT32_MAX);
     entry->references++;

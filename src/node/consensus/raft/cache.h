@@ -50,7 +50,7 @@ static inline uint64_t cache_next_index(const struct cache *cache)
 }
 
 /* Take and release a reference to an entry. */
-struct cache_entry *cache_entry_take(struct cache_entry *entry);
+struct cache_entry *cache_entry_retain(struct cache_entry *entry);
 void cache_entry_release(struct cache_entry *entry);
 
 static inline struct log_entry cache_entry_view(const struct cache_entry *entry)

@@ -169,7 +169,7 @@ void configuration_hide_self(struct raft *raft, struct configuration_loan *loan)
          (struct raft_server){.id = UINT64_MAX, .address = raft->address, .role = RAFT_SPARE});
 }
 
-void configuration_take_back(struct raft *raft, const struct configuration_loan *loan)
+void configuration_end_loan(struct raft *raft, const struct configuration_loan *loan)
 {
     ASSERT(raft->configuration.servers == loan->servers);
     raft->configuration = loan->own;

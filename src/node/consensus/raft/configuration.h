@@ -48,7 +48,7 @@ enum conclave_code configuration_is_sole_voter(struct slice bytes, uint64_t node
  * step must not change the configuration: it must be neither an append nor the submission of a
  * configuration. */
 struct configuration_loan {
-    /* the real configuration, which configuration_take_back restores */
+    /* the real configuration, which configuration_end_loan restores */
     struct raft_configuration own;
     struct raft_server servers[LIMIT_NODES + 1];
 };
@@ -62,6 +62,6 @@ void configuration_lend_vote(struct raft *raft, struct configuration_loan *loan)
  * checks whether it still reaches a majority (sections 4.2.2 and 6.2). */
 void configuration_hide_self(struct raft *raft, struct configuration_loan *loan);
 
-void configuration_take_back(struct raft *raft, const struct configuration_loan *loan);
+void configuration_end_loan(struct raft *raft, const struct configuration_loan *loan);
 
 #endif

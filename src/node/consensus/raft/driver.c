@@ -51,7 +51,7 @@ void driver_save_vote(struct replica *replica)
 
 /* Adds new entries to the cache, in place of any previous ones from the same index on. The caller
  * frees the batch. */
-static void take_entries(struct replica *replica, const struct raft_update *update)
+static void cache_new_entries(struct replica *replica, const struct raft_update *update)
 {
     uint64_t first_index = update->entries.index;
     const struct raft_entry *entries = update->entries.batch;
@@ -178,7 +178,7 @@ static int step_core(struct replica *replica, struct raft_event *event, struct r
         return raft_step(raft, event, update);
     }
     int rv = raft_step(raft, event, update);
-    configuration_take_back(raft, &loan);
+    configuration_end_loan(raft, &loan);
     return rv;
 }
 
@@ -204,7 +204,7 @@ int driver_step(struct replica *replica, struct raft_event *event)
     }
     if ((update.flags & RAFT_UPDATE_ENTRIES) != 0) {
         if (phase_allows(replica, PHASE_STEPS)) {
-            take_entries(replica, &update);
+            cache_new_entries(replica, &update);
         }
         raft_free(update.entries.batch[0].batch);
     }

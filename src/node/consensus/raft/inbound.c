@@ -227,7 +227,7 @@ static void receive_vote(struct replica *replica, uint64_t node_id, struct raft_
     struct configuration_loan loan;
     configuration_lend_vote(raft, &loan);
     step_message(replica, node_id, message);
-    configuration_take_back(raft, &loan);
+    configuration_end_loan(raft, &loan);
 }
 
 /* Returns true if a message concerns elections and this node must not take part in them. A node

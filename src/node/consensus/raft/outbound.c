@@ -53,7 +53,7 @@ static bool pack_entries(struct packing *packing, uint64_t last_index)
         uint64_t log_last = last_index < cached_index ? last_index : cached_index - 1;
         enum conclave_code rv =
             log_read(replica->config.log, packing->next_index, log_last, pack_from_log, packing);
-        if (rv == CONCLAVE_CORRUPT && repair_take(replica, packing->next_index)) {
+        if (rv == CONCLAVE_CORRUPT && repair_request(replica, packing->next_index)) {
             return false; /* the Raft core sends the message again */
         }
         if (rv == CONCLAVE_ARCHIVED) {

@@ -98,7 +98,7 @@ void writer_start(struct replica *replica)
         return;
     }
     for (size_t i = 0; i < count; i++) {
-        writer->held[i] = cache_entry_take(cache_get(&replica->cache, first + i));
+        writer->held[i] = cache_entry_retain(cache_get(&replica->cache, first + i));
         writer->views[i] = cache_entry_view(writer->held[i]);
     }
     writer->write = (struct replica_write){

@@ -45,7 +45,7 @@ static enum conclave_code find_entry(struct command_reader *reader, uint64_t ind
     struct replica *replica = reader->replica;
     struct cache_entry *cached = cache_get(&replica->cache, index);
     if (cached != NULL) {
-        reader->cached = cache_entry_take(cached);
+        reader->cached = cache_entry_retain(cached);
         *bytes = cache_entry_view(cached).data;
         return cached->type == LOG_ENTRY_COMMAND ? CONCLAVE_OK : CONCLAVE_NOT_FOUND;
     }

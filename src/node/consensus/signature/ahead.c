@@ -138,7 +138,7 @@ static void start_entries(struct replica *replica, uint64_t last_index)
 static void collect(struct signature_ahead *ahead)
 {
     struct signature_job *job;
-    while ((job = job_list_take(&ahead->jobs)) != NULL) {
+    while ((job = job_list_pop(&ahead->jobs)) != NULL) {
         memory_free(job);
     }
 }

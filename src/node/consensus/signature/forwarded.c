@@ -102,7 +102,7 @@ void forwarded_run(struct replica *replica)
 {
     struct signature_forwarded *forwarded = &replica->signatures.forwarded;
     struct signature_job *job;
-    while (phase_allows(replica, PHASE_STEPS) && (job = job_list_take(&forwarded->jobs)) != NULL) {
+    while (phase_allows(replica, PHASE_STEPS) && (job = job_list_pop(&forwarded->jobs)) != NULL) {
         if (job->state == JOB_FAILED) {
             job_list_add(&forwarded->doubtful, job);
             continue;
@@ -114,7 +114,7 @@ void forwarded_run(struct replica *replica)
     }
     /* Only one, because it is checked on the event loop. forwarded_applied schedules the next. */
     if (phase_allows(replica, PHASE_STEPS) && doubtful_is_due(replica)) {
-        job = job_list_take(&forwarded->doubtful);
+        job = job_list_pop(&forwarded->doubtful);
         if (is_current(replica, job)) {
             judge(replica, job);
         }

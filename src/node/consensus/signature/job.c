@@ -6,7 +6,7 @@
 #include "node/consensus/core.h"
 
 /* Ends the job if the last check has decided it. */
-static void take_result(struct replica *replica, struct signature_job *job)
+static void finish_if_decided(struct replica *replica, struct signature_job *job)
 {
     metric_add(&replica->metrics.checks_ahead, 1);
     if (job->verification.valid) {
@@ -30,7 +30,7 @@ static void proceed(struct replica *replica, struct signature_job *job)
         }
         verification->valid =
             auth_verify(verification->public_key, verification->message, verification->signature);
-        take_result(replica, job);
+        finish_if_decided(replica, job);
     }
 }
 
@@ -38,7 +38,7 @@ void replica_verified(struct replica *replica, struct auth_verification *verific
 {
     struct signature_job *job = (struct signature_job *)verification;
     ASSERT(replica != NULL && job != NULL && job->state == JOB_RUNNING);
-    take_result(replica, job);
+    finish_if_decided(replica, job);
     proceed(replica, job);
     /* The results of one iteration of the event loop are used together. */
     replica->work_pending = true;
@@ -136,7 +136,7 @@ void job_list_add(struct job_list *list, struct signature_job *job)
     list->bytes += job->forward.command.size;
 }
 
-struct signature_job *job_list_take(struct job_list *list)
+struct signature_job *job_list_pop(struct job_list *list)
 {
     struct signature_job *job = list->first;
     if (job == NULL || job->state == JOB_RUNNING) {

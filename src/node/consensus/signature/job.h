@@ -41,7 +41,7 @@ enum conclave_code job_start(struct replica *replica, struct kv_transaction *tra
 void job_list_add(struct job_list *list, struct signature_job *job);
 
 /* Removes the first job and returns it. Returns NULL if there is none, or if it is running. */
-struct signature_job *job_list_take(struct job_list *list);
+struct signature_job *job_list_pop(struct job_list *list);
 
 /* Frees all jobs. The host must not work on any of them. */
 void job_list_close(struct job_list *list);

@@ -64,7 +64,7 @@ static void time_is_measured_against_the_round_trip(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct client_time time;
-        client_time_take(&time, &clock, cases[i].told_ms, cases[i].round_trip_ms);
+        client_time_update(&time, &clock, cases[i].told_ms, cases[i].round_trip_ms);
         assert_int_equal(client_time_now(&time, &clock), cases[i].now_ms);
         assert_int_equal(client_time_offset(&time, &clock), cases[i].offset_ms);
     }
@@ -79,7 +79,7 @@ static void time_continues_when_the_clock_is_set(void **state)
     const uint64_t told = 9000000;
     assert_false(client_time_fresh(&time, &clock));
     assert_int_equal(client_time_now(&time, &clock), 1000000);
-    client_time_take(&time, &clock, told, 0);
+    client_time_update(&time, &clock, told, 0);
     assert_true(client_time_fresh(&time, &clock));
     hands.monotonic_ms += 60000;
     hands.wall_ms += 60000;
@@ -89,7 +89,7 @@ static void time_continues_when_the_clock_is_set(void **state)
     assert_false(client_time_fresh(&time, &clock));
     assert_int_equal(client_time_now(&time, &clock), 9060000);
     assert_int_equal(client_time_offset(&time, &clock), 0);
-    client_time_take(&time, &clock, told, 0);
+    client_time_update(&time, &clock, told, 0);
     hands.monotonic_ms += CLIENT_TIME_FRESH_MS;
     hands.wall_ms += CLIENT_TIME_FRESH_MS;
     assert_false(client_time_fresh(&time, &clock));
@@ -101,7 +101,7 @@ static void without_answers_the_machines_time_is_used(void **state)
     struct hands hands = {.monotonic_ms = 5000, .wall_ms = 1000000};
     const struct clock clock = {&hands, hands_monotonic, hands_wall, NULL};
     struct client_time time;
-    client_time_take(&time, &clock, 0, 10);
+    client_time_update(&time, &clock, 0, 10);
     assert_true(client_time_fresh(&time, &clock));
     hands.wall_ms = 2000000;
     assert_int_equal(client_time_now(&time, &clock), 2000000);

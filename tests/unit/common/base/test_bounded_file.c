@@ -100,8 +100,8 @@ static void json_is_counted_however_it_is_cut(void **state)
         for (size_t cut = 0; cut <= size; cut++) {
             struct bounds bounds;
             bounds_init(&bounds, &limits);
-            bool kept = bounds_take_json(&bounds, slice_of(cases[i].text, cut)) &&
-                        bounds_take_json(&bounds, slice_of(cases[i].text + cut, size - cut));
+            bool kept = bounds_scan_json(&bounds, slice_of(cases[i].text, cut)) &&
+                        bounds_scan_json(&bounds, slice_of(cases[i].text + cut, size - cut));
             assert_int_equal(kept, cases[i].fault == BOUNDS_KEPT);
             assert_int_equal(bounds.fault, cases[i].fault);
             assert_int_equal(bounds.line, cases[i].line);

@@ -62,7 +62,7 @@ static void test_cache_truncates_in_the_middle_and_below_its_start(void **state)
     cache_init(&cache, 5);
     push(&cache, 1, "five");
     push(&cache, 1, "six");
-    struct cache_entry *held = cache_entry_take(cache_get(&cache, 6));
+    struct cache_entry *held = cache_entry_retain(cache_get(&cache, 6));
     cache_truncate(&cache, 6);
     push(&cache, 2, "six again");
     assert_cached(&cache, 5, "five");

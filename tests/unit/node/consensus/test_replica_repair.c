@@ -312,7 +312,7 @@ static void test_archives_that_two_nodes_lack(void **state)
             struct log *log = world->nodes[sources[i]].log;
             unsigned lacks = sources[i] == leader ? of_leader : 1 - of_leader;
             assert_int_equal(log_archive(log, &archives[lacks]), CONCLAVE_OK);
-            log_memory_take_archive(log, true);
+            log_memory_hide_archive(log, true);
         }
         assert_int_equal(world_start(world, behind), CONCLAVE_OK);
         assert_true(world_await_equal(world, 60000));

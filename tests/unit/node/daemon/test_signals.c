@@ -36,7 +36,7 @@ static int terminate(void)
     if (signals_open() != CONCLAVE_OK) {
         return 1;
     }
-    signals_take("a test ends", 7);
+    signals_install("a test ends", 7);
     (void)kill(getpid(), SIGTERM);
     for (;;) { /* like a start that reads a large log */
         (void)pause();
@@ -72,7 +72,7 @@ static int hang_up(void)
     if (signals_open() != CONCLAVE_OK || logger_open(path) != CONCLAVE_OK || unlink(path) != 0) {
         return 1;
     }
-    signals_take("a test ends", 7);
+    signals_install("a test ends", 7);
     (void)kill(getpid(), SIGHUP);
     while (access(path, F_OK) != 0) {
         (void)usleep(1000); /* `alarm` limits the wait */

@@ -330,13 +330,13 @@ static void archives_of_the_log_in_memory(void **state)
     assert_int_equal(log_pages_append(log, 1, COUNT), CONCLAVE_OK);
     assert_int_equal(log_archive(log, &archive), CONCLAVE_OK);
     log_pages_expect(log, COUNT);
-    log_memory_take_archive(log, true);
+    log_memory_hide_archive(log, true);
     assert_int_equal(read_one(log, 3), CONCLAVE_ARCHIVED);
     assert_int_equal(read_one(log, KEEP), CONCLAVE_OK);
     assert_int_equal(read_one(log, LAST + 1), CONCLAVE_OK);
     assert_int_equal(log_archive_of(log, 1, &found), CONCLAVE_OK);
     assert_int_equal(log_archive_of(log, LAST + 1, &found), CONCLAVE_NOT_FOUND);
-    log_memory_take_archive(log, false);
+    log_memory_hide_archive(log, false);
     log_pages_expect(log, COUNT);
     log_close(log);
 }

@@ -29,7 +29,7 @@ static void take(const char *kind, uint64_t rules)
     }
     assert_int_equal(codec_parse(&tree, buffer_slice(&body)), CONCLAVE_OK);
     const struct envelope envelope = {.kind = slice_of_text(kind), .body = &tree.root};
-    audit_links_take(&links, &envelope);
+    audit_links_apply(&links, &envelope);
     codec_tree_close(&tree);
     buffer_close(&body);
 }

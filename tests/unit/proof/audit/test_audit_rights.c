@@ -77,7 +77,7 @@ static const char *play(const char *author, const char *kind, const char *body,
     error = (struct codec_error){.text = ""};
     enum conclave_code code =
         result == CONCLAVE_OK
-            ? audit_rights_take(&rights, person, now_ms, &envelope, &error)
+            ? audit_rights_apply(&rights, person, now_ms, &envelope, &error)
             : audit_rights_refuse(&rights, person, now_ms, &envelope, result, &error);
     assert_true(code == CONCLAVE_OK || code == CONCLAVE_BAD_REQUEST);
     if (code == CONCLAVE_OK) {
@@ -272,7 +272,7 @@ static const char *apply(const char *author, const char *id)
     const struct envelope envelope = {.kind = slice_of_text("proposal.submit"), .body = &tree.root};
     const struct audit_person *person = audit_people_find(&people, slice_of_text(author));
     error = (struct codec_error){.text = ""};
-    enum conclave_code code = audit_rights_apply(&rights, person, &envelope, &error);
+    enum conclave_code code = audit_rights_mark_application(&rights, person, &envelope, &error);
     assert_true(code == (error.text[0] == '\0' ? CONCLAVE_OK : CONCLAVE_BAD_REQUEST));
     codec_tree_close(&tree);
     buffer_close(&packed);

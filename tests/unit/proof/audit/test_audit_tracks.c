@@ -22,7 +22,7 @@ static void take(struct audit_tracks *tracks, const char *kind, const char *body
     json_t *map = machine_json("%s", body);
     machine_command(&fixture, &command, "chair", NULL, 0, kind, map);
     assert_int_equal(envelope_decode(&envelope, buffer_slice(&command), &error), CONCLAVE_OK);
-    assert_int_equal(audit_tracks_take(tracks, &envelope), CONCLAVE_OK);
+    assert_int_equal(audit_tracks_apply(tracks, &envelope), CONCLAVE_OK);
     envelope_close(&envelope);
     json_decref(map);
     buffer_close(&command);

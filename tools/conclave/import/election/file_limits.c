@@ -117,7 +117,7 @@ static bool take_json(struct file_limits *limits, struct slice piece)
         size_t size = piece.size - at < JSON_STEP_BYTES ? piece.size - at : JSON_STEP_BYTES;
         size_t member = json->items[1];
         size_t item = json->items[2];
-        bool kept = bounds_take_json(json, slice_of(piece.data + at, size));
+        bool kept = bounds_scan_json(json, slice_of(piece.data + at, size));
         limits->line = json->line;
         limits->part_bytes += size;
         if (json->fault == BOUNDS_TOO_DEEP) {

@@ -155,7 +155,7 @@ static bool read_elections(struct report *report)
     struct slice text =
         slice_of(report->text.data + report->elections, report->at - report->elections);
     report->at = report->elections;
-    if (!kept || text.size > FILE_LIMITS_RECORD_BYTES || !bounds_take_json(&bounds, text)) {
+    if (!kept || text.size > FILE_LIMITS_RECORD_BYTES || !bounds_scan_json(&bounds, text)) {
         complain(report, FILE_LIMITS_ELECTIONS);
         return false;
     }
