@@ -124,9 +124,9 @@ target_compile_definitions(conclave-rules-2 PRIVATE CONCLAVE_STATE_VERSION_MAX=2
 target_include_directories(conclave-rules-2 PRIVATE "${PROJECT_SOURCE_DIR}/src")
 target_link_libraries(conclave-rules-2 PRIVATE conclave_cli)
 
-# The command line with the seeded bug 227 in its auditor, which forgets added keys and counts each answer twice. For test_disputed.mjs.
+# The command line with the seeded bug wrong_auditor in its auditor, which forgets added keys and counts each answer twice. For test_disputed.mjs.
 add_executable(conclave-wrong-auditor ${CLI_MAIN} "${PROJECT_SOURCE_DIR}/src/proof/audit/people.c" "${PROJECT_SOURCE_DIR}/src/proof/audit/count.c")
-target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=227)
+target_compile_definitions(conclave-wrong-auditor PRIVATE CONCLAVE_MUTANT=wrong_auditor)
 target_include_directories(conclave-wrong-auditor PRIVATE "${PROJECT_SOURCE_DIR}/src")
 set_target_properties(conclave-wrong-auditor PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 target_link_libraries(conclave-wrong-auditor PRIVATE conclave_cli)

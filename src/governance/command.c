@@ -66,7 +66,7 @@ static const struct handler {
  * batches that programs of version 2 cannot read. */
 static bool is_known(const struct machine_context *context, const struct command *command)
 {
-    return MUTANT(68) || command->schema->since <= context->head.state_version ||
+    return MUTANT(later_kind_known) || command->schema->since <= context->head.state_version ||
            (slice_is_text(command->envelope->kind, "cluster.upgrade") &&
             context->batch_version >= BATCH_WITH_INTERNAL_COMMANDS);
 }
@@ -119,7 +119,7 @@ static enum conclave_code conclude(struct machine_context *context, const struct
  * ignored, because the roll was frozen when the poll opened. */
 static bool is_up_to_roll(const struct command *command)
 {
-    return (command->rule->allowed & ROLES_OF_ROLL) != 0 && !MUTANT(13);
+    return (command->rule->allowed & ROLES_OF_ROLL) != 0 && !MUTANT(suspended_leaves_roll);
 }
 
 static enum conclave_code check_author(struct machine_context *context,
@@ -129,7 +129,7 @@ static enum conclave_code check_author(struct machine_context *context,
     if (is_up_to_roll(command) || role_allows(rule, command->author_roles, false)) {
         return CONCLAVE_OK;
     }
-    if ((command->author_roles & ROLES_CONTRIBUTORS) == 0 && !MUTANT(82)) {
+    if ((command->author_roles & ROLES_CONTRIBUTORS) == 0 && !MUTANT(suspended_may_act)) {
         return refuse(context, REFUSAL_AUTHOR_NOT_ACTIVE, .member = command->envelope->author);
     }
     if ((rule->allowed & (ROLES_OF_PROPOSAL | ROLES_OF_ROLL)) != 0) {
@@ -226,7 +226,8 @@ static enum conclave_code decide_and_keep(struct machine_context *context, struc
 static enum conclave_code repeat(struct machine_context *context, const struct envelope *envelope,
                                  const struct stored_reply *first)
 {
-    if (!MUTANT(11) && memcmp(first->hash, context->envelope_hash, REPLY_HASH_BYTES) != 0) {
+    if (!MUTANT(nonce_reuse_unnoticed) &&
+        memcmp(first->hash, context->envelope_hash, REPLY_HASH_BYTES) != 0) {
         return conclude(context, envelope,
                         refuse(context, REFUSAL_NONCE_REUSED, .member = envelope->author));
     }
@@ -299,14 +300,15 @@ static enum conclave_code apply_envelope(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : conclude(context, envelope, code);
     }
-    if (!MUTANT(12) && envelope->not_after_ms < context->head.time_ms) {
+    if (!MUTANT(expired_accepted) && envelope->not_after_ms < context->head.time_ms) {
         return conclude(context, envelope,
                         refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
                                .now = context->head.time_ms));
     }
     struct stored_reply first;
-    code = MUTANT(10) ? CONCLAVE_NOT_FOUND
-                      : reply_load(context->transaction, envelope->nonce, command.author, &first);
+    code = MUTANT(no_reply_table)
+               ? CONCLAVE_NOT_FOUND
+               : reply_load(context->transaction, envelope->nonce, command.author, &first);
     if (code == CONCLAVE_OK) {
         return repeat(context, envelope, &first);
     }

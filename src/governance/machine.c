@@ -90,7 +90,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         return CONCLAVE_CORRUPT;
     }
     struct machine_head *head = &context->head;
-    if (MUTANT(32) || batch->time_ms > head->stamp_ms) {
+    if (MUTANT(log_time_goes_back) || batch->time_ms > head->stamp_ms) {
         head->stamp_ms = batch->time_ms;
     }
     head->time_ms = head->stamp_ms - head->offset_ms;

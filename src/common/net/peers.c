@@ -245,7 +245,7 @@ const char *peers_check_certificate(const struct peers *peers,
     if (memcmp(shown->cluster_id, peers->config.cluster_id, HANDSHAKE_ID_BYTES) != 0) {
         return "the certificate that was shown is that of a node of another cluster";
     }
-    if (!MUTANT(44) && node_id != 0 && shown->node_id != node_id) {
+    if (!MUTANT(any_certificate_accepted) && node_id != 0 && shown->node_id != node_id) {
         return "the certificate that was shown is that of another node of this cluster";
     }
     return NULL;

@@ -195,8 +195,9 @@ static void incoming_judge(struct incoming *incoming, struct peer *peer,
     if (config->judging != NULL) {
         config->judging(config->context, peer->node_id);
     }
-    enum disk_verdict verdict =
-        peer->disk_known && !MUTANT(36) ? disk_judge(&peer->disk, &handshake->disk) : DISK_NEWER;
+    enum disk_verdict verdict = peer->disk_known && !MUTANT(any_disk_admitted)
+                                    ? disk_judge(&peer->disk, &handshake->disk)
+                                    : DISK_NEWER;
     if (verdict == DISK_OTHER && is_vouched_again(config, peer, handshake)) {
         LOG_INFO("a node has replaced its lost disk", FIELD_U64("peer", peer->node_id));
         verdict = DISK_NEWER;
@@ -275,7 +276,8 @@ static void incoming_greeted(struct incoming *incoming, struct slice frame)
                             : "not the handshake of a node");
         return;
     }
-    if (!MUTANT(35) && memcmp(handshake.cluster_id, config->cluster_id, HANDSHAKE_ID_BYTES) != 0) {
+    if (!MUTANT(foreign_cluster_admitted) &&
+        memcmp(handshake.cluster_id, config->cluster_id, HANDSHAKE_ID_BYTES) != 0) {
         char mine[2 * HANDSHAKE_ID_BYTES + 1];
         sodium_bin2hex(mine, sizeof mine, config->cluster_id, HANDSHAKE_ID_BYTES);
         (void)snprintf(sentence, sizeof sentence, "this node is of the cluster %s", mine);
@@ -288,7 +290,7 @@ static void incoming_greeted(struct incoming *incoming, struct slice frame)
         incoming_refuse(incoming, handshake.from, NET_CERTIFICATE, "unauthorised", wrong);
         return;
     }
-    bool called = MUTANT(39) || handshake.to == config->node_id;
+    bool called = MUTANT(wrong_callee_admitted) || handshake.to == config->node_id;
     struct peer *peer = called ? peers_find(incoming->peers, handshake.from) : NULL;
     if (peer == NULL) {
         refuse_caller(incoming, &handshake, called);

@@ -82,7 +82,7 @@ static enum conclave_code check_due(struct machine_context *context, const struc
             return code;
         }
         /* Otherwise the poll is due because it is settled. */
-        if (now_ms > poll->closes_at_ms && !MUTANT(245)) {
+        if (now_ms > poll->closes_at_ms && !MUTANT(delegation_after_deadline)) {
             return refuse(context, REFUSAL_DELEGATION_LATE, .poll = poll->id);
         }
     }

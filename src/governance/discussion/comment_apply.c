@@ -47,7 +47,7 @@ static enum conclave_code check_reply(struct machine_context *context, uint64_t 
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_COMMENT_UNKNOWN, .comment = reply_to);
     }
-    if (code == CONCLAVE_OK && !slice_equal(parent.on, on) && !MUTANT(81)) {
+    if (code == CONCLAVE_OK && !slice_equal(parent.on, on) && !MUTANT(reply_on_other_subject)) {
         return refuse(context, REFUSAL_COMMENT_REPLY_SUBJECT, .comment = reply_to,
                       .value = parent.on);
     }
@@ -218,7 +218,7 @@ enum conclave_code comment_apply_edit(struct machine_context *context,
     buffer_init(&copy, KV_VALUE_BYTES);
     code = comment_named(context, body.comment, &copy, &comment);
     if (code == CONCLAVE_OK && !slice_equal(comment.author, command->envelope->author) &&
-        !MUTANT(80)) {
+        !MUTANT(anybody_edits_comment)) {
         code = refuse(context, REFUSAL_COMMENT_EDIT_BY_OTHER, .comment = comment.number,
                       .member = comment.author);
     }

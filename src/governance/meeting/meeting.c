@@ -79,7 +79,8 @@ const char *meeting_occurrence_status_name(uint8_t status)
 
 static bool times_valid(const struct meeting_times *times)
 {
-    return meeting_times_valid(times) && !(times->for_ms == MEETING_ENDLESS_MS && MUTANT(200));
+    return meeting_times_valid(times) &&
+           !(times->for_ms == MEETING_ENDLESS_MS && MUTANT(endless_meeting_stored));
 }
 
 static bool is_local(const struct meeting_times *times)

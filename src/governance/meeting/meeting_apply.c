@@ -218,7 +218,8 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
                                           : code;
     }
     bool cancelled = meeting->status == MEETING_CANCELLED;
-    bool comes = meeting_next(&meeting->times, context->head.time_ms, &next_ms) || MUTANT(95);
+    bool comes = meeting_next(&meeting->times, context->head.time_ms, &next_ms) ||
+                 MUTANT(past_meeting_changed);
     if (cancelled || !comes) {
         return refuse(context, REFUSAL_MEETING_ENDED, .meeting = id,
                       .state = slice_of_text(cancelled ? "cancelled" : "over"));

@@ -116,7 +116,7 @@ static bool sink_vouches(const struct machine_context *context, const struct com
 
 static bool is_covered(const struct machine_head *head, const struct envelope *envelope)
 {
-    return head->state_version >= STATE_VERSION_5 && !MUTANT(140) &&
+    return head->state_version >= STATE_VERSION_5 && !MUTANT(forgery_accepted) &&
            (head->checks_ballots || !slice_is_text(envelope->kind, "ballot.cast"));
 }
 
@@ -154,7 +154,8 @@ enum conclave_code member_signature_check_in_force(struct machine_context *conte
     if (author.member.status == MEMBER_REVOKED) {
         return refuse(context, REFUSAL_KEY_WAS_REVOKED, .member = envelope->author);
     }
-    if (MUTANT(108) || command->signed_in_force || sink_vouches(context, command, keys, true) ||
+    if (MUTANT(removed_key_accepted) || command->signed_in_force ||
+        sink_vouches(context, command, keys, true) ||
         member_keys_signer(keys, envelope) < keys->count) {
         return CONCLAVE_OK;
     }

@@ -62,7 +62,9 @@ static enum conclave_code check_poll(struct machine_context *context, const stru
         return refuse(context, REFUSAL_POLL_NOT_OPEN, .poll = poll->id,
                       .state = slice_of_text(poll_state_name(poll->state)));
     }
-    uint64_t time_ms = MUTANT(20) ? body->claimed_at_ms : context->head.time_ms + MUTANT(21);
+    uint64_t time_ms = MUTANT(deadline_by_client_clock)
+                           ? body->claimed_at_ms
+                           : context->head.time_ms + MUTANT(last_instant_refused);
     if (time_ms > poll->closes_at_ms) {
         return refuse(context, REFUSAL_POLL_PAST_CLOSING, .poll = poll->id,
                       .time = poll->closes_at_ms, .now = context->head.time_ms);
@@ -84,7 +86,8 @@ static enum conclave_code check_revote(struct machine_context *context, const st
     }
     for (uint32_t i = 0; i < poll->question_count; i++) {
         bool answered = ballot_answers(&earlier->answers[i]) || ballot_answers(&later->answers[i]);
-        if (!MUTANT(22) && answered && !poll->questions[i].policy.revote_allowed) {
+        if (!MUTANT(final_ballot_replaced) && answered &&
+            !poll->questions[i].policy.revote_allowed) {
             return refuse(context, REFUSAL_BALLOT_FINAL, .question = poll->questions[i].id,
                           .entry = earlier->index);
         }
@@ -148,7 +151,7 @@ static enum conclave_code accept_ballot(struct machine_context *context,
                                         const struct ballot *earlier, const struct ballot *ballot)
 {
     if (earlier != NULL) {
-        count_answers(poll, voter, earlier, MUTANT(19));
+        count_answers(poll, voter, earlier, MUTANT(revote_counted_twice));
     } else {
         count_voter(poll, voter);
     }

@@ -132,7 +132,7 @@ static enum conclave_code check_explicit_veto(struct check *check, enum refusal_
     if (wrong_answer != REFUSAL_NONE) {
         return refuse(check->context, wrong_answer, .question = check->question->id);
     }
-    if (!MUTANT(31) && why_bytes < policy->justification_min) {
+    if (!MUTANT(veto_unjustified) && why_bytes < policy->justification_min) {
         return refuse(check->context, REFUSAL_JUSTIFICATION_SHORT, .question = check->question->id,
                       .got = why_bytes, .least = policy->justification_min);
     }

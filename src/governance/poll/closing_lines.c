@@ -62,13 +62,16 @@ static enum conclave_code read_lines(struct machine_context *context, const stru
     /* Delegations count if they are in force when the poll ends. The closing entry can be long
      * after the deadline, so then the deadline decides. */
     uint64_t now_ms = context->head.time_ms;
-    uint64_t at_ms = now_ms < poll->closes_at_ms || MUTANT(241) ? now_ms : poll->closes_at_ms;
+    uint64_t at_ms = now_ms < poll->closes_at_ms || MUTANT(delegation_expires_at_close)
+                         ? now_ms
+                         : poll->closes_at_ms;
     for (uint32_t i = 0; i < closing->voter_count; i++) {
         lines[i] = (struct carry_voter){.to = CARRY_TO_NOBODY};
     }
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; code == CONCLAVE_OK && i < sizeof scopes / sizeof scopes[0]; i++) {
-        bool applies = scopes[i].kind == DELEGATION_ALL || (scopes[i].id.size > 0 && !MUTANT(240));
+        bool applies = scopes[i].kind == DELEGATION_ALL ||
+                       (scopes[i].id.size > 0 && !MUTANT(scoped_delegation_ignored));
         code = applies ? read_scope(context, closing, &scopes[i], at_ms, lines) : CONCLAVE_OK;
     }
     return code == CONCLAVE_OK
@@ -98,7 +101,7 @@ static enum conclave_code follow_line(struct machine_context *context, const str
         return CONCLAVE_OK;
     }
     enum conclave_code code = is_revoked(context, closing->voters[line->delegate].member, &revoked);
-    line->result = revoked && !MUTANT(243) ? CARRY_REVOKED : CARRY_DONE;
+    line->result = revoked && !MUTANT(revoked_delegate_carries) ? CARRY_REVOKED : CARRY_DONE;
     return code;
 }
 
@@ -121,7 +124,7 @@ static enum conclave_code follow_lines(struct machine_context *context, struct p
         carried->heads++;
         carried->weight += closing->voters[i].weight;
         closing->lines[line->delegate].heads++;
-        uint32_t counted = MUTANT(125) ? line->delegate : i;
+        uint32_t counted = MUTANT(carried_weight_of_delegate) ? line->delegate : i;
         closing->lines[line->delegate].carries += closing->voters[counted].weight;
     }
     return code;

@@ -157,8 +157,9 @@ static enum tally_outcome outcome_of_option(const struct contest_result *result,
     for (uint32_t i = 0; i < result->leader_count; i++) {
         leads = leads || result->leaders[i] == option;
     }
-    bool for_all = (outcome == TALLY_FAILED && !MUTANT(247)) || !tally_decides(outcome);
-    return leads || for_all || MUTANT(246) ? outcome : TALLY_TIED;
+    bool for_all = (outcome == TALLY_FAILED && !MUTANT(failed_options_not_rejected)) ||
+                   !tally_decides(outcome);
+    return leads || for_all || MUTANT(all_options_win) ? outcome : TALLY_TIED;
 }
 
 /* Updates the proposal of a question or an option, and the proposals that it replaces. */
@@ -173,7 +174,7 @@ static enum conclave_code settle_proposal(struct machine_context *context, const
     if (code == CONCLAVE_OK) {
         code = in_force_decided(context, poll, question, outcome);
     }
-    bool settles = !MUTANT(249) || question->option_count == 0;
+    bool settles = !MUTANT(option_replaces_nothing) || question->option_count == 0;
     return code == CONCLAVE_OK && settles ? replace_settle(context, poll, question, outcome) : code;
 }
 

@@ -52,14 +52,14 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (request->classes != NULL && !MUTANT(250)) {
+    if (request->classes != NULL && !MUTANT(track_classes_ignored)) {
         poll->electorate = *request->classes;
     }
     if (envelope_label_valid(request->category)) {
         poll->category = request->category;
     }
     poll->delegation_steps = request->delegation_steps;
-    poll->delegation_quorum = request->delegation_quorum && !MUTANT(251);
+    poll->delegation_quorum = request->delegation_quorum && !MUTANT(carried_never_in_track_quorum);
     poll->id = id;
     poll->title = poll->questions[0].title;
     code = poll_draft_roll(context, poll, roll);

@@ -112,7 +112,7 @@ enum conclave_code poll_may_ask_again(struct kv_transaction *transaction,
 {
     uint32_t number;
     *may = false;
-    if (proposal->stage != PROPOSAL_REJECTED || MUTANT(248)) {
+    if (proposal->stage != PROPOSAL_REJECTED || MUTANT(rejected_option_blocked)) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = poll_find(transaction, proposal->poll, &number);

@@ -92,7 +92,8 @@ static void enrol(struct poll *poll, struct roll_draft *draft, const struct memb
                   const struct standing *standing)
 {
     bool active = row->active || (draft->any_status && standing->elector);
-    if ((!MUTANT(30) && !active) || (!standing->elector && standing->expert_mask == 0)) {
+    if ((!MUTANT(suspended_on_roll) && !active) ||
+        (!standing->elector && standing->expert_mask == 0)) {
         return;
     }
     add_voter(draft, &(struct roll_voter){.member = row->member,

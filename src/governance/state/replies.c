@@ -189,7 +189,8 @@ enum conclave_code replies_drop_old(struct machine_context *context)
             size % REPLY_KEY_BYTES != 0) {
             return CONCLAVE_CORRUPT;
         }
-        if (context->head.stamp_ms <= time_ms + (MUTANT(43) ? 100 : REPLIES_KEEP_MS) ||
+        if (context->head.stamp_ms <=
+                time_ms + (MUTANT(replies_expire_early) ? 100 : REPLIES_KEEP_MS) ||
             size > room) {
             return CONCLAVE_OK;
         }

@@ -122,7 +122,8 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
         if (code == CONCLAVE_OK) {
             struct key key;
             timer_key(&key, &timer);
-            code = MUTANT(77) && *ran > 0 ? CONCLAVE_OK : store_remove(context->transaction, &key);
+            code = MUTANT(timer_runs_twice) && *ran > 0 ? CONCLAVE_OK
+                                                        : store_remove(context->transaction, &key);
         }
         if (code == CONCLAVE_OK) {
             code = part_begin(context, PART_TIMER, context->parts->timer_count++, slice_of("", 0));

@@ -30,7 +30,7 @@ enum carry_result carry_follow(const struct carry_voter *voters, uint32_t from, 
         if (to == CARRY_TO_NOBODY) {
             return CARRY_NO_BALLOT;
         }
-        if (count > (MUTANT(242) ? 1 : steps)) {
+        if (count > (MUTANT(delegation_chain_cut) ? 1 : steps)) {
             return CARRY_TOO_FAR;
         }
         if (to == CARRY_TO_OUTSIDE) {

@@ -97,7 +97,7 @@ void contest_add(struct contest_sums *sums, const struct contest *contest,
 void contest_remove(struct contest_sums *sums, const struct contest *contest,
                     const struct contest_answer *answer, uint64_t weight)
 {
-    change_all(sums, contest, answer, weight, MUTANT(120));
+    change_all(sums, contest, answer, weight, MUTANT(option_revote_added));
 }
 
 void contest_sum(struct contest_sums *sums, const struct contest_sums *more)

@@ -58,7 +58,7 @@ static contest_set passing_ranks(const struct contest *contest, const struct con
     contest_set passes = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; i < contest->options; i++) {
         bool may_win = sums->votes[i] > 0 &&
-                       (!rule->has_none || MUTANT(126) ||
+                       (!rule->has_none || MUTANT(none_ignored) ||
                         contest_beats_none(rule, sums->pairs[i][none], sums->pairs[none][i]));
         if (may_win) {
             contest_set_add(&passes, i);
@@ -93,7 +93,7 @@ static bool seat_equals(const struct contest *contest, struct contest_result *re
         (void)give_seats(contest, result, options);
         return true;
     }
-    bool listed = contest->rule->tie == TALLY_TIE_LISTED || MUTANT(124);
+    bool listed = contest->rule->tie == TALLY_TIE_LISTED || MUTANT(listed_order_breaks_tie);
     contest_set chosen = listed ? give_seats(contest, result, options) : CONTEST_SET_EMPTY;
     result->ties[result->tie_count++] =
         (struct contest_tie){.seats = (contest_index)seats,
@@ -267,7 +267,7 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
 #else
     const struct tally *carried = parts->tally.carried;
     struct contest_sums both;
-    if (carried != NULL && !MUTANT(121)) {
+    if (carried != NULL && !MUTANT(carried_options_ignored)) {
         ASSERT(parts->carried != NULL);
         both = *parts->cast;
         contest_sum(&both, parts->carried);

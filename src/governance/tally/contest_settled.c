@@ -98,7 +98,7 @@ static bool votes_settled(const struct contest *contest, const struct contest_su
         uint64_t votes = sums->votes[i];
         bool could_pass = contest_votes_pass(rule, votes + votes_of_rest(rule, rest, true), &whole);
         bool is_behind = result->leader_count == contest->seats && least > votes &&
-                         (least - votes > rest * step || MUTANT(122));
+                         (least - votes > rest * step || MUTANT(lead_settled_too_early));
         if ((leaders >> i & 1u) == 0 && could_pass && !is_behind) {
             return false;
         }

@@ -212,7 +212,7 @@ static bool end_stage(struct count *count)
 static void next_stage(struct count *count)
 {
     struct contest_stage *now = &count->now;
-    if (!contest_set_is_empty(&count->surplus) && !MUTANT(123)) {
+    if (!contest_set_is_empty(&count->surplus) && !MUTANT(surplus_not_moved)) {
         contest_index option = choose(count, &count->surplus, true);
         uint64_t votes = now->votes[option];
         now->kind = CONTEST_SURPLUS;

@@ -185,7 +185,7 @@ static void decide_support(const struct tally *tally, const struct tally_rule *r
         /* With a pass share below one half, a minority may win, so a tie passes too. */
         tie_matters = (uint64_t)rule->pass.numerator * 2 >= rule->pass.denominator;
     }
-    bool tie = !MUTANT(24) && tie_matters && tally->yes_weight == tally->no_weight;
+    bool tie = !MUTANT(tie_passes) && tie_matters && tally->yes_weight == tally->no_weight;
     verdict->support_passes =
         verdict->support > 0 && !tie &&
         tally_share_reaches(verdict->support, verdict->support_of, rule->pass, rule->comparison);
@@ -195,7 +195,7 @@ static void decide_quorum(const struct tally *tally, const struct tally_rule *ru
                           const struct tally_roll *roll, struct tally_verdict *verdict)
 {
     uint64_t heads = tally->yes_heads + tally->no_heads + tally->scored_heads +
-                     (MUTANT(25) ? 0 : tally->abstain_heads);
+                     (MUTANT(quorum_without_abstentions) ? 0 : tally->abstain_heads);
     uint64_t weight = tally->yes_weight + tally->no_weight + tally->abstain_weight +
                       tally->scored_weight;
     ASSERT(heads <= roll->heads && weight <= roll->weight);
@@ -229,7 +229,7 @@ static void decide_veto(const struct tally *tally, const struct tally_rule *rule
     ASSERT(tally->veto_heads <= tally->veto_class_heads);
     ASSERT(tally->veto_class_heads <= roll->veto_heads && roll->veto_heads <= roll->heads);
     verdict->veto_have = tally->veto_heads;
-    bool of_roll = MUTANT(23) || rule->veto_share_of == TALLY_OF_ROLL;
+    bool of_roll = MUTANT(veto_always_of_roll) || rule->veto_share_of == TALLY_OF_ROLL;
     verdict->veto_of = of_roll ? roll->veto_heads : tally->veto_class_heads;
     verdict->veto_rejects = tally_share_reaches(verdict->veto_have, verdict->veto_of,
                                                 rule->veto_reject, TALLY_AT_LEAST);
@@ -257,8 +257,9 @@ void tally_decide_gates(const struct tally_parts *parts, const struct tally_rule
     ASSERT(roll->heads <= LIMIT_MEMBERS && roll->weight <= ROLL_WEIGHT_MAX);
     *verdict = (struct tally_verdict){0};
     struct tally whole = whole_of(parts);
-    decide_quorum(parts->carried_in_quorum || MUTANT(244) ? &whole : parts->cast, rule, roll,
-                  verdict);
+    decide_quorum(parts->carried_in_quorum || MUTANT(carried_always_in_quorum) ? &whole
+                                                                               : parts->cast,
+                  rule, roll, verdict);
     decide_veto(parts->cast, rule, roll, verdict);
     decide_experts(parts->cast, rule, roll, verdict);
 }

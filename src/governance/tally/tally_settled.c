@@ -97,5 +97,5 @@ bool tally_settled(const struct tally *tally, const struct tally_rule *rule,
     tally_decide(&favour, rule, roll, &verdict_favour);
     tally_decide(&against, rule, roll, &verdict_against);
     return verdict_now.outcome == verdict_favour.outcome &&
-           (MUTANT(26) || verdict_now.outcome == verdict_against.outcome);
+           (MUTANT(settled_too_early) || verdict_now.outcome == verdict_against.outcome);
 }

@@ -185,7 +185,8 @@ static enum conclave_code change(struct machine_context *context, const struct c
             return refuse(context, REFUSAL_TASK_STATUS, .value = body->status);
         }
     }
-    if (task_is_finished(task->status) && task_is_finished(status) && !MUTANT(83)) {
+    if (task_is_finished(task->status) && task_is_finished(status) &&
+        !MUTANT(finished_task_changed)) {
         return refuse(context, REFUSAL_TASK_FINISHED, .task = task->number,
                       .state = slice_of_text(task_status_name(task->status)));
     }

@@ -71,7 +71,7 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
     struct member member;
-    if (MUTANT(220) && run->state == RUN_RETURNED &&
+    if (MUTANT(returned_proposal_reviewed) && run->state == RUN_RETURNED &&
         !slice_equal(proposal->author, command->envelope->author)) {
         return CONCLAVE_OK;
     }
@@ -96,7 +96,7 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
     if (code == CONCLAVE_OK) {
         code = member_load(context->transaction, command->author, &member);
     }
-    if (code == CONCLAVE_OK && !reviewer_is(&member, run->by) && !MUTANT(84)) {
+    if (code == CONCLAVE_OK && !reviewer_is(&member, run->by) && !MUTANT(anybody_reviews)) {
         return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
                       .step = run->name);
     }
@@ -195,11 +195,11 @@ static enum conclave_code tell_review(const struct workflow *workflow, struct sl
 enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict)
 {
     struct workflow_run *run = &workflow->run;
-    bool objected = run->objections > run->allowed + (MUTANT(222) ? 1u : 0u);
-    if ((objected || MUTANT(221)) && verdict == REVIEW_OBJECT) {
+    bool objected = run->objections > run->allowed + (MUTANT(extra_objection_allowed) ? 1u : 0u);
+    if ((objected || MUTANT(allowed_objection_returns)) && verdict == REVIEW_OBJECT) {
         return workflow_return(workflow, STUCK_OBJECTIONS);
     }
-    if ((!objected || MUTANT(223)) && run->approvals >= run->needed) {
+    if ((!objected || MUTANT(objections_ignored)) && run->approvals >= run->needed) {
         return workflow_next(workflow, END_DONE);
     }
     if (!objected && run->stuck == STUCK_OBJECTIONS) {

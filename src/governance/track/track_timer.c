@@ -30,7 +30,7 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
         *moved = run->state != RUN_ACTIVE;
         return code;
     case LATE_NEXT:
-        *moved = !MUTANT(105);
+        *moved = !MUTANT(late_step_stays);
         return *moved ? workflow_next(workflow, END_LATE) : CONCLAVE_OK;
     }
     UNREACHABLE("late");

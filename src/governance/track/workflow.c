@@ -134,7 +134,8 @@ static enum conclave_code passed(struct workflow *workflow)
     bool over = run->state == RUN_DONE || run->state == RUN_WITHDRAWN;
     bool is_there = run->state == RUN_ACTIVE && run->step >= next;
     enum conclave_code code = workflow_admit(workflow);
-    if (code != CONCLAVE_OK || over || is_there || (MUTANT(252) && run->kind != STEP_VOTE)) {
+    if (code != CONCLAVE_OK || over || is_there ||
+        (MUTANT(chair_poll_does_not_advance) && run->kind != STEP_VOTE)) {
         return code;
     }
     enum step_end end = run->kind == STEP_VOTE ? END_DONE : END_DECIDED;
@@ -209,7 +210,7 @@ enum conclave_code workflow_decided(struct machine_context *context, uint32_t pr
     case TALLY_REJECTED_BY_VETO:
     case TALLY_TO_REVISION:
     case TALLY_EXPERTS_MISSING:
-        return with_run(context, proposal, MUTANT(106) ? passed : not_passed);
+        return with_run(context, proposal, MUTANT(failed_vote_advances) ? passed : not_passed);
     }
     UNREACHABLE("outcome");
 }

@@ -209,10 +209,11 @@ static enum conclave_code open_vote(struct workflow *workflow, const struct trac
     }
     const struct poll_request request = {
         .proposal = workflow->run.id,
-        .policy = MUTANT(225) ? step->policy : track_policy_for(step, proposal.category),
-        .open_for_ms = step->within_ms + (MUTANT(107) ? 1 : 0),
+        .policy = MUTANT(category_policy_ignored) ? step->policy
+                                                  : track_policy_for(step, proposal.category),
+        .open_for_ms = step->within_ms + (MUTANT(track_poll_closes_late) ? 1 : 0),
         .classes = &step->classes,
-        .category = MUTANT(226) ? slice_of("", 0) : proposal.category,
+        .category = MUTANT(track_poll_without_category) ? slice_of("", 0) : proposal.category,
         .delegation_steps = step->delegation_steps,
         .delegation_quorum = step->delegation_quorum,
         .by_chair = by_chair};
@@ -238,7 +239,7 @@ static enum conclave_code begin_review(struct workflow *workflow, const struct t
         run->approvals = 0;
         run->objections = 0;
     }
-    run->by = MUTANT(224) && step->keep_reviews ? step[1].by : step->by;
+    run->by = MUTANT(wrong_reviewers_asked) && step->keep_reviews ? step[1].by : step->by;
     run->needed = step->approvals;
     run->allowed = step->objections;
     enum conclave_code code =
@@ -346,11 +347,14 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    uint64_t at_least_ms = MUTANT(102) ? 0 : workflow->version.track.steps[run->step].at_least_ms;
-    bool discussed = run->kind == STEP_DISCUSSION && (counts.concerns == 0 || MUTANT(101)) &&
+    uint64_t at_least_ms =
+        MUTANT(discussion_too_short) ? 0 : workflow->version.track.steps[run->step].at_least_ms;
+    bool discussed = run->kind == STEP_DISCUSSION &&
+                     (counts.concerns == 0 || MUTANT(open_concern_ignored)) &&
                      workflow->context->head.time_ms >= run->since_ms + at_least_ms;
     bool worked = run->kind == STEP_WORK && counts.tasks > 0 &&
-                  (counts.unfinished == 0 || MUTANT(103)) && !MUTANT(104);
+                  (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
+                  !MUTANT(work_never_ends);
     *moved = discussed || worked;
     return *moved ? workflow_next(workflow, END_DONE) : CONCLAVE_OK;
 }

@@ -82,7 +82,7 @@ static void sink_begin(void *context, uint64_t time_ms, const struct batch *batc
     }
     struct tree_append *append = &applying->replica->tree_append;
     tree_append_begin(append, &applying->tree, applying->state.applied_index + 1, time_ms);
-    if (batch->close_count > 0 && !MUTANT(48)) {
+    if (batch->close_count > 0 && !MUTANT(closing_without_leaf)) {
         tree_append_closing(append, batch->closes, batch->close_count);
     }
     if (batch->internal_count > 0) {
@@ -96,7 +96,7 @@ static enum conclave_code add_leaf(struct applying *applying, const struct machi
 {
     uint8_t digest[LEAF_DIGEST_BYTES];
     struct leaf leaf = {
-        .kind = decided->repeated && !MUTANT(49) ? LEAF_COPY : LEAF_COMMAND,
+        .kind = decided->repeated && !MUTANT(copy_has_command_leaf) ? LEAF_COPY : LEAF_COMMAND,
         .code = slice_of_text(conclave_code_name(decided->code)),
         .envelope = decided->envelope_hash,
         .signature = decided->signature,
@@ -533,7 +533,8 @@ void apply_run(struct replica *replica)
     uint64_t begun_us = clock_monotonic_us(replica->config.clock);
     for (unsigned i = 0; phase_allows(replica, PHASE_STEPS); i++) {
         /* The commit index may be ahead of the entries stored here. */
-        uint64_t last_index = MUTANT(2) ? replica->raft.last_stored : replica->commit_index;
+        uint64_t last_index = MUTANT(apply_before_commit) ? replica->raft.last_stored
+                                                          : replica->commit_index;
         if (last_index > replica->raft.last_stored) {
             last_index = replica->raft.last_stored;
         }

@@ -402,8 +402,9 @@ uint64_t replica_deadline_ms(const struct replica *replica)
     }
     /* An action that is still due after an event could not be done. Wait a moment before the next
      * try. */
-    return deadline_ms <= replica->now_ms && !MUTANT(54) ? replica->now_ms + BACKOFF_MS
-                                                         : deadline_ms;
+    return deadline_ms <= replica->now_ms && !MUTANT(timer_without_floor)
+               ? replica->now_ms + BACKOFF_MS
+               : deadline_ms;
 }
 
 void replica_receive(struct replica *replica, uint64_t node_id, struct slice message)
@@ -457,12 +458,12 @@ void replica_persisted(struct replica *replica, enum conclave_code code)
     if (!phase_allows(replica, PHASE_STEPS)) {
         return;
     }
-    disk_space_written(replica, code != CONCLAVE_DISK_FULL || MUTANT(37));
-    if (code == CONCLAVE_DISK_FULL && !MUTANT(37)) {
+    disk_space_written(replica, code != CONCLAVE_DISK_FULL || MUTANT(failed_write_counts));
+    if (code == CONCLAVE_DISK_FULL && !MUTANT(failed_write_counts)) {
         settle(replica);
         return;
     }
-    if (code != CONCLAVE_OK && !MUTANT(37)) {
+    if (code != CONCLAVE_OK && !MUTANT(failed_write_counts)) {
         /* Do not retry and do not acknowledge, because the state of the disk is unknown. */
         replica_fail(replica, code, "cannot write the log");
         return;

@@ -204,7 +204,7 @@ static enum conclave_code renew_term(struct replica *replica, struct slice confi
     if (configuration.size > 0) {
         rv = configuration_is_sole_voter(configuration, replica->config.node_id, &sole);
     }
-    if (rv != CONCLAVE_OK || !sole || MUTANT(52)) {
+    if (rv != CONCLAVE_OK || !sole || MUTANT(sole_voter_reuses_term)) {
         return rv;
     }
     if (log_last_index(replica->config.log) < replica->votes_after) {

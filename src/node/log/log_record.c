@@ -103,7 +103,8 @@ enum conclave_code log_record_read(struct slice stored, uint64_t index, struct l
         return CONCLAVE_ARCHIVED;
     }
     uint64_t checksum = load_bytes(stored.data + 16, 8);
-    bool valid = MUTANT(27) || checksum == XXH3_64bits(record->data.data, record->data.size);
+    bool valid = MUTANT(checksum_ignored) ||
+                 checksum == XXH3_64bits(record->data.data, record->data.size);
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 

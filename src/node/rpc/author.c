@@ -213,7 +213,7 @@ void author_verified(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_VERIFY);
     const struct machine_author *keys = &request->keys;
-    if (MUTANT(34) || request->verification.valid) {
+    if (MUTANT(signature_ignored) || request->verification.valid) {
         bool holds = request->keys_tried <= keys->more_key_count &&
                      (keys->roles & ROLE_SET(ROLE_REVOKED)) == 0;
         if (holds) {

@@ -62,7 +62,7 @@ static void add(struct audit_figures *figures, const struct audit_voter *voter, 
                 const struct audit_answer *answer)
 {
     if (answer->choice != AUDIT_LEFT_OUT) {
-        figures->answers += MUTANT(227) ? 2 : 1;
+        figures->answers += MUTANT(wrong_auditor) ? 2 : 1;
         if ((voter->vetoer >> question & 1u) != 0) {
             figures->veto_answered++;
             figures->veto[0] += answer->veto;

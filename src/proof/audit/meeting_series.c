@@ -137,7 +137,7 @@ int64_t audit_series_regular(const struct audit_series *series, int64_t day)
 bool audit_series_ended(const struct audit_series *series, int64_t begin_ms, int64_t now_ms)
 {
     return series->for_ms == ENDLESS_MS
-               ? MUTANT(203)
+               ? MUTANT(audit_ends_endless_meeting)
                : now_ms > begin_ms && (uint64_t)(now_ms - begin_ms) >= series->for_ms;
 }
 

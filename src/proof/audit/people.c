@@ -290,7 +290,7 @@ enum conclave_code audit_people_add_key(const struct audit_people *people,
                                         struct audit_person *person, const msgpack_object *body)
 {
     ASSERT(person != NULL);
-    if (MUTANT(227)) {
+    if (MUTANT(wrong_auditor)) {
         return CONCLAVE_OK;
     }
     return count_in_force(person) < LIMIT_KEYS_IN_FORCE

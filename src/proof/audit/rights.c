@@ -155,7 +155,8 @@ static bool sets_late_category(const struct audit_rights *rights, const struct e
     const struct audit_authorship *proposal =
         audit_authorship_find(rights, value_bytes(value_get(envelope->body, "id")));
     return slice_is_text(envelope->kind, "proposal.revise") && proposal != NULL &&
-           proposal->run.place > 0 && value_get(envelope->body, "category") != NULL && !MUTANT(204);
+           proposal->run.place > 0 && value_get(envelope->body, "category") != NULL &&
+           !MUTANT(audit_allows_late_category);
 }
 
 enum conclave_code audit_rights_refuse(struct audit_rights *rights,

@@ -43,7 +43,8 @@ static inline uint32_t value_count(const msgpack_object *array)
 static inline uint64_t value_u64(const msgpack_object *value, uint64_t otherwise)
 {
     bool given = value != NULL && value->type == MSGPACK_OBJECT_POSITIVE_INTEGER &&
-                 (value->via.u64 != UINT64_MAX || MUTANT(201) || MUTANT(202));
+                 (value->via.u64 != UINT64_MAX || MUTANT(audit_accepts_max_weight) ||
+                  MUTANT(audit_accepts_max_number));
     return given ? value->via.u64 : otherwise;
 }
 

@@ -109,7 +109,8 @@ static void begin(struct replica *replica)
     catchup->asking_count--;
     memmove(&catchup->asking[0], &catchup->asking[1],
             catchup->asking_count * sizeof catchup->asking[0]);
-    uint64_t known_index = MUTANT(56) ? raft_last_index(&replica->raft) : replica->commit_index;
+    uint64_t known_index = MUTANT(chunk_with_uncommitted) ? raft_last_index(&replica->raft)
+                                                          : replica->commit_index;
     uint64_t last_index = known_index < replica->raft.last_stored ? known_index
                                                                   : replica->raft.last_stored;
     buffer_clear(&reading->entries);

@@ -266,7 +266,8 @@ static void finish_proposal(struct replica *replica)
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct checkpoint_proposal *proposal = &checkpoints->proposal;
     if (!proposal->active || !proposal->kept ||
-        cosigned_count(proposal) + MUTANT(46) < checkpoint_majority(&checkpoints->nodes)) {
+        cosigned_count(proposal) + MUTANT(final_too_early) <
+            checkpoint_majority(&checkpoints->nodes)) {
         return;
     }
     struct buffer note;
@@ -318,7 +319,7 @@ static void make(struct replica *replica)
         ask_others(replica);
     } else if (has_grown(replica)) {
         propose(replica);
-    } else if (checkpoint_spread_lacking(replica) && !MUTANT(50)) {
+    } else if (checkpoint_spread_lacking(replica) && !MUTANT(checkpoint_not_resent)) {
         checkpoint_pace_began(replica);
     } else {
         return;
@@ -456,7 +457,7 @@ static void answer_asked(struct replica *replica)
     if (rv == CONCLAVE_OK) {
         checkpoints->answer = answer;
         note_signed(replica, claim.size, &claim.root);
-        if (MUTANT(45)) {
+        if (MUTANT(sign_before_durable)) {
             send_cosignature(replica, answer.node_id, &claim, answer.time_s,
                              slice_of(answer.signature, sizeof answer.signature));
         }

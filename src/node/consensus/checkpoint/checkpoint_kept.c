@@ -32,7 +32,7 @@ static void write_payload(struct buffer *payload, const struct checkpoints *chec
     const struct checkpoint_promise *promise = &checkpoints->promise;
     codec_write_array(payload, PAYLOAD_ELEMENTS + (promise->entry != 0));
     codec_write_bytes(payload, slice_of(checkpoints->nodes.cluster_id, CHECKPOINT_CLUSTER_BYTES));
-    codec_write_u64(payload, MUTANT(47) ? 0 : checkpoints->signed_last.size);
+    codec_write_u64(payload, MUTANT(wrong_size_saved) ? 0 : checkpoints->signed_last.size);
     write_root(payload, &checkpoints->signed_last.root);
     if (checkpoints->final.size > 0) {
         codec_write_bytes(payload, buffer_slice(&checkpoints->final_note));

@@ -66,7 +66,7 @@ static uint64_t turn_ms(const struct replica *replica)
 {
     const struct checkpoints *checkpoints = &replica->checkpoints;
     uint64_t leader_id = replica->leader_id;
-    if (leader_id == 0 || leader_id == replica->config.node_id || MUTANT(51)) {
+    if (leader_id == 0 || leader_id == replica->config.node_id || MUTANT(keyless_leader_stalls)) {
         return UINT64_MAX;
     }
     bool leader_signs = checkpoint_position_of(checkpoints, leader_id) < checkpoints->nodes.count;

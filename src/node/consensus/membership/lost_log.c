@@ -143,8 +143,9 @@ static void handle_report(struct replica *replica, struct lost_log_report *repor
     if (!settled) {
         return;
     }
-    report->removed = report->removed || server == NULL || MUTANT(61);
-    if (report->removed && server != NULL && (server->role != RAFT_VOTER || MUTANT(61))) {
+    report->removed = report->removed || server == NULL || MUTANT(lost_log_keeps_vote);
+    if (report->removed && server != NULL &&
+        (server->role != RAFT_VOTER || MUTANT(lost_log_keeps_vote))) {
         send_return(replica, report);
     }
 }
@@ -161,6 +162,6 @@ void lost_log_run(struct replica *replica, const struct node_list *list)
 
 bool lost_log_withholds_vote(const struct replica *replica)
 {
-    return replica->votes_after > 0 && !MUTANT(62) &&
+    return replica->votes_after > 0 && !MUTANT(new_disk_votes_early) &&
            log_last_index(replica->config.log) < replica->votes_after;
 }

@@ -39,7 +39,7 @@ static bool knows_that_it_votes(const struct replica *replica, const struct stat
 uint64_t membership_unaware(const struct replica *replica, uint64_t except_id)
 {
     const struct state *state = &replica->state;
-    for (uint32_t i = 0; !MUTANT(9) && i < state->voter_count; i++) {
+    for (uint32_t i = 0; !MUTANT(change_does_not_wait) && i < state->voter_count; i++) {
         uint64_t node_id = state->voters[i].node_id;
         /* A node with a lost log is skipped too: it receives no more entries and does not vote. */
         if (node_id != except_id && lost_log_stage(replica, node_id) != LOST_LOG_REMOVE &&
@@ -141,7 +141,8 @@ static enum conclave_code submit_configuration(struct replica *replica,
 bool membership_leaves_one_voter(const struct raft_configuration *configuration,
                                  const struct raft_server *server)
 {
-    return !MUTANT(40) && server->role == RAFT_VOTER && configuration_voters(configuration) <= 2;
+    return !MUTANT(two_voters_lose_one) && server->role == RAFT_VOTER &&
+           configuration_voters(configuration) <= 2;
 }
 
 static enum conclave_code check_arguments(const struct replica *replica, uint64_t node_id,
@@ -177,7 +178,7 @@ static enum conclave_code check_arguments(const struct replica *replica, uint64_
  * add one. */
 static bool has_own_commit(const struct replica *replica)
 {
-    return MUTANT(70) || replica->commit_index >= replica->term_index;
+    return MUTANT(change_before_own_commit) || replica->commit_index >= replica->term_index;
 }
 
 /* Appends a no-op, unless the log already has an entry of this term. */

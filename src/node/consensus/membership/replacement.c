@@ -38,7 +38,7 @@ void replacement_count(struct replacement *replacement, uint64_t term,
     for (unsigned i = 0; i < configuration->n; i++) {
         struct replacement_node node = replacement_of(replacement, configuration->servers[i].id);
         if (has_contact(context, node.node_id, replacement->looked_ms)) {
-            node.silent_ms = MUTANT(58) ? node.silent_ms + passed_ms : 0;
+            node.silent_ms = MUTANT(silence_not_reset) ? node.silent_ms + passed_ms : 0;
             node.up_ms += passed_ms;
         } else {
             node.silent_ms += passed_ms;

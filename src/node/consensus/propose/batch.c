@@ -23,7 +23,8 @@
 bool batch_capped(struct replica *replica)
 {
     uint64_t last_index = raft_last_index(&replica->raft);
-    return !MUTANT(33) && last_index >= replica->commit_index + LIMIT_UNCOMMITTED_ENTRIES;
+    return !MUTANT(uncommitted_unbounded) &&
+           last_index >= replica->commit_index + LIMIT_UNCOMMITTED_ENTRIES;
 }
 
 uint64_t batch_stamp_ms(const struct replica *replica)
@@ -143,7 +144,8 @@ struct collected {
  * fits. */
 static bool fits(uint32_t count, size_t bytes, uint32_t us)
 {
-    return count == 1 || (bytes <= LIMIT_BATCH_BYTES && (us <= LIMIT_ENTRY_WORK_US || MUTANT(76)));
+    return count == 1 || (bytes <= LIMIT_BATCH_BYTES &&
+                          (us <= LIMIT_ENTRY_WORK_US || MUTANT(entry_work_unbounded)));
 }
 
 /* Collects waiting commands in order, as many as fit one entry. */
@@ -273,7 +275,8 @@ static bool propose_one(struct replica *replica)
     if (parts.command_count == 0 && !with_internal && !with_due) {
         return false;
     }
-    if (replica->state_version >= STATE_VERSION_3 || (collected.switches && !MUTANT(69))) {
+    if (replica->state_version >= STATE_VERSION_3 ||
+        (collected.switches && !MUTANT(upgrade_in_old_format))) {
         parts.version = BATCH_WITH_INTERNAL_COMMANDS;
     }
     uint32_t timers;

@@ -211,7 +211,7 @@ struct clocks_view clocks_view(const struct replica *replica)
 uint64_t clocks_now(const struct replica *replica)
 {
     const struct clocks_view view = clocks_view(replica);
-    if (!MUTANT(75) && view.own_ms > view.time_ms + LIMIT_CLOCK_OFFSET_MS) {
+    if (!MUTANT(leader_trusts_own_clock) && view.own_ms > view.time_ms + LIMIT_CLOCK_OFFSET_MS) {
         return view.time_ms + LIMIT_CLOCK_OFFSET_MS;
     }
     return view.own_ms + LIMIT_CLOCK_OFFSET_MS < view.time_ms ? view.time_ms - LIMIT_CLOCK_OFFSET_MS

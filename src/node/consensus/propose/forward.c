@@ -154,7 +154,7 @@ void forward_receive(struct replica *replica, uint64_t node_id,
         return;
     }
     if (!window_record(window_of(replica, node_id), forward->incarnation, forward->attempt) &&
-        !MUTANT(41)) {
+        !MUTANT(busy_attempt_accepted)) {
         replica->messages_dropped++;
         return;
     }
@@ -295,7 +295,7 @@ static void expire_waiter(void *context, const struct pending_record *record,
                           const struct pending_waiter *waiter)
 {
     struct replica *replica = context;
-    bool left = !MUTANT(28) && (record->proposed || record->forwards > 0);
+    bool left = !MUTANT(false_not_in_log) && (record->proposed || record->forwards > 0);
     enum conclave_code refusal = replica->disk_space.full ? CONCLAVE_DISK_FULL : CONCLAVE_NO_LEADER;
     report(replica, waiter->token, left ? CONCLAVE_UNKNOWN_OUTCOME : refusal, (struct slice){0});
 }

@@ -40,13 +40,15 @@ enum conclave_code driver_code(int error)
 void driver_save_vote(struct replica *replica)
 {
     struct log_vote vote = {.term = raft_current_term(&replica->raft),
-                            .voted_for = MUTANT(4) ? 0 : raft_voted_for(&replica->raft)};
-    enum conclave_code rv = MUTANT(3) ? CONCLAVE_OK : log_save_vote(replica->config.log, vote);
-    if (rv != CONCLAVE_OK && rv != CONCLAVE_DISK_FULL && !MUTANT(38)) {
+                            .voted_for = MUTANT(vote_not_saved) ? 0
+                                                                : raft_voted_for(&replica->raft)};
+    enum conclave_code rv = MUTANT(term_not_saved) ? CONCLAVE_OK
+                                                   : log_save_vote(replica->config.log, vote);
+    if (rv != CONCLAVE_OK && rv != CONCLAVE_DISK_FULL && !MUTANT(vote_despite_failed_save)) {
         replica_fail(replica, rv, "cannot save term and vote");
         return;
     }
-    disk_space_vote_saved(replica, rv == CONCLAVE_OK || MUTANT(38));
+    disk_space_vote_saved(replica, rv == CONCLAVE_OK || MUTANT(vote_despite_failed_save));
 }
 
 /* Adds new entries to the cache, in place of any previous ones from the same index on. The caller
@@ -104,7 +106,7 @@ static void note_commit(struct replica *replica)
     uint64_t commit_index = raft_commit_index(&replica->raft);
     replica->mitigations[7] += commit_index < replica->core_commit_index; /* M7 */
     replica->core_commit_index = commit_index;
-    if (commit_index > replica->commit_index || MUTANT(5)) {
+    if (commit_index > replica->commit_index || MUTANT(commit_index_goes_back)) {
         if (raft_state(&replica->raft) == RAFT_LEADER) {
             batch_committed(replica, replica->commit_index + 1, commit_index);
         }
@@ -121,7 +123,7 @@ void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
     /* How far this log is known to match that of the leader of this term. */
     uint64_t match_index = raft->follower_state.match;
     uint64_t commit_index = index < match_index ? index : match_index;
-    if (commit_index > replica->commit_index || MUTANT(5)) {
+    if (commit_index > replica->commit_index || MUTANT(commit_index_goes_back)) {
         replica->commit_index = commit_index;
     }
 }
@@ -129,7 +131,7 @@ void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
 static void arm_timer(struct replica *replica)
 {
     uint64_t wanted_ms = raft_timeout(&replica->raft);
-    uint64_t floor_ms = MUTANT(54) ? 0 : replica->timed_out_ms + TIMER_FLOOR_MS;
+    uint64_t floor_ms = MUTANT(timer_without_floor) ? 0 : replica->timed_out_ms + TIMER_FLOOR_MS;
     /* M6. The minimum counts from the last timeout and not from now, so that steps in between
      * cannot postpone the timer for ever. */
     if (replica->timed_out_ms == replica->now_ms && wanted_ms <= replica->now_ms) {

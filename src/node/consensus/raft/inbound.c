@@ -44,7 +44,7 @@ static void step_append(struct replica *replica, uint64_t node_id, struct raft_m
     uint64_t new_index = append->prev_log_index + 1;
     uint64_t old_index = raft->configuration_uncommitted_index;
     bool follows = append->n_entries > 0 && append->entries[0].type == RAFT_CHANGE &&
-                   old_index != 0 && old_index < new_index && !MUTANT(71);
+                   old_index != 0 && old_index < new_index && !MUTANT(configuration_goes_back);
     struct raft_configuration old = {0};
     if (follows && configuration_copy(&raft->configuration, &old) != CONCLAVE_OK) {
         raft_free(append->entries[0].batch);
@@ -150,7 +150,8 @@ void inbound_append(struct replica *replica, uint64_t node_id, const struct raft
     unsigned first = 0;
     do {
         unsigned end = first + 1;
-        while (end < append->n_entries && (MUTANT(8) || append->entries[end].type != RAFT_CHANGE)) {
+        while (end < append->n_entries &&
+               (MUTANT(append_not_split) || append->entries[end].type != RAFT_CHANGE)) {
             end++;
         }
         unsigned count = append->n_entries == 0 ? 0 : end - first;
@@ -172,7 +173,7 @@ static void receive_append_result(struct replica *replica, uint64_t node_id,
     raft_index match_index;
     /* M4: a rejection at or below an index that the peer is known to have is outdated. The core
      * would accept it and send committed entries again. */
-    if (!MUTANT(6) && result->rejected > 0 && replica_leads(replica) &&
+    if (!MUTANT(stale_rejection_accepted) && result->rejected > 0 && replica_leads(replica) &&
         result->term == raft_current_term(&replica->raft) &&
         raft_match_index(&replica->raft, node_id, &match_index) == 0 &&
         result->rejected <= match_index) {
@@ -214,7 +215,7 @@ static void receive_vote(struct replica *replica, uint64_t node_id, struct raft_
 {
     struct raft *raft = &replica->raft;
     if (configuration_is_voter(&raft->configuration, replica->config.node_id) ||
-        raft->configuration.n == 0 || raft->state == RAFT_LEADER || MUTANT(53)) {
+        raft->configuration.n == 0 || raft->state == RAFT_LEADER || MUTANT(standby_refuses_vote)) {
         step_message(replica, node_id, message);
         return;
     }
@@ -271,7 +272,7 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         break;
     case MESSAGE_SNAPSHOT:
         replica->mitigations[5]++; /* M5 */
-        if (MUTANT(55)) {
+        if (MUTANT(snapshot_accepted)) {
             message->raft.install_snapshot =
                 (struct raft_install_snapshot){.term = raft_current_term(&replica->raft),
                                                .last_index = raft_last_index(&replica->raft) + 1,

@@ -112,7 +112,7 @@ void outbound_send(struct replica *replica, const struct raft_message *message)
         copy = *message;
         /* M2: the core answers a refused pre-vote with the candidate's term. A candidate with an
          * older term would never learn ours, and two nodes could refuse each other for ever. */
-        if (!MUTANT(7) && copy.request_vote_result.pre_vote &&
+        if (!MUTANT(pre_vote_echoes_term) && copy.request_vote_result.pre_vote &&
             !copy.request_vote_result.vote_granted &&
             copy.request_vote_result.term < raft_current_term(&replica->raft)) {
             copy.request_vote_result.term = raft_current_term(&replica->raft);

@@ -38,7 +38,7 @@ void writer_entries(struct writer *writer, uint64_t first_index)
     if (writer->next_index > first_index) {
         writer->next_index = first_index;
     }
-    if (!MUTANT(29) && writer->active && writer->acknowledge >= first_index) {
+    if (!MUTANT(ack_of_overwritten) && writer->active && writer->acknowledge >= first_index) {
         writer->acknowledge = first_index - 1;
     }
 }
@@ -108,7 +108,7 @@ void writer_start(struct replica *replica)
     writer->next_index = first + count;
     const struct replica_host *host = replica->config.host;
     host->persist(host->context, &writer->write);
-    if (MUTANT(1)) {
+    if (MUTANT(ack_before_sync)) {
         acknowledge(replica, writer->acknowledge);
     }
 }

@@ -159,7 +159,7 @@ static bool round_has_majority(const struct replica *replica)
     for (unsigned i = 0; i < reads->voted_count; i++) {
         votes += configuration_is_voter(configuration, reads->voted[i]);
     }
-    return MUTANT(14) || votes > configuration_voters(configuration) / 2;
+    return MUTANT(read_without_quorum) || votes > configuration_voters(configuration) / 2;
 }
 
 static void start_round(struct replica *replica)
@@ -225,7 +225,7 @@ void read_run(struct replica *replica)
         replica->work_pending = true;
         return;
     }
-    if (leads && (MUTANT(17) || replica_leads_ready(replica))) {
+    if (leads && (MUTANT(read_before_own_commit) || replica_leads_ready(replica))) {
         start_round(replica);
         if (round_has_majority(replica)) {
             /* this node is the only voter: the next event serves the reads */
@@ -247,7 +247,7 @@ static void report(struct replica *replica, const struct read_request *request,
 
 static bool serve_one(struct replica *replica, struct read_request *request)
 {
-    if (!MUTANT(16) && request->index > replica->state.applied_index) {
+    if (!MUTANT(read_before_apply) && request->index > replica->state.applied_index) {
         return false;
     }
     report(replica, request, CONCLAVE_OK);
@@ -367,7 +367,7 @@ uint64_t read_deadline_ms(const struct replica *replica)
 void read_ping(struct replica *replica, uint64_t node_id, const struct message_read_round *ping)
 {
     /* Answer only in the same term. The answer confirms that this node knows no later leader. */
-    if (!MUTANT(15) && raft_current_term(&replica->raft) != ping->term) {
+    if (!MUTANT(read_confirms_other_term) && raft_current_term(&replica->raft) != ping->term) {
         return;
     }
     message_write_read_round(&replica->message, MESSAGE_READ_PONG, ping);
@@ -410,7 +410,8 @@ void read_ask(struct replica *replica, uint64_t node_id, const struct message_re
 void read_answer(struct replica *replica, uint64_t node_id, const struct message_read_ask *answer)
 {
     struct reads *reads = &replica->reads;
-    if (!reads->active || replica_leads(replica) || (!MUTANT(42) && answer->ask != reads->number) ||
+    if (!reads->active || replica_leads(replica) ||
+        (!MUTANT(stale_read_answer) && answer->ask != reads->number) ||
         node_id != replica->leader_id) {
         return;
     }

@@ -166,7 +166,7 @@ bool blame_explains_root(struct replica *replica, uint64_t node_id)
 {
     struct kv_transaction *transaction;
     bool found = blame_forgeries(replica, node_id) > 0;
-    if (replica->state_version < STATE_VERSION_5 || MUTANT(142)) {
+    if (replica->state_version < STATE_VERSION_5 || MUTANT(forger_quarantines_others)) {
         return false;
     }
     enum conclave_code rv = kv_begin(replica->config.kv, false, &transaction);

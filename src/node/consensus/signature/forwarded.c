@@ -13,8 +13,8 @@ bool forwarded_needs_check(const struct replica *replica, struct slice command)
     uint64_t applied_index = replica->state.applied_index;
     bool may_change = replica->pending.settings > 0 || applied_index + 1 < replica->term_index ||
                       applied_index < replica->signatures.forwarded.setting_index;
-    return !MUTANT(141) && (replica->times.checks_ballots || may_change ||
-                            !slice_is_text(envelope_kind(command), "ballot.cast"));
+    return !MUTANT(forwarded_unchecked) && (replica->times.checks_ballots || may_change ||
+                                            !slice_is_text(envelope_kind(command), "ballot.cast"));
 }
 
 /* Stops the replica if its state cannot be read. A lack of memory costs only this attempt. */
