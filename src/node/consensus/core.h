@@ -143,7 +143,7 @@ struct replica {
 
     uint64_t messages_malformed;
     uint64_t messages_dropped;
-    uint64_t mitigations[9];
+    uint64_t mitigations[MITIGATION_END];
 
     struct replica_metrics metrics;
     struct proposed_entry proposed[CORE_PROPOSED_ENTRIES]; /* proposals of this term, by index */

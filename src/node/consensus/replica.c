@@ -526,7 +526,7 @@ enum conclave_code replica_submit(struct replica *replica, struct slice command,
         return CONCLAVE_DISK_FULL;
     }
     if (replica_leads(replica) && batch_capped(replica)) {
-        replica->mitigations[8]++; /* M8 */
+        replica->mitigations[MITIGATION_UNCOMMITTED_CAP]++;
         return CONCLAVE_BUSY;
     }
     if (!forward_fits(replica, command.size)) {

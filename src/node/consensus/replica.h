@@ -28,6 +28,7 @@
 #include <conclave/codes.h>
 #include <conclave/limits.h>
 
+#include "node/consensus/mitigation.h"
 #include "common/base/buffer.h"
 #include "common/base/clock.h"
 #include "common/codec/part.h"
@@ -487,8 +488,8 @@ struct replica_status {
     uint64_t failed_queries; /* queries that a bug has kept from being answered */
     struct replica_catchup catchup;
     uint64_t messages_malformed, messages_dropped;
-    /* how often each mitigation acted (M1 to M8 of docs/internals/CONSENSUS.md, index 1 to 8) */
-    uint64_t mitigations[9];
+    /* how often each mitigation acted */
+    uint64_t mitigations[MITIGATION_END];
 };
 void replica_status(struct replica *replica, struct replica_status *status);
 

@@ -101,7 +101,7 @@ static void write_raft(struct exposition *to, const struct replica_status *statu
             status->messages_malformed);
     exposition_family(to, "conclave_raft_mitigations", EXPOSITION_COUNTER,
                       "Uses of each mitigation of a fault in the Raft library.");
-    for (uint64_t i = 1; i <= 8; i++) {
+    for (uint64_t i = 1; i < MITIGATION_END; i++) {
         (void)snprintf(text, sizeof text, "mitigation=\"M%" PRIu64 "\"", i);
         exposition_counter(to, text, status->mitigations[i]);
     }

@@ -62,7 +62,7 @@ static bool may_change(struct replica *replica, uint64_t node_id, const char *ad
         return true; /* a new address: the voter may be reachable only there */
     }
     uint64_t unaware_id = membership_unaware(replica, role == RAFT_VOTER ? 0 : node_id);
-    replica->mitigations[3] += unaware_id != 0;
+    replica->mitigations[MITIGATION_CHANGE_WAITS] += unaware_id != 0;
     if (unaware_id != 0 &&
         !contact_within(replica, unaware_id, 2u * (uint64_t)replica->config.election_ms)) {
         LOG_REPEATING(LOGGER_WARN, unaware_id,

@@ -180,7 +180,7 @@ void forward_accept(struct replica *replica, uint64_t node_id,
     bool capped = batch_capped(replica);
     bool halted = halt_refusal(replica) != CONCLAVE_OK && !endorse_is_wanted(forward->command);
     if (!known && (full || capped || halted || !forward_fits(replica, forward->command.size))) {
-        replica->mitigations[8] += capped; /* M8 */
+        replica->mitigations[MITIGATION_UNCOMMITTED_CAP] += capped;
         refuse(replica, node_id, forward, full ? CONCLAVE_DISK_FULL : CONCLAVE_BUSY,
                slice_of(NULL, 0));
         return;

@@ -104,7 +104,7 @@ static void note_state(struct replica *replica, bool appended)
 static void note_commit(struct replica *replica)
 {
     uint64_t commit_index = raft_commit_index(&replica->raft);
-    replica->mitigations[7] += commit_index < replica->core_commit_index; /* M7 */
+    replica->mitigations[MITIGATION_COMMIT_KEPT] += commit_index < replica->core_commit_index;
     replica->core_commit_index = commit_index;
     if (commit_index > replica->commit_index || MUTANT(commit_index_goes_back)) {
         if (raft_state(&replica->raft) == RAFT_LEADER) {
@@ -135,7 +135,7 @@ static void arm_timer(struct replica *replica)
     /* M6. The minimum counts from the last timeout and not from now, so that steps in between
      * cannot postpone the timer for ever. */
     if (replica->timed_out_ms == replica->now_ms && wanted_ms <= replica->now_ms) {
-        replica->mitigations[6]++;
+        replica->mitigations[MITIGATION_TIMER_FLOOR]++;
     }
     replica->timer_ms = wanted_ms > floor_ms ? wanted_ms : floor_ms;
 }

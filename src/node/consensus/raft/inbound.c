@@ -157,7 +157,7 @@ void inbound_append(struct replica *replica, uint64_t node_id, const struct raft
         unsigned count = append->n_entries == 0 ? 0 : end - first;
         if (end < append->n_entries) {
             /* M1: a configuration is always the first entry of a message */
-            replica->mitigations[1]++;
+            replica->mitigations[MITIGATION_SPLIT_APPEND]++;
         }
         if (!step_part(replica, node_id, message, first, count)) {
             return; /* refused: the rest would be refused too */
@@ -177,7 +177,7 @@ static void receive_append_result(struct replica *replica, uint64_t node_id,
         result->term == raft_current_term(&replica->raft) &&
         raft_match_index(&replica->raft, node_id, &match_index) == 0 &&
         result->rejected <= match_index) {
-        replica->mitigations[4]++;
+        replica->mitigations[MITIGATION_STALE_REJECTION]++;
         return;
     }
     step_message(replica, node_id, message);
@@ -271,7 +271,7 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         step_message(replica, node_id, &message->raft);
         break;
     case MESSAGE_SNAPSHOT:
-        replica->mitigations[5]++; /* M5 */
+        replica->mitigations[MITIGATION_SNAPSHOT_DROPPED]++;
         if (MUTANT(snapshot_accepted)) {
             message->raft.install_snapshot =
                 (struct raft_install_snapshot){.term = raft_current_term(&replica->raft),

@@ -116,7 +116,7 @@ void outbound_send(struct replica *replica, const struct raft_message *message)
             !copy.request_vote_result.vote_granted &&
             copy.request_vote_result.term < raft_current_term(&replica->raft)) {
             copy.request_vote_result.term = raft_current_term(&replica->raft);
-            replica->mitigations[2]++;
+            replica->mitigations[MITIGATION_OWN_TERM]++;
         }
         message_write_raft(&replica->message, &copy);
         break;

@@ -184,7 +184,7 @@ static void test_m1_configuration_in_second_place(void **state)
     const struct raft *raft = &replica_of(&fixture, 1)->raft;
     assert_int_equal(raft->configuration_uncommitted_index, 4);
     assert_int_equal(raft->configuration.n, 4);
-    assert_int_equal(status_of(&fixture, 1).mitigations[1], 1);
+    assert_int_equal(status_of(&fixture, 1).mitigations[MITIGATION_SPLIT_APPEND], 1);
     world_run(fixture.world, 10); /* stored */
     write_append_with_change(&fixture.bytes, 4);
     inject(&fixture, 2, 1);
@@ -245,7 +245,7 @@ static void test_m2_refused_pre_vote_tells_the_term(void **state)
     assert_int_equal(fixture.seen, 1);
     assert_false(fixture.last.raft.request_vote_result.vote_granted);
     assert_int_equal(fixture.last.raft.request_vote_result.term, 10); /* the core answers with 5 */
-    assert_int_equal(status_of(&fixture, 1).mitigations[2], 1);
+    assert_int_equal(status_of(&fixture, 1).mitigations[MITIGATION_OWN_TERM], 1);
     fixture_close(&fixture);
 }
 
@@ -266,7 +266,7 @@ static void test_m2_no_deadlock_between_two_nodes(void **state)
     assert_int_equal(world_start(fixture.world, 1), CONCLAVE_OK);
     assert_int_equal(world_start(fixture.world, 2), CONCLAVE_OK);
     assert_int_equal(world_await_leader(fixture.world, 10000), 2);
-    assert_true(status_of(&fixture, 1).mitigations[2] > 0);
+    assert_true(status_of(&fixture, 1).mitigations[MITIGATION_OWN_TERM] > 0);
     fixture_close(&fixture);
 }
 
@@ -290,7 +290,7 @@ static void test_m3_no_change_before_a_new_voter_knows(void **state)
     assert_int_equal(raft->configuration_uncommitted_index, 0); /* committed by the other three */
     assert_int_equal(change(&fixture, leader, 5, "127.0.0.1:7105", RAFT_STANDBY, 1000),
                      CONCLAVE_BUSY);
-    assert_true(status_of(&fixture, leader).mitigations[3] > 0);
+    assert_true(status_of(&fixture, leader).mitigations[MITIGATION_CHANGE_WAITS] > 0);
     world_heal(fixture.world);
     assert_int_equal(change(&fixture, leader, 5, "127.0.0.1:7105", RAFT_STANDBY, 5000),
                      CONCLAVE_OK);
@@ -394,12 +394,13 @@ static void test_m4_old_rejection_is_dropped(void **state)
     unsigned leader = start(&fixture);
     unsigned follower = leader % 3 + 1;
     uint64_t match_index = probe(&fixture, leader, follower);
-    uint64_t before = status_of(&fixture, leader).mitigations[4];
+    uint64_t before = status_of(&fixture, leader).mitigations[MITIGATION_STALE_REJECTION];
     struct raft_message rejection = old_rejection(&fixture, leader, match_index);
     message_write_raft(&fixture.bytes, &rejection);
     inject(&fixture, follower, leader);
     world_run(fixture.world, 200);
-    assert_int_equal(status_of(&fixture, leader).mitigations[4], before + 1);
+    assert_int_equal(status_of(&fixture, leader).mitigations[MITIGATION_STALE_REJECTION],
+                     before + 1);
     assert_true(fixture.seen > 0);
     assert_int_equal(fixture.previous_index_min, match_index);
     fixture_close(&fixture);
@@ -434,7 +435,7 @@ static void test_m5_snapshots_are_dropped(void **state)
     world_inject(fixture.world, 2, 1, slice_of("\x92\x01\x05", 3)); /* [1, 5] */
     world_inject(fixture.world, 2, 1, slice_of("\x92\x01\x05", 3));
     struct replica_status after = status_of(&fixture, 1);
-    assert_int_equal(after.mitigations[5], 2);
+    assert_int_equal(after.mitigations[MITIGATION_SNAPSHOT_DROPPED], 2);
     assert_int_equal(after.messages_malformed, 0);
     assert_int_equal(after.last_index, before.last_index);
     assert_int_equal(after.term, before.term);
@@ -457,10 +458,10 @@ static void test_m6_timer_in_the_past_does_not_spin(void **state)
     world_run(fixture.world, 200);
     /* The fault: the core asks for a time in the past. */
     assert_true(raft_timeout(&replica_of(&fixture, leader)->raft) < fixture.world->now_ms);
-    uint64_t before = status_of(&fixture, leader).mitigations[6];
+    uint64_t before = status_of(&fixture, leader).mitigations[MITIGATION_TIMER_FLOOR];
     uint64_t steps = fixture.world->steps;
     world_run(fixture.world, 1000);
-    assert_true(status_of(&fixture, leader).mitigations[6] > before);
+    assert_true(status_of(&fixture, leader).mitigations[MITIGATION_TIMER_FLOOR] > before);
     /* With the minimum of 5 ms there are 200 timeouts, and 40 heartbeats of two messages and
      * answers. */
     assert_true(fixture.world->steps - steps < 600);
@@ -497,7 +498,7 @@ static void test_m7_commit_index_does_not_go_back(void **state)
     buffer_close(&entries);
     assert_int_equal(raft_commit_index(&replica_of(&fixture, 1)->raft), 3); /* the fault */
     assert_int_equal(status_of(&fixture, 1).commit_index, 5);
-    assert_true(status_of(&fixture, 1).mitigations[7] > 0);
+    assert_true(status_of(&fixture, 1).mitigations[MITIGATION_COMMIT_KEPT] > 0);
     fixture_close(&fixture);
 }
 
@@ -530,7 +531,7 @@ static void test_m8_a_leader_without_followers_refuses_at_the_cap(void **state)
     assert_int_equal(status.state, REPLICA_LEADER);
     assert_int_equal(taken, 1 + (LIMIT_UNCOMMITTED_ENTRIES - 1) * WORTH_AN_ENTRY);
     assert_int_equal(status.last_index - status.commit_index, LIMIT_UNCOMMITTED_ENTRIES);
-    assert_int_equal(status.mitigations[8], 1);
+    assert_int_equal(status.mitigations[MITIGATION_UNCOMMITTED_CAP], 1);
     world_heal(fixture.world);
     assert_true(world_await_equal(fixture.world, 60000));
     status = status_of(&fixture, leader);
