@@ -1,7 +1,8 @@
 # The simulator (tests/sim) and its program conclave-sim, which links the objects that conclaved links. Never installed.
 file(GLOB SIM_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/sim/*.c")
 list(FILTER SIM_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
-add_library(conclave_sim STATIC ${SIM_SOURCES} "${PROJECT_SOURCE_DIR}/tests/support/actors.c")
+add_library(conclave_sim STATIC ${SIM_SOURCES} "${PROJECT_SOURCE_DIR}/tests/support/actors.c"
+    "${PROJECT_SOURCE_DIR}/tests/support/log_memory.c")
 target_include_directories(conclave_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(conclave_sim PUBLIC
     conclave_rpc conclave_net conclave_consensus conclave_log conclave_kv conclave_governance

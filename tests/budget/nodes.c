@@ -10,7 +10,7 @@
 #include "budget/count.h"
 #include "common/codec/writer.h"
 #include "common/kv/kv_lmdb.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "unit/support/machine_json.h"
 
 #define NODES      2u

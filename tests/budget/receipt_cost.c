@@ -18,7 +18,7 @@
 #include "common/codec/writer.h"
 #include "node/consensus/replica.h"
 #include "common/kv/kv_lmdb.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "proof/record/receipt.h"
 #include "proof/record/tree.h"
 #include "support/actors.h"

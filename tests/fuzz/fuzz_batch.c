@@ -9,6 +9,7 @@
 #include "common/codec/envelope.h"
 #include "fuzz/mutate.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 static const char *const words[] = {"poll", "p1", "chair", NULL};
 

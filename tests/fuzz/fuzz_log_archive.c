@@ -15,7 +15,7 @@
 
 #include "common/base/memory.h"
 #include "fuzz/harness.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "node/log/log_record.h"
 
 #define FIRST        3u

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "fuzz/mutate.h"
+#include "support/shorthands.h"
 
 static struct buffer written;
 static struct checkpoint_nodes nodes;

@@ -16,8 +16,9 @@
 #include "node/consensus/replica.h"
 #include "fuzz/mutate.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 #define EVENTS_MAX    24u
 #define INDEXES_SEEN  16u

@@ -11,7 +11,7 @@
 #include "node/daemon/restore_log.h"
 #include "tools/conclave/frame/cli.h"
 #include "generator/queries.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "tools/conclave/proof/verify_export.h"
 #include "support/world.h"
 

@@ -1,8 +1,7 @@
 #!/bin/bash
 # Tests that conclave-sim runs the same code as conclaved: every object of the product in the
-# simulator is also in the daemon, with the same hash. Only the log in memory is the simulator's
-# own. (conclaved also uses the key-value store in memory, to recover logs.) The objects are read
-# from the linker's maps of both programs.
+# simulator is also in the daemon, with the same hash. The objects are read from the
+# linker's maps of both programs.
 set -euo pipefail
 
 # shellcheck source=tests/process/support/check.sh
@@ -35,8 +34,7 @@ check 'conclaved is what its archives make' not_older conclaved <"$directory/dae
 check 'conclave-sim is what its archives make' not_older conclave-sim <"$directory/simulator"
 
 comm -13 <(sort "$directory/daemon") <(sort "$directory/simulator") | cut -d ' ' -f 2- | tee "$directory/own"
-check 'the simulator links no other objects, but for the log in memory' \
-    diff "$directory/own" <(printf '%s\n' 'libconclave_log.a log_memory.c.o')
+check 'the simulator links no other objects' diff "$directory/own" /dev/null
 
 comm -12 <(sort "$directory/daemon") <(sort "$directory/simulator") >"$directory/same"
 printf '%d objects are the same in both\n' "$(wc -l <"$directory/same")"

@@ -18,7 +18,7 @@
 #include <raft.h>
 
 #include "common/base/logger.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/changes.h"
 
 #define ALL 0xfeu

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "node/log/log_record.h"
 #include "sim/sim_host.h"
 #include "sim/sim_lost.h"

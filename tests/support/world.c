@@ -6,7 +6,7 @@
 
 #include "common/codec/reader.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/world_check.h"
 
 /* 2026-01-01, the start of the wall clocks. */

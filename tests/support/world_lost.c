@@ -3,7 +3,7 @@
 
 #include "common/auth/join.h"
 #include "node/consensus/raft/message.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 
 #define SAY_MS 300u
 

@@ -340,15 +340,3 @@ void batch_write_parts(struct buffer *buffer, const struct batch_parts *parts)
         write_bins(buffer, parts->internal_commands, parts->internal_count);
     }
 }
-
-void batch_write(struct buffer *buffer, uint64_t time_ms, const struct slice *closes,
-                 uint32_t close_count, const struct slice *commands, uint32_t command_count)
-{
-    const struct batch_parts parts = {.version = BATCH_FIRST,
-                                      .time_ms = time_ms,
-                                      .closes = closes,
-                                      .close_count = close_count,
-                                      .commands = commands,
-                                      .command_count = command_count};
-    batch_write_parts(buffer, &parts);
-}

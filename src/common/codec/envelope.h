@@ -98,8 +98,4 @@ struct batch_parts {
 
 void batch_write_parts(struct buffer *buffer, const struct batch_parts *parts);
 
-/* Writes a batch of the first version. */
-void batch_write(struct buffer *buffer, uint64_t time_ms, const struct slice *closes,
-                 uint32_t close_count, const struct slice *commands, uint32_t command_count);
-
 #endif

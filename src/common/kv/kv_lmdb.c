@@ -585,23 +585,3 @@ enum conclave_code kv_lmdb_open(const char *directory, size_t map_bytes, struct 
     *kv = &lmdb->base;
     return CONCLAVE_OK;
 }
-
-enum conclave_code kv_lmdb_erase(const char *directory)
-{
-    ASSERT(directory != NULL);
-    static const char *const files[] = {"data.mdb", "lock.mdb", TREE_FILE_MARK};
-    int folder = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder < 0) {
-        return errno == ENOENT ? CONCLAVE_OK : kv_environment_code(errno);
-    }
-    enum conclave_code rv = CONCLAVE_OK;
-    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
-        if (unlinkat(folder, files[i], 0) != 0 && errno != ENOENT) {
-            rv = kv_environment_code(errno);
-        }
-    }
-    if (close(folder) != 0 && rv == CONCLAVE_OK) {
-        rv = kv_environment_code(errno);
-    }
-    return rv;
-}

@@ -15,8 +15,4 @@
  * environment of this version). kv_close closes the store. */
 enum conclave_code kv_lmdb_open(const char *directory, size_t map_bytes, struct kv **kv) MUST_USE;
 
-/* Deletes the files of a closed store, so that the next opening creates an empty one. Returns OK if
- * there are none. Errors: IO. */
-enum conclave_code kv_lmdb_erase(const char *directory) MUST_USE;
-
 #endif

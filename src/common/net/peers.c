@@ -251,12 +251,6 @@ const char *peers_check_certificate(const struct peers *peers,
     return NULL;
 }
 
-const struct net_listener *peers_listener(const struct peers *peers)
-{
-    ASSERT(peers != NULL);
-    return peers->listener;
-}
-
 void peers_start(struct peers *peers)
 {
     ASSERT(peers != NULL && !peers->closing && !peers->started);

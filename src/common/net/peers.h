@@ -103,7 +103,6 @@ enum conclave_code peers_open(const struct peers_config *config, struct peers **
 /* Listens for other nodes. Call it at most once. Errors are those of net_listen. */
 enum conclave_code peers_listen(struct peers *peers, const char *address, struct codec_error *error)
     MUST_USE;
-const struct net_listener *peers_listener(const struct peers *peers);
 
 /* Starts to connect to all nodes. */
 void peers_start(struct peers *peers);

@@ -13,11 +13,6 @@
 
 /* --- Opening and closing --- */
 
-enum conclave_code audit_open(const uint8_t *cluster_id, struct audit **audit)
-{
-    return audit_open_with(&(struct audit_options){.cluster_id = cluster_id}, audit);
-}
-
 enum conclave_code audit_open_with(const struct audit_options *options, struct audit **audit)
 {
     enum conclave_code code = CONCLAVE_OK;

@@ -121,7 +121,7 @@ enum conclave_code audit_signature_fault(struct audit *audit,
                                          const struct audit_signature *signature);
 
 struct audit_options {
-    const uint8_t *cluster_id; /* as for audit_open */
+    const uint8_t *cluster_id; /* the expected cluster (16 bytes); NULL: the one in genesis */
     /* An empty store for the replayed state and the auditor's notes. The caller closes it after the
      * audit. NULL: memory. */
     struct kv *store;
@@ -129,9 +129,7 @@ struct audit_options {
     bool proof_only;    /* give no second opinion, and take the keys from the replayed state */
 };
 
-/* Starts an audit. `cluster_id` (16 bytes) is the expected cluster, or NULL to accept the one in
- * genesis. Errors: NO_MEMORY. */
-enum conclave_code audit_open(const uint8_t *cluster_id, struct audit **audit) MUST_USE;
+/* Starts an audit. Errors: NO_MEMORY. */
 enum conclave_code audit_open_with(const struct audit_options *options, struct audit **audit)
     MUST_USE;
 void audit_close(struct audit *audit);

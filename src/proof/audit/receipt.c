@@ -293,12 +293,6 @@ static enum conclave_code check(struct audit_receipt *proven, const uint8_t *clu
     return rv;
 }
 
-enum conclave_code audit_receipt_open(struct audit_receipt *proven, struct slice text,
-                                      const uint8_t *cluster_id, struct codec_error *error)
-{
-    return audit_receipt_open_with(proven, text, cluster_id, NULL, error);
-}
-
 enum conclave_code audit_receipt_open_with(struct audit_receipt *proven, struct slice text,
                                            const uint8_t *cluster_id, const uint8_t *chair_key,
                                            struct codec_error *error)

@@ -14,6 +14,7 @@
 #include "governance/machine.h"
 #include "support/packed.h"
 #include "support/world.h"
+#include "support/shorthands.h"
 
 #define TIMEOUT_MS UINT64_C(5000)
 #define HOUR_MS    UINT64_C(3600000)

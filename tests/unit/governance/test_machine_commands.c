@@ -12,6 +12,7 @@
 #include "common/base/memory.h"
 #include "common/kv/kv_memory.h"
 #include "unit/support/machine_fixture.h"
+#include "support/shorthands.h"
 
 static struct machine_fixture fixture;
 

@@ -1,5 +1,4 @@
-/* Tests how proposals move along their tracks: each kind of step, what follows when a step is
- * late, and moves by chairs. */
+/* Tests how proposals move along their tracks: each kind of step, late steps, moves by chairs. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -530,7 +529,6 @@ static void objections_during_a_vote_are_counted(void **state)
 }
 
 /* --- Moves --- */
-
 static void chairs_move_proposals(void **state)
 {
     (void)state;
@@ -601,8 +599,7 @@ static void finished_tasks_end_the_work(void **state)
     vote("a-vote", "yes");
     tracks_pass(&fixture, HOUR + 1);
     tracks_expect_todo(&fixture, "ann", "plan a"); /* her proposal has no task */
-    machine_ok(&fixture, "chair", "task.add",
-               "{'on': 'proposal/a', 'title': 'One', 'owner': 'eve'}");
+    machine_ok(&fixture, "chair", "task.add", "{'on': 'proposal/a', 'title': 'A', 'owner': 'eve'}");
     tracks_expect_todo(&fixture, "ann", "");
     machine_ok(&fixture, "chair", "task.add",
                "{'on': 'decision/a-vote/a', 'title': 'Two', 'owner': 'eve'}");
@@ -649,8 +646,7 @@ static void a_resolved_concern_does_not_end_the_work(void **state)
 {
     (void)state;
     workflow("{'name': 'plan', 'kind': 'work', 'within': 3600000}, " REST);
-    machine_ok(&fixture, "chair", "task.add",
-               "{'on': 'proposal/a', 'title': 'One', 'owner': 'eve'}");
+    machine_ok(&fixture, "chair", "task.add", "{'on': 'proposal/a', 'title': 'A', 'owner': 'eve'}");
     machine_ok(&fixture, "eve", "task.update", "{'task': 1, 'status': 'done'}");
     tracks_expect(&fixture, "a", "submitted: rest 2 active");
     machine_ok(&fixture, "eve", "comment.add",

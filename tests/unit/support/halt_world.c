@@ -11,6 +11,7 @@
 #include "proof/audit/value.h"
 #include "common/codec/writer.h"
 #include "unit/support/machine_json.h"
+#include "support/shorthands.h"
 
 struct replica_status halt_status(struct world *world, unsigned node)
 {

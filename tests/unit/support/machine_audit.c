@@ -1,5 +1,6 @@
 /* See machine_audit.h. */
 #include "unit/support/machine_audit.h"
+#include "support/shorthands.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

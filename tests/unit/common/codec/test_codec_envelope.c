@@ -12,6 +12,7 @@
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
+#include "support/shorthands.h"
 
 /* Packed by hand from the table of PROTOCOL.md: [1, bin 16, "ada", bin 16, 1000, "poll.close",
  * {"id": "p1"}] */

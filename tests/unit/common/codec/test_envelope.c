@@ -13,6 +13,7 @@
 
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
+#include "support/shorthands.h"
 
 /* [1, bin 16 (0x00..), "ann", bin 16 (0xff..), 1000, "poll.close", {"id": "p1"}] */
 #define CLUSTER_16 "\x00\x01\x02\x03\x04\x05\x06\x07\x08\x09\x0a\x0b\x0c\x0d\x0e\x0f"

@@ -14,6 +14,7 @@
 
 #include <cmocka.h>
 
+#include "common/base/tree_file.h"
 #include "common/base/memory.h"
 #include "common/kv/kv_lmdb.h"
 #include "support/contract_kv.h"
@@ -305,12 +306,15 @@ static void test_not_a_store(void **state)
     assert_int_equal(kv_lmdb_open(directory, 0, &kv), CONCLAVE_CORRUPT);
     assert_null(kv);
 
-    assert_int_equal(kv_lmdb_erase(directory), CONCLAVE_OK);
-    assert_int_equal(kv_lmdb_erase(directory), CONCLAVE_OK);
+    static const char *const files[] = {"data.mdb", "lock.mdb", TREE_FILE_MARK};
+    int folder = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        assert_true(unlinkat(folder, files[i], 0) == 0 || errno == ENOENT);
+    }
+    assert_int_equal(close(folder), 0);
     kv = open_store(0);
     expect_pages(kv, 0);
     kv_close(kv);
-    assert_int_equal(kv_lmdb_erase("/proc/no such folder"), CONCLAVE_OK);
 }
 
 /* A truncated data file gives an error for the missing data, and no bus error. */

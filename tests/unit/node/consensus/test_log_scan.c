@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "node/consensus/raft/log_scan.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 
 #define SELF_ID   1u
 #define VOTE_TERM 1000u

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

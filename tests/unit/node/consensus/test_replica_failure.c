@@ -11,7 +11,7 @@
 #include "common/base/memory.h"
 #include "node/consensus/raft/message.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"
 

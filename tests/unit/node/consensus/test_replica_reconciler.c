@@ -12,7 +12,7 @@
 
 #include "common/codec/writer.h"
 #include "node/consensus/core.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "unit/support/nodes_fixture.h"
 
 static void test_join_and_promote(void **state)

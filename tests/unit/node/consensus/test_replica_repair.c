@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "node/consensus/raft/message.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

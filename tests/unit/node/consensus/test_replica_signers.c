@@ -13,6 +13,7 @@
 #include "common/codec/writer.h"
 #include "support/packed.h"
 #include "unit/support/nodes_fixture.h"
+#include "support/shorthands.h"
 
 static const uint8_t no_params[] = {0x80};
 

@@ -21,8 +21,9 @@
 #include "governance/cluster/restore.h"
 #include "governance/machine.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 #define CREATED_MS UINT64_C(1000000)
 #define UNTIL_MS   (CREATED_MS + UINT64_C(3600000))

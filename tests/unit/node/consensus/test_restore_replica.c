@@ -14,7 +14,7 @@
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "node/consensus/restore.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"
 

@@ -26,7 +26,7 @@
 #include "node/daemon/verifier.h"
 #include "node/daemon/wakeup.h"
 #include "node/log/log_lmdb.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "common/net/address.h"
 #include "common/service/notify.h"
 #include "support/actors.h"

@@ -13,7 +13,7 @@
 #include "node/consensus/replica.h"
 #include "node/daemon/log_replace.h"
 #include "node/daemon/node_file.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/scratch.h"
 
 static struct node_file make_seat(bool has_token)

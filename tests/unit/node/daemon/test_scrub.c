@@ -10,7 +10,7 @@
 
 #include "node/daemon/scrub.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 
 #define ENTRIES     700u
 #define ENTRY_BYTES 1000u

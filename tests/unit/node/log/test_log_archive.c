@@ -18,7 +18,7 @@
 #include "node/log/log_archive.h"
 #include "node/log/log_journal.h"
 #include "node/log/log_lmdb.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/disk_faults.h"
 #include "support/log_pages.h"
 #include "support/scratch.h"

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "common/base/memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/contract_log.h"
 
 static void reopen(struct contract_log *contract)

@@ -17,7 +17,7 @@
 #include "governance/machine.h"
 #include "node/monitoring/http.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "common/net/address.h"
 #include "support/loop.h"
 

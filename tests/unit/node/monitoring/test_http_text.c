@@ -9,7 +9,7 @@
 
 #include "node/monitoring/metrics.h"
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 
 #define NOW_MS UINT64_C(5000000)
 

@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "common/kv/kv_memory.h"
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 #include "support/rpc_fixture.h"
 #include "support/shape_check.h"
 

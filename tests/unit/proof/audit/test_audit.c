@@ -15,6 +15,7 @@
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 #define CREATED_MS  UINT64_C(1000000)
 #define HOUR_MS     UINT64_C(3600000)

@@ -14,6 +14,7 @@
 #include "common/base/memory.h"
 #include "common/codec/writer.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 #define NOT_AFTER_MS UINT64_C(9000000)
 #define LEAVES       5u

@@ -12,6 +12,7 @@
 #include "proof/audit/audit.h"
 #include "support/actors.h"
 #include "unit/support/machine_json.h"
+#include "support/shorthands.h"
 
 #define CREATED_MS UINT64_C(1000000)
 #define HOUR_MS    UINT64_C(3600000)

@@ -7,6 +7,7 @@
 
 #include "proof/audit/core.h"
 #include "support/actors.h"
+#include "support/shorthands.h"
 
 /* The author's keys by the auditor's record. It does not know the last one. */
 enum key {

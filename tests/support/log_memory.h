@@ -1,7 +1,7 @@
 /* The in-memory backend of log.h, for tests and the simulator. Like a disk, it outlives the replica
  * that uses it. */
-#ifndef LOG_LOG_MEMORY_H
-#define LOG_LOG_MEMORY_H
+#ifndef SUPPORT_LOG_MEMORY_H
+#define SUPPORT_LOG_MEMORY_H
 
 #include "node/log/log.h"
 

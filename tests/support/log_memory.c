@@ -1,5 +1,5 @@
 /* The in-memory backend of log.h. It keeps the same records as the LMDB backend, in an array. */
-#include "node/log/log_memory.h"
+#include "support/log_memory.h"
 
 #include <pthread.h>
 
