@@ -412,7 +412,7 @@ static void expect_described(struct node *node, uint32_t message_id, const char 
     msgpack_unpacked_destroy(&message);
 }
 
-/* The generator of histories checks the queries, and test_api_access.c checks `prove`. */
+/* The generator of histories checks the queries, and test_rpc_access.c checks `prove`. */
 static void test_answers_are_as_described(void **state)
 {
     static const char *const methods[] = {"hello", "status", "record.checkpoint", "watch"};
