@@ -18,7 +18,7 @@ endif()
 set(SLOW_TESTS
     process/test_operations process/test_tls process/test_upgrade process/test_upgrade_release_3 process/test_upgrade_release_4
     web/test_chair web/test_pages web/test_people web/test_proxies web/test_vote
-    test_api_flood test_machine_commands test_machine_shares test_replica_soak test_sim)
+    test_rpc_flood test_machine_commands test_machine_shares test_replica_soak test_sim)
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)
 # The pattern of the tests that run alone, with the label `alone`. Other tests would change how long their voters wait.

@@ -13,7 +13,7 @@
 #include "client/words/catalogue.h"
 #include "client/words/words.h"
 #include "support/scratch.h"
-#include "unit/support/model_json.h"
+#include "unit/support/machine_json.h"
 
 #define POLISH                                                                 \
     "{'language': 'pl', 'plural.one': '1', 'plural.few': '[2-4] *[!1][2-4]', " \
@@ -63,9 +63,9 @@ static void a_translation_has_its_own_plural_forms(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_string_equal(words_count(&scope, "time.hours", cases[i].count), cases[i].text);
     }
-    model_expect(catalogue_export(&scope, "time.hours"), "%s",
-                 "{'time.hours_one': 'godzina', 'time.hours_few': '{count} godziny', "
-                 "'time.hours_other': '{count} godzin'}");
+    machine_expect(catalogue_export(&scope, "time.hours"), "%s",
+                   "{'time.hours_one': 'godzina', 'time.hours_few': '{count} godziny', "
+                   "'time.hours_other': '{count} godzin'}");
     scope_clear(&scope);
     assert_string_equal(catalogue_find("language"), "en");
 }
