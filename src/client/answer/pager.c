@@ -66,6 +66,13 @@ static void read_page(struct pager *pager)
     struct body params; /* written first, because `after` may point into the current page */
     uint64_t limit = pager->wanted < pager->page_items ? pager->wanted : pager->page_items;
     body_copy(&params, pager->params);
+    if (pager->from > 0) {
+        params_write(
+            PARAMS(param_number("from", pager->from), param_number("position", pager->position)),
+            &params);
+    } else if (pager->after == NULL) {
+        params_write(PARAMS(pager->start), &params);
+    }
     params_write(PARAMS(after_param(pager, pager->after), param_number("limit", limit)), &params);
     scope_clear(query.scope);
     query.params = PARAMS(param_body(&params));
@@ -95,7 +102,9 @@ bool pager_next(struct pager *pager)
     if (pager->after == NULL && json_is_string(next.json)) {
         fail_for_memory(pager);
     }
-    pager->is_last = pager->wanted == 0 || pager->after == NULL;
+    pager->from = answer_has(pager->page, "more") ? answer_u64(pager->page, "next.0") : 0;
+    pager->position = answer_u64(pager->page, "next.1");
+    pager->is_last = pager->wanted == 0 || (pager->after == NULL && pager->from == 0);
     return pager->code == CONCLAVE_OK;
 }
 
@@ -113,6 +122,7 @@ bool pager_next_item(struct pager *pager, struct answer *item)
 void pager_rewind(struct pager *pager)
 {
     pager->after = NULL;
+    pager->from = 0;
     pager->wanted = PAGER_ALL;
     pager->is_last = false;
     pager->page.json = NULL;

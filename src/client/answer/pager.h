@@ -23,6 +23,7 @@ struct pager {
     uint64_t wanted;     /* the most items that are still to be read, or PAGER_ALL */
     uint64_t page_items; /* the most items of the next page; LIMIT_PAGE_ITEMS after each page */
     struct body *params; /* without `after` and `limit`; NULL if memory ran out */
+    struct param start;  /* a param that only the first page has, such as `since` of event.list */
     bool is_last;        /* no page follows the current one */
 
     struct answer page;      /* the current page, with its `items` */
@@ -32,10 +33,12 @@ struct pager {
     struct source *source;
     struct source_query query;
     const char *cursor;
+    uint64_t from, position; /* where the next page of events begins; `from` 0: at the start */
 };
 
 /* Prepares to read a list. A page begins after the field `cursor` of the previous page's last item.
- * The other arguments are those of source_ask. Copies the params. */
+ * If a page has a log index and a position in `next`, as in event.list, the next page begins there
+ * instead. The other arguments are those of source_ask. Copies the params. */
 #define pager_open(source_, cursor_, ...) \
     pager_begin(source_, cursor_, &(struct source_query){.method = __VA_ARGS__})
 

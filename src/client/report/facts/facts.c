@@ -1,8 +1,8 @@
 /* See facts.h. */
 #include "client/report/facts/facts.h"
 
+#include "client/answer/pager.h"
 #include "client/report/compose.h"
-#include "client/report/facts/events.h"
 #include "common/base/state_version.h"
 
 struct answer facts_poll(const struct facts *facts, const char *id)
@@ -179,13 +179,15 @@ static bool count_event(struct facts *facts, struct answer event)
 static bool count_events(struct facts *facts)
 {
     struct scope pages = {.parent = facts->scope};
-    struct events events = events_open(
-        facts->source, &pages, facts->periods[PERIOD_BEFORE].since_ms, facts->period->until_ms);
+    struct pager events = pager_open(facts->source, "", "event.list",
+                                     PARAMS(param_number("until", facts->period->until_ms)),
+                                     .scope = &pages);
+    events.start = param_number("since", facts->periods[PERIOD_BEFORE].since_ms);
     uint64_t stored_ms = UINT64_MAX; /* the log time since which events are stored */
     bool good = true;
-    while (good && facts->has_version_4 && events_next(&events)) {
-        stored_ms = answer_u64(events.pager.page, "stored_since");
-        answer_foreach (event, events.pager.page, "items") {
+    while (good && facts->has_version_4 && pager_next(&events)) {
+        stored_ms = answer_u64(events.page, "stored_since");
+        answer_foreach (event, events.page, "items") {
             good = good && count_event(facts, event);
         }
     }
@@ -194,7 +196,7 @@ static bool count_events(struct facts *facts)
         counts_add_tasks(&facts->periods[i]);
         facts->periods[i].has_all_events = facts->periods[i].since_ms >= stored_ms;
     }
-    return good && events.pager.code == CONCLAVE_OK;
+    return good && events.code == CONCLAVE_OK;
 }
 
 static void count_objects(struct facts *facts)

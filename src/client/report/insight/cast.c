@@ -4,7 +4,7 @@
 #include "common/json/entry_json.h"
 #include "client/report/facts/poll_ballots.h"
 #include "client/report/compose.h"
-#include "client/report/facts/events.h"
+#include "client/answer/pager.h"
 
 /* Returns whether an event is about a replaced ballot of a poll. `last` has the number of each
  * member's valid ballot, if that replaced another one. */
@@ -20,11 +20,12 @@ static bool is_replaced(struct answer event, const char *poll, struct answer las
 static bool find_events(struct cast *cast, struct source *source, struct answer poll,
                         struct answer last, struct answer found)
 {
-    struct events events =
-        events_open(source, found.scope, answer_u64(poll, "opened_at"), INT64_MAX);
+    struct pager events = pager_open(
+        source, "", "event.list", PARAMS(param_number("until", INT64_MAX)), .scope = found.scope);
+    events.start = param_number("since", answer_u64(poll, "opened_at"));
     uint64_t seen = 0;
-    while (events_next(&events)) {
-        answer_foreach (event, events.pager.page, "items") {
+    while (pager_next(&events)) {
+        answer_foreach (event, events.page, "items") {
             if (is_replaced(event, answer_text(poll, "id"), last)) {
                 compose_add_value(found, event);
             }
@@ -38,7 +39,7 @@ static bool find_events(struct cast *cast, struct source *source, struct answer 
         }
     }
     cast->missing = "not_stored";
-    return events.pager.code == CONCLAVE_OK;
+    return events.code == CONCLAVE_OK;
 }
 
 /* Returns whether a command of a log entry cast the ballot that the event reports. */

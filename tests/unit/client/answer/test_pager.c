@@ -169,10 +169,45 @@ static void a_lack_of_memory_never_shortens_a_list_silently(void **state)
     }
 }
 
+/* Answers event.list with two pages, whose only items are the params of their queries. */
+static enum conclave_code answer_events(void *context, const char *method, struct slice packed,
+                                        struct slice *answer)
+{
+    (void)method;
+    struct node *node = context;
+    json_t *page = json_pack("{s:[o], s:b, s:[i, i]}", "items", convert_packed_to_json(packed),
+                             "more", ++node->query_count == 1, "next", 12, 3);
+    const char *what;
+    buffer_clear(&node->packed);
+    assert_true(convert_to_msgpack(&node->packed, page, &what));
+    json_decref(page);
+    *answer = buffer_slice(&node->packed);
+    return node->packed.status;
+}
+
+static void events_continue_at_a_place_in_the_log(void **state)
+{
+    struct node *node = *state;
+    node->source.send = answer_events;
+    struct builder asked = builder_begin(&node->scope);
+    struct pager events =
+        pager_open(&node->source, "", "event.list", PARAMS(param_number("until", 9)));
+    events.start = param_number("since", 5);
+    pager_foreach (params, &events) {
+        builder_add_item(
+            &asked, "; ",
+            answer_format(params, "[since {since}, ][from {from}:{position}, ]until {until}"));
+    }
+    assert_string_equal(asked.text, "since 5, until 9; from 12:3, until 9");
+    assert_int_equal(events.code, CONCLAVE_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(all_pages_are_read, open_node, close_node),
+        cmocka_unit_test_setup_teardown(events_continue_at_a_place_in_the_log, open_node,
+                                        close_node),
         cmocka_unit_test_setup_teardown(a_failure_ends_the_list_and_is_reported_once, open_node,
                                         close_node),
         cmocka_unit_test_setup_teardown(expected_failures_are_not_reported, open_node, close_node),
