@@ -14,7 +14,8 @@
 #define CLUSTER_TEXT_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
 #define ROOT_BYTES         (PATH_MAX - CLUSTER_TEXT_BYTES - 1u)
 #define SENTENCE_BYTES     320u
-#define MESSAGE_BYTES      (SENTENCE_BYTES + PATH_MAX + 128u)
+/* Messages and paths are arrays, so that a fork is reported even if memory runs out. */
+#define MESSAGE_BYTES (SENTENCE_BYTES + PATH_MAX + 128u)
 
 struct history {
     struct history_options options;
@@ -60,11 +61,17 @@ static void recall(struct check *check)
     known_read_newest_receipt(&check->receipt, &check->cluster);
 }
 
+/* Returns whether an error stops the command. Other errors mean that the node cannot be checked. */
+static bool stops_command(const struct check *check, enum conclave_code code)
+{
+    return code == CONCLAVE_NO_MEMORY || client_probe_may_retry(check->probe);
+}
+
 static enum conclave_code fetch_checkpoint(struct check *check)
 {
     enum conclave_code code = node_tree_checkpoint(check->probe, &check->cluster, &check->now);
     /* The tree can be compared without a checkpoint, which the node may be unable to show. */
-    return code != CONCLAVE_NOT_FINAL && client_probe_may_retry(check->probe) ? code : CONCLAVE_OK;
+    return code != CONCLAVE_NOT_FINAL && stops_command(check, code) ? code : CONCLAVE_OK;
 }
 
 /* Compares the node's tree with the known checkpoints, and sets check->contradicted. Fetches the
@@ -156,7 +163,7 @@ static enum conclave_code run(struct check *check)
         code = code == CONCLAVE_OK ? compare(check, 0) : code;
     }
     if (code != CONCLAVE_OK) {
-        return client_probe_may_retry(check->probe) ? code : CONCLAVE_OK;
+        return stops_command(check, code) ? code : CONCLAVE_OK;
     }
     if (check->contradicted != NULL) {
         return refuse(check);

@@ -44,7 +44,7 @@ void known_copy(struct known *to, const struct known *from)
     set(to, from->size, &from->root, buffer_slice(&from->receipt));
 }
 
-void known_take(struct known *known, const struct known_cluster *cluster, struct slice receipt)
+void known_verify(struct known *known, const struct known_cluster *cluster, struct slice receipt)
 {
     ASSERT(known != NULL && cluster != NULL);
     struct audit_receipt proven;
@@ -77,7 +77,7 @@ static void read_file(struct known *known, const struct known_cluster *cluster, 
     struct buffer text;
     buffer_init(&text, RECEIPT_BYTES_MAX);
     if (bounded_file_read(file, RECEIPT_BYTES_MAX, &text) == CONCLAVE_OK) {
-        known_take(known, cluster, buffer_slice(&text));
+        known_verify(known, cluster, buffer_slice(&text));
     }
     (void)fclose(file);
     buffer_close(&text);

@@ -33,8 +33,9 @@ void known_close(struct known *known);
 /* Copies a checkpoint. `to` has none afterwards if there is no memory. */
 void known_copy(struct known *to, const struct known *from);
 
-/* Takes the checkpoint of a receipt. `known` has none afterwards if the receipt is not valid. */
-void known_take(struct known *known, const struct known_cluster *cluster, struct slice receipt);
+/* Verifies a receipt, and sets `known` to its checkpoint, or to none if the receipt is not valid.
+ */
+void known_verify(struct known *known, const struct known_cluster *cluster, struct slice receipt);
 
 /* Read the remembered checkpoint, or that of the receipt with the highest log index. A file that is
  * missing or not valid proves nothing, and `known` has no checkpoint then. */

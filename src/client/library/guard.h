@@ -18,8 +18,8 @@
 struct client_probe;
 
 struct client_guard {
-    /* Returns OK to send the command, FORK after client_probe_refuse, or the last error of
-     * client_probe_ask if it is temporary. NULL: commands are not checked. */
+    /* Returns OK to send the command, FORK after client_probe_refuse, NO_MEMORY, or the last error
+     * of client_probe_ask if it is temporary. NULL: commands are not checked. */
     enum conclave_code (*check)(void *context, struct client_probe *probe);
     void (*close)(void *context); /* called by conclave_close; may be NULL */
     void *context;
