@@ -2,15 +2,10 @@
 #include "client/view/advice.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/duration.h"
-#include "common/json/convert.h"
 #include "client/view/cluster_rules.h"
-
-#define TEXT_BYTES    640u
-#define COMMAND_BYTES 256u
 
 /* The advice for a node whose problem contains the text `problem`. The first match counts. */
 static const struct {
@@ -52,50 +47,38 @@ static const struct {
     {"", "Read the end of its log", "journalctl -u conclaved -n 50", true},
 };
 
-static void add(json_t *list, const char *level, const char *node, const char *text,
+static void add(struct answer list, const char *level, const char *node, const char *text,
                 const char *command, const char *where)
 {
-    (void)json_array_append_new(list,
+    (void)json_array_append_new(list.json,
                                 json_pack("{s:s, s:s?, s:s, s:s, s:s}", "level", level, "node",
                                           node, "text", text, "command", command, "where", where));
 }
 
-/* Copies the command that the text of a problem contains in backticks. Returns false if there is
- * none. */
-static bool named_command(const char *why, char command[COMMAND_BYTES])
+/* Adds the advice for a node's problem. A command that the problem names in backticks is preferred.
+ */
+static void add_node(struct answer list, const struct cluster_node *node)
 {
-    const char *begin = strchr(why, '`');
+    const char *level = node->up ? "warning" : "critical";
+    const char *text = scope_format(list.scope, "Node %s: %s.", node->node, node->why);
+    const char *begin = strchr(node->why, '`');
     const char *end = begin == NULL ? NULL : strchr(begin + 1, '`');
-    if (end == NULL) {
-        return false;
+    if (end != NULL) {
+        add(list, level, node->node, text,
+            scope_copy(list.scope, slice_of(begin + 1, (size_t)(end - begin - 1))), "");
+        return;
     }
-    (void)snprintf(command, COMMAND_BYTES, "%.*s", (int)(end - begin - 1), begin + 1);
-    return true;
-}
-
-static void add_node(json_t *list, const struct cluster_node *node)
-{
-    char text[TEXT_BYTES], command[COMMAND_BYTES], where[64] = "";
     size_t i = 0;
     while (strstr(node->why, advices[i].problem) == NULL) {
         i++;
     }
-    if (named_command(node->why, command)) {
-        (void)snprintf(text, sizeof text, "Node %s: %s.", node->node, node->why);
-    } else {
-        (void)snprintf(text, sizeof text, "Node %s: %s. %s.", node->node, node->why,
-                       advices[i].text);
-        (void)snprintf(command, sizeof command, "%s", advices[i].command);
-        if (advices[i].there) {
-            (void)snprintf(where, sizeof where, "on the machine of node %s", node->node);
-        }
-    }
-    add(list, node->up ? "warning" : "critical", node->node, text, command, where);
+    add(list, level, node->node, scope_format(list.scope, "%s %s.", text, advices[i].text),
+        advices[i].command,
+        advices[i].there ? scope_format(list.scope, "on the machine of node %s", node->node) : "");
 }
 
-static void add_quorum(json_t *list, const struct cluster_view *view)
+static void add_quorum(struct answer list, const struct cluster_view *view)
 {
-    char text[TEXT_BYTES];
     if (!view->named) {
         add(list, "critical", NULL, "No node answers. Check that the nodes run.",
             "systemctl status conclaved", "on the machine of each node");
@@ -105,22 +88,23 @@ static void add_quorum(json_t *list, const struct cluster_view *view)
                 "conclave status", "");
             return;
         }
-        (void)snprintf(text, sizeof text,
-                       "Nothing is decided until %zu of %zu voters are up. Start the ones that are "
-                       "down. Nothing that was confirmed is lost.",
-                       view->voters / 2 + 1, view->voters);
+        const char *text = scope_format(
+            list.scope,
+            "Nothing is decided until %zu of %zu voters are up. Start the ones that are "
+            "down. Nothing that was confirmed is lost.",
+            view->voters / 2 + 1, view->voters);
         add(list, "critical", NULL, text, "systemctl start conclaved",
             "on the machines of the nodes that are down");
     }
 }
 
-static void add_halt(json_t *list, const struct cluster_view *view)
+static void add_halt(struct answer list, const struct cluster_view *view)
 {
-    const json_t *halt = cluster_view_halted(view);
-    if (halt != NULL) {
-        char command[COMMAND_BYTES];
-        (void)snprintf(command, sizeof command, "conclave cluster set-aside %s --part %s",
-                       convert_text(halt, "entry"), convert_text(halt, "part"));
+    struct answer halt = cluster_view_halted(view);
+    if (halt.json != NULL) {
+        const char *command;
+        command = scope_format(list.scope, "conclave cluster set-aside %s --part %s",
+                               answer_text(halt, "entry"), answer_text(halt, "part"));
         add(list, "critical", NULL,
             "The nodes cannot apply an entry, and nobody can vote until its faulty part is set "
             "aside. Nothing that was confirmed is lost.",
@@ -128,64 +112,68 @@ static void add_halt(json_t *list, const struct cluster_view *view)
     }
 }
 
-static void add_leaving(json_t *list, const struct cluster_view *view)
+static void add_leaving(struct answer list, const struct cluster_view *view)
 {
     size_t place = 0;
-    const json_t *node;
-    while ((node = cluster_view_leaving(view, &place)) != NULL) {
-        char text[TEXT_BYTES];
-        (void)snprintf(text, sizeof text,
-                       "Node %s was removed but still votes. Keep it running until this warning "
-                       "disappears.",
-                       convert_text(node, "node"));
-        add(list, "warning", convert_text(node, "node"), text, "conclave status", "");
+    struct answer node;
+    while ((node = cluster_view_leaving(view, &place)).json != NULL) {
+        const char *text;
+        text =
+            scope_format(list.scope,
+                         "Node %s was removed but still votes. Keep it running until this warning "
+                         "disappears.",
+                         answer_text(node, "node"));
+        add(list, "warning", answer_text(node, "node"), text, "conclave status", "");
     }
 }
 
-static void add_time(json_t *list, const struct cluster_view *view)
+static void add_time(struct answer list, const struct cluster_view *view)
 {
     uint64_t ahead_ms = cluster_view_log_ahead(view);
     if (ahead_ms > 0) {
-        char ahead[DURATION_BYTES], text[TEXT_BYTES];
+        char ahead[DURATION_BYTES];
         duration_words(ahead_ms, ahead);
-        (void)snprintf(text, sizeof text,
-                       "Log time, by which polls close, is %s ahead of the nodes' clocks.", ahead);
-        add(list, "warning", NULL, text, "conclave cluster time", "as a chair");
+        add(list, "warning", NULL,
+            scope_format(list.scope,
+                         "Log time, by which polls close, is %s ahead of the nodes' clocks.",
+                         ahead),
+            "conclave cluster time", "as a chair");
     }
 }
 
-static void add_certificate(json_t *list, const struct cluster_view *view)
+static void add_certificate(struct answer list, const struct cluster_view *view)
 {
     uint64_t left_ms;
     const char *node;
     if (cluster_view_certificate(view, &left_ms, &node) &&
         left_ms < CLUSTER_VIEW_CERTIFICATE_SOON_MS) {
-        char left[DURATION_BYTES], text[TEXT_BYTES];
+        char left[DURATION_BYTES];
         duration_words(left_ms, left);
-        (void)snprintf(text, sizeof text, "The certificate of %s%s expires in %s.",
-                       node[0] == '\0' ? "the CA" : "node ", node, left);
+        const char *text = scope_format(list.scope, "The certificate of %s%s expires in %s.",
+                                        node[0] == '\0' ? "the CA" : "node ", node, left);
         add(list, "warning", node[0] == '\0' ? NULL : node, text,
             "conclave certs renew --dir certs", "where the CA's key is");
     }
 }
 
-static void add_version(json_t *list, const struct cluster_view *view)
+static void add_version(struct answer list, const struct cluster_view *view)
 {
     struct cluster_rules rules;
     cluster_rules_find(view, &rules);
     if (rules.all_up && rules.least == rules.most && rules.most > rules.in_force) {
-        char text[TEXT_BYTES];
-        (void)snprintf(text, sizeof text,
-                       "All nodes support state machine version %" PRIu64 ", and version %" PRIu64
-                       " is in force.",
-                       rules.most, rules.in_force);
+        const char *text;
+        text = scope_format(list.scope,
+                            "All nodes support state machine version %" PRIu64
+                            ", and version %" PRIu64 " is in force.",
+                            rules.most, rules.in_force);
         add(list, "note", NULL, text, "conclave cluster upgrade", "as a chair, after a backup");
     }
 }
 
 json_t *advice_list(const struct cluster_view *view)
 {
-    json_t *list = json_array();
+    struct scope scope = {.parent = NULL};
+    struct answer list = answer_own(&scope, json_array());
     add_quorum(list, view);
     add_halt(list, view);
     for (size_t i = 0; i < view->node_count && view->named; i++) {
@@ -197,5 +185,7 @@ json_t *advice_list(const struct cluster_view *view)
     add_time(list, view);
     add_certificate(list, view);
     add_version(list, view);
-    return list;
+    json_t *result = scope.failed ? NULL : json_incref(list.json);
+    scope_clear(&scope);
+    return result;
 }

@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 
-#include "common/json/convert.h"
 #include "client/view/cluster_rules.h"
 
 static json_t *text_or_null(const char *text)
@@ -23,7 +22,7 @@ json_t *cluster_json(const struct cluster_view *view)
         json_t *item = json_pack(
             "{s:s, s:s, s:b, s:o, s:o, s:O?, s:o}", "node", node->node, "address", node->address,
             "up", node->up, "why", text_or_null(node->why), "lag",
-            lag_known ? json_sprintf("%" PRIu64, lag) : json_null(), "status", node->status,
+            lag_known ? json_sprintf("%" PRIu64, lag) : json_null(), "status", node->status.json,
             "clock_offset_ms", clock_known ? json_sprintf("%" PRId64, offset_ms) : json_null());
         (void)json_array_append_new(nodes, item);
     }

@@ -4,11 +4,10 @@
 #include <inttypes.h>
 
 #include "common/base/state_version.h"
-#include "common/json/convert.h"
 
 uint64_t cluster_rules_known(const struct cluster_node *node)
 {
-    uint64_t rules = convert_u64(node->status, "rules_max");
+    uint64_t rules = answer_u64(node->status, "rules_max");
     return rules == 0 ? STATE_VERSION_2 : rules;
 }
 
@@ -22,7 +21,7 @@ void cluster_rules_find(const struct cluster_view *view, struct cluster_rules *r
             continue;
         }
         uint64_t known = cluster_rules_known(node);
-        uint64_t in_force = convert_u64(node->status, "rules");
+        uint64_t in_force = answer_u64(node->status, "rules");
         in_force = in_force == 0 ? STATE_VERSION_2 : in_force;
         rules->in_force = in_force > rules->in_force ? in_force : rules->in_force;
         rules->least = rules->least == 0 || known < rules->least ? known : rules->least;

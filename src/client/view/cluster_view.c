@@ -50,45 +50,62 @@ static uint64_t ask_ms(const struct cluster_view *view, size_t to_ask)
     return fair_ms == 0 ? 1 : fair_ms < ASK_MOST_MS ? fair_ms : ASK_MOST_MS;
 }
 
-/* Sends one request to one endpoint. Returns NULL on failure. */
-static json_t *ask(struct conclave_client *client, size_t endpoint, const char *method, uint64_t ms)
+/* Sends one request to one endpoint. The answer is missing after a failure. */
+static struct answer ask(struct scope *scope, struct conclave_client *client, size_t endpoint,
+                         const char *method, uint64_t ms)
 {
     struct conclave_bytes result;
-    if (conclave_ask(client, endpoint, method, NULL, 0, ms, &result) != CONCLAVE_OK) {
-        return NULL;
+    json_t *json = NULL;
+    if (conclave_ask(client, endpoint, method, NULL, 0, ms, &result) == CONCLAVE_OK) {
+        json = scope_json(scope, convert_packed_to_json(slice_of(result.data, result.size)));
     }
-    json_t *answer = convert_packed_to_json(slice_of(result.data, result.size));
-    if (!json_is_object(answer)) {
-        json_decref(answer);
-        return NULL;
-    }
-    return answer;
+    return answer_borrow(scope, json_is_object(json) ? json : NULL);
 }
 
-static void name_nodes(struct cluster_view *view, const json_t *hello)
+static void set_problem(struct cluster_node *node, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Replaces the node's problem. The arguments may include the present one. */
+static void set_problem(struct cluster_node *node, const char *format, ...)
 {
-    const json_t *nodes = json_object_get(hello, "nodes");
-    snprintf(view->cluster, sizeof view->cluster, "%s", convert_text(hello, "cluster"));
-    snprintf(view->name, sizeof view->name, "%s", convert_text(hello, "name"));
+    char why[sizeof node->why];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(why, sizeof why, format, arguments);
+    va_end(arguments);
+    memcpy(node->why, why, strlen(why) + 1);
+}
+
+struct answer cluster_view_leader_status(const struct cluster_view *view)
+{
+    return view->leader == SIZE_MAX ? answer_borrow(NULL, NULL) : view->nodes[view->leader].status;
+}
+
+static void name_nodes(struct cluster_view *view, struct answer hello)
+{
+    struct answer nodes = answer_at(hello, "nodes");
+    snprintf(view->cluster, sizeof view->cluster, "%s", answer_text(hello, "cluster"));
+    snprintf(view->name, sizeof view->name, "%s", answer_text(hello, "name"));
     view->node_count = 0;
-    for (size_t i = 0; i < json_array_size(nodes) && i < LIMIT_ENDPOINTS; i++) {
+    for (size_t i = 0; i < answer_count(nodes, "") && i < LIMIT_ENDPOINTS; i++) {
         struct cluster_node *node = &view->nodes[view->node_count++];
-        const json_t *item = json_array_get(nodes, i);
+        struct answer item = answer_item(nodes, i);
         *node = (struct cluster_node){0};
-        snprintf(node->node, sizeof node->node, "%s", convert_item_text(item, 0));
-        snprintf(node->address, sizeof node->address, "%s", convert_item_text(item, 2));
+        snprintf(node->node, sizeof node->node, "%s", answer_text(item, "0"));
+        snprintf(node->address, sizeof node->address, "%s", answer_text(item, "2"));
     }
     view->named = view->node_count > 0;
 }
 
 /* Marks a node whose endpoint did not answer in time, so that it is not asked again. */
-static void take_hung(struct cluster_view *view, const struct cluster_node *asked, size_t count)
+static void mark_timed_out(struct cluster_view *view, const struct cluster_node *asked,
+                           size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         for (size_t j = 0; j < view->node_count; j++) {
             struct cluster_node *node = &view->nodes[j];
             if (strcmp(node->address, asked[i].address) == 0 && strcmp(asked[i].why, HUNG) == 0) {
-                snprintf(node->why, sizeof node->why, "%s", asked[i].why);
+                set_problem(node, "%s", asked[i].why);
             }
         }
     }
@@ -99,6 +116,7 @@ void cluster_view_look_up(struct cluster_view *view, struct conclave_client *cli
 {
     struct cluster_node asked[LIMIT_ENDPOINTS];
     size_t asked_count = 0;
+    struct scope scope = {.parent = NULL};
     /* Ask the next endpoint if a node knows no leader, because that node may have been removed from
      * the cluster. */
     bool leads = false;
@@ -108,29 +126,27 @@ void cluster_view_look_up(struct cluster_view *view, struct conclave_client *cli
         snprintf(node->node, sizeof node->node, "?");
         snprintf(node->address, sizeof node->address, "%s", endpoints[i]);
         /* keep the last share of the time for the status of each node */
-        json_t *hello = ask(client, i, "hello", ask_ms(view, endpoint_count - i + 1));
-        if (hello == NULL) {
-            snprintf(node->why, sizeof node->why, "%s",
-                     short_reason(conclave_last_failure(client)));
+        struct answer hello = ask(&scope, client, i, "hello", ask_ms(view, endpoint_count - i + 1));
+        if (hello.json == NULL) {
+            set_problem(node, "%s", short_reason(conclave_last_failure(client)));
             continue;
         }
         /* the node has just joined, and its log is empty */
-        if (json_array_size(json_object_get(hello, "nodes")) == 0) {
-            snprintf(node->why, sizeof node->why, "the node does not know the cluster's nodes yet");
-            json_decref(hello);
+        if (answer_count(hello, "nodes") == 0) {
+            set_problem(node, "the node does not know the cluster's nodes yet");
             continue;
         }
-        leads = convert_u64(hello, "leader") != 0;
+        leads = answer_u64(hello, "leader") != 0;
         if (!view->named) {
             memcpy(asked, view->nodes, i * sizeof asked[0]);
             asked_count = i;
         }
         if (!view->named || leads) {
             name_nodes(view, hello);
-            take_hung(view, asked, asked_count);
+            mark_timed_out(view, asked, asked_count);
         }
-        json_decref(hello);
     }
+    scope_clear(&scope);
 }
 
 static bool begins_with(const char *text, const char *begin)
@@ -140,61 +156,59 @@ static bool begins_with(const char *text, const char *begin)
 
 /* Returns true for a problem that only the node itself reports, although it is ready: with the
  * transparency log or with its certificates. */
-static bool is_of_itself(const char *why)
+static bool is_minor_problem(const char *why)
 {
     return begins_with(why, "record: ") || begins_with(why, "tls: ");
 }
 
-const json_t *cluster_view_halt(const struct cluster_node *node)
+struct answer cluster_view_halt(const struct cluster_node *node)
 {
-    const json_t *halt = json_object_get(node->status, "halted");
-    return node->up && json_is_object(halt) ? halt : NULL;
+    struct answer halt = answer_at(node->status, "halted");
+    return node->up && json_is_object(halt.json) ? halt : answer_borrow(NULL, NULL);
 }
 
-const json_t *cluster_view_halted(const struct cluster_view *view)
+struct answer cluster_view_halted(const struct cluster_view *view)
 {
-    const json_t *halt = NULL;
+    struct answer halt = {.json = NULL};
     size_t count = 0;
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
-        if (cluster_view_halt(node) != NULL &&
-            strcmp(convert_text(node->status, "seat"), "voter") == 0) {
-            halt = halt == NULL || i == view->leader ? cluster_view_halt(node) : halt;
+        if (cluster_view_halt(node).json != NULL && answer_is(node->status, "seat", "voter")) {
+            halt = halt.json == NULL || i == view->leader ? cluster_view_halt(node) : halt;
             count++;
         }
     }
-    return count * 2 > view->voters ? halt : NULL;
+    return count * 2 > view->voters ? halt : answer_borrow(NULL, NULL);
 }
 
-static void take_status(const struct cluster_view *view, struct cluster_node *node)
+static void check_status(const struct cluster_view *view, struct cluster_node *node)
 {
-    if (strcmp(convert_text(node->status, "cluster"), view->cluster) != 0) {
-        snprintf(node->why, sizeof node->why, "wrong cluster");
-    } else if (strcmp(convert_text(node->status, "node"), node->node) != 0) {
-        snprintf(node->why, sizeof node->why, "another node (%s) answers at this address",
-                 convert_text(node->status, "node"));
+    if (!answer_is(node->status, "cluster", view->cluster)) {
+        set_problem(node, "wrong cluster");
+    } else if (!answer_is(node->status, "node", node->node)) {
+        set_problem(node, "another node (%s) answers at this address",
+                    answer_text(node->status, "node"));
     } else {
-        const char *refusal = convert_text(node->status, "refusal");
+        const char *refusal = answer_text(node->status, "refusal");
         node->up = true;
         if (refusal[0] != '\0') {
-            snprintf(node->why, sizeof node->why, "takes no part: %s", refusal);
-        } else if (!convert_bool(node->status, "ready") ||
-                   begins_with(convert_text(node->status, "why"), "disk: ") ||
-                   cluster_view_halt(node) != NULL ||
-                   json_is_object(json_object_get(node->status, "catch_up"))) {
-            const char *why = convert_text(node->status, "why");
-            snprintf(node->why, sizeof node->why, "not ready%s%s", why[0] == '\0' ? "" : ": ", why);
-        } else if (is_of_itself(convert_text(node->status, "why"))) {
-            snprintf(node->why, sizeof node->why, "%s", convert_text(node->status, "why"));
+            set_problem(node, "takes no part: %s", refusal);
+        } else if (!answer_has(node->status, "ready") ||
+                   begins_with(answer_text(node->status, "why"), "disk: ") ||
+                   cluster_view_halt(node).json != NULL || answer_has(node->status, "catch_up")) {
+            const char *why = answer_text(node->status, "why");
+            set_problem(node, "not ready%s%s", why[0] == '\0' ? "" : ": ", why);
+        } else if (is_minor_problem(answer_text(node->status, "why"))) {
+            set_problem(node, "%s", answer_text(node->status, "why"));
         }
     }
 }
 
 /* Stores the cluster's time if the node has compared its clock with those of a majority. */
-static void take_time(struct cluster_view *view, const json_t *status, uint64_t round_trip_ms)
+static void update_time(struct cluster_view *view, struct answer status, uint64_t round_trip_ms)
 {
-    uint64_t time_ms = convert_u64(status, "clock");
-    if (time_ms != 0 && !convert_is_null(status, "clock_offset_ms")) {
+    uint64_t time_ms = answer_u64(status, "clock");
+    if (time_ms != 0 && answer_has(status, "clock_offset_ms")) {
         client_time_update(&view->time, &clock_system, time_ms, round_trip_ms);
     }
 }
@@ -202,54 +216,52 @@ static void take_time(struct cluster_view *view, const json_t *status, uint64_t 
 static void ask_node(struct cluster_view *view, size_t i)
 {
     struct cluster_node *node = &view->nodes[i];
-    json_decref(node->status);
+    scope_clear(&node->scope);
     node->up = false;
     node->repairs = false;
     node->why[0] = '\0';
     uint64_t asked_ms = client_now_ms();
-    node->status = ask(view->client, i, "status", ask_ms(view, view->node_count - i));
-    if (node->status == NULL) {
+    node->status = ask(&node->scope, view->client, i, "status", ask_ms(view, view->node_count - i));
+    if (node->status.json == NULL) {
         const struct conclave_failure *failure = conclave_last_failure(view->client);
-        snprintf(node->why, sizeof node->why, "%s",
-                 failure->code == CONCLAVE_OK ? "its answer is not valid" : short_reason(failure));
+        set_problem(node, "%s",
+                    failure->code == CONCLAVE_OK ? "its answer is not valid"
+                                                 : short_reason(failure));
     } else {
-        take_status(view, node);
-        take_time(view, node->status, client_now_ms() - asked_ms);
+        check_status(view, node);
+        update_time(view, node->status, client_now_ms() - asked_ms);
     }
 }
 
 /* Marks nodes whose log is lost. They answer no clients, but report the loss to the other nodes. */
-static void take_repairs(struct cluster_view *view, const json_t *peers)
+static void mark_lost_logs(struct cluster_view *view, struct answer peers)
 {
-    for (size_t i = 0; i < json_array_size(peers); i++) {
-        const json_t *peer = json_array_get(peers, i);
+    answer_foreach (peer, peers, "") {
         for (size_t j = 0; j < view->node_count; j++) {
             struct cluster_node *node = &view->nodes[j];
-            if (!node->up && strcmp(node->node, convert_text(peer, "node")) == 0 &&
-                strcmp(convert_text(peer, "error"), "log_lost") == 0) {
+            if (!node->up && answer_is(peer, "node", node->node) &&
+                answer_is(peer, "error", "log_lost")) {
                 node->repairs = true;
-                snprintf(node->why, sizeof node->why, "%s", convert_text(peer, "reason"));
+                set_problem(node, "%s", answer_text(peer, "reason"));
             }
         }
     }
 }
 
 /* Adds what the leader knows about nodes that report nothing themselves. */
-static void take_leaders_view(struct cluster_view *view)
+static void add_leader_reasons(struct cluster_view *view)
 {
-    const json_t *peers = json_object_get(view->nodes[view->leader].status, "peers");
-    for (size_t i = 0; i < json_array_size(peers); i++) {
-        const json_t *peer = json_array_get(peers, i);
+    answer_foreach (peer, view->nodes[view->leader].status, "peers") {
         for (size_t j = 0; j < view->node_count; j++) {
             struct cluster_node *node = &view->nodes[j];
-            const char *error = convert_text(peer, "error");
-            const char *reason = convert_text(peer, "reason");
-            bool connected = convert_bool(peer, "connected");
-            if (strcmp(node->node, convert_text(peer, "node")) != 0) {
+            const char *error = answer_text(peer, "error");
+            const char *reason = answer_text(peer, "reason");
+            bool connected = answer_has(peer, "connected");
+            if (!answer_is(peer, "node", node->node)) {
                 continue;
             }
             if (connected && reason[0] != '\0') { /* its address is wrong for clients, too */
-                snprintf(node->why, sizeof node->why, "%s", reason);
+                set_problem(node, "%s", reason);
                 continue;
             }
             /* Prefer the leader's reason. A node that no other node contacts knows only that it has
@@ -258,64 +270,54 @@ static void take_leaders_view(struct cluster_view *view)
             if (says_why || connected) {
                 continue;
             }
-            snprintf(node->why, sizeof node->why, "the leader cannot reach it (%s%s%s)",
-                     error[0] == '\0' ? "not connected" : error, reason[0] == '\0' ? "" : ": ",
-                     reason);
+            set_problem(node, "the leader cannot reach it (%s%s%s)",
+                        error[0] == '\0' ? "not connected" : error, reason[0] == '\0' ? "" : ": ",
+                        reason);
         }
     }
 }
 
-/* Returns the leader's information about another node. Returns NULL without a leader, or if the
- * leader does not know the node. */
-static const json_t *leaders_peer(const struct cluster_view *view, size_t place)
+/* Returns the leader's information about another node. It is missing if there is no leader, or if
+ * the leader does not know the node. */
+static struct answer leaders_peer(const struct cluster_view *view, size_t place)
 {
-    if (view->leader == SIZE_MAX) {
-        return NULL;
-    }
-    const json_t *peers = json_object_get(view->nodes[view->leader].status, "peers");
-    for (size_t i = 0; i < json_array_size(peers); i++) {
-        const json_t *peer = json_array_get(peers, i);
-        if (strcmp(convert_text(peer, "node"), view->nodes[place].node) == 0) {
+    answer_foreach (peer, cluster_view_leader_status(view), "peers") {
+        if (answer_is(peer, "node", view->nodes[place].node)) {
             return peer;
         }
     }
-    return NULL;
+    return answer_borrow(NULL, NULL);
 }
 
 bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms)
 {
-    const json_t *known = view->nodes[place].up ? view->nodes[place].status : NULL;
-    if (convert_is_null(known, "clock_offset_ms")) {
+    struct answer known = view->nodes[place].status;
+    if (!view->nodes[place].up || !answer_has(known, "clock_offset_ms")) {
         known = leaders_peer(view, place);
     }
-    *offset_ms = convert_i64(known, "clock_offset_ms");
-    return !convert_is_null(known, "clock_offset_ms");
+    *offset_ms = answer_i64(known, "clock_offset_ms");
+    return answer_has(known, "clock_offset_ms");
 }
 
 /* Names the nodes from which the node `reporter` has got forged commands. Their other problems
  * follow. */
-static void take_forgeries(struct cluster_view *view, const struct cluster_node *reporter)
+static void mark_forgers(struct cluster_view *view, const struct cluster_node *reporter)
 {
-    const json_t *peers = json_object_get(reporter->status, "peers");
-    for (size_t i = 0; i < json_array_size(peers); i++) {
-        const json_t *peer = json_array_get(peers, i);
-        uint64_t count = convert_u64(peer, "forgeries");
+    answer_foreach (peer, reporter->status, "peers") {
+        uint64_t count = answer_u64(peer, "forgeries");
         for (size_t j = 0; count > 0 && j < view->node_count; j++) {
             struct cluster_node *node = &view->nodes[j];
-            char other[sizeof node->why];
-            if (strcmp(node->node, convert_text(peer, "node")) != 0 ||
-                begins_with(node->why, FORGER)) {
+            if (!answer_is(peer, "node", node->node) || begins_with(node->why, FORGER)) {
                 continue;
             }
-            memcpy(other, node->why, sizeof other);
-            snprintf(node->why, sizeof node->why, FORGER " (%" PRIu64 ", says node %s)%s%.200s",
-                     count, reporter->node, other[0] == '\0' ? "" : "; ", other);
+            set_problem(node, FORGER " (%" PRIu64 ", says node %s)%s%.200s", count, reporter->node,
+                        node->why[0] == '\0' ? "" : "; ", node->why);
         }
     }
 }
 
 /* Reports wrong clocks for nodes without a worse problem. */
-static void take_clocks(struct cluster_view *view)
+static void check_clocks(struct cluster_view *view)
 {
     for (size_t i = 0; i < view->node_count; i++) {
         struct cluster_node *node = &view->nodes[i];
@@ -324,7 +326,7 @@ static void take_clocks(struct cluster_view *view)
             duration_size(offset_ms) > LIMIT_CLOCK_OFFSET_MS) {
             char words[DURATION_CLOCK_BYTES];
             duration_clock_words(offset_ms, words);
-            snprintf(node->why, sizeof node->why, "its clock is %s", words);
+            set_problem(node, "its clock is %s", words);
         }
     }
 }
@@ -334,12 +336,12 @@ const char *cluster_view_membership(const struct cluster_view *view, size_t plac
     if (view->leader == SIZE_MAX) {
         return NULL;
     }
-    const json_t *status = view->nodes[view->leader].status;
+    struct answer status = view->nodes[view->leader].status;
     if (place == view->leader) {
-        return convert_text(status, "seat");
+        return answer_text(status, "seat");
     }
-    const json_t *peer = leaders_peer(view, place);
-    return peer == NULL ? "none" : convert_text(peer, "seat");
+    struct answer peer = leaders_peer(view, place);
+    return peer.json == NULL ? "none" : answer_text(peer, "seat");
 }
 
 static bool is_named(const struct cluster_view *view, const char *node)
@@ -352,27 +354,23 @@ static bool is_named(const struct cluster_view *view, const char *node)
     return false;
 }
 
-const json_t *cluster_view_leaving(const struct cluster_view *view, size_t *place)
+struct answer cluster_view_leaving(const struct cluster_view *view, size_t *place)
 {
-    if (view->leader == SIZE_MAX || !view->named) {
-        return NULL;
-    }
-    const json_t *peers = json_object_get(view->nodes[view->leader].status, "peers");
-    while (*place < json_array_size(peers)) {
-        const json_t *peer = json_array_get(peers, (*place)++);
-        if (strcmp(convert_text(peer, "seat"), "voter") == 0 &&
-            !is_named(view, convert_text(peer, "node"))) {
+    struct answer peers = answer_at(cluster_view_leader_status(view), "peers");
+    while (view->named && *place < answer_count(peers, "")) {
+        struct answer peer = answer_item(peers, (*place)++);
+        if (answer_is(peer, "seat", "voter") && !is_named(view, answer_text(peer, "node"))) {
             return peer;
         }
     }
-    return NULL;
+    return answer_borrow(NULL, NULL);
 }
 
 /* Counts the voters. Without a leader the voters are unknown, and every node counts as one. */
 static void count_voters(struct cluster_view *view)
 {
     size_t place = 0;
-    const json_t *leaving;
+    struct answer leaving;
     view->voters = 0;
     view->voters_up = 0;
     for (size_t i = 0; i < view->node_count; i++) {
@@ -381,25 +379,25 @@ static void count_voters(struct cluster_view *view)
         view->voters += votes;
         view->voters_up += votes && view->nodes[i].up;
     }
-    while ((leaving = cluster_view_leaving(view, &place)) != NULL) {
+    while ((leaving = cluster_view_leaving(view, &place)).json != NULL) {
         view->voters++;
-        view->voters_up += convert_bool(leaving, "connected");
+        view->voters_up += answer_has(leaving, "connected");
     }
 }
 
 /* Returns true if a majority has recently answered the node's test read. There is a quorum then,
  * even if this machine reaches only a few nodes. */
-static bool is_served(const struct cluster_node *node)
+static bool has_quorum(const struct cluster_node *node)
 {
-    const char *health = convert_text(node->status, "health");
-    return node->up && convert_text(node->status, "refusal")[0] == '\0' && health[0] != '\0' &&
+    const char *health = answer_text(node->status, "health");
+    return node->up && answer_text(node->status, "refusal")[0] == '\0' && health[0] != '\0' &&
            strcmp(health, "not ready") != 0;
 }
 
-static bool any_served(const struct cluster_view *view)
+static bool any_has_quorum(const struct cluster_view *view)
 {
     for (size_t i = 0; i < view->node_count; i++) {
-        if (is_served(&view->nodes[i])) {
+        if (has_quorum(&view->nodes[i])) {
             return true;
         }
     }
@@ -416,17 +414,17 @@ static bool may_change(const struct cluster_view *view)
         up += view->nodes[i].up;
     }
     return !view->quorum_seen &&
-           ((view->leader == SIZE_MAX && up * 2 > view->node_count) || any_served(view));
+           ((view->leader == SIZE_MAX && up * 2 > view->node_count) || any_has_quorum(view));
 }
 
 /* Returns true if any node that has a quorum is connected with the node `id`. */
 static bool is_reached(const struct cluster_view *view, const char *id)
 {
     for (size_t i = 0; i < view->node_count; i++) {
-        const json_t *peers = json_object_get(view->nodes[i].status, "peers");
-        for (size_t j = 0; is_served(&view->nodes[i]) && j < json_array_size(peers); j++) {
-            const json_t *peer = json_array_get(peers, j);
-            if (strcmp(convert_text(peer, "node"), id) == 0 && convert_bool(peer, "connected")) {
+        struct answer peers = answer_at(view->nodes[i].status, "peers");
+        for (size_t j = 0; has_quorum(&view->nodes[i]) && j < answer_count(peers, ""); j++) {
+            struct answer peer = answer_item(peers, j);
+            if (answer_is(peer, "node", id) && answer_has(peer, "connected")) {
                 return true;
             }
         }
@@ -436,12 +434,12 @@ static bool is_reached(const struct cluster_view *view, const char *id)
 
 /* If this machine reaches no quorum but some nodes have one, adds what they report about the
  * unreachable nodes. */
-static void take_others_view(struct cluster_view *view)
+static void add_peer_reports(struct cluster_view *view)
 {
     for (size_t i = 0; i < view->node_count && view->leader == SIZE_MAX; i++) {
-        if (is_served(&view->nodes[i])) {
+        if (has_quorum(&view->nodes[i])) {
             snprintf(view->told_leader, sizeof view->told_leader, "%s",
-                     convert_text(view->nodes[i].status, "leader"));
+                     answer_text(view->nodes[i].status, "leader"));
         }
     }
     for (size_t i = 0; i < view->node_count; i++) {
@@ -452,9 +450,8 @@ static void take_others_view(struct cluster_view *view)
         }
         view->voters_up += membership == NULL || strcmp(membership, "voter") == 0;
         if (strstr(node->why, OTHERS_SAY) == NULL) {
-            size_t size = strlen(node->why);
-            snprintf(node->why + size, sizeof node->why - size, "; it %s" OTHERS_SAY,
-                     strcmp(node->node, view->told_leader) == 0 ? "leads" : "is up");
+            set_problem(node, "%s; it %s" OTHERS_SAY, node->why,
+                        strcmp(node->node, view->told_leader) == 0 ? "leads" : "is up");
         }
     }
 }
@@ -462,49 +459,49 @@ static void take_others_view(struct cluster_view *view)
 void cluster_view_judge(struct cluster_view *view)
 {
     uint64_t term = 0;
-    size_t well = 0;
+    size_t healthy = 0;
     size_t serving = 0;
     view->leader = SIZE_MAX;
     view->up = 0;
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
         view->up += node->up;
-        if (node->up && strcmp(convert_text(node->status, "state"), "leader") == 0 &&
-            convert_u64(node->status, "term") >= term) {
-            term = convert_u64(node->status, "term");
+        if (node->up && answer_is(node->status, "state", "leader") &&
+            answer_u64(node->status, "term") >= term) {
+            term = answer_u64(node->status, "term");
             view->leader = i;
         }
     }
     for (size_t i = 0; i < view->node_count; i++) {
-        take_repairs(view, json_object_get(view->nodes[i].status, "peers"));
+        mark_lost_logs(view, answer_at(view->nodes[i].status, "peers"));
     }
     if (view->leader != SIZE_MAX) {
-        take_leaders_view(view);
+        add_leader_reasons(view);
     }
-    take_clocks(view);
+    check_clocks(view);
     for (size_t i = 0; i < view->node_count; i++) {
-        take_forgeries(view, &view->nodes[i]);
+        mark_forgers(view, &view->nodes[i]);
     }
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
-        well += node->up && node->why[0] == '\0';
-        serving += node->up && (node->why[0] == '\0' || is_of_itself(node->why));
+        healthy += node->up && node->why[0] == '\0';
+        serving += node->up && (node->why[0] == '\0' || is_minor_problem(node->why));
     }
     count_voters(view);
     view->quorum_seen = view->leader != SIZE_MAX && view->voters_up * 2 > view->voters;
     view->told_leader[0] = '\0';
-    bool told = !view->quorum_seen && any_served(view);
+    bool told = !view->quorum_seen && any_has_quorum(view);
     if (told) {
-        take_others_view(view);
+        add_peer_reports(view);
     }
     if (!view->named || (!view->quorum_seen && !told)) {
         view->health = "no quorum";
         return;
     }
-    view->health = cluster_view_halted(view) != NULL ? "halted"
-                   : well == view->node_count        ? "healthy"
-                                                     : "degraded";
-    if (well != view->node_count) {
+    view->health = cluster_view_halted(view).json != NULL ? "halted"
+                   : healthy == view->node_count          ? "healthy"
+                                                          : "degraded";
+    if (healthy != view->node_count) {
         view->up = serving; /* do not count a node that answers but does not work */
     }
 }
@@ -531,18 +528,18 @@ void cluster_view_update(struct cluster_view *view, bool patiently)
     }
 }
 
-json_t *cluster_view_ask_leader(struct cluster_view *view, const char *method)
+struct answer cluster_view_ask_leader(struct cluster_view *view, struct scope *scope,
+                                      const char *method)
 {
-    if (view->leader == SIZE_MAX) {
-        return NULL;
-    }
-    return ask(view->client, view->leader, method, ask_ms(view, 1));
+    return view->leader == SIZE_MAX
+               ? answer_borrow(scope, NULL)
+               : ask(scope, view->client, view->leader, method, ask_ms(view, 1));
 }
 
 void cluster_view_close(struct cluster_view *view)
 {
     for (size_t i = 0; i < view->node_count; i++) {
-        json_decref(view->nodes[i].status);
+        scope_clear(&view->nodes[i].scope);
     }
     conclave_close(view->client);
     *view = (struct cluster_view){.leader = SIZE_MAX};
@@ -555,7 +552,7 @@ bool cluster_view_no_quorum(const struct cluster_view *view)
 
 const char *cluster_view_state(const struct cluster_node *node)
 {
-    return node->up ? convert_text(node->status, "state") : node->repairs ? "repairs" : "down";
+    return node->up ? answer_text(node->status, "state") : node->repairs ? "repairs" : "down";
 }
 
 bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *lag)
@@ -564,16 +561,16 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
     if (view->leader == SIZE_MAX || place == view->leader) {
         return view->leader != SIZE_MAX;
     }
-    const json_t *peer = leaders_peer(view, place);
-    *lag = convert_u64(peer, "lag");
-    return !convert_is_null(peer, "lag");
+    struct answer peer = leaders_peer(view, place);
+    *lag = answer_u64(peer, "lag");
+    return answer_has(peer, "lag");
 }
 
 uint64_t cluster_view_log_ahead(const struct cluster_view *view)
 {
-    const json_t *status = view->leader == SIZE_MAX ? NULL : view->nodes[view->leader].status;
-    uint64_t log_ms = convert_u64(status, "time"), clock_ms = convert_u64(status, "clock");
-    bool ahead = !convert_is_null(status, "clock_offset_ms") && log_ms > clock_ms + LOG_AHEAD_MS;
+    struct answer status = cluster_view_leader_status(view);
+    uint64_t log_ms = answer_u64(status, "time"), clock_ms = answer_u64(status, "clock");
+    bool ahead = answer_has(status, "clock_offset_ms") && log_ms > clock_ms + LOG_AHEAD_MS;
     return ahead ? log_ms - clock_ms : 0;
 }
 
@@ -582,11 +579,11 @@ bool cluster_view_certificate(const struct cluster_view *view, uint64_t *left_ms
     uint64_t ends_ms = UINT64_MAX, now_ms = client_time_now(&view->time, &clock_system);
     *node = "";
     for (size_t i = 0; i < view->node_count; i++) {
-        const json_t *tls = json_object_get(view->nodes[i].status, "tls");
-        if (!json_is_object(tls)) {
+        struct answer tls = answer_at(view->nodes[i].status, "tls");
+        if (!json_is_object(tls.json)) {
             continue;
         }
-        uint64_t own_ms = convert_u64(tls, "certificate_ends"), ca_ms = convert_u64(tls, "ca_ends");
+        uint64_t own_ms = answer_u64(tls, "certificate_ends"), ca_ms = answer_u64(tls, "ca_ends");
         if (own_ms < ends_ms) {
             ends_ms = own_ms;
             *node = view->nodes[i].node;

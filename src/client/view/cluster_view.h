@@ -8,17 +8,21 @@
 #include <jansson.h>
 
 #include "common/base/assert.h"
+#include "client/answer/answer.h"
 #include "client/library/time.h"
 
 #define CLUSTER_VIEW_CERTIFICATE_SOON_MS (30ull * 24u * 3600u * 1000u)
 
+/* The texts are arrays because they outlive the answers. An empty `why` means that the node is
+ * healthy, so it must not depend on an allocation. */
 struct cluster_node {
     char node[24];
     char address[LIMIT_ADDRESS_BYTES + 33];
     bool up;
-    bool repairs;   /* the node's log is lost, so it answers no clients; other nodes report this */
-    char why[320];  /* the node's problem, or "" */
-    json_t *status; /* the node's answer; NULL: none */
+    bool repairs;  /* the node's log is lost, so it answers no clients; other nodes report this */
+    char why[320]; /* the node's problem, or "" */
+    struct answer status; /* missing if the node did not answer */
+    struct scope scope;   /* owns `status` until the node is asked again */
 };
 
 struct cluster_view {
@@ -52,9 +56,13 @@ void cluster_view_look_up(struct cluster_view *view, struct conclave_client *cli
  * election. */
 void cluster_view_update(struct cluster_view *view, bool patiently);
 
-/* Calls a method without parameters on the leader. Returns a new reference, or NULL without a
- * leader or an answer. Call cluster_view_update first. */
-json_t *cluster_view_ask_leader(struct cluster_view *view, const char *method);
+/* Calls a method without parameters on the leader. The answer is missing if there is no leader, or
+ * if the call fails. Call cluster_view_update first. */
+struct answer cluster_view_ask_leader(struct cluster_view *view, struct scope *scope,
+                                      const char *method);
+
+/* Returns the leader's status, which is missing if there is no leader. */
+struct answer cluster_view_leader_status(const struct cluster_view *view);
 
 /* Derives the health if no endpoint returned the list of nodes. */
 void cluster_view_judge(struct cluster_view *view);
@@ -62,9 +70,9 @@ void cluster_view_judge(struct cluster_view *view);
 bool cluster_view_no_quorum(const struct cluster_view *view);
 
 /* Return {entry, part, cause} if the node is halted, or if a majority of the voters is. Otherwise
- * they return NULL. */
-const json_t *cluster_view_halt(const struct cluster_node *node);
-const json_t *cluster_view_halted(const struct cluster_view *view);
+ * the answer is missing. */
+struct answer cluster_view_halt(const struct cluster_node *node);
+struct answer cluster_view_halted(const struct cluster_view *view);
 
 /* Returns the node's role, such as "leader" or "follower", or "repairs" or "down" if it does not
  * answer. */
@@ -83,8 +91,9 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
 bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms) MUST_USE;
 
 /* Finds the next voter that was removed from the cluster's list, from `place` on, and moves `place`
- * behind it. Returns the leader's information about this voter, or NULL if there is none. */
-const json_t *cluster_view_leaving(const struct cluster_view *view, size_t *place);
+ * behind it. Returns the leader's information about this voter, which is missing if there is none.
+ */
+struct answer cluster_view_leaving(const struct cluster_view *view, size_t *place);
 
 /* Returns how far log time is ahead of the nodes' clocks, as reported by the leader, or 0 if the
  * difference is normal. */

@@ -97,8 +97,7 @@ static bool get_receipt(struct agent *agent, const char *poll,
  * description is then a quote of the author. */
 static json_t *show_command(struct scope *scope, const struct audit_receipt *proven)
 {
-    char what[RECEIPT_WHAT_BYTES];
-    receipt_what(proven, what);
+    const char *what = receipt_what(scope, proven);
     if (!proven->has_command || envelope_label_valid(proven->envelope.kind)) {
         return json_string(what);
     }

@@ -88,27 +88,25 @@ bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_m
 static void explain(struct cli *cli, const char *option, const char *text, uint64_t time_ms)
 {
     struct until typed;
-    char local[UNTIL_TEXT_BYTES];
-    char both[UNTIL_BOTH_BYTES];
     if (!until_parse(text, time_ms, &typed)) {
         typed = (struct until){.kind = UNTIL_LOCAL_TIME}; /* "yesterday" */
     }
     own_clock_warn_zone(cli, &typed);
-    until_local_text(time_ms, local);
+    const char *local = until_local_time(&cli->scope, time_ms);
     if (typed.kind == UNTIL_LOCAL_TIME && isdigit((unsigned char)text[0]) && local[0] != '\0' &&
         !cli->output.json && !cli->output.quiet) {
-        until_both_text(time_ms, both);
-        (void)fprintf(cli->output.error, "conclave: --%s is read as %s\n", option, both);
+        (void)fprintf(cli->output.error, "conclave: --%s is read as %s\n", option,
+                      until_both_time(&cli->scope, time_ms));
     }
 }
 
-int past_take(struct cli *cli, const char *option, bool starts, uint64_t *time_ms)
+int past_read_option(struct cli *cli, const char *option, bool starts, uint64_t *time_ms)
 {
-    return past_take_at(cli, option, clock_wall_ms(&clock_system), starts, time_ms);
+    return past_read_option_at(cli, option, clock_wall_ms(&clock_system), starts, time_ms);
 }
 
-int past_take_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
-                 uint64_t *time_ms)
+int past_read_option_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
+                        uint64_t *time_ms)
 {
     const char *text = args_text(&cli->args, option);
     if (text == NULL) {

@@ -15,8 +15,8 @@ bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_m
 /* Read an option with past_parse, at the time of this machine or at `now_ms`. Leave `time_ms`
  * unchanged if the option was not given. Say on standard error how a date or a time of day was read
  * if the user's time zone is not UTC. Return 0 or the exit status. */
-int past_take(struct cli *cli, const char *option, bool starts, uint64_t *time_ms) MUST_USE;
-int past_take_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
-                 uint64_t *time_ms) MUST_USE;
+int past_read_option(struct cli *cli, const char *option, bool starts, uint64_t *time_ms) MUST_USE;
+int past_read_option_at(struct cli *cli, const char *option, uint64_t now_ms, bool starts,
+                        uint64_t *time_ms) MUST_USE;
 
 #endif

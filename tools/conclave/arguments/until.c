@@ -247,28 +247,22 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until)
     return format_parse_time(text, &until->ms);
 }
 
-void until_local_text(uint64_t time_ms, char text[UNTIL_TEXT_BYTES])
+const char *until_local_time(struct scope *scope, uint64_t time_ms)
 {
-    ASSERT(text != NULL);
     time_t seconds = (time_t)(time_ms / 1000u);
     struct tm parts;
-    text[0] = '\0';
+    char text[64];
     if (until_unknown_zone() != NULL || localtime_r(&seconds, &parts) == NULL ||
         (parts.tm_gmtoff == 0 && strcmp(parts.tm_zone, "UTC") == 0)) {
-        return;
+        return "";
     }
-    if (strftime(text, UNTIL_TEXT_BYTES, "%Y-%m-%d %H:%M:%S %z (%Z)", &parts) == 0) {
-        text[0] = '\0';
-    }
+    size_t size = strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S %z (%Z)", &parts);
+    return scope_copy(scope, slice_of(text, size));
 }
 
-void until_both_text(uint64_t time_ms, char text[UNTIL_BOTH_BYTES])
+const char *until_both_time(struct scope *scope, uint64_t time_ms)
 {
-    char utc[FORMAT_TIME_BYTES];
-    char local[UNTIL_TEXT_BYTES];
-    format_time(time_ms, utc);
-    until_local_text(time_ms, local);
-    (void)snprintf(text, UNTIL_BOTH_BYTES, "%s%s%s", utc, local[0] == '\0' ? "" : " = ", local);
+    return scope_join(scope, " = ", scope_time(scope, time_ms), until_local_time(scope, time_ms));
 }
 
 const char *until_unknown_zone(void)
@@ -287,18 +281,4 @@ const char *until_unknown_zone(void)
         }
     }
     return timezone == 0 && strncmp(zone, tzname[0], size) == 0 ? zone : NULL;
-}
-
-const char *until_local_time(struct scope *scope, uint64_t time_ms)
-{
-    char text[UNTIL_TEXT_BYTES];
-    until_local_text(time_ms, text);
-    return scope_copy(scope, slice_of_text(text));
-}
-
-const char *until_both_time(struct scope *scope, uint64_t time_ms)
-{
-    char text[UNTIL_BOTH_BYTES];
-    until_both_text(time_ms, text);
-    return scope_copy(scope, slice_of_text(text));
 }

@@ -8,8 +8,6 @@
 #include "common/base/assert.h"
 #include "client/answer/scope.h"
 
-#define UNTIL_TEXT_BYTES 64u
-
 /* Examples of a full time for help texts and errors. They leave out "2026-12-31 17:00", which looks
  * like a local time but is in UTC. */
 #define UNTIL_EXAMPLES \
@@ -41,17 +39,12 @@ bool until_parse(const char *text, uint64_t now_ms, struct until *until) MUST_US
 /* Parses a duration in letters or words: "2d", "2 days", "1 hour 30 minutes". */
 bool until_parse_duration(const char *text, uint64_t *duration_ms) MUST_USE;
 
-/* Formats a time in the user's time zone: "2026-12-31 23:59:59 +0100 (CET)". Sets `text` to "" if
+/* Formats a time in the user's time zone: "2026-12-31 23:59:59 +0100 (CET)". Returns "" if
  * that zone is UTC or unknown. */
-void until_local_text(uint64_t time_ms, char text[UNTIL_TEXT_BYTES]);
+const char *until_local_time(struct scope *scope, uint64_t time_ms);
 
 /* Formats a time in UTC and, if the user's time zone is another, in that too: "2026-12-31 22:59:59Z
  * = 2026-12-31 23:59:59 +0100 (CET)". */
-#define UNTIL_BOTH_BYTES (2u * UNTIL_TEXT_BYTES)
-void until_both_text(uint64_t time_ms, char text[UNTIL_BOTH_BYTES]);
-
-/* Return the same texts in a scope. */
-const char *until_local_time(struct scope *scope, uint64_t time_ms);
 const char *until_both_time(struct scope *scope, uint64_t time_ms);
 
 /* Returns the value of TZ if the C library does not know this time zone. The library then uses UTC

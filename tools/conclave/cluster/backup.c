@@ -36,19 +36,18 @@ int backup_check(struct cli *cli, const char *path)
  * backup was not proven. */
 static int write_metrics(struct cli *cli, const char *path, int verify_status, uint64_t taken_ms)
 {
-    char text[512];
-    int size =
-        snprintf(text, sizeof text,
-                 "# HELP conclave_backup_verify_status The exit status of conclave backup verify.\n"
-                 "# TYPE conclave_backup_verify_status gauge\n"
-                 "conclave_backup_verify_status %d\n"
-                 "# HELP conclave_backup_saved_timestamp_seconds When the verified backup was "
-                 "saved; 0 if it is not proven.\n"
-                 "# TYPE conclave_backup_saved_timestamp_seconds gauge\n"
-                 "conclave_backup_saved_timestamp_seconds %" PRIu64 "\n",
-                 verify_status, taken_ms / 1000);
-    ASSERT(size > 0 && (size_t)size < sizeof text);
-    return out_file_write(cli, path, slice_of(text, (size_t)size), NULL);
+    const char *text = scope_format(
+        &cli->scope,
+        "# HELP conclave_backup_verify_status The exit status of conclave backup verify.\n"
+        "# TYPE conclave_backup_verify_status gauge\n"
+        "conclave_backup_verify_status %d\n"
+        "# HELP conclave_backup_saved_timestamp_seconds When the verified backup was "
+        "saved; 0 if it is not proven.\n"
+        "# TYPE conclave_backup_saved_timestamp_seconds gauge\n"
+        "conclave_backup_saved_timestamp_seconds %" PRIu64 "\n",
+        verify_status, taken_ms / 1000);
+    return cli->scope.failed ? cli_no_memory(cli)
+                             : out_file_write(cli, path, slice_of_text(text), NULL);
 }
 
 static int run_verify(struct cli *cli)

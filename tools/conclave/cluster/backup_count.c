@@ -83,7 +83,7 @@ static size_t find_kind(const struct backup_counts *counts, const char *name)
 }
 
 /* Returns the position of a kind, and adds the kind if it is new. */
-static uint8_t take_kind(struct backup_counts *counts, const char *name, bool accepted)
+static uint8_t add_kind(struct backup_counts *counts, const char *name, bool accepted)
 {
     /* Refused commands leave room for the kinds that the cluster knows. */
     size_t room = accepted ? BACKUP_KINDS_MAX - 1 : BACKUP_KINDS_MAX / 2;
@@ -131,7 +131,7 @@ static void count_command(struct counting *counting, const json_t *command)
     const char *kind = convert_text(command, "kind");
     const char *id = convert_text(json_object_get(command, "body"), "id");
     bool accepted = strcmp(convert_text(command, "code"), "ok") == 0;
-    struct mark mark = {.set = SET_REQUESTS, .kind = take_kind(counts, kind, accepted)};
+    struct mark mark = {.set = SET_REQUESTS, .kind = add_kind(counts, kind, accepted)};
     counts->commands++;
     counts->leaves++;
     if (!accepted) {
@@ -171,7 +171,7 @@ static void count_entry(struct counting *counting, const json_t *entry)
 /* Counts the commands of an entry's line and removes them from the line. Parses one at a time,
  * because all of them together can take a hundred megabytes. Leaves other lines as they are.
  * Returns false if a command is damaged. */
-static bool take_commands(struct counting *counting, char *text, size_t *size)
+static bool consume_commands(struct counting *counting, char *text, size_t *size)
 {
     static const char entry[] = "{\"schema\":\"conclave.entry.v1\"";
     static const char list[] =
@@ -200,7 +200,7 @@ static bool take_commands(struct counting *counting, char *text, size_t *size)
     return true;
 }
 
-static void take_line(struct counting *counting, json_t *line)
+static void count_line(struct counting *counting, json_t *line)
 {
     struct backup_counts *counts = counting->counts;
     const char *schema = convert_text(line, "schema");
@@ -242,13 +242,13 @@ static int read_lines(struct counting *counting, FILE *file)
          number++) {
         char *text = (char *)bytes.data;
         size_t size = bytes.size;
-        json_t *line = take_commands(counting, text, &size)
+        json_t *line = consume_commands(counting, text, &size)
                            ? json_loadb(text, size, JSON_ALLOW_NUL, NULL)
                            : NULL;
         if (line == NULL) {
             break;
         }
-        take_line(counting, line);
+        count_line(counting, line);
         json_decref(line);
     }
     int error = ferror(file) ? errno : bytes.status == CONCLAVE_NO_MEMORY ? ENOMEM : 0;

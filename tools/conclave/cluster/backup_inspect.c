@@ -4,14 +4,11 @@
 #include <string.h>
 
 #include "proof/backup/backup_source.h"
-#include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "common/base/temporary_file.h"
 #include "cluster/backup.h"
 #include "cluster/backup_count.h"
-#include "client/answer/format.h"
 #include "files/repeats.h"
-#include "common/json/convert.h"
 
 struct inspect {
     struct cli *cli;
@@ -62,10 +59,9 @@ static void print_field(const struct inspect *inspect, const char *name, const c
 
 static void print_field(const struct inspect *inspect, const char *name, const char *format, ...)
 {
-    char text[512];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    const char *text = scope_vformat(&inspect->cli->scope, format, arguments);
     va_end(arguments);
     output_field(&inspect->cli->output, name, text);
 }
@@ -89,12 +85,9 @@ static void print_kinds(const struct inspect *inspect)
 static void print_text(const struct inspect *inspect)
 {
     const struct backup_counts *counts = &inspect->counts;
-    const json_t *head = counts->head;
-    const char *node = convert_text(head, "node");
-    char time[FORMAT_TIME_BYTES];
-    char taken[FORMAT_TIME_BYTES];
-    format_time(convert_u64(head, "time"), time);
-    format_time(convert_u64(head, "taken"), taken);
+    struct answer head = answer_borrow(&inspect->cli->scope, counts->head);
+    const char *time = scope_time(head.scope, answer_u64(head, "time"));
+    const char *taken = scope_time(head.scope, answer_u64(head, "taken"));
     print_field(inspect, "file", "%s, %" PRIu64 " bytes", inspect->path,
                 inspect->source.size_bytes);
     if (inspect->source.parts > 0) {
@@ -102,13 +95,12 @@ static void print_text(const struct inspect *inspect)
                     inspect->source.parts);
     }
     print_field(inspect, "checksum", "%s", inspect->intact ? "good" : "DAMAGED");
-    print_field(inspect, "cluster", "%s (%s)", convert_text(head, "name"),
-                convert_text(head, "cluster"));
-    print_field(inspect, "up to", "entry %s, at %s", convert_text(head, "to"), time);
-    print_field(inspect, "taken", "%s, from node %s%s%s%s", taken, node[0] == '\0' ? "?" : node,
-                node[0] == '\0' ? "" : " (", convert_text(head, "from_state"),
-                node[0] == '\0' ? "" : ")");
-    print_field(inspect, "digest", "%s", convert_text(head, "digest"));
+    print_field(inspect, "cluster", "%s", answer_format(head, "{name} ({cluster})"));
+    print_field(inspect, "up to", "entry %s, at %s", answer_text(head, "to"), time);
+    print_field(inspect, "taken", "%s, from node %s", taken,
+                answer_format(head, answer_is(head, "node", "") ? "?{from_state}"
+                                                                : "{node} ({from_state})"));
+    print_field(inspect, "digest", "%s", answer_text(head, "digest"));
     print_field(inspect, "tree", PLURAL_FORMAT ", %" PRIu64 " covered by a checkpoint",
                 PLURAL(counts->leaves, "leaf", "leaves"),
                 counts->signed_leaves < counts->leaves ? counts->signed_leaves : counts->leaves);
@@ -161,10 +153,10 @@ static int count(struct inspect *inspect)
 
 int backup_run_inspect(struct cli *cli)
 {
-    struct inspect *inspect = memory_allocate_zeroed(1, sizeof *inspect);
+    struct inspect *inspect = scope_allocate(&cli->scope, 1, sizeof *inspect);
     struct codec_error error = {.text = ""};
     if (inspect == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     inspect->cli = cli;
     inspect->path = args_word(&cli->args, 0);
@@ -181,6 +173,5 @@ int backup_run_inspect(struct cli *cli)
         status = backup_check(cli, inspect->path);
     }
     json_decref(inspect->counts.head);
-    memory_free(inspect);
     return status;
 }

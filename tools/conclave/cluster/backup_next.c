@@ -9,7 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/json/convert.h"
 #include "proof/export_lines.h"
 #include "proof/record_ask.h"
 
@@ -73,8 +72,8 @@ int backup_next_open(struct cli *cli, struct backup_next *next, const char *dire
                          "%s has %u parts, which is the maximum", directory, BACKUP_PARTS_MAX);
     }
     next->number = next->earlier.count + 1;
-    next->first = convert_u64(next->earlier.head, "to") + 1;
-    next->leaves = convert_u64(next->earlier.end, "leaves");
+    next->first = answer_u64(answer_borrow(&cli->scope, next->earlier.head), "to") + 1;
+    next->leaves = answer_u64(answer_borrow(&cli->scope, next->earlier.end), "leaves");
     backup_parts_path(&next->earlier, next->number, next->path);
     return 0;
 }
@@ -124,7 +123,8 @@ static int check_leaves(struct cli *cli, const struct backup_next *next)
         status = export_find_entry(cli, next->leaves, &index);
     }
     if (status != 0 ||
-        (root[0] != '\0' && strcmp(root, convert_text(next->earlier.end, "root")) == 0 &&
+        (root[0] != '\0' &&
+         strcmp(root, answer_text(answer_borrow(&cli->scope, next->earlier.end), "root")) == 0 &&
          (index == 0 || index >= next->first))) {
         return status;
     }
@@ -140,22 +140,23 @@ static int check_leaves(struct cli *cli, const struct backup_next *next)
                      next->earlier.directory, next->first - 1);
 }
 
-int backup_next_check(struct cli *cli, const struct backup_next *next, const json_t *cluster)
+int backup_next_check(struct cli *cli, const struct backup_next *next, struct answer cluster)
 {
-    ASSERT(cli != NULL && next != NULL && cluster != NULL);
+    ASSERT(cli != NULL && next != NULL && cluster.json != NULL);
     const struct backup_parts *earlier = &next->earlier;
-    const char *id = convert_text(cluster, "cluster");
+    const char *id = answer_text(cluster, "cluster");
+    const char *earlier_id = answer_text(answer_borrow(cluster.scope, earlier->head), "cluster");
     if (earlier->count == 0) {
         return 0;
     }
-    if (strcmp(id, convert_text(earlier->head, "cluster")) != 0) {
-        return cli_error(
-            cli, CONCLAVE_WRONG_CLUSTER, HINT_ANEW,
-            "%s has a backup of the cluster %.32s, but these nodes belong to %s%s",
-            earlier->directory, convert_text(earlier->head, "cluster"), id,
-            convert_is_null(cluster, "restored") ? "" : ", which was restored from a backup");
+    if (strcmp(id, earlier_id) != 0) {
+        return cli_error(cli, CONCLAVE_WRONG_CLUSTER, HINT_ANEW,
+                         "%s has a backup of the cluster %.32s, but these nodes belong to %s%s",
+                         earlier->directory, earlier_id, id,
+                         answer_has(cluster, "restored") ? ", which was restored from a backup"
+                                                         : "");
     }
-    if (convert_u64(cluster, "index") < next->first - 1) {
+    if (answer_u64(cluster, "index") < next->first - 1) {
         return cli_error(cli, CONCLAVE_NOT_PROVEN,
                          cli->stale
                              ? "ask a more current node"
@@ -163,7 +164,7 @@ int backup_next_check(struct cli *cli, const struct backup_next *next, const jso
                                "a new backup in another one",
                          "the backup in %s has the log up to entry %" PRIu64
                          ", but the node only up to entry %" PRIu64,
-                         earlier->directory, next->first - 1, convert_u64(cluster, "index"));
+                         earlier->directory, next->first - 1, answer_u64(cluster, "index"));
     }
     return check_leaves(cli, next);
 }
@@ -173,9 +174,7 @@ int backup_next_check(struct cli *cli, const struct backup_next *next, const jso
 /* Adds the members of `more` to `line`. Takes the reference to `more`. */
 static int add_members(struct cli *cli, json_t *line, json_t *more)
 {
-    return json_object_update_new(line, more) == 0
-               ? 0
-               : cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    return json_object_update_new(line, more) == 0 ? 0 : cli_no_memory(cli);
 }
 
 int backup_next_link(struct cli *cli, const struct backup_next *next, json_t *head)

@@ -22,7 +22,7 @@ int backup_next_open(struct cli *cli, struct backup_next *next, const char *dire
 
 /* Checks that the cluster's log begins with the earlier parts. `cluster` is the answer to
  * cluster.get. */
-int backup_next_check(struct cli *cli, const struct backup_next *next, const json_t *cluster)
+int backup_next_check(struct cli *cli, const struct backup_next *next, struct answer cluster)
     MUST_USE;
 
 /* Adds the fields that link a part to the one before it to the first line. */

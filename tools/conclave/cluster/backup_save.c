@@ -11,17 +11,14 @@
  * the backup is still complete, and a warning is printed. */
 #include <inttypes.h>
 #include <poll.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "client/library/connection.h"
 #include "cluster/backup.h"
 #include "cluster/backup_next.h"
 #include "cluster/cluster_view.h"
-#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "proof/export_decisions.h"
 #include "proof/record_ask.h"
@@ -63,8 +60,8 @@ static bool comes_before(const struct cluster_view *view, size_t a, size_t b)
     unsigned rank_b = rank(view, b);
     return rank_a != rank_b
                ? rank_a < rank_b
-               : rank_a != RANK_DOWN && convert_u64(view->nodes[a].status, "applied") >
-                                            convert_u64(view->nodes[b].status, "applied");
+               : rank_a != RANK_DOWN && answer_u64(view->nodes[a].status, "applied") >
+                                            answer_u64(view->nodes[b].status, "applied");
 }
 
 /* Uses the nodes as endpoints in the order of their ranks, so that the client continues with the
@@ -111,15 +108,15 @@ static int choose_node(struct save *save)
 
 /* --- Lines --- */
 
-static json_t *make_head(const struct save *save, const json_t *cluster)
+static json_t *make_head(const struct save *save, struct answer cluster)
 {
     const char *state = save->node[0] == '\0' ? "" : save->from_leader ? "leader" : "follower";
     return json_pack("{s:s, s:s, s:o, s:o, s:o, s:s, s:o, s:s, s:s, s:s}", "cluster",
-                     convert_text(cluster, "cluster"), "name", convert_text(cluster, "name"),
-                     "from", json_sprintf("%" PRIu64, save->export.first), "to",
+                     answer_text(cluster, "cluster"), "name", answer_text(cluster, "name"), "from",
+                     json_sprintf("%" PRIu64, save->export.first), "to",
                      json_sprintf("%" PRIu64, save->export.to), "time",
                      json_sprintf("%" PRIu64, save->time_ms), "digest",
-                     convert_text(cluster, "digest"), "taken",
+                     answer_text(cluster, "digest"), "taken",
                      json_sprintf("%" PRIu64, clock_wall_ms(&clock_system)), "node", save->node,
                      "from_state", state, "version", CONCLAVE_VERSION);
 }
@@ -128,14 +125,14 @@ static json_t *make_head(const struct save *save, const json_t *cluster)
  * read. The later lines depend on these values. */
 static int write_head(struct save *save)
 {
-    int status;
-    json_t *cluster = session_query(save->cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(save->cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return save->cli->status;
     }
-    save->export.to = convert_u64(cluster, "index");
-    save->time_ms = convert_u64(cluster, "time");
-    if (!convert_hex_parse(convert_text(cluster, "cluster"), save->cluster_id,
+    int status = 0;
+    save->export.to = answer_u64(cluster, "index");
+    save->time_ms = answer_u64(cluster, "time");
+    if (!convert_hex_parse(answer_text(cluster, "cluster"), save->cluster_id,
                            sizeof save->cluster_id) ||
         save->export.to == 0) {
         status = cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
@@ -150,7 +147,6 @@ static int write_head(struct save *save)
                              json_incref(head));
     }
     json_decref(head);
-    json_decref(cluster);
     return status;
 }
 
@@ -172,9 +168,11 @@ static int write_proof(struct save *save, const struct record_checkpoint *checkp
 {
     json_t *hashes = json_array();
     for (unsigned i = 0; i < proof->proof.count; i++) {
-        char *hex = convert_hex(slice_of(proof->proof.hashes[i].bytes, MERKLE_HASH_BYTES));
-        (void)json_array_append_new(hashes, json_string(hex == NULL ? "" : hex));
-        memory_free(hex);
+        const char *hex =
+            scope_hex(&save->cli->scope, slice_of(proof->proof.hashes[i].bytes, MERKLE_HASH_BYTES));
+        if (json_array_append_new(hashes, json_string(hex)) != 0) {
+            scope_fail(&save->cli->scope);
+        }
     }
     json_t *object =
         json_pack("{s:o, s:o, s:s%, s:o}", "from", json_sprintf("%" PRIu64, save->leaves), "to",
@@ -183,7 +181,8 @@ static int write_proof(struct save *save, const struct record_checkpoint *checkp
     if (checkpoint->links != NULL) {
         (void)json_object_set(object, "links", checkpoint->links);
     }
-    return export_line(&save->export, "proof", object);
+    int status = export_line(&save->export, "proof", object);
+    return status == 0 && save->cli->scope.failed ? cli_no_memory(save->cli) : status;
 }
 
 /* Gets a final checkpoint that covers all leaves, with the proof that it continues the backup's
@@ -355,16 +354,14 @@ static int print_saved(const struct save *save)
                                "have no signatures of the nodes\n");
     }
     if (!output->quiet) {
-        char time[FORMAT_TIME_BYTES];
-        char since[48] = "";
-        format_time(save->time_ms, time);
+        const char *since = "";
         if (export->first > 1) {
-            snprintf(since, sizeof since, " after entry %" PRIu64, export->first - 1);
+            since = scope_format(&save->cli->scope, " after entry %" PRIu64, export->first - 1);
         }
         output_print(output, OUTPUT_PLAIN,
                      "saved  %s: the log%s up to entry %" PRIu64 " (%s), " PLURAL_FORMAT
                      ", %" PRIu64 " bytes, from node %s in %" PRIu64 ".%" PRIu64 " s\n",
-                     save->path, since, export->to, time,
+                     save->path, since, export->to, scope_time(&save->cli->scope, save->time_ms),
                      PLURAL(export->commands, "command", "commands"), save->out.size_bytes,
                      save->node[0] == '\0' ? "?" : save->node, took_ms / 1000, took_ms / 100 % 10);
     }
@@ -373,9 +370,9 @@ static int print_saved(const struct save *save)
 
 int backup_run_save(struct cli *cli)
 {
-    struct save *save = memory_allocate_zeroed(1, sizeof *save);
+    struct save *save = scope_allocate(&cli->scope, 1, sizeof *save);
     if (save == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     save->cli = cli;
     save->incremental = args_given(&cli->args, "incremental");
@@ -389,7 +386,6 @@ int backup_run_save(struct cli *cli)
         status = print_saved(save);
     }
     backup_next_close(&save->next);
-    memory_free(save);
     return status;
 }
 

@@ -4,7 +4,6 @@
  * The happy path of replacing the CA is: rotate (adds a new CA to ca.pem) -> SIGHUP to every node,
  * which then trusts both CAs -> renew (the new CA signs all certificates) -> SIGHUP -> retire
  * (removes the old CA from ca.pem) -> SIGHUP. The cluster runs all the time. */
-#include <inttypes.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -12,11 +11,10 @@
 #include "cluster/certs_list.h"
 #include "cluster/certs_make.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 
 /* --- Options --- */
 
-static int take_directory(struct cli *cli, const char **directory)
+static int parse_directory(struct cli *cli, const char **directory)
 {
     *directory = args_text(&cli->args, "dir");
     if (*directory == NULL) {
@@ -28,7 +26,7 @@ static int take_directory(struct cli *cli, const char **directory)
     return 0;
 }
 
-static int take_algorithm(struct cli *cli, enum issue_algorithm *algorithm)
+static int parse_algorithm(struct cli *cli, enum issue_algorithm *algorithm)
 {
     const char *text = args_text(&cli->args, "algorithm");
     *algorithm = ISSUE_P256;
@@ -73,12 +71,12 @@ static int run_ca(struct cli *cli)
     enum issue_algorithm algorithm;
     unsigned days;
     size_t size;
-    int status = take_directory(cli, &directory);
+    int status = parse_directory(cli, &directory);
     if (status == 0) {
-        status = certs_take_days(cli, CERTS_CA_DAYS, &days);
+        status = certs_parse_days(cli, CERTS_CA_DAYS, &days);
     }
     if (status == 0) {
-        status = take_algorithm(cli, &algorithm);
+        status = parse_algorithm(cli, &algorithm);
     }
     if (status == 0 && (cluster == NULL ||
                         sodium_hex2bin(cluster_id, sizeof cluster_id, cluster, strlen(cluster),
@@ -119,12 +117,12 @@ static int run_node(struct cli *cli)
     for (size_t i = 0; i < count; i++) {
         hosts[i] = args_nth(&cli->args, "host", i);
     }
-    int status = take_directory(cli, &directory);
+    int status = parse_directory(cli, &directory);
     if (status == 0) {
-        status = certs_take_days(cli, CERTS_DAYS, &days);
+        status = certs_parse_days(cli, CERTS_DAYS, &days);
     }
     if (status == 0) {
-        status = take_algorithm(cli, &algorithm);
+        status = parse_algorithm(cli, &algorithm);
     }
     if (status == 0) {
         status = read_ca(cli, directory, &ca);
@@ -146,12 +144,12 @@ static int run_client(struct cli *cli)
     struct certificate ca;
     struct issue_request request = {.kind = CERTIFICATE_CLIENT, .name = name};
     struct tls_error error;
-    int status = take_directory(cli, &directory);
+    int status = parse_directory(cli, &directory);
     if (status == 0) {
-        status = certs_take_days(cli, CERTS_DAYS, &request.days);
+        status = certs_parse_days(cli, CERTS_DAYS, &request.days);
     }
     if (status == 0) {
-        status = take_algorithm(cli, &request.algorithm);
+        status = parse_algorithm(cli, &request.algorithm);
     }
     if (status == 0) {
         status = read_ca(cli, directory, &ca);
@@ -211,7 +209,7 @@ static int renew_each(struct cli *cli, const char *path, void *context)
     return is_ca_file(path) ? 0 : renew_file(cli, path, context);
 }
 
-static void say_next(const struct cli *cli, const char *next)
+static void print_next_step(const struct cli *cli, const char *next)
 {
     if (!cli->output.quiet && !cli->output.json) {
         output_print(&cli->output, OUTPUT_DIM, "%s\n", next);
@@ -221,9 +219,9 @@ static void say_next(const struct cli *cli, const char *next)
 static int run_renew(struct cli *cli)
 {
     struct renewal renewal = {.days = CERTS_DAYS};
-    int status = take_directory(cli, &renewal.directory);
+    int status = parse_directory(cli, &renewal.directory);
     if (status == 0) {
-        status = certs_take_days(cli, CERTS_DAYS, &renewal.days);
+        status = certs_parse_days(cli, CERTS_DAYS, &renewal.days);
     }
     if (status == 0 && cli->args.word_count == 0) {
         status = certs_each(cli, renewal.directory, renew_each, &renewal);
@@ -232,8 +230,9 @@ static int run_renew(struct cli *cli)
         status = renew_file(cli, args_word(&cli->args, i), &renewal);
     }
     if (status == 0) {
-        say_next(cli, "Copy the files to their nodes, and reload each node: kill -HUP PID, or "
-                      "systemctl reload conclaved");
+        print_next_step(cli,
+                        "Copy the files to their nodes, and reload each node: kill -HUP PID, or "
+                        "systemctl reload conclaved");
     }
     return status;
 }
@@ -255,12 +254,12 @@ static int run_rotate(struct cli *cli)
     enum issue_algorithm algorithm;
     bool finished = false;
     unsigned days;
-    int status = take_directory(cli, &directory);
+    int status = parse_directory(cli, &directory);
     if (status == 0) {
-        status = certs_take_days(cli, CERTS_CA_DAYS, &days);
+        status = certs_parse_days(cli, CERTS_CA_DAYS, &days);
     }
     if (status == 0) {
-        status = take_algorithm(cli, &algorithm);
+        status = parse_algorithm(cli, &algorithm);
     }
     if (status == 0) {
         status = read_ca(cli, directory, &ca);
@@ -275,16 +274,17 @@ static int run_rotate(struct cli *cli)
                                days, true);
     }
     if (status == 0) {
-        say_next(cli, finished ? "Finished an interrupted change of the CA: ca.pem has the new CA "
-                                 "and the old one. " AFTER_ROTATE
-                               : "ca.pem has a new CA beside the old one now. " AFTER_ROTATE);
+        print_next_step(
+            cli, finished ? "Finished an interrupted change of the CA: ca.pem has the new CA "
+                            "and the old one. " AFTER_ROTATE
+                          : "ca.pem has a new CA beside the old one now. " AFTER_ROTATE);
     }
     return status;
 }
 
 struct retirement {
     struct issue_files ca;
-    char first[CLI_PATH_BYTES]; /* the first certificate that would no longer be trusted */
+    const char *first; /* the first certificate that would no longer be trusted */
     unsigned count;
 };
 
@@ -315,7 +315,7 @@ static int find_former(struct cli *cli, const char *path, void *context)
     }
     if (standing.signer == ISSUE_SIGNER_FORMER) {
         if (retirement->count == 0) {
-            (void)snprintf(retirement->first, sizeof retirement->first, "%s", path);
+            retirement->first = scope_copy(&cli->scope, slice_of_text(path));
         }
         retirement->count++;
     }
@@ -328,7 +328,7 @@ static int run_retire(struct cli *cli)
     struct certs_paths paths;
     struct tls_error error;
     unsigned dropped;
-    int status = take_directory(cli, &directory);
+    int status = parse_directory(cli, &directory);
     if (status != 0) {
         return status;
     }
@@ -354,9 +354,10 @@ static int run_retire(struct cli *cli)
     if (code != CONCLAVE_OK) {
         return certs_fail(cli, code, &error);
     }
-    say_next(cli, dropped == 0 ? "There was only one CA: nothing was changed."
-                               : "ca.pem has only the newest CA now. Copy it to every node and "
-                                 "client, and reload the nodes (SIGHUP).");
+    print_next_step(cli, dropped == 0
+                             ? "There was only one CA: nothing was changed."
+                             : "ca.pem has only the newest CA now. Copy it to every node and "
+                               "client, and reload the nodes (SIGHUP).");
     return 0;
 }
 

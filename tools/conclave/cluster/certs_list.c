@@ -2,24 +2,19 @@
 #include "cluster/certs_list.h"
 
 #include <errno.h>
-#include <sodium.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
 #include "cluster/certs_make.h"
-#include "client/answer/format.h"
 #include "files/kept_file.h"
-#include "common/json/convert.h"
 
-#define DAY_MS          (24ull * 3600u * 1000u)
-#define SOON_DAYS       30u
-#define DAYS_MOST       36500u
-#define FINGERPRINT_HEX (2u * CERTIFICATE_FINGERPRINT_BYTES + 1u)
-#define PROBLEM_BYTES   (3u * CLI_PATH_BYTES)
+#define DAY_MS    (24ull * 3600u * 1000u)
+#define SOON_DAYS 30u
+#define DAYS_MOST 36500u
 
-int certs_take_days(struct cli *cli, unsigned otherwise, unsigned *days)
+int certs_parse_days(struct cli *cli, unsigned otherwise, unsigned *days)
 {
     const char *text = args_text(&cli->args, "days");
     uint64_t value = otherwise;
@@ -101,7 +96,7 @@ static const char *const state_names[] = {"valid",     "expires soon", "expired"
 struct listing {
     uint64_t now_ms, soon_ms;
     struct output_table table;
-    json_t *items;
+    struct answer items;
     size_t soon, expired, broken;
 };
 
@@ -116,21 +111,23 @@ static enum state time_state(const struct certificate *certificate, const struct
 
 /* Checks that the first certificate in a file matches its key and is signed by the CA. Returns
  * VALID, or another state with the reason and the correction in `problem`. */
-static enum state standing_state(const struct issue_standing *standing, const char *path,
-                                 const struct certificate *certificate, char problem[PROBLEM_BYTES])
+static enum state standing_state(struct scope *scope, const struct issue_standing *standing,
+                                 const char *path, const struct certificate *certificate,
+                                 const char **problem)
 {
     const int stem = (int)strlen(path) - 4;
     const bool is_ca = certificate->kind == CERTIFICATE_CA;
     if (standing->key == ISSUE_KEY_BESIDE) {
-        (void)snprintf(problem, PROBLEM_BYTES,
-                       "the key of %s is in %.*s.key.new, because a command was interrupted: run "
-                       "that command again",
-                       path, stem, path);
+        *problem =
+            scope_format(scope,
+                         "the key of %s is in %.*s.key.new, because a command was interrupted: run "
+                         "that command again",
+                         path, stem, path);
         return UNFINISHED;
     }
     if (standing->key == ISSUE_KEY_OTHER) {
-        (void)snprintf(
-            problem, PROBLEM_BYTES,
+        *problem = scope_format(
+            scope,
             is_ca ? "%.*s.key is not the key of the newest CA in %s, because `conclave certs "
                     "rotate` was interrupted: run it again"
                   : "%.*s.key does not match %s: `conclave certs renew --new-key` makes a new pair",
@@ -138,17 +135,17 @@ static enum state standing_state(const struct issue_standing *standing, const ch
         return OTHER_KEY;
     }
     if (standing->signer == ISSUE_SIGNER_UNKNOWN && !is_ca) {
-        (void)snprintf(problem, PROBLEM_BYTES,
-                       "%s is not signed by the CA in ca.pem beside it: run `conclave certs renew`",
-                       path);
+        *problem = scope_format(
+            scope, "%s is not signed by the CA in ca.pem beside it: run `conclave certs renew`",
+            path);
         return UNTRUSTED;
     }
     return VALID;
 }
 
 /* Checks a certificate of this cluster that has a ca.pem beside it. */
-static int judge(struct cli *cli, const char *path, const struct certificate *certificate,
-                 enum state *state, char problem[PROBLEM_BYTES])
+static int check_file(struct cli *cli, const char *path, const struct certificate *certificate,
+                      enum state *state, const char **problem)
 {
     char directory[CLI_PATH_BYTES];
     struct certs_paths paths;
@@ -156,7 +153,7 @@ static int judge(struct cli *cli, const char *path, const struct certificate *ce
     const char *slash = strrchr(path, '/');
     int size = slash == NULL ? 1 : (int)(slash - path);
     *state = VALID;
-    problem[0] = '\0';
+    *problem = "";
     if (certificate->kind == CERTIFICATE_OTHER || !kept_name_ends(path, ".pem") ||
         (size_t)size >= CERTS_DIRECTORY_BYTES) {
         return 0;
@@ -168,27 +165,27 @@ static int judge(struct cli *cli, const char *path, const struct certificate *ce
     }
     int status = certs_examine(cli, &ca, path, &standing);
     if (status == 0) {
-        *state = standing_state(&standing, path, certificate, problem);
+        *state = standing_state(&cli->scope, &standing, path, certificate, problem);
     }
     return status;
 }
 
 /* --- Output --- */
 
-static json_t *describe(const char *file, const struct certificate *certificate, enum state state,
+static json_t *describe(struct scope *scope, const char *file,
+                        const struct certificate *certificate, enum state state,
                         const char *problem)
 {
-    char whose[CERTIFICATE_TEXT_BYTES], begins[FORMAT_TIME_BYTES], ends[FORMAT_TIME_BYTES];
-    char cluster[2 * CERTIFICATE_CLUSTER_BYTES + 1] = "", fingerprint[FINGERPRINT_HEX];
+    char whose[CERTIFICATE_TEXT_BYTES];
     certificate_whose(certificate, whose);
-    format_time(certificate->begins_ms, begins);
-    format_time(certificate->ends_ms, ends);
-    sodium_bin2hex(fingerprint, sizeof fingerprint, certificate->fingerprint,
-                   sizeof certificate->fingerprint);
-    if (certificate->kind != CERTIFICATE_OTHER) {
-        sodium_bin2hex(cluster, sizeof cluster, certificate->cluster_id,
-                       sizeof certificate->cluster_id);
-    }
+    const char *begins = scope_time(scope, certificate->begins_ms);
+    const char *ends = scope_time(scope, certificate->ends_ms);
+    const char *fingerprint =
+        scope_hex(scope, slice_of(certificate->fingerprint, sizeof certificate->fingerprint));
+    const char *cluster =
+        certificate->kind == CERTIFICATE_OTHER
+            ? ""
+            : scope_hex(scope, slice_of(certificate->cluster_id, sizeof certificate->cluster_id));
     return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s}", "file", file,
                      "whose", whose, "cluster", cluster, "name", certificate->name, "issuer",
                      certificate->issuer, "hosts", certificate->hosts, "algorithm",
@@ -200,19 +197,21 @@ static void list_one(struct listing *listing, const char *file,
                      const struct certificate *certificate, enum state standing,
                      const char *problem)
 {
-    char whose[CERTIFICATE_TEXT_BYTES], ends[FORMAT_TIME_BYTES], left[FORMAT_DURATION_BYTES];
+    char whose[CERTIFICATE_TEXT_BYTES];
+    struct scope *scope = listing->items.scope;
     enum state time = time_state(certificate, listing);
     enum state state = standing == VALID ? time : standing;
     listing->soon += time == SOON;
     listing->expired += time == EXPIRED;
     listing->broken += standing != VALID;
-    (void)json_array_append_new(listing->items, describe(file, certificate, state, problem));
+    (void)json_array_append_new(listing->items.json,
+                                describe(scope, file, certificate, state, problem));
     certificate_whose(certificate, whose);
-    format_time(certificate->ends_ms, ends);
-    format_duration(time == EXPIRED ? 0 : certificate->ends_ms - listing->now_ms, left);
     output_table_cell(&listing->table, whose);
-    output_table_cell(&listing->table, ends);
-    output_table_cell(&listing->table, time == EXPIRED ? "-" : left);
+    output_table_cell(&listing->table, scope_time(scope, certificate->ends_ms));
+    output_table_cell(
+        &listing->table,
+        time == EXPIRED ? "-" : scope_duration(scope, certificate->ends_ms - listing->now_ms));
     output_table_styled(&listing->table,
                         state == VALID  ? OUTPUT_GOOD
                         : state == SOON ? OUTPUT_NOTICE
@@ -226,7 +225,7 @@ static int list_file(struct cli *cli, const char *path, void *context)
 {
     struct listing *listing = context;
     struct certificate found[CERTIFICATE_BUNDLE_MAX];
-    char problem[PROBLEM_BYTES];
+    const char *problem;
     struct tls_error error;
     enum state standing;
     size_t count;
@@ -234,7 +233,7 @@ static int list_file(struct cli *cli, const char *path, void *context)
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, "", "%s", error.text);
     }
-    int status = judge(cli, path, &found[0], &standing, problem);
+    int status = check_file(cli, path, &found[0], &standing, &problem);
     for (size_t i = 0; status == 0 && i < count; i++) {
         list_one(listing, path, &found[i], i == 0 ? standing : VALID, i == 0 ? problem : "");
     }
@@ -242,14 +241,11 @@ static int list_file(struct cli *cli, const char *path, void *context)
 }
 
 /* Prints the problems on standard error, unless the output is JSON. */
-static void say_problems(const struct cli *cli, const struct listing *listing)
+static void print_problems(const struct cli *cli, const struct listing *listing)
 {
-    size_t i;
-    const json_t *item;
     (void)fflush(cli->output.file);
-    json_array_foreach(listing->items, i, item)
-    {
-        const char *problem = convert_text(item, "problem");
+    answer_foreach (item, listing->items, "") {
+        const char *problem = answer_text(item, "problem");
         if (problem[0] != '\0') {
             (void)fprintf(cli->output.error, "conclave: %s\n", problem);
         }
@@ -283,36 +279,35 @@ static int start_listing(struct cli *cli, struct listing *listing)
 {
     unsigned days = SOON_DAYS;
     *listing = (struct listing){.now_ms = clock_wall_ms(&clock_system)};
-    int status = certs_take_days(cli, SOON_DAYS, &days);
+    int status = certs_parse_days(cli, SOON_DAYS, &days);
     if (status != 0) {
         return status;
     }
     listing->soon_ms = days * DAY_MS;
-    listing->items = json_array();
+    listing->items = answer_own(&cli->scope, json_array());
     open_table(&listing->table);
     return 0;
 }
 
-/* Prints the list as JSON or with `print`, and frees it. Returns the exit status. */
+/* Prints the list as JSON or with `print`. Returns the exit status. */
 static int finish_listing(struct cli *cli, struct listing *listing, int status,
                           void (*print)(struct cli *cli, struct listing *listing))
 {
     if (status == 0) {
         status = status_of(listing);
         if (cli->output.json) {
-            output_json(&cli->output, "certs", json_pack("{s:O}", "items", listing->items));
+            output_json(&cli->output, "certs", json_pack("{s:O}", "items", listing->items.json));
         } else {
             print(cli, listing);
         }
     }
-    json_decref(listing->items);
     return status;
 }
 
 static void print_table(struct cli *cli, struct listing *listing)
 {
     output_table_finish(&listing->table, &cli->output, "no certificates in this directory");
-    say_problems(cli, listing);
+    print_problems(cli, listing);
 }
 
 int certs_run_list(struct cli *cli)
@@ -333,23 +328,20 @@ int certs_run_list(struct cli *cli)
     return finish_listing(cli, &listing, status, print_table);
 }
 
-static void show_one(const struct output *output, const json_t *item)
+static void show_one(const struct output *output, struct answer item)
 {
     static const char *const fields[] = {"whose", "cluster",   "name",   "issuer",
                                          "hosts", "algorithm", "begins", "ends",
                                          "state", "sha256",    "problem"};
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) {
-        output_field(output, fields[i], convert_text(item, fields[i]));
+        output_field(output, fields[i], answer_text(item, fields[i]));
     }
 }
 
 static void print_each(struct cli *cli, struct listing *listing)
 {
-    size_t i;
-    const json_t *item;
-    json_array_foreach(listing->items, i, item)
-    {
-        if (i > 0) {
+    answer_foreach (item, listing->items, "") {
+        if (item_index > 0) {
             output_print(&cli->output, OUTPUT_PLAIN, "\n");
         }
         show_one(&cli->output, item);
@@ -374,16 +366,16 @@ int certs_report_made(struct cli *cli, const char *path)
     if (cli->output.quiet && !cli->output.json) {
         return 0;
     }
-    listing = (struct listing){.now_ms = clock_wall_ms(&clock_system), .items = json_array()};
+    listing = (struct listing){.now_ms = clock_wall_ms(&clock_system),
+                               .items = answer_own(&cli->scope, json_array())};
     open_table(&listing.table);
     int status = list_file(cli, path, &listing);
     output_table_drop(&listing.table);
     if (status == 0 && cli->output.json) {
-        output_json(&cli->output, "certs", json_pack("{s:O}", "items", listing.items));
+        output_json(&cli->output, "certs", json_pack("{s:O}", "items", listing.items.json));
     } else if (status == 0) {
-        show_one(&cli->output, json_array_get(listing.items, 0));
+        show_one(&cli->output, answer_at(listing.items, "0"));
         output_field(&cli->output, "file", path);
     }
-    json_decref(listing.items);
     return status;
 }

@@ -9,7 +9,7 @@
 #define CERTS_FILES_MAX 1000u
 
 /* Reads --days, or returns `otherwise` in `days`. Returns 0, or the exit status. */
-int certs_take_days(struct cli *cli, unsigned otherwise, unsigned *days) MUST_USE;
+int certs_parse_days(struct cli *cli, unsigned otherwise, unsigned *days) MUST_USE;
 
 /* Calls `each` with the path of each file of a directory whose name ends with .pem, in the order of
  * the names, until it returns nonzero. Returns that, or the exit status of a failure. */

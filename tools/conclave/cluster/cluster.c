@@ -12,56 +12,36 @@
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 static int run_show(struct cli *cli)
 {
-    int status;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
-    }
-    if (cli->output.json) {
-        output_json(&cli->output, "cluster", cluster);
-        return 0;
-    }
-    char created[FORMAT_TIME_BYTES];
-    char nodes[24];
-    char auto_replace[48];
-    char archive[64];
-    char version[48];
-    const struct output *output = &cli->output;
-    const json_t *counts = json_object_get(cluster, "counts");
     static const char *const counted[] = {"members", "proposals", "polls", "ballots", "commands"};
-    format_time(convert_u64(cluster, "created"), created);
-    snprintf(nodes, sizeof nodes, "%zu", json_array_size(json_object_get(cluster, "nodes")));
-    output_field(output, "name", convert_text(cluster, "name"));
-    output_field(output, "id", convert_text(cluster, "cluster"));
-    output_field(output, "created", created);
-    output_field(output, "first chair", convert_text(cluster, "chair"));
-    output_field(output, "nodes", nodes);
-    output_field(output, "reads",
-                 strcmp(convert_text(cluster, "reads"), "members") == 0 ? "members only"
-                                                                        : "public");
-    snprintf(version, sizeof version, "version %s", convert_text(cluster, "rules"));
-    output_field(output, "state machine", version);
-    cluster_auto_replace_text(cluster, auto_replace, sizeof auto_replace);
-    output_field(output, "auto-replace", auto_replace);
-    output_field(output, "ballot checks",
-                 strcmp(convert_text(cluster, "ballot_checks"), "every_node") == 0
-                     ? "every node"
-                     : "receiver only");
-    cluster_archive_text(cluster, archive, sizeof archive);
-    output_field(output, "archive", archive);
-    for (size_t i = 0; i < sizeof counted / sizeof counted[0]; i++) {
-        output_field(output, counted[i], convert_text(counts, counted[i]));
+    const struct output *output = &cli->output;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cli_printed(cli, "cluster", cluster)) {
+        return cli->status;
     }
-    json_decref(cluster);
+    output_field(output, "name", answer_text(cluster, "name"));
+    output_field(output, "id", answer_text(cluster, "cluster"));
+    output_field(output, "created", answer_format(cluster, "{created:time}"));
+    output_field(output, "first chair", answer_text(cluster, "chair"));
+    output_field(output, "nodes", answer_format(cluster, "{nodes:count}"));
+    output_field(output, "reads",
+                 answer_is(cluster, "reads", "members") ? "members only" : "public");
+    output_field(output, "state machine", answer_format(cluster, "version {rules}"));
+    output_field(output, "auto-replace", cluster_auto_replace_text(cluster));
+    output_field(output, "ballot checks",
+                 answer_is(cluster, "ballot_checks", "every_node") ? "every node"
+                                                                   : "receiver only");
+    output_field(output, "archive", cluster_archive_text(cluster));
+    for (size_t i = 0; i < sizeof counted / sizeof counted[0]; i++) {
+        output_field(output, counted[i], answer_text(answer_at(cluster, "counts"), counted[i]));
+    }
     return 0;
 }
 
 /* Parses "off", or a duration of whole seconds. */
-static int take_auto_replace(struct cli *cli, const char *text, uint64_t *seconds)
+static int parse_auto_replace(struct cli *cli, const char *text, uint64_t *seconds)
 {
     uint64_t duration_ms = 0;
     if (strcmp(text, "off") != 0 && (!format_parse_duration(text, &duration_ms) ||
@@ -72,44 +52,43 @@ static int take_auto_replace(struct cli *cli, const char *text, uint64_t *second
     return 0;
 }
 
-static int set_done(struct cli *cli, json_t *reply, const char *reads, const char *auto_replace,
-                    const char *ballot_checks)
+static const char *describe_changes(struct scope *scope, const char *reads,
+                                    const char *auto_replace, const char *ballot_checks)
 {
-    char said[256] = "";
+    struct builder changes = builder_begin(scope);
     if (reads != NULL) {
-        snprintf(said, sizeof said, "reads are %s now",
-                 strcmp(reads, "members") == 0 ? "for members only" : "public");
+        builder_format(&changes, "reads are %s now",
+                       strcmp(reads, "members") == 0 ? "for members only" : "public");
     }
     if (auto_replace != NULL) {
-        size_t size = strlen(said);
-        bool off = strcmp(auto_replace, "off") == 0;
-        snprintf(said + size, sizeof said - size, "%s%s%.24s%s", size > 0 ? "; " : "",
-                 off ? "failed voters are not replaced automatically"
-                     : "a standby replaces a voter that has been unreachable for ",
-                 off ? "" : auto_replace, off ? " any more" : "");
+        builder_add_item(
+            &changes, "; ",
+            strcmp(auto_replace, "off") == 0
+                ? "failed voters are not replaced automatically any more"
+                : scope_format(scope,
+                               "a standby replaces a voter that has been unreachable for %.24s",
+                               auto_replace));
     }
     if (ballot_checks != NULL) {
-        size_t size = strlen(said);
-        snprintf(said + size, sizeof said - size, "%s%s", size > 0 ? "; " : "",
-                 strcmp(ballot_checks, "receiver") == 0
-                     ? "only the node that receives a ballot checks its signature now, so a single "
-                       "node can forge ballots"
-                     : "every node checks the signatures of ballots now");
+        builder_add_item(
+            &changes, "; ",
+            strcmp(ballot_checks, "receiver") == 0
+                ? "only the node that receives a ballot checks its signature now, so a single "
+                  "node can forge ballots"
+                : "every node checks the signatures of ballots now");
     }
-    return session_done(cli, reply, "%s", said);
+    return changes.text;
 }
 
 /* Checks that the state machine has the version that `feature` needs. Otherwise tells the user to
  * upgrade. Returns 0, or the exit status. */
 static int check_rules(struct cli *cli, const char *feature, uint32_t needed)
 {
-    int status;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
     }
-    uint64_t rules = convert_u64(cluster, "rules");
-    json_decref(cluster);
+    uint64_t rules = answer_u64(cluster, "rules");
     return rules >= needed
                ? 0
                : cli_error(cli, CONCLAVE_NOT_SUPPORTED,
@@ -132,37 +111,27 @@ static int run_set(struct cli *cli)
     const char *auto_replace = args_text(&cli->args, "auto-replace");
     const char *ballot_checks = args_text(&cli->args, "ballot-checks");
     uint64_t seconds = 0;
-    struct body body;
     if (reads == NULL && auto_replace == NULL && ballot_checks == NULL) {
         return cli_usage(cli, "nothing to change: give --reads, --auto-replace or --ballot-checks");
     }
-    int status = auto_replace == NULL ? 0 : take_auto_replace(cli, auto_replace, &seconds);
+    int status = auto_replace == NULL ? 0 : parse_auto_replace(cli, auto_replace, &seconds);
     if (status == 0 && ballot_checks != NULL) {
         status = check_ballot_checks(cli, ballot_checks);
     }
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    if (reads != NULL) {
-        body_text(&body, "reads", reads);
-    }
-    if (auto_replace != NULL) {
-        body_u64(&body, "auto_replace_s", seconds);
-    }
-    if (ballot_checks != NULL) {
-        body_text(&body, "ballot_checks", ballot_checks);
-    }
-    json_t *reply;
-    status = session_submit(cli, "cluster.set", &body, &reply);
-    return status != 0 ? status : set_done(cli, reply, reads, auto_replace, ballot_checks);
+    struct answer reply =
+        cli_submit(cli, "cluster.set",
+                   PARAMS(param_text("reads", reads),
+                          param_if(auto_replace != NULL, param_number("auto_replace_s", seconds)),
+                          param_text("ballot_checks", ballot_checks)));
+    return cli_done(cli, reply, describe_changes(&cli->scope, reads, auto_replace, ballot_checks));
 }
 
 static int run_archive(struct cli *cli)
 {
     uint64_t before;
-    struct body body;
-    json_t *reply;
     int status =
         args_given(&cli->args, "before")
             ? session_number(cli, "before", 2, UINT64_MAX, 0, &before)
@@ -174,21 +143,19 @@ static int run_archive(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    body_u64(&body, "before", before);
-    status = session_submit(cli, "cluster.archive", &body, &reply);
-    if (status != 0) {
-        return status;
-    }
-    (void)session_done(cli, reply, "entries before %" PRIu64 " may be archived now", before);
-    if (!cli->output.quiet && !cli->output.json) {
+    struct answer reply =
+        cli_submit(cli, "cluster.archive", PARAMS(param_number("before", before)));
+    status = cli_done(
+        cli, reply,
+        scope_format(&cli->scope, "entries before %" PRIu64 " may be archived now", before));
+    if (status == 0 && !cli->output.quiet && !cli->output.json) {
         output_print(&cli->output, OUTPUT_DIM,
                      "No data was moved yet. On one node after the other: stop the node, run\n"
                      "  conclaved archive --before %" PRIu64 " DATA_DIR\n"
                      "on its machine, and start it again.\n",
                      before);
     }
-    return 0;
+    return status;
 }
 
 static const struct args_option archive_options[] = {

@@ -12,9 +12,7 @@
 
 #include "common/base/state_version.h"
 #include "cluster/cluster_nodes.h"
-#include "client/answer/format.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 const struct args_option cluster_address_options[] = {
     {.name = "peer", .argument = "IP:PORT", .help = "The node's new address for other nodes"},
@@ -24,17 +22,14 @@ const struct args_option cluster_address_options[] = {
     ARGS_END};
 
 /* Counts the voters besides this node, and those that the leader reaches, including itself. */
-static void count_others(const json_t *leader, const char *id, size_t *voters, size_t *reached)
+static void count_others(struct answer leader, const char *id, size_t *voters, size_t *reached)
 {
-    const json_t *peers = json_object_get(leader, "peers");
-    *voters = strcmp(convert_text(leader, "seat"), "voter") == 0;
-    *reached = *voters > 0 && strcmp(convert_text(leader, "node"), id) != 0;
-    for (size_t i = 0; i < json_array_size(peers); i++) {
-        const json_t *peer = json_array_get(peers, i);
-        if (strcmp(convert_text(peer, "seat"), "voter") == 0) {
+    *voters = answer_is(leader, "seat", "voter");
+    *reached = *voters > 0 && !answer_is(leader, "node", id);
+    answer_foreach (peer, leader, "peers") {
+        if (answer_is(peer, "seat", "voter")) {
             *voters += 1;
-            *reached += convert_bool(peer, "connected") &&
-                        strcmp(convert_text(peer, "node"), id) != 0;
+            *reached += answer_has(peer, "connected") && !answer_is(peer, "node", id);
         }
     }
 }
@@ -45,15 +40,15 @@ static int check(struct cli *cli, const char *id)
     int status;
     if (cluster_open_view(cli, &view, &status) &&
         view.leader != SIZE_MAX) { /* without a leader, the command itself reports the error */
-        const json_t *leader = view.nodes[view.leader].status;
+        struct answer leader = view.nodes[view.leader].status;
         size_t voters, reached;
         count_others(leader, id, &voters, &reached);
-        if (convert_u64(leader, "rules") < STATE_VERSION_4) {
+        if (answer_u64(leader, "rules") < STATE_VERSION_4) {
             status = cli_error(cli, CONCLAVE_NOT_SUPPORTED,
                                "upgrade the state machine first: conclave cluster upgrade",
                                "changing addresses needs state machine version %u, and the cluster "
                                "runs version %" PRIu64,
-                               STATE_VERSION_4, convert_u64(leader, "rules"));
+                               STATE_VERSION_4, answer_u64(leader, "rules"));
         } else if (!args_given(&cli->args, "force") && reached < voters / 2 + 1) {
             status =
                 cli_error(cli, CONCLAVE_NO_QUORUM_LEFT,
@@ -73,14 +68,12 @@ int cluster_run_address(struct cli *cli)
     char peer[LIMIT_ADDRESS_BYTES + 1] = "";
     char client[LIMIT_ADDRESS_BYTES + 1] = "";
     uint64_t id;
-    struct body body;
-    json_t *reply;
-    int status = cluster_take_id(cli, 0, &id);
+    int status = cluster_parse_id(cli, 0, &id);
     if (status == 0) {
-        status = cluster_take_address(cli, "peer", peer);
+        status = cluster_parse_address(cli, "peer", peer);
     }
     if (status == 0) {
-        status = cluster_take_address(cli, "client", client);
+        status = cluster_parse_address(cli, "client", client);
     }
     if (status == 0 && strcmp(peer, client) == 0) {
         status = cli_usage(cli, "--peer and --client have the same address: %s", peer);
@@ -91,15 +84,12 @@ int cluster_run_address(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    body_u64(&body, "id", id);
-    body_text(&body, "peer", peer);
-    body_text(&body, "client", client);
-    status = session_submit(cli, "node.update", &body, &reply);
-    return status != 0
-               ? status
-               : session_done(cli, reply,
-                              "node %" PRIu64 " has the address %s now, and %s for clients; "
-                              "`conclave cluster status` shows if it is reachable",
-                              id, peer, client);
+    struct answer reply = cli_submit(
+        cli, "node.update",
+        PARAMS(param_number("id", id), param_text("peer", peer), param_text("client", client)));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope,
+                                 "node %" PRIu64 " has the address %s now, and %s for clients; "
+                                 "`conclave cluster status` shows if it is reachable",
+                                 id, peer, client));
 }

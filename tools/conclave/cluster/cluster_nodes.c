@@ -19,11 +19,9 @@
 #include "cluster/cluster_start.h"
 #include "cluster/cluster_upgrade.h"
 #include "cluster/cluster_view.h"
-#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "arguments/node_address.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 #define OPTION_PEER                                                                         \
     {                                                                                       \
@@ -86,69 +84,51 @@ static size_t may_fail(const struct cluster_view *view)
     return view->voters_up > needed ? view->voters_up - needed : 0;
 }
 
-static const json_t *wanted_of(const json_t *items, const char *node)
+/* Returns a node's item in the answer to node.list. */
+static struct answer find_wanted(struct answer list, const struct cluster_node *node)
 {
-    for (size_t i = 0; i < json_array_size(items); i++) {
-        const json_t *item = json_array_get(items, i);
-        if (strcmp(convert_text(item, "id"), node) == 0) {
+    answer_foreach (item, list, "items") {
+        if (answer_is(item, "id", node->node)) {
             return item;
         }
     }
-    return NULL;
+    return answer_borrow(list.scope, NULL);
 }
 
-static const char *wanted_role(const json_t *items, const char *node)
+const char *cluster_auto_replace_text(struct answer answer)
 {
-    const json_t *wanted = wanted_of(items, node);
-    return wanted == NULL ? "" : convert_text(wanted, "role");
+    uint64_t seconds = answer_u64(answer, "auto_replace_s");
+    return seconds == 0 ? "off"
+                        : scope_format(answer.scope, "after %s",
+                                       scope_duration(answer.scope, seconds * 1000u));
 }
 
-/* Returns whether a standby is eligible to replace a failed voter. */
-static bool is_spare(const json_t *items, const char *node)
+const char *cluster_archive_text(struct answer answer)
 {
-    return json_is_true(json_object_get(wanted_of(items, node), "spare"));
-}
-
-void cluster_auto_replace_text(const json_t *answer, char *text, size_t size)
-{
-    char duration[FORMAT_DURATION_BYTES];
-    uint64_t seconds = convert_u64(answer, "auto_replace_s");
-    format_duration(seconds * 1000u, duration);
-    snprintf(text, size, seconds == 0 ? "off" : "after %s", duration);
-}
-
-void cluster_archive_text(const json_t *answer, char *text, size_t size)
-{
-    uint64_t before = convert_u64(answer, "archive_before");
-    snprintf(text, size,
-             before == 0 ? "nothing may be archived yet"
-                         : "entries before %" PRIu64 " may be archived",
-             before);
+    return answer_u64(answer, "archive_before") == 0
+               ? "nothing may be archived yet"
+               : answer_format(answer, "entries before {archive_before} may be archived");
 }
 
 /* Prints how many standbys can replace a failed voter, and after what time. Prints nothing if
  * automatic replacement is off. */
 static void print_replacement(const struct output *output, const struct cluster_view *view,
-                              const json_t *list)
+                              struct answer list)
 {
-    char text[48];
-    const json_t *items = json_object_get(list, "items");
     size_t spares = 0;
-    if (convert_u64(list, "auto_replace_s") == 0) {
+    if (answer_u64(list, "auto_replace_s") == 0) {
         return;
     }
     for (size_t i = 0; i < view->node_count; i++) {
-        spares += view->nodes[i].up && is_spare(items, view->nodes[i].node);
+        spares += view->nodes[i].up && answer_has(find_wanted(list, &view->nodes[i]), "spare");
     }
-    cluster_auto_replace_text(list, text, sizeof text);
     output_print(output, OUTPUT_PLAIN, "eligible standbys: %zu; a failed voter is replaced %s\n",
-                 spares, text);
+                 spares, cluster_auto_replace_text(list));
 }
 
 static void print_view(const struct output *output, const struct cluster_view *view,
-                       const json_t *list)
+                       struct answer list)
 {
-    const json_t *items = json_object_get(list, "items");
     struct output_table table;
     output_table_init(&table);
     output_table_column(&table, "NODE", OUTPUT_LEFT);
@@ -160,17 +140,13 @@ static void print_view(const struct output *output, const struct cluster_view *v
     output_table_column(&table, "WHY", OUTPUT_LEFT | OUTPUT_SHRINK);
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
-        const char *wanted = wanted_role(items, node->node);
+        const char *wanted = answer_text(find_wanted(list, node), "role");
         const char *membership = cluster_view_membership(view, i);
-        bool held_back = strcmp(wanted, "standby") == 0 && !is_spare(items, node->node);
-        uint64_t lag;
-        char behind[24] = "-";
-        if (cluster_view_lag(view, i, &lag)) {
-            snprintf(behind, sizeof behind, "%" PRIu64, lag);
-        }
+        bool is_ineligible = strcmp(wanted, "standby") == 0 &&
+                             !answer_has(find_wanted(list, node), "spare");
         output_table_cell(&table, node->node);
         output_table_cell(&table, node->address);
-        output_table_cell(&table, held_back ? "standby, not eligible" : wanted);
+        output_table_cell(&table, is_ineligible ? "standby, not eligible" : wanted);
         output_table_styled(&table,
                             membership != NULL && strcmp(membership, wanted) != 0 ? OUTPUT_NOTICE
                                                                                   : OUTPUT_PLAIN,
@@ -180,7 +156,7 @@ static void print_view(const struct output *output, const struct cluster_view *v
                             : node->repairs ? OUTPUT_NOTICE
                                             : OUTPUT_BAD,
                             cluster_view_state(node));
-        output_table_cell(&table, behind);
+        output_table_cell(&table, cluster_view_lag_text(list.scope, view, i));
         output_table_cell(&table, node->why);
     }
     size_t width = output_table_last_width(&table, output);
@@ -197,17 +173,14 @@ static void print_view(const struct output *output, const struct cluster_view *v
     }
     cluster_rules_print(output, view);
     print_replacement(output, view, list);
-    if (convert_u64(list, "archive_before") > 0) {
-        char text[64];
-        cluster_archive_text(list, text, sizeof text);
-        output_print(output, OUTPUT_DIM, "%s\n", text);
+    if (answer_u64(list, "archive_before") > 0) {
+        output_print(output, OUTPUT_DIM, "%s\n", cluster_archive_text(list));
     }
 }
 
 static void print_json(const struct output *output, const struct cluster_view *view,
-                       const json_t *list)
+                       struct answer list)
 {
-    const json_t *items = json_object_get(list, "items");
     json_t *nodes = json_array();
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
@@ -217,8 +190,8 @@ static void print_json(const struct output *output, const struct cluster_view *v
         (void)json_array_append_new(
             nodes,
             json_pack("{s:s, s:s, s:s, s:b, s:o, s:s, s:o, s:s}", "node", node->node, "client",
-                      node->address, "wanted", wanted_role(items, node->node), "spare",
-                      is_spare(items, node->node), "seat",
+                      node->address, "wanted", answer_text(find_wanted(list, node), "role"),
+                      "spare", answer_has(find_wanted(list, node), "spare"), "seat",
                       membership == NULL ? json_null() : json_string(membership), "state",
                       cluster_view_state(node), "behind",
                       lag_known ? json_sprintf("%" PRIu64, lag) : json_null(), "why", node->why));
@@ -229,8 +202,8 @@ static void print_json(const struct output *output, const struct cluster_view *v
                   json_sprintf("%zu", view->voters), "up", json_sprintf("%zu", view->voters_up),
                   "needed", json_sprintf("%zu", majority(view->voters)), "may_fail",
                   json_sprintf("%zu", may_fail(view)), "auto_replace_s",
-                  json_sprintf("%" PRIu64, convert_u64(list, "auto_replace_s")), "archive_before",
-                  json_sprintf("%" PRIu64, convert_u64(list, "archive_before")), "rules",
+                  json_sprintf("%" PRIu64, answer_u64(list, "auto_replace_s")), "archive_before",
+                  json_sprintf("%" PRIu64, answer_u64(list, "archive_before")), "rules",
                   cluster_rules_json(view), "nodes", nodes));
 }
 
@@ -238,22 +211,22 @@ int cluster_run_status(struct cli *cli)
 {
     struct cluster_view view;
     int status;
-    json_t *list = NULL;
+    struct answer list = {.json = NULL};
     if (cluster_open_view(cli, &view, &status)) {
-        list = cluster_view_ask_leader(&view, "node.list");
-        if (list == NULL) { /* show the wanted configuration even without a leader */
+        list = cluster_view_ask_leader(&view, &cli->scope, "node.list");
+        if (list.json == NULL) { /* show the wanted configuration even without a leader */
             cli->stale = true;
-            list = session_query(cli, "node.list", NULL, &status);
+            list = cli_ask(cli, "node.list");
+            status = cli->status;
         }
     }
-    if (list != NULL) {
+    if (list.json != NULL) {
         if (cli->output.json) {
             print_json(&cli->output, &view, list);
         } else {
             print_view(&cli->output, &view, list);
         }
         status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER) : 0;
-        json_decref(list);
     }
     cluster_view_close(&view);
     return status;
@@ -261,7 +234,7 @@ int cluster_run_status(struct cli *cli)
 
 /* --- Changes --- */
 
-int cluster_take_id(struct cli *cli, size_t word, uint64_t *id)
+int cluster_parse_id(struct cli *cli, size_t word, uint64_t *id)
 {
     const char *text = args_word(&cli->args, word);
     if (!decimal_parse_u64(text, id) || *id == 0 || *id > UINT32_MAX) {
@@ -314,36 +287,29 @@ static int check_quorum(struct cli *cli, uint64_t id, const char *what, bool *fo
     return status;
 }
 
-static int submit(struct cli *cli, const char *kind, struct body *body, const char *done,
+static int submit(struct cli *cli, const char *kind, const struct param *fields, const char *done,
                   uint64_t id)
 {
-    json_t *reply;
-    int status = session_submit(cli, kind, body, &reply);
-    return status != 0
-               ? status
-               : session_done(cli, reply,
-                              "node %" PRIu64 " %s; `conclave cluster status` shows the progress",
-                              id, done);
+    struct answer reply = cli_submit(cli, kind, fields);
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope,
+                                 "node %" PRIu64
+                                 " %s; `conclave cluster status` shows the progress",
+                                 id, done));
 }
 
 static int change(struct cli *cli, const char *kind, const char *role, const char *done, bool force)
 {
     uint64_t id;
-    struct body body;
-    int status = cluster_take_id(cli, 0, &id);
+    int status = cluster_parse_id(cli, 0, &id);
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    body_u64(&body, "id", id);
-    body_text(&body, "role", role);
-    if (force) {
-        body_bool(&body, "force", true);
-    }
-    if (args_given(&cli->args, "spare")) {
-        body_bool(&body, "spare", true);
-    }
-    return submit(cli, kind, &body, done, id);
+    return submit(cli, kind,
+                  PARAMS(param_number("id", id), param_text("role", role),
+                         param_if(force, param_flag("force", true)),
+                         param_if(args_given(&cli->args, "spare"), param_flag("spare", true))),
+                  done, id);
 }
 
 int cluster_run_promote(struct cli *cli)
@@ -351,12 +317,12 @@ int cluster_run_promote(struct cli *cli)
     return change(cli, "node.update", "voter", "becomes a voter when it has caught up", false);
 }
 
-static int lessen(struct cli *cli, const char *kind, const char *role, const char *what,
-                  const char *done)
+static int end_vote(struct cli *cli, const char *kind, const char *role, const char *what,
+                    const char *done)
 {
     uint64_t id;
     bool force = args_given(&cli->args, "force");
-    int status = cluster_take_id(cli, 0, &id);
+    int status = cluster_parse_id(cli, 0, &id);
     if (status == 0) {
         status = check_quorum(cli, id, what, &force);
     }
@@ -367,12 +333,12 @@ static int lessen(struct cli *cli, const char *kind, const char *role, const cha
 
 int cluster_run_demote(struct cli *cli)
 {
-    return lessen(cli, "node.update", "standby", "demoted", "becomes a standby");
+    return end_vote(cli, "node.update", "standby", "demoted", "becomes a standby");
 }
 
 int cluster_run_remove(struct cli *cli)
 {
-    return lessen(cli, "node.remove", NULL, "removed", "will be removed");
+    return end_vote(cli, "node.remove", NULL, "removed", "will be removed");
 }
 
 int cluster_run_transfer(struct cli *cli)
@@ -384,10 +350,10 @@ int cluster_run_transfer(struct cli *cli)
 
 struct joining {
     struct join_ticket ticket;
-    char path[CLI_PATH_BYTES];
+    const char *path;
 };
 
-int cluster_take_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
+int cluster_parse_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
 {
     const char *given = args_text(&cli->args, option);
     if (given == NULL) {
@@ -396,9 +362,8 @@ int cluster_take_address(struct cli *cli, const char *option, char text[LIMIT_AD
     if (strlen(given) > LIMIT_ADDRESS_BYTES) {
         return cli_usage(cli, "--%s: an address has at most %u bytes", option, LIMIT_ADDRESS_BYTES);
     }
-    char what[16];
     bool loopback;
-    snprintf(what, sizeof what, "--%s", option);
+    const char *what = scope_format(&cli->scope, "--%s", option);
     int status = node_address_check(cli, what, given, &loopback);
     if (status == 0 && !loopback && cli->ca == NULL) {
         status = cli_usage(cli,
@@ -415,17 +380,17 @@ int cluster_take_address(struct cli *cli, const char *option, char text[LIMIT_AD
 
 /* Writes the current nodes into the ticket, except the ticket's own node. Sets `found` if that node
  * exists. */
-static int take_nodes(struct cli *cli, struct join_ticket *ticket, bool *found)
+static int read_nodes(struct cli *cli, struct join_ticket *ticket, bool *found)
 {
-    int status;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    const json_t *nodes = json_object_get(cluster, "nodes");
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    struct answer nodes = answer_at(cluster, "nodes");
+    int status = cluster.json == NULL ? cli->status : 0;
     *found = false;
-    for (size_t i = 0; i < json_array_size(nodes) && ticket->node_count < LIMIT_NODES; i++) {
-        const json_t *item = json_array_get(nodes, i);
+    for (size_t i = 0; i < answer_count(nodes, "") && ticket->node_count < LIMIT_NODES; i++) {
+        struct answer item = answer_item(nodes, i);
         struct join_node *node = &ticket->nodes[ticket->node_count];
-        node->node_id = convert_item_u64(item, 0);
-        snprintf(node->address, sizeof node->address, "%s", convert_item_text(item, 1));
+        node->node_id = answer_u64(item, "0");
+        snprintf(node->address, sizeof node->address, "%s", answer_text(item, "1"));
         if (node->node_id != ticket->node_id) {
             ticket->node_count++;
             continue;
@@ -433,9 +398,8 @@ static int take_nodes(struct cli *cli, struct join_ticket *ticket, bool *found)
         *found = true;
         snprintf(ticket->peer_address, sizeof ticket->peer_address, "%s", node->address);
         snprintf(ticket->client_address, sizeof ticket->client_address, "%s",
-                 convert_item_text(item, 2));
+                 answer_text(item, "2"));
     }
-    json_decref(cluster);
     if (status == 0 && conclave_cluster_id(cli->client, ticket->cluster_id) != CONCLAVE_OK) {
         status = cli_failure(cli, NULL);
     }
@@ -446,11 +410,11 @@ static int write_ticket(struct cli *cli, struct joining *joining)
 {
     const char *out = args_text(&cli->args, "out");
     struct buffer text;
-    if (out != NULL) {
-        snprintf(joining->path, sizeof joining->path, "%s", out);
-    } else {
-        snprintf(joining->path, sizeof joining->path, "node%" PRIu64 ".ticket",
-                 joining->ticket.node_id);
+    joining->path =
+        out != NULL ? out
+                    : scope_format(&cli->scope, "node%" PRIu64 ".ticket", joining->ticket.node_id);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
     }
     if (access(joining->path, F_OK) == 0) {
         return cli_error(cli, CONCLAVE_USAGE, "remove the file, or choose another one with --out",
@@ -478,14 +442,13 @@ static int add(struct cli *cli, struct joining *joining, const char *role, uint6
 {
     struct join_ticket *ticket = &joining->ticket;
     uint8_t hash[AUTH_SHA256_BYTES];
-    struct body body;
     bool found;
-    int status = take_nodes(cli, ticket, &found);
+    int status = read_nodes(cli, ticket, &found);
     if (status == 0) {
-        status = cluster_take_address(cli, "peer", ticket->peer_address);
+        status = cluster_parse_address(cli, "peer", ticket->peer_address);
     }
     if (status == 0) {
-        status = cluster_take_address(cli, "client", ticket->client_address);
+        status = cluster_parse_address(cli, "client", ticket->client_address);
     }
     if (status == 0 && strcmp(ticket->peer_address, ticket->client_address) == 0) {
         status =
@@ -501,16 +464,13 @@ static int add(struct cli *cli, struct joining *joining, const char *role, uint6
     if (status != 0) {
         return status;
     }
-    body_init(&body);
-    body_u64(&body, "id", ticket->node_id);
-    body_text(&body, "peer", ticket->peer_address);
-    body_text(&body, "client", ticket->client_address);
-    body_bytes(&body, "token", slice_of(hash, sizeof hash));
-    body_text(&body, "role", role);
-    if (replaces != 0) {
-        body_u64(&body, "replaces", replaces);
-    }
-    status = submit(cli, "node.add", &body, "may join", ticket->node_id);
+    status =
+        submit(cli, "node.add",
+               PARAMS(param_number("id", ticket->node_id), param_text("peer", ticket->peer_address),
+                      param_text("client", ticket->client_address),
+                      param_bytes("token", slice_of(hash, sizeof hash)), param_text("role", role),
+                      param_if(replaces != 0, param_number("replaces", replaces))),
+               "may join", ticket->node_id);
     if (status == 0) {
         cluster_start_print(cli, ticket, joining->path);
     } else if (status != conclave_code_exit_status(CONCLAVE_UNKNOWN_OUTCOME)) {
@@ -534,7 +494,7 @@ static int run_ticket(struct cli *cli, int (*run)(struct cli *cli, struct joinin
 
 static int add_new(struct cli *cli, struct joining *joining)
 {
-    int status = cluster_take_id(cli, 0, &joining->ticket.node_id);
+    int status = cluster_parse_id(cli, 0, &joining->ticket.node_id);
     return status != 0
                ? status
                : add(cli, joining, args_given(&cli->args, "standby") ? "standby" : "voter", 0);
@@ -545,27 +505,27 @@ int cluster_run_add(struct cli *cli)
     return run_ticket(cli, add_new);
 }
 
-static int add_for(struct cli *cli, struct joining *joining)
+static int add_replacement(struct cli *cli, struct joining *joining)
 {
     uint64_t old;
-    int status = cluster_take_id(cli, 0, &old);
+    int status = cluster_parse_id(cli, 0, &old);
     if (status == 0) {
-        status = cluster_take_id(cli, 1, &joining->ticket.node_id);
+        status = cluster_parse_id(cli, 1, &joining->ticket.node_id);
     }
     return status != 0 ? status : add(cli, joining, "voter", old);
 }
 
 int cluster_run_replace(struct cli *cli)
 {
-    return run_ticket(cli, add_for);
+    return run_ticket(cli, add_replacement);
 }
 
-static int tell(struct cli *cli, struct joining *joining)
+static int write_address_ticket(struct cli *cli, struct joining *joining)
 {
     bool found;
-    int status = cluster_take_id(cli, 0, &joining->ticket.node_id);
+    int status = cluster_parse_id(cli, 0, &joining->ticket.node_id);
     if (status == 0) {
-        status = take_nodes(cli, &joining->ticket, &found);
+        status = read_nodes(cli, &joining->ticket, &found);
     }
     if (status == 0 && !found) {
         status = cli_error(cli, CONCLAVE_UNKNOWN_NODE, NULL, "the cluster has no node %" PRIu64,
@@ -586,5 +546,5 @@ static int tell(struct cli *cli, struct joining *joining)
 
 int cluster_run_ticket(struct cli *cli)
 {
-    return run_ticket(cli, tell);
+    return run_ticket(cli, write_address_ticket);
 }

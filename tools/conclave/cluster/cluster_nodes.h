@@ -12,11 +12,11 @@ extern const struct args_option cluster_demote_options[];
 extern const struct args_option cluster_ticket_options[];
 
 /* Describes the `auto_replace_s` of an answer: "off" or "after 5m". */
-void cluster_auto_replace_text(const json_t *answer, char *text, size_t size);
+const char *cluster_auto_replace_text(struct answer answer);
 
 /* Describes the `archive_before` of an answer: "nothing may be archived yet" or "entries before 100
  * may be archived". */
-void cluster_archive_text(const json_t *answer, char *text, size_t size);
+const char *cluster_archive_text(struct answer answer);
 
 /* Asks all nodes for their status. Returns false with the exit status in `status` on failure. The
  * caller closes the view in any case. */
@@ -24,8 +24,8 @@ bool cluster_open_view(struct cli *cli, struct cluster_view *view, int *status) 
 
 /* Read a node's id from an argument, and a node's address from a required option. Return 0, or the
  * exit status. */
-int cluster_take_id(struct cli *cli, size_t word, uint64_t *id) MUST_USE;
-int cluster_take_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
+int cluster_parse_id(struct cli *cli, size_t word, uint64_t *id) MUST_USE;
+int cluster_parse_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
     MUST_USE;
 
 int cluster_run_status(struct cli *cli);

@@ -36,8 +36,8 @@ static void print_option(const struct output *output, const char *option, const 
 
 /* Sets `hosts` to the hosts of the node's peer and client addresses. Returns 1 if both are the
  * same, else 2. */
-static size_t take_hosts(const struct join_ticket *ticket, struct client_address addresses[2],
-                         const char *hosts[2])
+static size_t parse_hosts(const struct join_ticket *ticket, struct client_address addresses[2],
+                          const char *hosts[2])
 {
     enum conclave_code code = client_address_parse(&addresses[0], ticket->peer_address);
     if (code == CONCLAVE_OK) {
@@ -58,7 +58,7 @@ static void provide_certificate(struct cli *cli, const struct join_ticket *ticke
     struct certs_paths ca_paths;
     const char *hosts[2];
     const struct output *output = &cli->output;
-    size_t count = take_hosts(ticket, addresses, hosts);
+    size_t count = parse_hosts(ticket, addresses, hosts);
     const struct issue_files ca = certs_ca_files(directory, &ca_paths);
     if (access(paths->certificate, F_OK) == 0) {
         return;
@@ -89,7 +89,6 @@ void cluster_start_print(struct cli *cli, const struct join_ticket *ticket, cons
     ASSERT(cli != NULL && ticket != NULL && path != NULL);
     const struct output *output = &cli->output;
     char directory[CERTS_DIRECTORY_BYTES] = ".";
-    char data[32];
     struct certs_paths paths;
     if (output->quiet || output->json) {
         return;
@@ -106,10 +105,8 @@ void cluster_start_print(struct cli *cli, const struct join_ticket *ticket, cons
     output_print(output, OUTPUT_PLAIN,
                  "To start the node on this machine:\n"
                  "  conclaved");
-    (void)snprintf(data, sizeof data, "%" PRIu64, ticket->node_id);
-    print_option(output, "node-id", data);
-    (void)snprintf(data, sizeof data, "node%" PRIu64, ticket->node_id);
-    print_option(output, "data-dir", data);
+    print_option(output, "node-id", scope_number(&cli->scope, ticket->node_id));
+    print_option(output, "data-dir", scope_format(&cli->scope, "node%" PRIu64, ticket->node_id));
     print_option(output, "join", path);
     if (tls) {
         output_print(output, OUTPUT_PLAIN, " \\\n   ");

@@ -7,14 +7,11 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "common/base/duration.h"
 #include "common/base/state_version.h"
-#include "client/answer/format.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 /* Log time that is ahead by less than this is normal: it waits until the clocks catch up. */
 #define AHEAD_LEAST_MS 1000u
@@ -27,19 +24,17 @@ struct times {
     uint64_t log_ms, clock_ms, ahead_ms;
 };
 
-static int look(struct cli *cli, struct times *times)
+static int read_times(struct cli *cli, struct times *times)
 {
-    int status;
-    json_t *node = session_query(cli, "status", NULL, &status);
-    if (node == NULL) {
-        return status;
+    struct answer node = cli_ask(cli, "status");
+    if (node.json == NULL) {
+        return cli->status;
     }
-    uint64_t rules = convert_u64(node, "rules");
-    bool compared = !json_is_null(json_object_get(node, "clock_offset_ms"));
+    uint64_t rules = answer_u64(node, "rules");
+    bool compared = answer_has(node, "clock_offset_ms");
     *times =
-        (struct times){.log_ms = convert_u64(node, "time"), .clock_ms = convert_u64(node, "clock")};
+        (struct times){.log_ms = answer_u64(node, "time"), .clock_ms = answer_u64(node, "clock")};
     times->ahead_ms = times->log_ms > times->clock_ms ? times->log_ms - times->clock_ms : 0;
-    json_decref(node);
     if (times->clock_ms == 0 || rules < STATE_VERSION_4) {
         return cli_error(cli, CONCLAVE_NOT_SUPPORTED,
                          "upgrade the state machine first: conclave cluster upgrade",
@@ -54,15 +49,12 @@ static int look(struct cli *cli, struct times *times)
                                 "the node does not know the clocks of a majority of the nodes");
 }
 
-static void show(const struct cli *cli, const struct times *times)
+static void show(struct cli *cli, const struct times *times)
 {
     const struct output *output = &cli->output;
-    char time[FORMAT_TIME_BYTES];
     char ahead[DURATION_BYTES];
-    format_time(times->clock_ms, time);
-    output_field(output, "clocks", time);
-    format_time(times->log_ms, time);
-    output_field(output, "log time", time);
+    output_field(output, "clocks", scope_time(&cli->scope, times->clock_ms));
+    output_field(output, "log time", scope_time(&cli->scope, times->log_ms));
     duration_words(times->ahead_ms, ahead);
     if (times->ahead_ms < AHEAD_LEAST_MS) {
         output_print(output, OUTPUT_GOOD, "Log time agrees with the nodes' clocks.\n");
@@ -100,7 +92,7 @@ static bool is_confirmed(const struct cli *cli)
 int cluster_run_time(struct cli *cli)
 {
     struct times times = {.log_ms = 0};
-    int status = look(cli, &times);
+    int status = read_times(cli, &times);
     if (status != 0) {
         return status;
     }
@@ -115,19 +107,13 @@ int cluster_run_time(struct cli *cli)
     if (!ahead || !is_confirmed(cli)) {
         return 0;
     }
-    status = look(cli, &times);
+    status = read_times(cli, &times);
     if (status != 0) {
         return status;
     }
-    struct body body;
-    json_t *reply;
-    char time[FORMAT_TIME_BYTES];
-    body_init(&body);
-    body_u64(&body, "time", times.clock_ms);
-    status = session_submit(cli, "cluster.time", &body, &reply);
-    if (status != 0) {
-        return status;
-    }
-    format_time(times.clock_ms, time);
-    return session_done(cli, reply, "log time was set back to %s", time);
+    struct answer reply =
+        cli_submit(cli, "cluster.time", PARAMS(param_number("time", times.clock_ms)));
+    return cli_done(cli, reply,
+                    scope_format(&cli->scope, "log time was set back to %s",
+                                 scope_time(&cli->scope, times.clock_ms)));
 }

@@ -7,12 +7,10 @@
 #include "cluster/cluster_upgrade.h"
 
 #include <inttypes.h>
-#include <string.h>
 
 #include "common/base/state_version.h"
 #include "client/library/connection.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 const struct args_option cluster_upgrade_options[] = {
     {.name = "to",
@@ -108,12 +106,8 @@ int cluster_run_upgrade(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    struct body body;
-    json_t *reply;
-    body_init(&body);
-    body_u64(&body, "rules", to);
-    status = session_submit(cli, "cluster.upgrade", &body, &reply);
-    return status != 0 ? status
-                       : session_done(cli, reply,
-                                      "the cluster runs state machine version %" PRIu64 " now", to);
+    struct answer reply = cli_submit(cli, "cluster.upgrade", PARAMS(param_number("rules", to)));
+    return cli_done(
+        cli, reply,
+        scope_format(&cli->scope, "the cluster runs state machine version %" PRIu64 " now", to));
 }

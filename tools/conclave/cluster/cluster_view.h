@@ -11,6 +11,10 @@ int cluster_view_find(struct cli *cli, struct cluster_view *view) MUST_USE;
 /* Asks the nodes, as cluster_view_update does. Returns 0, or the exit status. */
 int cluster_view_ask(struct cli *cli, struct cluster_view *view, bool patiently) MUST_USE;
 
+/* Returns the result of cluster_view_lag as text, or "-" if the lag is unknown. */
+const char *cluster_view_lag_text(struct scope *scope, const struct cluster_view *view,
+                                  size_t place);
+
 /* Prints the reasons that were truncated in a column of this width, below the table. */
 void cluster_view_print_reasons(const struct output *output, const struct cluster_view *view,
                                 size_t width);
@@ -20,7 +24,8 @@ void cluster_view_print_reasons(const struct output *output, const struct cluste
 void cluster_view_print_leaving(const struct output *output, const struct cluster_view *view);
 
 /* Prints the line "cluster NAME (ID): healthy" and the table of the nodes. */
-void cluster_view_print(const struct output *output, const struct cluster_view *view);
+void cluster_view_print(const struct output *output, struct scope *scope,
+                        const struct cluster_view *view);
 
 /* Returns the current log time, by which polls close. Uses this machine's clock if no node reports
  * the time. */
@@ -31,6 +36,7 @@ uint64_t cluster_view_log_time(const struct cluster_view *view);
 void cluster_view_print_time(const struct output *output, const struct cluster_view *view);
 
 /* Prints a line with the certificate that expires first, if connections are encrypted. */
-void cluster_view_print_security(const struct output *output, const struct cluster_view *view);
+void cluster_view_print_security(const struct output *output, struct scope *scope,
+                                 const struct cluster_view *view);
 
 #endif

@@ -5,9 +5,14 @@
 #include "common/base/clock.h"
 #include "common/base/duration.h"
 #include "cluster/cluster_view.h"
-#include "client/answer/format.h"
 #include "terminal/text.h"
-#include "common/json/convert.h"
+
+const char *cluster_view_lag_text(struct scope *scope, const struct cluster_view *view,
+                                  size_t place)
+{
+    uint64_t lag;
+    return cluster_view_lag(view, place, &lag) ? scope_number(scope, lag) : "-";
+}
 
 void cluster_view_print_reasons(const struct output *output, const struct cluster_view *view,
                                 size_t width)
@@ -27,17 +32,18 @@ void cluster_view_print_reasons(const struct output *output, const struct cluste
 void cluster_view_print_leaving(const struct output *output, const struct cluster_view *view)
 {
     size_t place = 0;
-    const json_t *node;
-    while ((node = cluster_view_leaving(view, &place)) != NULL) {
+    struct answer node;
+    while ((node = cluster_view_leaving(view, &place)).json != NULL) {
         output_print(output, OUTPUT_PLAIN, "node ");
-        output_safe(output, OUTPUT_PLAIN, convert_text(node, "node"));
+        output_safe(output, OUTPUT_PLAIN, answer_text(node, "node"));
         output_print(output, OUTPUT_PLAIN, ": ");
         output_print(output, OUTPUT_NOTICE,
                      "was removed but still votes: keep it running until this line disappears\n");
     }
 }
 
-static void print_table(const struct output *output, const struct cluster_view *view)
+static void print_table(const struct output *output, struct scope *scope,
+                        const struct cluster_view *view)
 {
     struct output_table table;
     output_table_init(&table);
@@ -51,15 +57,6 @@ static void print_table(const struct output *output, const struct cluster_view *
     output_table_column(&table, "WHY", OUTPUT_SHRINK);
     for (size_t i = 0; i < view->node_count; i++) {
         const struct cluster_node *node = &view->nodes[i];
-        char lag_text[24] = "-";
-        char uptime[FORMAT_DURATION_BYTES] = "-";
-        uint64_t lag;
-        if (cluster_view_lag(view, i, &lag)) {
-            snprintf(lag_text, sizeof lag_text, "%" PRIu64, lag);
-        }
-        if (node->up) {
-            format_duration(convert_u64(node->status, "uptime_ms"), uptime);
-        }
         output_table_cell(&table, node->node);
         output_table_cell(&table, node->address);
         output_table_styled(&table,
@@ -68,10 +65,11 @@ static void print_table(const struct output *output, const struct cluster_view *
                             : i == view->leader ? OUTPUT_GOOD
                                                 : OUTPUT_PLAIN,
                             cluster_view_state(node));
-        output_table_cell(&table, node->up ? convert_text(node->status, "term") : "-");
-        output_table_cell(&table, node->up ? convert_text(node->status, "applied") : "-");
-        output_table_cell(&table, lag_text);
-        output_table_cell(&table, uptime);
+        output_table_cell(&table, node->up ? answer_text(node->status, "term") : "-");
+        output_table_cell(&table, node->up ? answer_text(node->status, "applied") : "-");
+        output_table_cell(&table, cluster_view_lag_text(scope, view, i));
+        output_table_cell(
+            &table, node->up ? scope_duration(scope, answer_u64(node->status, "uptime_ms")) : "-");
         output_table_styled(&table, OUTPUT_NOTICE, node->why);
     }
     size_t width = output_table_last_width(&table, output);
@@ -97,7 +95,8 @@ static void print_next(const struct output *output, const struct cluster_view *v
     }
 }
 
-void cluster_view_print(const struct output *output, const struct cluster_view *view)
+void cluster_view_print(const struct output *output, struct scope *scope,
+                        const struct cluster_view *view)
 {
     if (view->named) {
         output_print(output, OUTPUT_PLAIN, "cluster ");
@@ -105,26 +104,26 @@ void cluster_view_print(const struct output *output, const struct cluster_view *
         output_print(output, OUTPUT_DIM, " (%s)", view->cluster);
         output_print(output, OUTPUT_PLAIN, ": ");
     }
-    const json_t *halt = cluster_view_halted(view);
+    struct answer halt = cluster_view_halted(view);
     bool degraded = strcmp(view->health, "degraded") == 0;
     output_print(output,
-                 cluster_view_no_quorum(view) || halt != NULL ? OUTPUT_BAD
-                 : degraded                                   ? OUTPUT_NOTICE
-                                                              : OUTPUT_GOOD,
+                 cluster_view_no_quorum(view) || halt.json != NULL ? OUTPUT_BAD
+                 : degraded                                        ? OUTPUT_NOTICE
+                                                                   : OUTPUT_GOOD,
                  "%s", view->health);
     if (degraded || (cluster_view_no_quorum(view) && view->named)) {
         output_print(output, OUTPUT_PLAIN, ", %zu of %zu", view->up, view->node_count);
     }
     output_print(output, OUTPUT_PLAIN, "\n\n");
-    print_table(output, view);
+    print_table(output, scope, view);
     if (cluster_view_no_quorum(view)) {
         print_next(output, view);
-    } else if (halt != NULL) {
+    } else if (halt.json != NULL) {
         output_print(output, OUTPUT_PLAIN,
                      "\nnobody can vote until a chair sets the faulty part aside: conclave cluster "
                      "set-aside %" PRIu64 " --part ",
-                     convert_u64(halt, "entry"));
-        output_safe(output, OUTPUT_PLAIN, convert_text(halt, "part"));
+                     answer_u64(halt, "entry"));
+        output_safe(output, OUTPUT_PLAIN, answer_text(halt, "part"));
         output_print(output, OUTPUT_PLAIN, "\n");
     }
 }
@@ -147,15 +146,16 @@ void cluster_view_print_time(const struct output *output, const struct cluster_v
     }
 }
 
-void cluster_view_print_security(const struct output *output, const struct cluster_view *view)
+void cluster_view_print_security(const struct output *output, struct scope *scope,
+                                 const struct cluster_view *view)
 {
     uint64_t left_ms;
     const char *whose;
     if (!cluster_view_certificate(view, &left_ms, &whose)) {
         return;
     }
-    char left[FORMAT_DURATION_BYTES];
-    format_duration(left_ms, left);
+    const char *left;
+    left = scope_duration(scope, left_ms);
     output_print(output, left_ms < CLUSTER_VIEW_CERTIFICATE_SOON_MS ? OUTPUT_NOTICE : OUTPUT_DIM,
                  "\n"
                  "encrypted (TLS 1.3); the first certificate to expire is %s%s, in %s\n",

@@ -21,7 +21,6 @@
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "arguments/node_address.h"
 #include "common/json/convert.h"
 #include "people/key.h"
@@ -57,10 +56,10 @@ static bool parse_node(const char *text, struct init_node *node)
 static int check_address(struct cli *cli, struct init *init, const struct init_node *node,
                          const char *text)
 {
-    char what[32];
     bool loopback = true;
-    snprintf(what, sizeof what, "--node %llu", (unsigned long long)node->id);
-    int status = node_address_check(cli, what, text, &loopback);
+    int status = node_address_check(
+        cli, scope_format(&cli->scope, "--node %llu", (unsigned long long)node->id), text,
+        &loopback);
     init->tls = init->tls || !loopback;
     return status;
 }
@@ -88,7 +87,7 @@ static int check_distinct(struct cli *cli, const struct init *init)
     return 0;
 }
 
-int init_take_nodes(struct cli *cli, struct init *init)
+int init_parse_nodes(struct cli *cli, struct init *init)
 {
     size_t count = args_count(&cli->args, "node");
     if (count == 0 || count > LIMIT_NODES) {
@@ -130,7 +129,7 @@ int init_check_name(struct cli *cli, const char *name)
     return 0;
 }
 
-static int take_options(struct cli *cli, struct init *init)
+static int parse_options(struct cli *cli, struct init *init)
 {
     init->name = args_text(&cli->args, "name");
     init->chair = args_text(&cli->args, "chair");
@@ -150,11 +149,11 @@ static int take_options(struct cli *cli, struct init *init)
     if (!envelope_id_valid(slice_of_text(init->chair))) {
         return cli_usage(cli, "--chair %s: not a valid member id", init->chair);
     }
-    return init_take_nodes(cli, init);
+    return init_parse_nodes(cli, init);
 }
 
 /* Loads the chair's key, or makes it if the file does not exist. */
-static int take_key(struct cli *cli, const struct init *init, bool *made)
+static int load_chair_key(struct cli *cli, const struct init *init, bool *made)
 {
     *made = access(cli->key_path, F_OK) != 0 && errno == ENOENT;
     if (*made) {
@@ -207,12 +206,12 @@ static void write_body(struct buffer *buffer, const struct cli *cli, const struc
     const char *reads = args_text(&cli->args, "reads");
     /* A restored cluster keeps the state machine version of its backup. A new one has the
      * latest. */
-    bool ruled = init->former == NULL && STATE_VERSION_MAX > STATE_VERSION_2;
-    codec_write_map(buffer, 4u + (reads != NULL) + (init->former != NULL) + ruled);
+    bool has_version = init->former == NULL && STATE_VERSION_MAX > STATE_VERSION_2;
+    codec_write_map(buffer, 4u + (reads != NULL) + (init->former != NULL) + has_version);
     if (init->former != NULL) {
         write_former(buffer, init->former);
     }
-    if (ruled) {
+    if (has_version) {
         codec_write_text(buffer, "rules");
         codec_write_u64(buffer, STATE_VERSION_MAX);
     }
@@ -298,9 +297,13 @@ static int sign_genesis(struct cli *cli, struct init *init)
     return code == CONCLAVE_OK ? 0 : cli_error(cli, code, NULL, "%s", conclave_code_text(code));
 }
 
-/* Writes a new file. Returns 0, or the exit status. */
+/* Writes a new file, unless the path or the text may be incomplete for lack of memory. Returns 0,
+ * or the exit status. */
 static int write_file(struct cli *cli, const char *path, const char *text)
 {
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
     if (whole_file_write(path, slice_of_text(text), 0644, WHOLE_FILE_NEW)) {
         return 0;
     }
@@ -313,56 +316,39 @@ static int write_file(struct cli *cli, const char *path, const char *text)
 
 static int write_genesis(struct cli *cli, const struct init *init)
 {
-    char path[CLI_PATH_BYTES + 16];
-    char created[FORMAT_TIME_BYTES];
-    char *hex = convert_hex(slice_of(init->cluster_id, sizeof init->cluster_id));
-    char *base64 = convert_base64(buffer_slice(&init->command));
-    struct buffer text;
-    buffer_init(&text, LIMIT_FRAME_BYTES);
-    format_time(init->created_ms, created);
-    snprintf(path, sizeof path, "%s/genesis", init->directory);
-    char head[1024];
-    snprintf(head, sizeof head,
-             "# The genesis of the Conclave cluster \"%s\", made by conclave %s.\n"
-             "# Start every node with this file: conclaved --bootstrap. Nothing in it is secret.\n"
-             "# cluster %s\n"
-             "# chair %s\n"
-             "# created %s\n"
-             "conclave-genesis-v1 ",
-             init->name, init->former == NULL ? "init" : "restore", hex == NULL ? "" : hex,
-             init->chair, created);
-    int status;
-    if (hex == NULL || base64 == NULL) {
-        status = cli_error(cli, CONCLAVE_NO_MEMORY, "", "out of memory");
-    } else {
-        buffer_append(&text, head, strlen(head));
-        buffer_append(&text, base64, strlen(base64));
-        buffer_append(&text, "\n", 2); /* with the terminating NUL */
-        status = text.status != CONCLAVE_OK
-                     ? cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status))
-                     : write_file(cli, path, (const char *)text.data);
+    struct scope *scope = &cli->scope;
+    const char *command =
+        scope_own(scope, convert_base64(buffer_slice(&init->command)), memory_free);
+    if (command == NULL) {
+        return cli_no_memory(cli);
     }
-    buffer_close(&text);
-    memory_free(hex);
-    memory_free(base64);
-    return status;
+    const char *text = scope_format(
+        scope,
+        "# The genesis of the Conclave cluster \"%s\", made by conclave %s.\n"
+        "# Start every node with this file: conclaved --bootstrap. Nothing in it is secret.\n"
+        "# cluster %s\n"
+        "# chair %s\n"
+        "# created %s\n"
+        "conclave-genesis-v1 %s\n",
+        init->name, init->former == NULL ? "init" : "restore",
+        scope_hex(scope, slice_of(init->cluster_id, sizeof init->cluster_id)), init->chair,
+        scope_time(scope, init->created_ms), command);
+    return write_file(cli, scope_format(scope, "%s/genesis", init->directory), text);
 }
 
 static int write_configuration(struct cli *cli, const struct init *init, size_t i)
 {
-    char path[CLI_PATH_BYTES + 40];
-    char text[5 * CLI_PATH_BYTES + 1024];
     unsigned long long id = init->nodes[i].id;
-    snprintf(path, sizeof path, "%s/node%llu.ini", init->directory, id);
-    char tls[3 * CLI_PATH_BYTES + 64] = "";
+    const char *path = scope_format(&cli->scope, "%s/node%llu.ini", init->directory, id);
+    const char *tls = "";
     if (init->tls) {
         struct certs_paths paths;
         const struct issue_files files = certs_node_files(init->certs, id, &paths);
-        snprintf(tls, sizeof tls, "\n[tls]\nca = %s/ca.pem\ncertificate = %s\nkey = %s\n",
-                 init->certs, files.certificate, files.key);
+        tls = scope_format(&cli->scope, "\n[tls]\nca = %s/ca.pem\ncertificate = %s\nkey = %s\n",
+                           init->certs, files.certificate, files.key);
     }
-    int written = snprintf(
-        text, sizeof text,
+    const char *text = scope_format(
+        &cli->scope,
         "; Node %llu of the Conclave cluster \"%s\": conclaved --config %s\n"
         "; conclaved --help lists every key. The node's addresses are in the genesis file:\n"
         "; peers %s, clients %s\n"
@@ -376,9 +362,6 @@ static int write_configuration(struct cli *cli, const struct init *init, size_t 
         "%s",
         id, init->name, path, init->nodes[i].peer, init->nodes[i].client, id, init->directory, id,
         init->directory, id, tls);
-    if (written < 0 || (size_t)written >= sizeof text) {
-        return cli_usage(cli, "--out: the path is too long");
-    }
     return write_file(cli, path, text);
 }
 
@@ -448,7 +431,7 @@ static int make_certificates(struct cli *cli, const struct init *init)
         if (code == CONCLAVE_OK) {
             code = client_address_parse(&client, node->client);
         }
-        ASSERT(code == CONCLAVE_OK); /* take_nodes has checked the addresses */
+        ASSERT(code == CONCLAVE_OK); /* init_parse_nodes has checked the addresses */
         const char *const hosts[] = {peer.host, client.host};
         size_t count = strcmp(peer.host, client.host) == 0 ? 1 : 2;
         status = certs_make_node(cli, init->certs, init->cluster_id, node->id, hosts, count,
@@ -457,20 +440,19 @@ static int make_certificates(struct cli *cli, const struct init *init)
     return status;
 }
 
-static void print_next(const struct cli *cli, const struct init *init, bool made)
+static void print_next(struct cli *cli, const struct init *init, bool made)
 {
     const struct output *output = &cli->output;
-    char *hex = convert_hex(slice_of(init->cluster_id, sizeof init->cluster_id));
-    char peers[24];
-    snprintf(peers, sizeof peers, "%zu", init->node_count);
+    const char *hex = scope_hex(&cli->scope, slice_of(init->cluster_id, sizeof init->cluster_id));
+    const char *peers;
+    peers = scope_format(&cli->scope, "%zu", init->node_count);
     output_field(output, "cluster", init->name);
-    output_field(output, "id", hex == NULL ? "" : hex);
+    output_field(output, "id", hex);
     output_field(output, "nodes", peers);
     output_field(output, "chair", init->chair);
     output_field(output, made ? "new key" : "key", cli->key_path);
     output_field(output, "directory", init->directory);
     output_field(output, "certificates", init->tls ? init->certs : "");
-    memory_free(hex);
     if (output->quiet) {
         return;
     }
@@ -510,9 +492,9 @@ static void print_next(const struct cli *cli, const struct init *init, bool made
     }
 }
 
-static void print_json(const struct cli *cli, const struct init *init)
+static void print_json(struct cli *cli, const struct init *init)
 {
-    char *hex = convert_hex(slice_of(init->cluster_id, sizeof init->cluster_id));
+    const char *hex = scope_hex(&cli->scope, slice_of(init->cluster_id, sizeof init->cluster_id));
     json_t *nodes = json_array();
     for (size_t i = 0; i < init->node_count; i++) {
         json_t *node = json_pack("{s:o, s:s, s:s, s:o}", "id",
@@ -524,10 +506,9 @@ static void print_json(const struct cli *cli, const struct init *init)
         (void)json_array_append_new(nodes, node);
     }
     output_json(&cli->output, init->former == NULL ? "init" : "restored",
-                json_pack("{s:s, s:s, s:s, s:s, s:o, s:o}", "cluster", hex == NULL ? "" : hex,
-                          "name", init->name, "chair", init->chair, "key_file", cli->key_path,
-                          "genesis", json_sprintf("%s/genesis", init->directory), "nodes", nodes));
-    memory_free(hex);
+                json_pack("{s:s, s:s, s:s, s:s, s:o, s:o}", "cluster", hex, "name", init->name,
+                          "chair", init->chair, "key_file", cli->key_path, "genesis",
+                          json_sprintf("%s/genesis", init->directory), "nodes", nodes));
 }
 
 int init_sign(struct cli *cli, struct init *init)
@@ -548,7 +529,7 @@ int init_write(struct cli *cli, const struct init *init)
     return status == 0 ? write_genesis(cli, init) : status;
 }
 
-void init_print(const struct cli *cli, const struct init *init, bool made)
+void init_print(struct cli *cli, const struct init *init, bool made)
 {
     if (cli->output.json) {
         print_json(cli, init);
@@ -562,12 +543,12 @@ static int run_init(struct cli *cli)
     struct init init = {0};
     buffer_init(&init.command, LIMIT_FRAME_BYTES);
     bool made = false;
-    int status = take_options(cli, &init);
+    int status = parse_options(cli, &init);
     if (status == 0) {
         status = init_make_directory(cli, &init);
     }
     if (status == 0) {
-        status = take_key(cli, &init, &made);
+        status = load_chair_key(cli, &init, &made);
     }
     if (status == 0) {
         status = init_sign(cli, &init);

@@ -38,7 +38,7 @@ struct init {
 int init_check_name(struct cli *cli, const char *name) MUST_USE;
 
 /* Reads the nodes from --node. Sets `tls` if an address requires it. */
-int init_take_nodes(struct cli *cli, struct init *init) MUST_USE;
+int init_parse_nodes(struct cli *cli, struct init *init) MUST_USE;
 
 /* Checks that there is no cluster in the directory `out` yet. Returns 0, or the exit status. */
 int init_check_new(struct cli *cli, const char *out) MUST_USE;
@@ -55,7 +55,7 @@ int init_write(struct cli *cli, const struct init *init) MUST_USE;
 
 /* Prints the new files and the commands that start the nodes. `made` means that the chair's key is
  * new. */
-void init_print(const struct cli *cli, const struct init *init, bool made);
+void init_print(struct cli *cli, const struct init *init, bool made);
 
 #define INIT_NODE_OPTION                                                                        \
     {                                                                                           \

@@ -15,15 +15,12 @@
 #include "proof/backup/backup_source.h"
 #include "common/base/bounded_file.h"
 #include "common/base/decimal.h"
-#include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "cluster/backup.h"
 #include "cluster/init.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "terminal/progress.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 #include "people/key.h"
 #include "proof/record_ask.h"
 #include "proof/verify_export.h"
@@ -65,13 +62,13 @@ static int check_empty(struct cli *cli, const struct init *init)
 
 /* Copies the first line's information from `conclaved recover`. It is not signed, so it can only
  * add to what the checkpoint proves (see mark_end). */
-static void take_recovery(struct genesis_former *former, const json_t *head)
+static void copy_recovery(struct genesis_former *former, struct answer head)
 {
-    const json_t *recovery = json_object_get(head, "recovery");
-    uint64_t node = convert_u64(json_is_object(recovery) ? recovery : head, "node");
-    former->recovered = json_is_object(recovery);
+    struct answer recovery = answer_at(head, "recovery");
+    uint64_t node = answer_u64(json_is_object(recovery.json) ? recovery : head, "node");
+    former->recovered = json_is_object(recovery.json);
     former->recovered_node = node == 0 ? GENESIS_NODE_UNKNOWN : node;
-    former->signed_leaves = convert_u64(recovery, "signed");
+    former->signed_leaves = answer_u64(recovery, "signed");
 }
 
 /* If no final checkpoint covers the end of the backup, records in the signed genesis that a
@@ -96,18 +93,23 @@ static int read_head(struct cli *cli, struct restoring *restoring)
     buffer_init(&text, BACKUP_LINE_BYTES_MAX);
     bool has_head = file != NULL && bounded_file_read_line(file, &text) == CONCLAVE_OK &&
                     backup_line_check(buffer_slice(&text), problem);
-    json_t *head = has_head ? json_loadb((const char *)text.data, text.size, 0, NULL) : NULL;
+    struct answer head = answer_borrow(&cli->scope, NULL);
+    if (has_head) {
+        head.json = json_loadb((const char *)text.data, text.size, 0, NULL);
+    }
+    if (head.json != NULL) {
+        head = answer_own(&cli->scope, head.json);
+    }
     const char *given = args_text(&cli->args, "name");
     snprintf(restoring->name, sizeof restoring->name, "%s",
-             given != NULL ? given : convert_text(head, "name"));
-    take_recovery(&restoring->former, head);
-    json_decref(head);
+             given != NULL ? given : answer_text(head, "name"));
+    copy_recovery(&restoring->former, head);
     buffer_close(&text);
     if (file != NULL) {
         (void)fclose(file);
     }
     restoring->init.name = restoring->name;
-    return init_check_name(cli, restoring->name);
+    return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->name);
 }
 
 static int check_chair(struct cli *cli, struct audit *audit)
@@ -142,15 +144,15 @@ static int check_chair(struct cli *cli, struct audit *audit)
 static int check_dispute(struct cli *cli, struct restoring *restoring,
                          const struct verify_fault *dispute)
 {
-    char hint[320];
     restoring->disputed = dispute != NULL;
     if (dispute == NULL || dispute->index == restoring->despite_index) {
         return 0;
     }
-    snprintf(hint, sizeof hint,
-             "signatures, decisions and roots are proven, so the nodes or the auditor have a bug. "
-             "To restore what the nodes decided, add --despite-entry %" PRIu64,
-             dispute->index);
+    const char *hint = scope_format(
+        &cli->scope,
+        "signatures, decisions and roots are proven, so the nodes or the auditor have a bug. "
+        "To restore what the nodes decided, add --despite-entry %" PRIu64,
+        dispute->index);
     return cli_error(cli, CONCLAVE_NOT_PROVEN, hint,
                      "the auditor's second opinion differs at entry %" PRIu64 ": %s",
                      dispute->index, dispute->text);
@@ -221,42 +223,40 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     return status;
 }
 
-static void print_restored(const struct cli *cli, const struct restoring *restoring)
+static void print_restored(struct cli *cli, const struct restoring *restoring)
 {
     const struct genesis_former *former = &restoring->former;
-    char *before =
-        convert_hex(slice_of(former->clusters[former->count - 1], AUTH_CLUSTER_ID_BYTES));
-    if (!cli->output.json && !cli->output.quiet) {
-        char place[96];
-        snprintf(place, sizeof place, "entry %" PRIu64 ", " PLURAL_FORMAT, former->index,
-                 PLURAL(former->leaves, "leaf", "leaves"));
-        output_field(&cli->output, "backup", restoring->backup);
-        output_field(&cli->output, "up to", place);
-        output_field(&cli->output, "was", before == NULL ? "" : before);
+    const struct output *output = &cli->output;
+    struct scope *scope = &cli->scope;
+    if (!output->json && !output->quiet) {
+        output_field(output, "backup", restoring->backup);
+        output_field(output, "up to",
+                     scope_format(scope, "entry %" PRIu64 ", " PLURAL_FORMAT, former->index,
+                                  PLURAL(former->leaves, "leaf", "leaves")));
+        output_field(
+            output, "was",
+            scope_hex(scope, slice_of(former->clusters[former->count - 1], AUTH_CLUSTER_ID_BYTES)));
         if (restoring->disputed) {
-            snprintf(place, sizeof place, "the auditor's second opinion on entry %" PRIu64,
-                     restoring->despite_index);
-            output_field(&cli->output, "despite", place);
+            output_field(output, "despite",
+                         scope_format(scope, "the auditor's second opinion on entry %" PRIu64,
+                                      restoring->despite_index));
         }
         if (former->recovered) {
-            char text[160];
-            char node[32] = "an unknown node";
-            if (former->recovered_node != GENESIS_NODE_UNKNOWN) {
-                snprintf(node, sizeof node, "node %" PRIu64, former->recovered_node);
-            }
-            snprintf(text, sizeof text,
-                     "from %s; a majority has signed the log up to entry %" PRIu64, node,
-                     former->decided_index);
-            output_field(&cli->output, "recovered", text);
+            const char *node = former->recovered_node == GENESIS_NODE_UNKNOWN
+                                   ? "an unknown node"
+                                   : scope_format(scope, "node %" PRIu64, former->recovered_node);
+            output_field(output, "recovered",
+                         scope_format(scope,
+                                      "from %s; a majority has signed the log up to entry %" PRIu64,
+                                      node, former->decided_index));
         }
     }
-    memory_free(before);
     init_print(cli, &restoring->init, false);
 }
 
 /* Checks the backup's checksum, and keeps it for the genesis. The verification reads the same
  * file. */
-static int take_backup(struct cli *cli, struct restoring *restoring, const char *path)
+static int check_backup(struct cli *cli, struct restoring *restoring, const char *path)
 {
     struct codec_error error = {.text = "cannot find the absolute path"};
     struct progress progress = {
@@ -275,7 +275,7 @@ static int take_backup(struct cli *cli, struct restoring *restoring, const char 
     return status != 0 ? status : cli_error(cli, code, "", "%s: %s", path, error.text);
 }
 
-static int take_options(struct cli *cli, struct restoring *restoring)
+static int parse_options(struct cli *cli, struct restoring *restoring)
 {
     struct init *init = &restoring->init;
     init->out = args_text(&cli->args, "out");
@@ -291,15 +291,15 @@ static int take_options(struct cli *cli, struct restoring *restoring)
             "--despite-entry needs the log index that `conclave backup verify` names, not \"%s\"",
             despite);
     }
-    int status = init_take_nodes(cli, init);
-    return status == 0 ? take_backup(cli, restoring, args_word(&cli->args, 0)) : status;
+    int status = init_parse_nodes(cli, init);
+    return status == 0 ? check_backup(cli, restoring, args_word(&cli->args, 0)) : status;
 }
 
 static int run(struct cli *cli, struct restoring *restoring)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool named;
-    int status = take_options(cli, restoring);
+    int status = parse_options(cli, restoring);
     if (status == 0) {
         status = record_named_cluster(cli, cluster_id, &named);
     }
@@ -333,14 +333,13 @@ static int run(struct cli *cli, struct restoring *restoring)
 
 static int run_restore(struct cli *cli)
 {
-    struct restoring *restoring = memory_allocate_zeroed(1, sizeof *restoring);
+    struct restoring *restoring = scope_allocate(&cli->scope, 1, sizeof *restoring);
     if (restoring == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     buffer_init(&restoring->init.command, LIMIT_FRAME_BYTES);
     int status = run(cli, restoring);
     buffer_close(&restoring->init.command);
-    memory_free(restoring);
     return status;
 }
 

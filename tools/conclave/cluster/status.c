@@ -6,7 +6,6 @@
 
 #include "client/library/connection.h"
 #include "common/base/state_version.h"
-#include "common/json/convert.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
 #include "frame/own_clock.h"
@@ -34,9 +33,9 @@ static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view
 /* Warns if a cluster that could have every node check the signatures of ballots does not. */
 static void print_ballot_checks(const struct output *output, const struct cluster_view *view)
 {
-    const json_t *status = view->leader == SIZE_MAX ? NULL : view->nodes[view->leader].status;
-    if (convert_u64(status, "rules") >= STATE_VERSION_5 &&
-        strcmp(convert_text(status, "ballot_checks"), "receiver") == 0) {
+    struct answer status = cluster_view_leader_status(view);
+    if (answer_u64(status, "rules") >= STATE_VERSION_5 &&
+        answer_is(status, "ballot_checks", "receiver")) {
         output_print(output, OUTPUT_DIM,
                      "only the receiving node checks a ballot: for all, conclave cluster set "
                      "--ballot-checks every_node\n");
@@ -60,16 +59,17 @@ static int run_status(struct cli *cli)
         if (cli->output.json) {
             print_json(&cli->output, &view);
         } else {
-            cluster_view_print(&cli->output, &view);
+            cluster_view_print(&cli->output, &cli->scope, &view);
             cluster_rules_print(&cli->output, &view);
             print_ballot_checks(&cli->output, &view);
             cluster_view_print_time(&cli->output, &view);
-            cluster_view_print_security(&cli->output, &view);
+            cluster_view_print_security(&cli->output, &cli->scope, &view);
             own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
         }
         status = cluster_view_no_quorum(&view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER)
-                 : cluster_view_halted(&view) != NULL ? conclave_code_exit_status(CONCLAVE_HALTED)
-                                                      : 0;
+                 : cluster_view_halted(&view).json != NULL
+                     ? conclave_code_exit_status(CONCLAVE_HALTED)
+                     : 0;
     }
     if (view.client == cli->client) {
         view.client = NULL;

@@ -2,13 +2,11 @@
 #include "cluster/top.h"
 
 #include <poll.h>
-#include <string.h>
 
 #include "client/library/connection.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 #define LOOK_MS          1500u /* time limit for one round of requests to all nodes */
 #define INTERVAL_MS      1000u
@@ -18,38 +16,37 @@
 
 /* --- Requests --- */
 
-/* Sends a stale query to the node at this index, and closes the params. Returns NULL on failure. */
-static json_t *ask(struct top *top, size_t place, const char *method, struct body *params)
+/* The node that is asked for polls and counters. */
+struct asked_node {
+    const struct cluster_view *view;
+    size_t place;
+};
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
 {
-    struct conclave_bytes result;
-    struct buffer packed;
+    const struct asked_node *node = context;
+    struct conclave_bytes result = {.size = 0};
     uint64_t now_ms = client_now_ms();
-    uint64_t left_ms = top->view.deadline_ms > now_ms ? top->view.deadline_ms - now_ms : 1;
-    json_t *answer = NULL;
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    body_bool(params, "stale", true);
-    if (body_finish(params, &packed) == CONCLAVE_OK &&
-        conclave_ask(top->view.client, place, method, packed.data, packed.size, left_ms, &result) ==
-            CONCLAVE_OK) {
-        answer = convert_packed_to_json(slice_of(result.data, result.size));
-    }
-    buffer_close(&packed);
-    body_close(params);
-    return answer;
+    uint64_t left_ms = node->view->deadline_ms > now_ms ? node->view->deadline_ms - now_ms : 1;
+    enum conclave_code code = conclave_ask(node->view->client, node->place, method, params.data,
+                                           params.size, left_ms, &result);
+    *answer = slice_of(result.data, result.size);
+    return code;
 }
 
-static void add_latency(struct top_counts *counts, const json_t *status)
+static void add_latency(struct top_counts *counts, struct answer status)
 {
-    const json_t *latency = json_object_get(status, "latency");
-    size_t count = json_array_size(latency);
+    struct answer latency = answer_at(status, "latency");
+    size_t count = answer_count(latency, "");
     if (count == 0 || count > TOP_BOUNDS) {
         return;
     }
     counts->bound_count = count;
     for (size_t i = 0; i < count; i++) {
-        const json_t *pair = json_array_get(latency, i);
-        counts->bounds_us[i] = i + 1 == count ? UINT64_MAX : convert_item_u64(pair, 0);
-        counts->at_most[i] += convert_item_u64(pair, 1);
+        struct answer pair = answer_item(latency, i);
+        counts->bounds_us[i] = i + 1 == count ? UINT64_MAX : answer_u64(pair, "0");
+        counts->at_most[i] += answer_u64(pair, "1");
     }
 }
 
@@ -58,14 +55,14 @@ static void count_nodes(struct top *top)
     for (size_t i = 0; i < top->view.node_count; i++) {
         const struct cluster_node *node = &top->view.nodes[i];
         if (node->up) {
-            top->counts.uptime_ms += convert_u64(node->status, "uptime_ms");
+            top->counts.uptime_ms += answer_u64(node->status, "uptime_ms");
             add_latency(&top->counts, node->status);
         }
     }
 }
 
 /* Returns the node for queries that all nodes can answer: the leader, or else any running node. */
-static size_t source_of(const struct cluster_view *view)
+static size_t choose_node(const struct cluster_view *view)
 {
     size_t place = view->leader;
     for (size_t i = 0; i < view->node_count && place == SIZE_MAX; i++) {
@@ -76,26 +73,20 @@ static size_t source_of(const struct cluster_view *view)
 
 static void ask_state(struct top *top, size_t place)
 {
-    struct body params;
-    body_init(&params);
-    json_t *cluster = ask(top, place, "cluster.get", &params);
-    const json_t *counts = json_object_get(cluster, "counts");
-    if (counts != NULL) {
+    struct asked_node node = {&top->view, place};
+    struct source source = {
+        .context = &node, .send = send_query, .scope = &top->scope, .is_stale = true};
+    scope_clear(&top->scope);
+    struct answer cluster = source_ask(&source, "cluster.get", .is_quiet = true);
+    if (answer_has(cluster, "counts")) {
         top->counts.known = true;
-        top->counts.ballots = convert_u64(counts, "ballots");
-        top->counts.commands = convert_u64(counts, "commands");
-        top->members = convert_u64(counts, "members");
+        top->counts.ballots = answer_u64(cluster, "counts.ballots");
+        top->counts.commands = answer_u64(cluster, "counts.commands");
+        top->members = answer_u64(cluster, "counts.members");
     }
-    json_decref(cluster);
-
-    body_init(&params);
-    body_text(&params, "state", "open");
-    body_u64(&params, "limit", POLLS_MOST);
-    json_t *polls = ask(top, place, "poll.list", &params);
-    json_decref(top->polls);
-    top->polls = json_incref(json_object_get(polls, "items"));
-    top->more_polls = convert_bool(polls, "more");
-    json_decref(polls);
+    top->polls = source_ask(&source, "poll.list",
+                            PARAMS(param_text("state", "open"), param_number("limit", POLLS_MOST)),
+                            .is_quiet = true);
 }
 
 static uint64_t quantile(const struct top_counts *before, const struct top_counts *after,
@@ -155,7 +146,7 @@ int top_look(struct cli *cli, struct top *top)
         return status;
     }
     count_nodes(top);
-    size_t place = source_of(&top->view);
+    size_t place = choose_node(&top->view);
     if (place != SIZE_MAX) {
         ask_state(top, place);
     }
@@ -165,7 +156,7 @@ int top_look(struct cli *cli, struct top *top)
 
 void top_close(struct top *top)
 {
-    json_decref(top->polls);
+    scope_clear(&top->scope);
     cluster_view_close(&top->view);
 }
 
@@ -184,9 +175,9 @@ static int look_once(struct cli *cli, struct top *top, uint64_t interval_ms)
     }
     uint64_t now_ms = cluster_view_log_time(&top->view);
     if (cli->output.json) {
-        top_print_json(&cli->output, top, now_ms);
+        top_print_json(&cli->output, &cli->scope, top, now_ms);
     } else {
-        top_print(&cli->output, top, now_ms);
+        top_print(&cli->output, &cli->scope, top, now_ms);
     }
     return cluster_view_no_quorum(&top->view) ? conclave_code_exit_status(CONCLAVE_NO_LEADER) : 0;
 }
@@ -199,7 +190,7 @@ static int run_top(struct cli *cli)
                              interval_ms < INTERVAL_MS_MIN || interval_ms > INTERVAL_MS_MOST)) {
         return cli_usage(cli, "--interval %s: not a duration from 100ms to 1h", interval);
     }
-    struct top top = {.view = {.leader = SIZE_MAX}};
+    struct top top = {.view = {.leader = SIZE_MAX}, .scope = {.parent = &cli->scope}};
     bool once = args_given(&cli->args, "once") || cli->output.json || !cli->output.terminal;
     int status = once ? look_once(cli, &top, interval_ms) : top_screen(cli, &top, interval_ms);
     top_close(&top);

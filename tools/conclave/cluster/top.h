@@ -29,8 +29,8 @@ struct top_rates {
 struct top {
     struct cluster_view view;
     uint64_t members;
-    json_t *polls; /* the open polls; NULL: unknown */
-    bool more_polls;
+    struct scope scope;  /* owns the answers of the last round */
+    struct answer polls; /* the first page of the open polls; missing if it is unknown */
     struct top_counts counts;
     struct top_rates rates;
 };
@@ -44,8 +44,10 @@ void top_close(struct top *top);
 struct top_rates top_rates_of(const struct top_counts *before, const struct top_counts *after);
 
 /* Prints the page to output->file. `now_ms` is cluster_view_log_time, for the time left. */
-void top_print(const struct output *output, const struct top *top, uint64_t now_ms);
-void top_print_json(const struct output *output, const struct top *top, uint64_t now_ms);
+void top_print(const struct output *output, struct scope *scope, const struct top *top,
+               uint64_t now_ms);
+void top_print_json(const struct output *output, struct scope *scope, const struct top *top,
+                    uint64_t now_ms);
 
 /* Shows the page on the full screen, and updates it every `interval_ms` until the user presses q.
  * Returns the exit status. */

@@ -26,7 +26,7 @@ static void start_colors(void)
 }
 
 /* Applies the escape code "\033[...m" at the start of `text`. Returns its size. */
-static size_t take_code(const char *text)
+static size_t apply_escape_code(const char *text)
 {
     char *end;
     long code = strtol(text + 2, &end, 10);
@@ -48,7 +48,7 @@ static const char *put_line(const char *line, int row, size_t columns)
     (void)move(row, 0);
     while (*line != '\0' && *line != '\n') {
         if (line[0] == '\033' && line[1] == '[') {
-            line += take_code(line);
+            line += apply_escape_code(line);
             continue;
         }
         size_t size = strcspn(line, "\033\n");
@@ -77,7 +77,9 @@ static void draw(const struct output *output, const struct top *top)
     }
     page.width = (size_t)COLS;
     page.color = output->color;
-    top_print(&page, top, cluster_view_log_time(&top->view));
+    struct scope scope = {.parent = top->scope.parent};
+    top_print(&page, &scope, top, cluster_view_log_time(&top->view));
+    scope_clear(&scope);
     if (fclose(page.file) == 0) {
         (void)erase();
         (void)attrset(A_NORMAL);

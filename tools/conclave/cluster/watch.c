@@ -26,10 +26,10 @@ struct watching {
     bool lost;         /* no node can be reached at the moment */
 };
 
-static bool is_time(const json_t *event, const char *name)
+static bool is_time(struct answer event, const char *name)
 {
     const struct schema_event *schema =
-        schema_find_event(slice_of_text(convert_text(event, "type")));
+        schema_find_event(slice_of_text(answer_text(event, "type")));
     const struct schema_field *field = schema == NULL ? NULL : schema->fields();
     while (field != NULL && field->name != NULL && strcmp(field->name, name) != 0) {
         field++;
@@ -38,13 +38,12 @@ static bool is_time(const json_t *event, const char *name)
 }
 
 /* Prints a field, unless it is empty. */
-static void print_field(const struct output *output, const json_t *event, const char *name)
+static void print_field(const struct output *output, struct answer event, const char *name)
 {
-    char time[FORMAT_TIME_BYTES];
-    const char *text = convert_text(event, name);
+    const char *text = answer_text(event, name);
     if (is_time(event, name)) {
-        format_time(convert_u64(event, name), time);
-        text = convert_u64(event, name) == 0 ? "" : time;
+        uint64_t time_ms = answer_u64(event, name);
+        text = time_ms == 0 ? "" : scope_time(event.scope, time_ms);
     }
     if (text[0] != '\0') {
         output_print(output, OUTPUT_DIM, " ");
@@ -55,14 +54,14 @@ static void print_field(const struct output *output, const json_t *event, const 
 }
 
 /* Prints the fields of an event after its type. */
-static void print_details(const struct output *output, const json_t *event)
+static void print_details(const struct output *output, struct answer event)
 {
     static const char *const skipped[] = {"type",     "index",  "position", "time",
                                           "poll",     "member", "title",    "decisions",
                                           "proposal", "policy", "meeting"};
     static const char *const named[] = {"poll", "proposal", "policy", "meeting", "member", "title"};
     for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
-        const char *text = convert_text(event, named[i]);
+        const char *text = answer_text(event, named[i]);
         if (text[0] != '\0') {
             output_print(output, OUTPUT_PLAIN, " ");
             output_safe(output, i == 0 ? OUTPUT_BOLD : OUTPUT_PLAIN, text);
@@ -70,7 +69,7 @@ static void print_details(const struct output *output, const json_t *event)
     }
     const char *key;
     json_t *value;
-    json_object_foreach((json_t *)(uintptr_t)event, key, value)
+    json_object_foreach(event.json, key, value)
     {
         bool skip = !json_is_string(value);
         for (size_t i = 0; i < sizeof skipped / sizeof skipped[0]; i++) {
@@ -80,28 +79,26 @@ static void print_details(const struct output *output, const json_t *event)
             print_field(output, event, key);
         }
     }
-    const json_t *decisions = json_object_get(event, "decisions");
-    for (size_t i = 0; i < json_array_size(decisions); i++) {
-        const json_t *decision = json_array_get(decisions, i);
-        const char *outcome = convert_item_text(decision, 1);
+    answer_foreach (decision, event, "decisions") {
+        const char *outcome = answer_text(decision, "1");
         output_print(output, OUTPUT_PLAIN, " ");
-        output_safe(output, OUTPUT_PLAIN, convert_item_text(decision, 0));
+        output_safe(output, OUTPUT_PLAIN, answer_text(decision, "0"));
         output_print(output, OUTPUT_PLAIN, "=");
         output_safe(output, count_outcome_style(outcome), outcome);
     }
 }
 
-static void print_event(struct cli *cli, json_t *event)
+static void print_event(struct cli *cli, struct answer event)
 {
     const struct output *output = &cli->output;
     if (output->json) {
-        output_json_line(output, "event", json_incref(event));
+        output_json_line(output, "event", json_incref(event.json));
         return;
     }
-    char time[FORMAT_TIME_BYTES];
-    format_time_exact(convert_u64(event, "time"), time);
-    output_print(output, OUTPUT_DIM, "%s %6" PRIu64 "  ", time, convert_u64(event, "index"));
-    output_safe(output, OUTPUT_ACCENT, convert_text(event, "type"));
+    const char *time;
+    time = scope_time_exact(event.scope, answer_u64(event, "time"));
+    output_print(output, OUTPUT_DIM, "%s %6" PRIu64 "  ", time, answer_u64(event, "index"));
+    output_safe(output, OUTPUT_ACCENT, answer_text(event, "type"));
     print_details(output, event);
     output_print(output, OUTPUT_PLAIN, "\n");
     (void)fflush(output->file);
@@ -113,19 +110,20 @@ static uint64_t now_ms(void)
 }
 
 /* Returns whether to print an event. */
-static bool is_wanted(const struct watching *watching, const json_t *event)
+static bool is_wanted(const struct watching *watching, struct answer event)
 {
-    return watching->poll == NULL || strcmp(watching->poll, convert_text(event, "poll")) == 0;
+    return watching->poll == NULL || answer_is(event, "poll", watching->poll);
 }
 
-static void take_event(struct cli *cli, struct watching *watching, struct slice packed)
+static void show_event(struct cli *cli, struct watching *watching, struct slice packed)
 {
-    json_t *event = convert_packed_to_json(packed);
-    if (json_is_object(event) && is_wanted(watching, event)) {
+    struct scope scope = {.parent = &cli->scope};
+    struct answer event = answer_own(&scope, convert_packed_to_json(packed));
+    if (json_is_object(event.json) && is_wanted(watching, event)) {
         print_event(cli, event);
         watching->events_left--;
     }
-    json_decref(event);
+    scope_clear(&scope);
 }
 
 /* Starts to follow the events, and tries again until `give_up_ms`. Returns 0 or the exit status. */
@@ -137,9 +135,9 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
         if (code == CONCLAVE_OK) {
             return 0;
         }
-        bool passing = conclave_code_exit_status(code) ==
-                       conclave_code_exit_status(CONCLAVE_UNREACHABLE);
-        if (!passing || now_ms() >= give_up_ms) {
+        bool is_temporary = conclave_code_exit_status(code) ==
+                            conclave_code_exit_status(CONCLAVE_UNREACHABLE);
+        if (!is_temporary || now_ms() >= give_up_ms) {
             return cli_failure(cli, NULL);
         }
         (void)poll(NULL, 0, (int)wait_ms);
@@ -183,7 +181,7 @@ static int follow_next(struct cli *cli, struct watching *watching)
     bool was_lost = watching->lost;
     watching->lost = false;
     if (code == CONCLAVE_OK) {
-        take_event(cli, watching, slice_of(event.packed.data, event.packed.size));
+        show_event(cli, watching, slice_of(event.packed.data, event.packed.size));
     } else if (code == CONCLAVE_NOT_FOUND) {
         return skip_gap(cli, watching);
     } else if (conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE)) {
@@ -206,9 +204,9 @@ static int follow(struct cli *cli, struct watching *watching)
                      "watching from entry %" PRIu64 "; press Ctrl-C to stop\n",
                      conclave_follow_place(cli->client).index);
     }
-    /* Output fails if standard output is closed; the caller reports this. */
+    /* The caller reports closed output, and a lack of memory. */
     while (status == 0 && watching->events_left > 0 && now_ms() < watching->until_ms &&
-           !ferror(cli->output.file)) {
+           !ferror(cli->output.file) && !cli->scope.failed) {
         status = follow_next(cli, watching);
     }
     return status;

@@ -121,7 +121,7 @@ static int write_filters(struct cli *cli, const char *on, struct body *params)
     uint64_t last;
     int status = session_number(cli, "last", 1, UINT64_MAX - 1, 0, &last);
     if (status == 0 && since != NULL) {
-        status = past_take_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms);
+        status = past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, &since_ms);
     }
     if (status != 0) {
         return status;

@@ -16,7 +16,7 @@ static int edit(struct cli *cli, const char *before, const char *about, struct b
 {
     static const char note[] = "Write your comment above this line. The line and everything below "
                                "it are ignored.\n";
-    char problem[EDITOR_PROBLEM_BYTES];
+    const char *problem;
     if (isatty(STDIN_FILENO) != 1) {
         return cli_usage(cli, "give the text, or --file FILE (- for standard input)");
     }
@@ -29,7 +29,7 @@ static int edit(struct cli *cli, const char *before, const char *about, struct b
     if (text->status != CONCLAVE_OK) {
         return cli_error(cli, text->status, NULL, "%s", conclave_code_text(text->status));
     }
-    if (!editor_edit(text, problem)) {
+    if (!editor_edit(&cli->scope, text, &problem)) {
         return cli_error(cli, CONCLAVE_IO, "", "%s", problem);
     }
     const uint8_t *cut =

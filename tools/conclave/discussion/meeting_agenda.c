@@ -122,7 +122,7 @@ static int set_period(struct agenda *agenda)
     agenda->until_ms = agenda->meeting.json == NULL ? agenda->now_ms + WEEK_MS
                        : next_ms < agenda->now_ms   ? agenda->now_ms
                                                     : next_ms;
-    return past_take_at(cli, "since", agenda->now_ms, true, &agenda->since_ms);
+    return past_read_option_at(cli, "since", agenda->now_ms, true, &agenda->since_ms);
 }
 
 /* --- The topics --- */

@@ -209,7 +209,7 @@ static int read_wishes(struct cli *cli, const struct listing *listing, struct pa
         return cli_usage(cli, "--after continues a list by id: leave out --%s",
                          has_since ? "since" : "recent");
     }
-    int status = past_take(cli, "since", true, &wishes->since_ms);
+    int status = past_read_option(cli, "since", true, &wishes->since_ms);
     wishes->is_recent = listing->is_recent && (is_for_people || asks_recent);
     wishes->is_cut = is_for_people && cli->output.terminal && !has_since &&
                      !args_given(args, "all") && !args_given(args, "limit");

@@ -39,8 +39,7 @@ void own_clock_warn_utc(struct cli *cli, uint64_t time_ms)
     time_t seconds = (time_t)(time_ms / 1000u);
     struct tm typed;
     struct tm local;
-    char digits[UNTIL_TEXT_BYTES];
-    char read[UNTIL_TEXT_BYTES];
+    char digits[64];
     tzset();
     if (gmtime_r(&seconds, &typed) == NULL || localtime_r(&seconds, &local) == NULL ||
         local.tm_gmtoff == 0) {
@@ -48,7 +47,7 @@ void own_clock_warn_utc(struct cli *cli, uint64_t time_ms)
     }
     (void)strftime(digits, sizeof digits,
                    typed.tm_sec == 0 ? "%Y-%m-%dT%H:%M" : "%Y-%m-%dT%H:%M:%S", &typed);
-    until_local_text(time_ms, read);
+    const char *read = until_local_time(&cli->scope, time_ms);
     typed.tm_isdst = -1;
     (void)mktime(&typed); /* finds the offset at which local clocks show these digits */
     long minutes = labs(typed.tm_gmtoff) / 60;

@@ -143,31 +143,18 @@ static int track_comment(struct clean_up *work, struct answer event, json_t *vis
                : cli_no_memory(work->cli);
 }
 
-/* Finds comments in the stored events, because no query lists them by author. The pager cannot read
- * this list, because its pages begin at a log index and a position instead of after an id. */
+/* Finds comments in the stored events, because no query lists them by author. */
 static int find_comments(struct clean_up *work)
 {
     struct cli *cli = work->cli;
     json_t *visible = scope_json(&cli->scope, json_object());
-    struct scope scope = {.parent = &cli->scope};
-    uint64_t from = 0, position = 0;
+    struct pager events = pager_open(cli_source(cli), "", "event.list");
+    events.start = param_number("since", work->since_ms);
     int status = 0;
-    do {
-        struct answer page =
-            cli_ask(cli, "event.list",
-                    PARAMS(param_if(from == 0, param_number("since", work->since_ms)),
-                           param_if(from > 0, param_number("from", from)),
-                           param_if(from > 0, param_number("position", position)),
-                           param_number("limit", LIMIT_PAGE_ITEMS)),
-                    .scope = &scope);
-        status = page.json == NULL ? cli->status : 0;
-        answer_foreach (event, page, "items") {
-            status = status == 0 ? track_comment(work, event, visible) : status;
-        }
-        from = answer_has(page, "more") ? answer_u64(page, "next.0") : 0;
-        position = answer_u64(page, "next.1");
-        scope_clear(&scope);
-    } while (status == 0 && from > 0);
+    for (struct answer event; status == 0 && pager_next_item(&events, &event);) {
+        status = track_comment(work, event, visible);
+    }
+    status = events.code == CONCLAVE_OK ? status : cli->status;
     const char *number;
     const json_t *is_visible;
     json_object_foreach(visible, number, is_visible)
@@ -260,7 +247,7 @@ int member_clean_up(struct cli *cli)
                          "conclave member clean-up ID --since 2h --reason TEXT",
                          "--since is needed, and --reason or --check");
     }
-    int status = past_take(cli, "since", true, &work.since_ms);
+    int status = past_read_option(cli, "since", true, &work.since_ms);
     if (status == 0) {
         status = member_id_resolve(cli, &work.member);
     }

@@ -15,15 +15,12 @@
 
 #include "common/auth/genesis.h"
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "common/json/convert.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
 
-#define FAULT_BYTES     640u
 #define BEHIND_AGAIN_MS 200
 #define BEHIND_MOST_MS  3000u
 
@@ -35,158 +32,142 @@ struct auditing {
     struct buffer founding;       /* the genesis command */
     struct record_checkpoint now; /* the cluster's newest final checkpoint */
     size_t held, contradicted;
-    char first[FAULT_BYTES]; /* the first contradiction */
+    const char *first; /* the first contradiction */
     json_t *list;
-    int status; /* the exit status if no node answers any more; 0: no error */
+    struct scope scope; /* owns the answers and texts about one receipt */
+    struct builder why; /* what is wrong with that receipt */
+    int status;         /* the exit status if no node answers any more; 0: no error */
 };
 
-static bool fault(char text[FAULT_BYTES], const char *format, ...)
+static bool fault(struct auditing *auditing, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Writes what is wrong. Returns false. */
-static bool fault(char text[FAULT_BYTES], const char *format, ...)
+/* Adds to the description of what is wrong with the receipt. Returns false. */
+static bool fault(struct auditing *auditing, const char *format, ...)
 {
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, FAULT_BYTES, format, arguments);
+    builder_add(&auditing->why, auditing->why.size > 0 ? "; " : "");
+    builder_vformat(&auditing->why, format, arguments);
     va_end(arguments);
     return false;
+}
+
+/* Sends a query about one receipt, without reporting a failure. */
+static struct answer ask(struct auditing *auditing, const char *method, const struct param *params)
+{
+    return cli_ask(auditing->cli, method, params, .scope = &auditing->scope, .is_quiet = true);
 }
 
 /* --- The command at a leaf's place --- */
 
 /* Describes a command: "ballot.cast by bob in the poll lunch". */
-static void describe_command(struct slice command, char text[RECEIPT_WHAT_BYTES])
+static const char *describe_command(struct scope *scope, struct slice command)
 {
     struct audit_receipt like = {.leaf = {.kind = LEAF_COMMAND}};
     struct codec_error error = {.text = "out of memory"};
     char poll[LIMIT_ID_BYTES + 1];
     like.has_command = envelope_decode(&like.envelope, command, &error) == CONCLAVE_OK;
     if (!like.has_command) {
-        snprintf(text, RECEIPT_WHAT_BYTES, "an unreadable command");
-        return;
+        return "an unreadable command";
     }
-    receipt_what(&like, text);
+    const char *text = receipt_what(scope, &like);
     if (receipt_poll(&like, poll)) {
-        size_t used = strlen(text);
-        snprintf(text + used, RECEIPT_WHAT_BYTES - used, " in the poll %s", poll);
+        text = scope_format(scope, "%s in the poll %s", text, poll);
     }
     envelope_close(&like.envelope);
+    return text;
 }
 
 /* Describes the command that the log has at a place. */
-static void describe_place(struct cli *cli, uint64_t index, uint32_t position,
-                           char text[RECEIPT_WHAT_BYTES])
+static const char *describe_place(struct auditing *auditing, uint64_t index, uint32_t position)
 {
-    struct body params;
-    struct buffer command;
-    enum conclave_code code;
-    body_init(&params);
-    body_u64(&params, "from", index);
-    body_u64(&params, "limit", 1);
-    buffer_init(&command, LIMIT_FRAME_BYTES);
-    json_t *page = session_try_since(cli, "log.read", &params, 0, &code);
-    const json_t *commands =
-        json_object_get(json_array_get(json_object_get(page, "items"), 0), "commands");
-    const json_t *one = json_array_get(commands, position);
-    if (one != NULL && convert_base64_parse(convert_text(one, "command"), &command)) {
-        describe_command(buffer_slice(&command), text);
-    } else {
-        snprintf(text, RECEIPT_WHAT_BYTES, "nothing at log %" PRIu64 ", position %" PRIu32, index,
-                 position);
+    struct answer page =
+        ask(auditing, "log.read", PARAMS(param_number("from", index), param_number("limit", 1)));
+    struct answer item = answer_item(answer_at(page, "items.0.commands"), position);
+    struct buffer *command = scope_buffer(page.scope, LIMIT_FRAME_BYTES);
+    if (item.json != NULL && command != NULL &&
+        convert_base64_parse(answer_text(item, "command"), command)) {
+        return describe_command(page.scope, buffer_slice(command));
     }
-    json_decref(page);
-    buffer_close(&command);
+    return scope_format(page.scope, "nothing at log %" PRIu64 ", position %" PRIu32, index,
+                        position);
 }
 
 /* Describes a result: "ok at log 17, position 0, at 2026-08-01T12:00:00.123Z". */
-static void describe_decision(const struct leaf *leaf, char text[RECEIPT_WHAT_BYTES])
+static const char *describe_decision(struct scope *scope, const struct leaf *leaf)
 {
-    char time[FORMAT_TIME_BYTES];
-    format_time_exact(leaf->time_ms, time);
-    snprintf(text, RECEIPT_WHAT_BYTES, "%.*s at log %" PRIu64 ", position %" PRIu32 ", %s",
-             (int)leaf->code.size, (const char *)leaf->code.data, leaf->index, leaf->position,
-             time);
+    return scope_format(scope, "%s at log %" PRIu64 ", position %" PRIu32 ", %s",
+                        scope_copy(scope, leaf->code), leaf->index, leaf->position,
+                        scope_time_exact(scope, leaf->time_ms));
 }
 
-static void describe_difference(struct cli *cli, const struct audit_receipt *proven,
-                                const struct leaf *there, char text[FAULT_BYTES])
+static void describe_difference(struct auditing *auditing, const struct audit_receipt *proven,
+                                const struct leaf *there)
 {
     const struct leaf *ours = &proven->leaf;
-    char was[RECEIPT_WHAT_BYTES];
-    char is[RECEIPT_WHAT_BYTES];
+    struct scope *scope = &auditing->scope;
     if (!leaf_is_command(ours) || !leaf_is_command(there)) {
-        (void)fault(text, "leaf %" PRIu64 " has changed", proven->receipt.number);
+        (void)fault(auditing, "leaf %" PRIu64 " has changed", proven->receipt.number);
         return;
     }
     if (slice_equal(ours->envelope, there->envelope)) {
-        describe_decision(ours, was);
-        describe_decision(there, is);
+        const char *was = describe_decision(scope, ours);
+        const char *is = describe_decision(scope, there);
         bool alike = strcmp(was, is) == 0;
-        (void)fault(text, "leaf %" PRIu64 " was decided %s, and the cluster now shows %s%s",
+        (void)fault(auditing, "leaf %" PRIu64 " was decided %s, and the cluster now shows %s%s",
                     proven->receipt.number, was, is, alike ? ", with a different reply" : "");
         return;
     }
-    if (proven->has_command) {
-        describe_command(proven->receipt.command, was);
-    } else {
-        snprintf(was, sizeof was, "a command whose bytes are not in the receipt");
-    }
-    describe_place(cli, there->index, there->position, is);
+    const char *was = proven->has_command ? describe_command(scope, proven->receipt.command)
+                                          : "a command whose bytes are not in the receipt";
+    const char *is = describe_place(auditing, there->index, there->position);
     bool alike = strcmp(was, is) == 0;
-    (void)fault(text, "leaf %" PRIu64 " was %s, and the cluster now shows %s%s in its place",
+    (void)fault(auditing, "leaf %" PRIu64 " was %s, and the cluster now shows %s%s in its place",
                 proven->receipt.number, was, alike ? "another " : "", is);
 }
 
 /* Explains why the cluster cannot prove that the leaf is in its tree. */
-static void explain_leaf(struct cli *cli, const struct audit_receipt *proven,
-                         char text[FAULT_BYTES])
+static void explain_leaf(struct auditing *auditing, const struct audit_receipt *proven)
 {
-    struct body params;
-    enum conclave_code code;
-    struct buffer bytes;
     struct leaf there;
-    body_init(&params);
-    body_u64(&params, "from", proven->receipt.number);
-    body_u64(&params, "limit", 1);
-    buffer_init(&bytes, LEAF_BYTES_MAX);
-    json_t *page = session_try_since(cli, "record.leaves", &params, 0, &code);
-    const char *hex = convert_item_text(json_object_get(page, "items"), 0);
+    struct answer page =
+        ask(auditing, "record.leaves",
+            PARAMS(param_number("from", proven->receipt.number), param_number("limit", 1)));
+    const char *hex = answer_text(page, "items.0");
     size_t size = strlen(hex) / 2;
-    uint8_t *at = size == 0 ? NULL : buffer_reserve(&bytes, size);
+    uint8_t *at = size == 0 || size > LEAF_BYTES_MAX ? NULL : scope_allocate(page.scope, size, 1);
     if (at == NULL || !convert_hex_parse(hex, at, size)) {
-        (void)fault(text, "the cluster has no leaf %" PRIu64 " any more", proven->receipt.number);
+        (void)fault(auditing, "the cluster has no leaf %" PRIu64 " any more",
+                    proven->receipt.number);
     } else if (slice_equal(slice_of(at, size), proven->receipt.leaf)) {
-        (void)fault(text,
+        (void)fault(auditing,
                     "the cluster shows the same leaf %" PRIu64
                     ", but cannot prove that it is in the signed tree",
                     proven->receipt.number);
     } else if (leaf_decode(&there, slice_of(at, size)) != CONCLAVE_OK) {
-        (void)fault(text, "the cluster now has invalid bytes as leaf %" PRIu64,
+        (void)fault(auditing, "the cluster now has invalid bytes as leaf %" PRIu64,
                     proven->receipt.number);
     } else {
-        describe_difference(cli, proven, &there, text);
+        describe_difference(auditing, proven, &there);
         leaf_close(&there);
     }
-    json_decref(page);
-    buffer_close(&bytes);
 }
 
 /* --- One receipt --- */
 
 /* Reports that no node answers, which is not the receipt's fault. Returns false. */
-static bool give_up(struct auditing *auditing, enum conclave_code code, char text[FAULT_BYTES])
+static bool give_up(struct auditing *auditing, enum conclave_code code)
 {
     auditing->status = conclave_last_failure(auditing->cli->client)->code == code
                            ? cli_failure(auditing->cli, NULL)
                            : cli_error(auditing->cli, code, NULL, "%s", conclave_code_text(code));
-    return fault(text, "unknown, because no node answered the audit");
+    return fault(auditing, "unknown, because no node answered the audit");
 }
 
 /* Checks that the cluster has signed at least as many leaves as in the receipt. Waits a moment,
  * because a node may lag. */
-static bool check_size(struct auditing *auditing, const struct audit_receipt *proven,
-                       char text[FAULT_BYTES])
+static bool check_size(struct auditing *auditing, const struct audit_receipt *proven)
 {
     uint64_t size = proven->verdict.checkpoint.size;
     uint64_t until_ms = clock_monotonic_ms(&clock_system) + BEHIND_MOST_MS;
@@ -197,28 +178,28 @@ static bool check_size(struct auditing *auditing, const struct audit_receipt *pr
         enum conclave_code code =
             record_newest(auditing->cli, &auditing->signers, &auditing->now, &error);
         if (code != CONCLAVE_OK) {
-            return give_up(auditing, code, text);
+            return give_up(auditing, code);
         }
     }
     if (auditing->now.verdict.checkpoint.size >= size) {
         return true;
     }
-    char signers[RECORD_SIGNERS_BYTES];
-    record_signers(&proven->verdict, signers);
-    return fault(text,
+    const char *signers;
+    signers = record_signers(&auditing->scope, &proven->verdict);
+    return fault(auditing,
                  "nodes %s signed a log of %" PRIu64
                  " leaves, and the cluster now has only %" PRIu64 ": its end was cut off",
                  signers, size, auditing->now.verdict.checkpoint.size);
 }
 
 static bool check_consistency(struct auditing *auditing, const struct audit_receipt *proven,
-                              bool *consistent, struct record_proof *proof, char text[FAULT_BYTES])
+                              bool *consistent, struct record_proof *proof)
 {
     const struct checkpoint *then = &proven->verdict.checkpoint;
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
     enum conclave_code code = record_prove(auditing->cli, UINT64_MAX, then->size, now->size, proof);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
-        return give_up(auditing, code, text);
+        return give_up(auditing, code);
     }
     *consistent =
         code == CONCLAVE_OK &&
@@ -227,7 +208,7 @@ static bool check_consistency(struct auditing *auditing, const struct audit_rece
 }
 
 static bool check_inclusion(struct auditing *auditing, const struct audit_receipt *proven,
-                            bool *included, char text[FAULT_BYTES])
+                            bool *included)
 {
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
     struct record_proof proof;
@@ -235,7 +216,7 @@ static bool check_inclusion(struct auditing *auditing, const struct audit_receip
     enum conclave_code code =
         record_prove(auditing->cli, proven->receipt.number, 0, now->size, &proof);
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
-        return give_up(auditing, code, text);
+        return give_up(auditing, code);
     }
     merkle_hash_leaf(proven->receipt.leaf, &hash);
     *included = code == CONCLAVE_OK && merkle_verify_inclusion(&hash, proven->receipt.number,
@@ -243,90 +224,77 @@ static bool check_inclusion(struct auditing *auditing, const struct audit_receip
     return true;
 }
 
-static void explain_fork(const struct auditing *auditing, const struct audit_receipt *proven,
-                         const struct record_proof *proof, char text[FAULT_BYTES])
+static void explain_fork(struct auditing *auditing, const struct audit_receipt *proven,
+                         const struct record_proof *proof)
 {
     const struct checkpoint *then = &proven->verdict.checkpoint;
-    char signers[RECORD_SIGNERS_BYTES];
-    char was[RECORD_ROOT_BYTES];
-    char is[RECORD_ROOT_BYTES];
-    size_t used = strlen(text);
-    record_signers(&proven->verdict, signers);
-    record_root(&then->root, was);
-    record_root(&proof->from_root, is);
-    (void)snprintf(
-        text + used, FAULT_BYTES - used,
-        "%snodes %s signed the root %s... of %" PRIu64 " leaves, and the cluster's log of %" PRIu64
+    struct scope *scope = &auditing->scope;
+    (void)fault(
+        auditing,
+        "nodes %s signed the root %s... of %" PRIu64 " leaves, and the cluster's log of %" PRIu64
         " leaves does not continue from it (its root there is %s...): the log was rewritten, or "
         "the receipt is from another cluster",
-        used == 0 ? "" : "; ", signers, was, then->size, auditing->now.verdict.checkpoint.size, is);
+        record_signers(scope, &proven->verdict), record_root(scope, &then->root), then->size,
+        auditing->now.verdict.checkpoint.size, record_root(scope, &proof->from_root));
 }
 
 /* Checks that the ballot in the receipt still counts, or that a later one has replaced it. */
-static bool check_ballot(struct auditing *auditing, const struct audit_receipt *proven,
-                         char text[FAULT_BYTES])
+static bool check_ballot(struct auditing *auditing, const struct audit_receipt *proven)
 {
     char poll_id[LIMIT_ID_BYTES + 1];
-    char member[LIMIT_ID_BYTES + 1];
-    struct body params;
-    enum conclave_code code;
     if (!receipt_poll(proven, poll_id) ||
         !slice_is_text(proven->leaf.code, conclave_code_name(CONCLAVE_OK))) {
         return true;
     }
-    snprintf(member, sizeof member, "%.*s", (int)proven->envelope.author.size,
-             (const char *)proven->envelope.author.data);
-    body_init(&params);
-    body_text(&params, "poll", poll_id);
-    body_text(&params, "member", member);
-    json_t *ballot = session_try_since(auditing->cli, "ballot.get", &params, 0, &code);
-    uint64_t index = convert_u64(ballot, "index");
-    uint64_t position = convert_u64(ballot, "position");
-    json_decref(ballot);
+    const char *member = scope_copy(&auditing->scope, proven->envelope.author);
+    struct answer ballot = ask(auditing, "ballot.get",
+                               PARAMS(param_text("poll", poll_id), param_text("member", member)));
+    enum conclave_code code = auditing->cli->cluster.code;
+    uint64_t index = answer_u64(ballot, "index");
+    uint64_t position = answer_u64(ballot, "position");
     if (code != CONCLAVE_OK &&
         conclave_code_exit_status(code) != conclave_code_exit_status(CONCLAVE_NOT_FOUND)) {
-        return give_up(auditing, code, text);
+        return give_up(auditing, code);
     }
     bool there = code == CONCLAVE_OK &&
                  (index > proven->leaf.index ||
                   (index == proven->leaf.index && position >= proven->leaf.position));
-    return there || fault(text,
+    return there || fault(auditing,
                           "the log has the ballot of %s in the poll %s, but the cluster does not "
                           "count it: its state contradicts its log",
                           member, poll_id);
 }
 
-/* Checks one receipt. Returns false with the reason in `text` if the cluster contradicts it. */
-static bool check(struct auditing *auditing, const struct audit_receipt *proven,
-                  char text[FAULT_BYTES])
+/* Checks one receipt. Returns false with the reason in `why` if the cluster contradicts it. */
+static bool check(struct auditing *auditing, const struct audit_receipt *proven)
 {
     bool consistent = false;
     bool included = false;
     struct record_proof proof = {.proof = {.count = 0}};
-    if (!check_size(auditing, proven, text) ||
-        !check_inclusion(auditing, proven, &included, text) ||
-        !check_consistency(auditing, proven, &consistent, &proof, text)) {
+    if (!check_size(auditing, proven) || !check_inclusion(auditing, proven, &included) ||
+        !check_consistency(auditing, proven, &consistent, &proof)) {
         return false;
     }
     if (!included) {
-        explain_leaf(auditing->cli, proven, text);
+        explain_leaf(auditing, proven);
     }
     if (!consistent) {
-        explain_fork(auditing, proven, &proof, text);
+        explain_fork(auditing, proven, &proof);
     }
-    return included && consistent && check_ballot(auditing, proven, text);
+    return included && consistent && check_ballot(auditing, proven);
 }
 
 /* --- All receipts --- */
 
+/* Counts and prints the result for one receipt. `good` does not depend on `why`, which is empty if
+ * memory has run out. */
 static void report(struct auditing *auditing, const char *path, const struct audit_receipt *proven,
-                   const char *why)
+                   bool good)
 {
     const struct output *output = &auditing->cli->output;
-    bool good = why[0] == '\0';
-    auditing->contradicted += !good;
-    if (!good && auditing->first[0] == '\0') {
-        snprintf(auditing->first, sizeof auditing->first, "%s", why);
+    const char *why = auditing->why.text;
+    if (!good && auditing->contradicted++ == 0) {
+        auditing->first = scope_copy(&auditing->cli->scope, slice_of_text(why));
     }
     if (output->json) {
         (void)json_array_append_new(auditing->list, json_pack("{s:s, s:b, s:s}", "file", path,
@@ -336,15 +304,12 @@ static void report(struct auditing *auditing, const char *path, const struct aud
     if (good && output->quiet) {
         return;
     }
-    char what[RECEIPT_WHAT_BYTES] = "";
-    if (good) {
-        receipt_what(proven, what);
-    }
     output_print(output, good ? OUTPUT_GOOD : OUTPUT_BAD, "%-12s ",
                  good ? "consistent" : "contradicted");
     output_safe(output, OUTPUT_PLAIN, path);
     output_print(output, OUTPUT_PLAIN, "%s", good ? "  " : "\n    ");
-    output_safe(output, good ? OUTPUT_DIM : OUTPUT_PLAIN, good ? what : why);
+    output_safe(output, good ? OUTPUT_DIM : OUTPUT_PLAIN,
+                good ? receipt_what(&auditing->scope, proven) : why);
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
@@ -376,7 +341,7 @@ static bool audit_one(const char *name, void *context)
     struct buffer text;
     struct audit_receipt proven;
     struct codec_error error = {.text = ""};
-    char why[FAULT_BYTES] = "";
+    auditing->why = builder_begin(&auditing->scope);
     int size = snprintf(path, sizeof path, "%s/%s", auditing->directory, name);
     if (size < 0 || (size_t)size >= sizeof path) {
         auditing->status = cli_usage(auditing->cli, "the path of %s is too long", name);
@@ -399,17 +364,21 @@ static bool audit_one(const char *name, void *context)
         code = open_receipt(auditing, &proven, buffer_slice(&text), &error);
     }
     if (code == CONCLAVE_OK) {
-        bool good = check(auditing, &proven, why);
-        ASSERT(good == (why[0] == '\0'));
+        bool good = check(auditing, &proven);
+        if (auditing->status == 0 && auditing->scope.failed) {
+            auditing->status = cli_no_memory(auditing->cli);
+        }
         if (auditing->status == 0) {
-            report(auditing, path, &proven, why);
+            report(auditing, path, &proven, good);
         }
         audit_receipt_close(&proven);
     } else {
-        (void)fault(why, "%s", code == CONCLAVE_NOT_PROVEN ? error.text : conclave_code_text(code));
-        report(auditing, path, NULL, why);
+        (void)fault(auditing, "%s",
+                    code == CONCLAVE_NOT_PROVEN ? error.text : conclave_code_text(code));
+        report(auditing, path, NULL, false);
     }
     buffer_close(&text);
+    scope_clear(&auditing->scope);
     return auditing->status == 0;
 }
 
@@ -426,9 +395,12 @@ static int choose_directory(struct auditing *auditing, char path[CLI_PATH_BYTES]
         }
         return 0;
     }
-    char *cluster = convert_hex(slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
-    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", given, cluster == NULL ? "" : cluster);
-    memory_free(cluster);
+    const char *cluster =
+        scope_hex(&auditing->cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
+    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", given, cluster);
+    if (auditing->cli->scope.failed) {
+        return cli_no_memory(auditing->cli);
+    }
     if (size < 0 || (size_t)size >= CLI_PATH_BYTES) {
         return cli_usage(auditing->cli, "--receipts: the path is too long");
     }
@@ -442,22 +414,19 @@ static int conclude(struct auditing *auditing)
 {
     const struct output *output = &auditing->cli->output;
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
-    char root[RECORD_ROOT_BYTES];
-    char signers[RECORD_SIGNERS_BYTES];
-    record_root(&now->root, root);
-    record_signers(&auditing->now.verdict, signers);
+    const char *signers;
+    signers = record_signers(&auditing->cli->scope, &auditing->now.verdict);
     if (output->json) {
-        char *cluster = convert_hex(slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
-        char *whole = convert_hex(slice_of(now->root.bytes, MERKLE_HASH_BYTES));
-        output_json(
-            output, "audit",
-            json_pack("{s:s, s:o, s:s, s:o, s:o, s:O}", "cluster", cluster == NULL ? "" : cluster,
-                      "size", json_sprintf("%" PRIu64, now->size), "root",
-                      whole == NULL ? "" : whole, "receipts", json_sprintf("%zu", auditing->held),
-                      "contradicted", json_sprintf("%zu", auditing->contradicted), "items",
-                      auditing->list));
-        memory_free(cluster);
-        memory_free(whole);
+        const char *cluster =
+            scope_hex(&auditing->cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
+        const char *whole =
+            scope_hex(&auditing->cli->scope, slice_of(now->root.bytes, MERKLE_HASH_BYTES));
+        output_json(output, "audit",
+                    json_pack("{s:s, s:o, s:s, s:o, s:o, s:O}", "cluster", cluster, "size",
+                              json_sprintf("%" PRIu64, now->size), "root", whole, "receipts",
+                              json_sprintf("%zu", auditing->held), "contradicted",
+                              json_sprintf("%zu", auditing->contradicted), "items",
+                              auditing->list));
     }
     if (auditing->contradicted > 0) {
         return cli_error(auditing->cli, CONCLAVE_NOT_PROVEN,
@@ -470,7 +439,8 @@ static int conclude(struct auditing *auditing)
         output_print(output, OUTPUT_PLAIN,
                      "%zu receipt%s, all in the log of %" PRIu64
                      " leaves with the root %s..., signed by nodes %s\n",
-                     auditing->held, auditing->held == 1 ? "" : "s", now->size, root, signers);
+                     auditing->held, auditing->held == 1 ? "" : "s", now->size,
+                     record_root(&auditing->cli->scope, &now->root), signers);
     }
     return 0;
 }
@@ -511,19 +481,18 @@ static int run(struct auditing *auditing)
 
 static int run_audit(struct cli *cli)
 {
-    struct auditing *auditing = memory_allocate_zeroed(1, sizeof *auditing);
+    struct auditing *auditing = scope_allocate(&cli->scope, 1, sizeof *auditing);
     if (auditing == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     auditing->cli = cli;
-    auditing->list = json_array();
+    auditing->scope.parent = &cli->scope;
+    auditing->list = scope_json(&cli->scope, json_array());
     record_checkpoint_init(&auditing->now);
     buffer_init(&auditing->founding, LIMIT_FRAME_BYTES);
     int status = run(auditing);
     record_checkpoint_close(&auditing->now);
     buffer_close(&auditing->founding);
-    json_decref(auditing->list);
-    memory_free(auditing);
     return status;
 }
 

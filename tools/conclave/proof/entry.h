@@ -4,8 +4,9 @@
 
 #include "frame/session.h"
 
-/* Returns one page of at most `limit` entries from index `from` on, in the protocol's form. Returns
- * NULL with `status` set on failure. */
-json_t *entry_page(struct cli *cli, uint64_t from, uint64_t limit, int *status) MUST_USE;
+/* Returns one page of at most `limit` entries from index `from` on, in the protocol's form. After a
+ * failure the answer is missing, and cli->status is the exit status. */
+struct answer entry_page(struct cli *cli, struct scope *scope, uint64_t from, uint64_t limit)
+    MUST_USE;
 
 #endif

@@ -16,22 +16,19 @@
 
 #include "common/base/plural.h"
 #include "frame/commands.h"
-#include "common/json/convert.h"
 #include "proof/export_decisions.h"
 
 /* Writes the first line, and passes it on at once. */
 static int write_head(struct export *export)
 {
-    int status;
-    json_t *cluster = session_query(export->cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(export->cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return export->cli->status;
     }
-    status = export_line(export, "export",
-                         json_pack("{s:s, s:s, s:o}", "cluster", convert_text(cluster, "cluster"),
-                                   "name", convert_text(cluster, "name"), "from",
-                                   json_sprintf("%" PRIu64, export->from)));
-    json_decref(cluster);
+    int status = export_line(
+        export, "export",
+        json_pack("{s:s, s:s, s:o}", "cluster", answer_text(cluster, "cluster"), "name",
+                  answer_text(cluster, "name"), "from", json_sprintf("%" PRIu64, export->from)));
     return status == 0 ? export_flush(export) : status;
 }
 

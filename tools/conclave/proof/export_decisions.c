@@ -72,22 +72,19 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
 /* Finds out whether one of the exported entries made the decision "poll/question". */
 static int is_written(struct cli *cli, const struct export *export, const char *id, bool *written)
 {
-    char poll[LIMIT_ID_BYTES + 1];
     const char *slash = strchr(id, '/');
-    struct body params;
-    int status;
     *written = false;
-    if (slash == NULL || (size_t)(slash - id) >= sizeof poll) {
+    if (slash == NULL || (size_t)(slash - id) > LIMIT_ID_BYTES) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
     }
-    snprintf(poll, sizeof poll, "%.*s", (int)(slash - id), id);
-    body_init(&params);
-    body_text(&params, "poll", poll);
-    body_text(&params, "question", slash + 1);
-    json_t *decision = session_query(cli, "decision.get", &params, &status);
-    *written = decision != NULL && convert_u64(decision, "index") < export->from;
-    json_decref(decision);
-    return status;
+    struct scope scope = {.parent = &cli->scope};
+    const char *poll = scope_copy(&scope, slice_of(id, (size_t)(slash - id)));
+    struct answer decision = cli_ask(
+        cli, "decision.get", PARAMS(param_text("poll", poll), param_text("question", slash + 1)),
+        .scope = &scope);
+    *written = decision.json != NULL && answer_u64(decision, "index") < export->from;
+    scope_clear(&scope);
+    return decision.json == NULL ? cli->status : 0;
 }
 
 /* Removes links to decisions that were made after the last exported entry. */
@@ -118,7 +115,7 @@ static int write_decision(struct export *export, json_t *decision)
     uint64_t index = convert_u64(decision, "index");
     int status = 0;
     if (decision == NULL) {
-        return cli_error(export->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(export->cli);
     }
     if (index >= export->first && index < export->from) {
         if (export->without_links) {
@@ -140,12 +137,10 @@ static int write_decisions(struct export *export, const char *poll)
     struct export_page page = {.more = true};
     int status = 0;
     while (status == 0 && page.more) {
-        struct body params;
-        body_init(&params);
-        body_text(&params, "poll", poll);
-        body_text(&params, "after", after[0] == '\0' ? NULL : after);
-        body_u64(&params, "limit", LIMIT_PAGE_ITEMS);
-        status = export_ask_page(export->cli, "decision.list", &params, poll != NULL, &page);
+        const struct param *params = PARAMS(param_text("poll", poll),
+                                            param_if(after[0] != '\0', param_text("after", after)),
+                                            param_number("limit", LIMIT_PAGE_ITEMS));
+        status = export_ask_page(export->cli, "decision.list", params, poll != NULL, &page);
         for (uint32_t i = 0; status == 0 && i < page.count; i++) {
             json_t *decision = convert_to_json(&page.items[i]);
             snprintf(after, sizeof after, "%s", convert_text(decision, "id"));

@@ -96,20 +96,21 @@ static bool parse_page(struct export_page *page, struct slice answer)
     return valid;
 }
 
-int export_ask_page(struct cli *cli, const char *method, struct body *params, bool optional,
+int export_ask_page(struct cli *cli, const char *method, const struct param *params, bool optional,
                     struct export_page *page)
 {
     ASSERT(cli != NULL && cli->client != NULL && page != NULL);
+    struct body body;
     struct buffer packed;
     struct conclave_bytes answer = {0};
     *page = (struct export_page){.count = 0};
     buffer_init(&page->bytes, LIMIT_ANSWER_BYTES);
-    if (cli->stale) {
-        body_bool(params, "stale", true);
-    }
+    body_init(&body);
+    params_write(params, &body);
+    params_write(PARAMS(param_if(cli->stale, param_flag("stale", true))), &body);
     buffer_init(&packed, LIMIT_FRAME_BYTES);
-    enum conclave_code code = body_finish(params, &packed);
-    body_close(params);
+    enum conclave_code code = body_finish(&body, &packed);
+    body_close(&body);
     if (code != CONCLAVE_OK) {
         buffer_close(&packed);
         return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
@@ -173,14 +174,12 @@ static void pause_after(struct export *export, const struct export_page *page)
 /* Writes a page of entries. Sets `more` if the log has further ones. */
 static int write_page(struct export *export, bool *more)
 {
-    struct body params;
     struct export_page page;
     uint64_t left = export->to - export->from + 1;
     uint64_t most = export->pace.page_entries;
-    body_init(&params);
-    body_u64(&params, "from", export->from);
-    body_u64(&params, "limit", left < most ? left : most);
-    int status = export_ask_page(export->cli, "log.read", &params, false, &page);
+    const struct param *params = PARAMS(param_number("from", export->from),
+                                        param_number("limit", left < most ? left : most));
+    int status = export_ask_page(export->cli, "log.read", params, false, &page);
     for (uint32_t i = 0; status == 0 && i < page.count && i < left; i++) {
         status = has_index(&page.items[i], export->from)
                      ? conclude_write(export, write_entry(export, &page.items[i]))
@@ -219,15 +218,15 @@ int export_entries(struct export *export)
 
 /* --- Checkpoints --- */
 
-static int write_checkpoint(struct export *export, const json_t *checkpoint)
+static int write_checkpoint(struct export *export, struct answer checkpoint)
 {
-    if (convert_is_null(checkpoint, "note")) {
+    if (!answer_has(checkpoint, "note")) {
         return 0;
     }
     return export_line(export, "checkpoint",
-                       json_pack("{s:s, s:s, s:O*}", "size", convert_text(checkpoint, "final"),
-                                 "note", convert_text(checkpoint, "note"), "links",
-                                 json_object_get(checkpoint, "links")));
+                       json_pack("{s:s, s:s, s:O*}", "size", answer_text(checkpoint, "final"),
+                                 "note", answer_text(checkpoint, "note"), "links",
+                                 answer_at(checkpoint, "links").json));
 }
 
 /* Where a leaf is in the log. */
@@ -239,36 +238,27 @@ struct place {
 
 static int find_place(struct cli *cli, uint64_t leaf_number, struct place *place)
 {
-    struct body params;
     struct leaf leaf;
-    struct buffer bytes;
-    int status;
     *place = (struct place){.index = 0};
-    body_init(&params);
-    body_u64(&params, "from", leaf_number);
-    body_u64(&params, "limit", 1);
-    json_t *page = session_query(cli, "record.leaves", &params, &status);
-    if (page == NULL) {
-        return status;
+    struct answer page = cli_ask(
+        cli, "record.leaves", PARAMS(param_number("from", leaf_number), param_number("limit", 1)));
+    if (page.json == NULL) {
+        return cli->status;
     }
-    if (leaf_number >= convert_u64(page, "size")) {
-        json_decref(page);
+    if (leaf_number >= answer_u64(page, "size")) {
         return 0;
     }
-    const char *hex = convert_item_text(json_object_get(page, "items"), 0);
-    buffer_init(&bytes, LEAF_BYTES_MAX);
-    uint8_t *at = buffer_reserve(&bytes, strlen(hex) / 2 + 1);
-    if (at == NULL || !convert_hex_parse(hex, at, strlen(hex) / 2) ||
-        leaf_decode(&leaf, slice_of(at, strlen(hex) / 2)) != CONCLAVE_OK) {
-        status = cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
-    } else {
-        *place = (struct place){
-            .index = leaf.index, .position = leaf.position, .is_command = leaf_is_command(&leaf)};
-        leaf_close(&leaf);
+    const char *hex = answer_text(page, "items.0");
+    size_t size = strlen(hex) / 2;
+    uint8_t *bytes = size < LEAF_BYTES_MAX ? scope_allocate(page.scope, size + 1, 1) : NULL;
+    if (bytes == NULL || !convert_hex_parse(hex, bytes, size) ||
+        leaf_decode(&leaf, slice_of(bytes, size)) != CONCLAVE_OK) {
+        return cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
     }
-    buffer_close(&bytes);
-    json_decref(page);
-    return status;
+    *place = (struct place){
+        .index = leaf.index, .position = leaf.position, .is_command = leaf_is_command(&leaf)};
+    leaf_close(&leaf);
+    return 0;
 }
 
 int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index)
@@ -284,43 +274,37 @@ int export_hurry_checkpoint(struct cli *cli, uint64_t size)
     struct place last = {.is_command = false};
     int status = size > 0 && !cli->stale ? find_place(cli, size - 1, &last) : 0;
     if (last.is_command) {
-        struct body params;
-        enum conclave_code ignored; /* the caller goes on to ask for the checkpoint itself */
-        body_init(&params);
-        body_u64(&params, "index", last.index);
-        body_u64(&params, "position", last.position);
         conclave_set_timeout(cli->client, cli->timeout_ms < HURRY_MS ? cli->timeout_ms : HURRY_MS);
-        json_decref(session_try(cli, "record.receipt", &params, &ignored));
+        /* A failure is ignored, because the caller asks for the checkpoint next. */
+        struct answer ignored = cli_ask(
+            cli, "record.receipt",
+            PARAMS(param_number("index", last.index), param_number("position", last.position)),
+            .is_quiet = true);
+        (void)ignored;
         conclave_set_timeout(cli->client, cli->timeout_ms);
     }
     return status;
 }
 
-/* Returns the newest checkpoint. Waits for one that covers all current leaves, up to a time
- * limit. */
-static json_t *await_checkpoint(struct cli *cli, bool *covered, int *status)
+/* Replaces `checkpoint` by one that covers all current leaves, or by the newest one after a time
+ * limit. Its scope is cleared for each attempt. Returns 0, or the exit status. */
+static int await_checkpoint(struct cli *cli, struct answer *checkpoint, bool *covered)
 {
     uint64_t wait_ms = cli->timeout_ms < COVER_WAIT_MS ? cli->timeout_ms : COVER_WAIT_MS;
     uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + (cli->stale ? 0 : wait_ms);
-    json_t *checkpoint = session_query(cli, "record.checkpoint", NULL, status);
-    uint64_t wanted = convert_u64(checkpoint, "size");
-    *covered = convert_u64(checkpoint, "final") >= wanted;
-    if (!*covered) {
-        *status = export_hurry_checkpoint(cli, wanted);
-    }
-    if (*status != 0) {
-        json_decref(checkpoint);
-        return NULL;
-    }
-    while (checkpoint != NULL && !*covered && clock_monotonic_ms(&clock_system) < give_up_ms) {
-        json_decref(checkpoint);
-        checkpoint = session_query(cli, "record.checkpoint", NULL, status);
-        *covered = convert_u64(checkpoint, "final") >= wanted;
+    uint64_t wanted = answer_u64(*checkpoint, "size");
+    *covered = answer_u64(*checkpoint, "final") >= wanted;
+    int status = *covered ? 0 : export_hurry_checkpoint(cli, wanted);
+    while (status == 0 && !*covered && clock_monotonic_ms(&clock_system) < give_up_ms) {
+        scope_clear(checkpoint->scope);
+        *checkpoint = cli_ask(cli, "record.checkpoint", .scope = checkpoint->scope);
+        status = checkpoint->json == NULL ? cli->status : 0;
+        *covered = answer_u64(*checkpoint, "final") >= wanted;
         if (!*covered) {
             (void)poll(NULL, 0, COVER_LOOK_MS);
         }
     }
-    return checkpoint;
+    return status;
 }
 
 int export_until_covered(struct export *export)
@@ -330,13 +314,19 @@ int export_until_covered(struct export *export)
     bool asked = export->to != UINT64_MAX;
     bool in_time = false;
     uint64_t index = 0;
-    int status;
-    json_t *checkpoint = asked ? session_query(cli, "record.checkpoint", NULL, &status)
-                               : await_checkpoint(cli, &in_time, &status);
-    if (checkpoint == NULL) {
+    struct scope *scope = scope_child(&cli->scope);
+    if (scope == NULL) {
+        return cli_no_memory(cli);
+    }
+    struct answer checkpoint = cli_ask(cli, "record.checkpoint", .scope = scope);
+    if (checkpoint.json == NULL) {
+        return cli->status;
+    }
+    int status = asked ? 0 : await_checkpoint(cli, &checkpoint, &in_time);
+    if (status != 0) {
         return status;
     }
-    uint64_t size = convert_u64(checkpoint, "final");
+    uint64_t size = answer_u64(checkpoint, "final");
     if (size > 0) {
         status = export_find_entry(cli, size - 1, &index);
     }
@@ -351,6 +341,5 @@ int export_until_covered(struct export *export)
         export->to = index;
     }
     export->covered = index > 0 && index == export->to;
-    json_decref(checkpoint);
     return status;
 }

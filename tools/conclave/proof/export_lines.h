@@ -67,7 +67,8 @@ int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MU
  * no error. */
 int export_hurry_checkpoint(struct cli *cli, uint64_t size) MUST_USE;
 
-/* One answer to a list query. */
+/* One answer to a list query. It stays packed, unlike a page of pager.h, because converting
+ * millions of entries to JSON would be slow. */
 struct export_page {
     struct buffer bytes;
     struct codec_tree tree;
@@ -76,9 +77,9 @@ struct export_page {
     bool more;
 };
 
-/* Sends a list query and frees its params. An answer `not_found` is an empty page if `optional` is
+/* Sends a list query. An answer `not_found` is an empty page if `optional` is
  * set. The caller closes the page, also after an error. */
-int export_ask_page(struct cli *cli, const char *method, struct body *params, bool optional,
+int export_ask_page(struct cli *cli, const char *method, const struct param *params, bool optional,
                     struct export_page *page) MUST_USE;
 void export_page_close(struct export_page *page);
 

@@ -17,7 +17,7 @@ struct export_pace {
 
 void export_pace_init(struct export_pace *pace);
 
-/* Takes note of a page with `entries` in `size_bytes`, which reports that the log ends at
+/* Records a page with `entries` in `size_bytes`, which reports that the log ends at
  * `last_index`. Returns the pause before the next page, in ms. */
 unsigned export_pace_page(struct export_pace *pace, uint64_t now_ms, uint64_t last_index,
                           uint32_t entries, size_t size_bytes);

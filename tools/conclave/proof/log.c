@@ -4,7 +4,6 @@
 
 #include "common/auth/set_aside.h"
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
@@ -15,111 +14,104 @@
 
 #define SHOWN_COMMANDS 5u /* of each entry, in the short list */
 /* Internal commands: a standby replaces a voter, and deadlines have passed. */
-#define SEAT_TAKEN 2u
-#define TIMERS     5u
+#define VOTER_REPLACED 2u
+#define TIMERS         5u
 
 /* Returns the id in a command's body, such as that of the poll. */
-static const char *subject(const json_t *command)
+static const char *subject(struct answer command)
 {
-    const json_t *body = json_object_get(command, "body");
-    const char *poll = convert_text(body, "poll");
-    return poll[0] != '\0' ? poll : convert_text(body, "id");
+    return answer_text(command, answer_is(command, "body.poll", "") ? "body.id" : "body.poll");
 }
 
-static void print_command(const struct output *output, const json_t *command)
+static void print_command(const struct output *output, struct answer command)
 {
-    const char *code = convert_text(command, "code");
+    const char *code = answer_text(command, "code");
     bool accepted = strcmp(code, "ok") == 0;
     output_print(output, OUTPUT_PLAIN, "    ");
     output_safe(output, accepted ? OUTPUT_GOOD : OUTPUT_BAD, accepted ? "ok" : code);
     output_print(output, OUTPUT_PLAIN, "  ");
-    output_safe(output, OUTPUT_ACCENT, convert_text(command, "kind"));
+    output_safe(output, OUTPUT_ACCENT, answer_text(command, "kind"));
     output_print(output, OUTPUT_PLAIN, " ");
     output_safe(output, OUTPUT_BOLD, subject(command));
-    uint64_t before = convert_u64(json_object_get(command, "body"), "before");
+    uint64_t before = answer_u64(command, "body.before");
     if (before > 0) {
         output_print(output, OUTPUT_BOLD, "before %" PRIu64, before);
     }
     output_print(output, OUTPUT_PLAIN, " by ");
-    output_safe(output, OUTPUT_PLAIN, convert_text(command, "author"));
+    output_safe(output, OUTPUT_PLAIN, answer_text(command, "author"));
     output_print(output, OUTPUT_PLAIN, "  ");
-    output_safe(output, OUTPUT_DIM, convert_text(command, "request"));
+    output_safe(output, OUTPUT_DIM, answer_text(command, "request"));
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
 /* Prints a chair's command cluster.set-aside, given in hex. Returns false if it is malformed. */
-static bool print_set_aside(const struct output *output, const char *hex)
+static bool print_set_aside(const struct output *output, struct answer fields)
 {
+    const char *hex = answer_text(fields, "0");
     uint8_t command[SET_ASIDE_COMMAND_BYTES];
     size_t size = strlen(hex) / 2;
     struct warrant warrant;
     char part[PART_TEXT_BYTES];
-    char author[LIMIT_ID_BYTES + 1];
     if (size > sizeof command || !convert_hex_parse(hex, command, size) ||
         warrant_read_command(&warrant, slice_of(command, size)) != CONCLAVE_OK) {
         return false;
     }
-    (void)snprintf(author, sizeof author, "%.*s", (int)warrant.author.size,
-                   (const char *)warrant.author.data);
     output_print(output, OUTPUT_BOLD, "%s of entry %" PRIu64, part_text(warrant.part, part),
                  warrant.entry);
     output_print(output, OUTPUT_PLAIN, " set aside by ");
-    output_safe(output, OUTPUT_PLAIN, author);
+    output_safe(output, OUTPUT_PLAIN, scope_copy(fields.scope, warrant.author));
     output_print(output, OUTPUT_PLAIN, "\n");
     return true;
 }
 
 /* Prints an internal command of the leader. docs/reference/PROTOCOL.md, "Batches", has the types.
  */
-static void print_internal_command(const struct output *output, const json_t *internal_command)
+static void print_internal_command(const struct output *output, struct answer internal_command)
 {
-    const json_t *fields = json_object_get(internal_command, "fields");
+    struct answer fields = answer_at(internal_command, "fields");
     output_print(output, OUTPUT_PLAIN, "    notices ");
-    if (convert_u64(internal_command, "type") == SEAT_TAKEN && json_array_size(fields) == 2) {
+    if (answer_u64(internal_command, "type") == VOTER_REPLACED && answer_count(fields, "") == 2) {
         output_print(output, OUTPUT_BOLD, "seat taken");
         output_print(output, OUTPUT_PLAIN, ": node %" PRIu64 " was replaced by node %" PRIu64 "\n",
-                     convert_item_u64(fields, 0), convert_item_u64(fields, 1));
+                     answer_u64(fields, "0"), answer_u64(fields, "1"));
         return;
     }
-    if (convert_u64(internal_command, "type") == TIMERS && json_array_size(fields) == 1) {
+    if (answer_u64(internal_command, "type") == TIMERS && answer_count(fields, "") == 1) {
         output_print(output, OUTPUT_BOLD, "deadlines");
         output_print(output, OUTPUT_PLAIN, " that have passed: %" PRIu64 "\n",
-                     convert_item_u64(fields, 0));
+                     answer_u64(fields, "0"));
         return;
     }
-    if (convert_u64(internal_command, "type") == SET_ASIDE_INTERNAL_TYPE &&
-        print_set_aside(output, convert_item_text(fields, 0))) {
+    if (answer_u64(internal_command, "type") == SET_ASIDE_INTERNAL_TYPE &&
+        print_set_aside(output, fields)) {
         return;
     }
-    output_print(output, OUTPUT_BOLD, "type %" PRIu64, convert_u64(internal_command, "type"));
-    for (size_t i = 0; i < json_array_size(fields); i++) {
+    output_print(output, OUTPUT_BOLD, "type %" PRIu64, answer_u64(internal_command, "type"));
+    for (size_t i = 0; i < answer_count(fields, ""); i++) {
         output_print(output, OUTPUT_PLAIN, " ");
-        output_safe(output, OUTPUT_PLAIN, convert_item_text(fields, i));
+        output_safe(output, OUTPUT_PLAIN, answer_text(answer_item(fields, i), ""));
     }
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-static void print_entry(const struct output *output, const json_t *entry)
+static void print_entry(const struct output *output, struct answer entry)
 {
-    char time[FORMAT_TIME_BYTES];
-    format_time_exact(log_range_time_ms(entry), time);
-    output_print(output, OUTPUT_NOTICE, "%" PRIu64, convert_u64(entry, "index"));
-    output_print(output, OUTPUT_DIM, "  term %" PRIu64 "  %s  ", convert_u64(entry, "term"), time);
-    output_safe(output, OUTPUT_PLAIN, convert_text(entry, "type"));
+    const char *time;
+    time = scope_time_exact(entry.scope, log_range_time_ms(entry));
+    output_print(output, OUTPUT_NOTICE, "%" PRIu64, answer_u64(entry, "index"));
+    output_print(output, OUTPUT_DIM, "  term %" PRIu64 "  %s  ", answer_u64(entry, "term"), time);
+    output_safe(output, OUTPUT_PLAIN, answer_text(entry, "type"));
     output_print(output, OUTPUT_PLAIN, "\n");
-    const json_t *closes = json_object_get(entry, "closes");
-    for (size_t i = 0; i < json_array_size(closes); i++) {
+    answer_foreach (poll, entry, "closes") {
         output_print(output, OUTPUT_PLAIN, "    closes ");
-        output_safe(output, OUTPUT_BOLD, convert_item_text(closes, i));
+        output_safe(output, OUTPUT_BOLD, answer_text(poll, ""));
         output_print(output, OUTPUT_PLAIN, "\n");
     }
-    const json_t *internal_commands = json_object_get(entry, "notices");
-    for (size_t i = 0; i < json_array_size(internal_commands); i++) {
-        print_internal_command(output, json_array_get(internal_commands, i));
+    answer_foreach (command, entry, "notices") {
+        print_internal_command(output, command);
     }
-    const json_t *commands = json_object_get(entry, "commands");
-    for (size_t i = 0; i < json_array_size(commands); i++) {
-        print_command(output, json_array_get(commands, i));
+    answer_foreach (command, entry, "commands") {
+        print_command(output, command);
     }
 }
 
@@ -133,6 +125,7 @@ struct log_view {
     uint64_t shown; /* entries so far */
     bool more;      /* the range has entries that were not read */
     struct json_stream stream;
+    struct scope page; /* owns the current page */
 };
 
 static bool is_filtered(const struct log_view *view)
@@ -142,49 +135,49 @@ static bool is_filtered(const struct log_view *view)
 
 /* Removes everything but the matching commands from an entry. Returns false if no command
  * matches. */
-static bool filter_entry(const struct log_view *view, json_t *entry)
+static bool filter_entry(const struct log_view *view, struct answer entry)
 {
-    json_t *commands = json_object_get(entry, "commands");
+    struct answer commands = answer_at(entry, "commands");
     if (!is_filtered(view)) {
         return true;
     }
-    for (size_t i = json_array_size(commands); i-- > 0;) {
-        const json_t *command = json_array_get(commands, i);
-        if ((view->author != NULL && strcmp(convert_text(command, "author"), view->author) != 0) ||
-            (view->kind != NULL && strcmp(convert_text(command, "kind"), view->kind) != 0)) {
-            (void)json_array_remove(commands, i);
+    for (size_t i = answer_count(commands, ""); i-- > 0;) {
+        struct answer command = answer_item(commands, i);
+        if ((view->author != NULL && !answer_is(command, "author", view->author)) ||
+            (view->kind != NULL && !answer_is(command, "kind", view->kind))) {
+            (void)json_array_remove(commands.json, i);
         }
     }
-    (void)json_array_clear(json_object_get(entry, "closes"));
-    (void)json_array_clear(json_object_get(entry, "notices"));
-    return json_array_size(commands) > 0;
+    (void)json_array_clear(answer_at(entry, "closes").json);
+    (void)json_array_clear(answer_at(entry, "notices").json);
+    return answer_count(commands, "") > 0;
 }
 
 /* Removes the commands after the first SHOWN_COMMANDS. Returns their number. */
-static size_t cut_commands(json_t *entry)
+static size_t cut_commands(struct answer entry)
 {
-    json_t *commands = json_object_get(entry, "commands");
-    size_t count = json_array_size(commands);
+    struct answer commands = answer_at(entry, "commands");
+    size_t count = answer_count(commands, "");
     for (size_t i = count; i > SHOWN_COMMANDS; i--) {
-        (void)json_array_remove(commands, i - 1);
+        (void)json_array_remove(commands.json, i - 1);
     }
-    return count - json_array_size(commands);
+    return count - answer_count(commands, "");
 }
 
 /* Prints the entry if it matches. Then empties it, because a decoded entry needs much memory. */
-static void show_entry(struct log_view *view, json_t *entry)
+static void show_entry(struct log_view *view, struct answer entry)
 {
     if (!log_range_has(&view->range, entry)) {
         return;
     }
     bool is_cut = view->is_short && view->cli->output.terminal && !is_filtered(view);
     size_t left_out = is_cut ? cut_commands(entry) : 0;
-    entry_json_expand(entry);
+    entry_json_expand(entry.json);
     if (filter_entry(view, entry)) {
         view->shown++;
         if (view->cli->output.json) {
             json_stream_array(&view->stream, "items");
-            json_stream_item(&view->stream, entry);
+            json_stream_item(&view->stream, entry.json);
         } else {
             print_entry(&view->cli->output, entry);
         }
@@ -192,14 +185,21 @@ static void show_entry(struct log_view *view, json_t *entry)
     if (left_out > 0) {
         output_print(&view->cli->output, OUTPUT_DIM,
                      "    and %zu more: conclave log --from %" PRIu64 " --limit 1\n", left_out,
-                     convert_u64(entry, "index"));
+                     answer_u64(entry, "index"));
     }
-    (void)json_object_clear(entry);
+    (void)json_object_clear(entry.json);
 }
 
 static uint64_t smaller(uint64_t a, uint64_t b)
 {
     return a < b ? a : b;
+}
+
+/* Releases the current page, and reads another one. */
+static struct answer read_page(struct log_view *view, uint64_t from, uint64_t limit)
+{
+    scope_clear(&view->page);
+    return entry_page(view->cli, &view->page, from, limit);
 }
 
 /* Prints the matching entries from index `from` on. Returns 0, or the exit status. */
@@ -208,21 +208,19 @@ static int show_forward(struct log_view *view, uint64_t from)
     struct log_range *range = &view->range;
     view->more = from < range->end;
     while (view->more && view->shown < view->limit && output_flush(&view->cli->output)) {
-        int status;
         uint64_t wanted = is_filtered(view) ? LIMIT_PAGE_ITEMS : view->limit - view->shown;
-        json_t *page = entry_page(view->cli, from, smaller(wanted, range->end - from), &status);
-        if (page == NULL) {
-            return status;
+        struct answer page = read_page(view, from, smaller(wanted, range->end - from));
+        if (page.json == NULL) {
+            return view->cli->status;
         }
-        const json_t *entries = json_object_get(page, "items");
-        size_t count = json_array_size(entries);
+        struct answer entries = answer_at(page, "items");
+        size_t count = answer_count(entries, "");
         for (size_t i = 0; i < count && view->shown < view->limit; i++) {
-            from = convert_u64(json_array_get(entries, i), "index") + 1;
-            show_entry(view, json_array_get(entries, i));
+            from = answer_u64(answer_item(entries, i), "index") + 1;
+            show_entry(view, answer_item(entries, i));
         }
-        range->last = convert_u64(page, "last");
+        range->last = answer_u64(page, "last");
         view->more = count > 0 && from <= range->last && from < range->end;
-        json_decref(page);
     }
     return 0;
 }
@@ -234,19 +232,17 @@ static int show_backward(struct log_view *view, uint64_t end)
 {
     uint64_t wanted = 1;
     while (end > 1 && view->shown < view->limit && output_flush(&view->cli->output)) {
-        int status;
         wanted = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), end - 1);
         wanted = is_filtered(view) ? wanted : smaller(wanted, view->limit - view->shown);
-        json_t *page = entry_page(view->cli, end - wanted, wanted, &status);
-        if (page == NULL) {
-            return status;
+        struct answer page = read_page(view, end - wanted, wanted);
+        if (page.json == NULL) {
+            return view->cli->status;
         }
-        const json_t *entries = json_object_get(page, "items");
-        size_t count = json_array_size(entries);
+        struct answer entries = answer_at(page, "items");
+        size_t count = answer_count(entries, "");
         for (size_t i = count; count == wanted && i-- > 0 && view->shown < view->limit; end--) {
-            show_entry(view, json_array_get(entries, i));
+            show_entry(view, answer_item(entries, i));
         }
-        json_decref(page);
         if (count == 0) {
             return cli_error(view->cli, CONCLAVE_NOT_FOUND, "try again without --stale",
                              "the node does not have entry %" PRIu64 " yet", end - wanted);
@@ -261,15 +257,13 @@ static int show_backward(struct log_view *view, uint64_t end)
  * exit status. */
 static int show_last(struct log_view *view)
 {
-    int status = 0;
     uint64_t end = view->range.end;
     if (end == UINT64_MAX) {
-        json_t *page = entry_page(view->cli, UINT64_MAX >> 1, 1, &status); /* has only `last` */
-        end = convert_u64(page, "last") + 1;
-        json_decref(page);
-    }
-    if (status != 0) {
-        return status;
+        struct answer page = read_page(view, UINT64_MAX >> 1, 1); /* has only `last` */
+        if (page.json == NULL) {
+            return view->cli->status;
+        }
+        end = answer_u64(page, "last") + 1;
     }
     return view->cli->output.json ? show_forward(view, end > view->limit ? end - view->limit : 1)
                                   : show_backward(view, end);
@@ -290,8 +284,10 @@ static int finish_json(struct log_view *view, int status)
 static int run_log(struct cli *cli)
 {
     const struct args *args = &cli->args;
-    struct log_view view = {
-        .cli = cli, .author = args_text(args, "author"), .kind = args_text(args, "kind")};
+    struct log_view view = {.cli = cli,
+                            .page = {.parent = &cli->scope},
+                            .author = args_text(args, "author"),
+                            .kind = args_text(args, "kind")};
     bool from_end = !args_given(args, "from") && !args_given(args, "since") &&
                     !(cli->output.json && is_filtered(&view));
     view.is_short = from_end && !cli->output.json && !args_given(args, "limit");
@@ -313,6 +309,7 @@ static int run_log(struct cli *cli)
     json_stream_open(&view.stream, &cli->output, "log");
     status = from_end ? show_last(&view)
                       : show_forward(&view, from > view.range.first ? from : view.range.first);
+    scope_clear(&view.page);
     if (cli->output.json) {
         return finish_json(&view, status);
     }

@@ -11,17 +11,15 @@
 #include "proof/log_range.h"
 
 #include "arguments/past.h"
-#include "common/json/convert.h"
 #include "proof/entry.h"
 
-uint64_t log_range_time_ms(const json_t *entry)
+uint64_t log_range_time_ms(struct answer entry)
 {
-    ASSERT(entry != NULL);
-    uint64_t log_time_ms = convert_u64(entry, "log_time"); /* missing if it equals `time` */
-    return log_time_ms != 0 ? log_time_ms : convert_u64(entry, "time");
+    uint64_t log_time_ms = answer_u64(entry, "log_time"); /* missing if it equals `time` */
+    return log_time_ms != 0 ? log_time_ms : answer_u64(entry, "time");
 }
 
-bool log_range_has(const struct log_range *range, const json_t *entry)
+bool log_range_has(const struct log_range *range, struct answer entry)
 {
     ASSERT(range != NULL);
     uint64_t time_ms = log_range_time_ms(entry);
@@ -35,12 +33,12 @@ static int read_stamp(struct cli *cli, uint64_t end, uint64_t *index, uint64_t *
     int status = 0;
     *stamp_ms = 0;
     while (status == 0 && *stamp_ms == 0 && *index < end) {
-        json_t *page = entry_page(cli, *index, 1, &status);
-        if (page != NULL) {
-            *stamp_ms = convert_u64(json_array_get(json_object_get(page, "items"), 0), "time");
-            *index += *stamp_ms == 0;
-            json_decref(page);
-        }
+        struct scope scope = {.parent = &cli->scope};
+        struct answer page = entry_page(cli, &scope, *index, 1);
+        status = page.json == NULL ? cli->status : 0;
+        *stamp_ms = answer_u64(page, "items.0.time");
+        *index += status == 0 && *stamp_ms == 0;
+        scope_clear(&scope);
     }
     return status;
 }
@@ -73,13 +71,15 @@ static int read_offset(struct cli *cli, uint64_t last, uint64_t *offset_ms)
     bool found = false;
     *offset_ms = 0;
     for (uint64_t index = last; status == 0 && !found && index > 0; index--) {
-        json_t *page = entry_page(cli, index, 1, &status);
-        const json_t *entry = json_array_get(json_object_get(page, "items"), 0);
-        found = json_array_size(json_object_get(entry, "commands")) > 0;
+        struct scope scope = {.parent = &cli->scope};
+        struct answer page = entry_page(cli, &scope, index, 1);
+        status = page.json == NULL ? cli->status : 0;
+        struct answer entry = answer_at(page, "items.0");
+        found = answer_count(entry, "commands") > 0;
         if (found) {
-            *offset_ms = convert_u64(entry, "time") - log_range_time_ms(entry);
+            *offset_ms = answer_u64(entry, "time") - log_range_time_ms(entry);
         }
-        json_decref(page);
+        scope_clear(&scope);
     }
     return status;
 }
@@ -88,9 +88,9 @@ int log_range_find(struct cli *cli, struct log_range *range)
 {
     ASSERT(cli != NULL && range != NULL);
     *range = (struct log_range){.until_ms = UINT64_MAX, .first = 1, .end = UINT64_MAX};
-    int status = past_take(cli, "since", true, &range->since_ms);
+    int status = past_read_option(cli, "since", true, &range->since_ms);
     if (status == 0) {
-        status = past_take(cli, "until", false, &range->until_ms);
+        status = past_read_option(cli, "until", false, &range->until_ms);
     }
     if (status != 0 || (range->since_ms == 0 && range->until_ms == UINT64_MAX)) {
         return status;
@@ -99,12 +99,12 @@ int log_range_find(struct cli *cli, struct log_range *range)
         return cli_usage(cli, "--since %s is later than --until %s", args_text(&cli->args, "since"),
                          args_text(&cli->args, "until"));
     }
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    uint64_t archived = convert_u64(cluster, "archive_before");
-    uint64_t last = convert_u64(cluster, "index");
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    status = cluster.json == NULL ? cli->status : 0;
+    uint64_t archived = answer_u64(cluster, "archive_before");
+    uint64_t last = answer_u64(cluster, "index");
     range->last = last;
     uint64_t offset_ms = 0;
-    json_decref(cluster);
     if (status == 0 && range->since_ms > 0) {
         status = bisect(cli, range->since_ms, last + 1, archived, &range->first);
     }

@@ -17,10 +17,10 @@ struct log_range {
 int log_range_find(struct cli *cli, struct log_range *range) MUST_USE;
 
 /* Returns the log time of an entry in ms, or 0 if it has none, such as a barrier. */
-uint64_t log_range_time_ms(const json_t *entry);
+uint64_t log_range_time_ms(struct answer entry);
 
 /* Returns whether an entry between `first` and `end` is in the range of time. Some entries between
  * them are not, if log time was set back. */
-bool log_range_has(const struct log_range *range, const json_t *entry) MUST_USE;
+bool log_range_has(const struct log_range *range, struct answer entry) MUST_USE;
 
 #endif

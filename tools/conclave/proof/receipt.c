@@ -8,7 +8,6 @@
 #include "frame/commands.h"
 #include "files/kept_file.h"
 #include "frame/member_id.h"
-#include "common/json/convert.h"
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
@@ -16,7 +15,7 @@
 /* --- Choosing the command --- */
 
 /* Reads POLL [MEMBER]. The default member is the user. */
-static int take_ballot(struct cli *cli, struct body *params)
+static int parse_ballot(struct cli *cli, struct body *params)
 {
     const char *member = args_word(&cli->args, 1);
     body_text(params, "poll", args_word(&cli->args, 0));
@@ -35,7 +34,7 @@ static int take_ballot(struct cli *cli, struct body *params)
     return status;
 }
 
-static int take_place(struct cli *cli, struct body *params)
+static int parse_place(struct cli *cli, struct body *params)
 {
     uint64_t index;
     uint64_t position;
@@ -50,7 +49,7 @@ static int take_place(struct cli *cli, struct body *params)
     return status;
 }
 
-static int take_command(struct cli *cli, struct body *params)
+static int parse_command(struct cli *cli, struct body *params)
 {
     bool by_ballot = cli->args.word_count > 0;
     bool by_place = args_given(&cli->args, "index");
@@ -63,9 +62,9 @@ static int take_command(struct cli *cli, struct body *params)
         return cli_usage(cli, "--position needs --index");
     }
     if (by_ballot) {
-        return take_ballot(cli, params);
+        return parse_ballot(cli, params);
     }
-    return by_place ? take_place(cli, params) : session_take_request(cli, request, params);
+    return by_place ? parse_place(cli, params) : session_take_request(cli, request, params);
 }
 
 /* --- One receipt --- */
@@ -108,7 +107,7 @@ static int print_file(struct cli *cli, const char *path, bool pinned)
     }
     if (status == 0) {
         const struct receipt_shown shown = {.path = path, .pinned = pinned};
-        receipt_print(&cli->output, &proven, &shown);
+        receipt_print(cli, &proven, &shown);
         audit_receipt_close(&proven);
     }
     buffer_close(&text);
@@ -199,16 +198,16 @@ static int get_one(struct cli *cli, const struct body *params)
 
 /* --- Pending receipts --- */
 
-struct tally_of_pending {
+struct pending_counts {
     size_t kept, pending, refused, gone, forks;
     json_t *list;
 };
 
-static void take_pending(struct cli *cli, const struct receipts_result *result, void *context)
+static void report_pending(struct cli *cli, const struct receipts_result *result, void *context)
 {
     static const char *const states[] = {"none",    "kept",          "pending",
                                          "refused", "never decided", "fork"};
-    struct tally_of_pending *tally = context;
+    struct pending_counts *tally = context;
     const struct output *output = &cli->output;
     tally->kept += result->state == RECEIPTS_KEPT;
     tally->pending += result->state == RECEIPTS_PENDING;
@@ -241,19 +240,18 @@ static void take_pending(struct cli *cli, const struct receipts_result *result, 
 static int get_pending(struct cli *cli)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    struct tally_of_pending tally = {.kept = 0};
+    struct pending_counts tally = {.kept = 0};
     int status = record_cluster(cli, cluster_id);
     if (status != 0) {
         return status;
     }
-    tally.list = json_array();
-    size_t count = receipts_catch_up(cli, cluster_id, cli->timeout_ms, take_pending, &tally);
+    tally.list = scope_json(&cli->scope, json_array());
+    size_t count = receipts_catch_up(cli, cluster_id, cli->timeout_ms, report_pending, &tally);
     if (cli->output.json) {
         output_json(&cli->output, "pending", json_pack("{s:O}", "items", tally.list));
     } else if (count == 0 && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_PLAIN, "no receipt is pending\n");
     }
-    json_decref(tally.list);
     if (tally.forks > 0) {
         return cli_error(cli, CONCLAVE_FORK, NULL, "the cluster contradicts " PLURAL_FORMAT,
                          PLURAL(tally.forks, "earlier receipt", "earlier receipts"));
@@ -279,7 +277,7 @@ static int run_receipt(struct cli *cli)
     }
     struct body params;
     body_init(&params);
-    int status = take_command(cli, &params);
+    int status = parse_command(cli, &params);
     if (status == 0) {
         status = get_one(cli, &params);
     }

@@ -3,12 +3,10 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "common/base/memory.h"
 #include "common/base/plural.h"
 #include "common/codec/reply.h"
-#include "client/answer/format.h"
 #include "common/json/convert.h"
 #include "voting/answer_line.h"
 
@@ -35,23 +33,24 @@ bool receipt_poll(const struct audit_receipt *proven, char poll[LIMIT_ID_BYTES +
     return true;
 }
 
-void receipt_what(const struct audit_receipt *proven, char text[RECEIPT_WHAT_BYTES])
+const char *receipt_what(struct scope *scope, const struct audit_receipt *proven)
 {
-    ASSERT(proven != NULL && text != NULL);
+    ASSERT(proven != NULL);
     const char *copy = proven->leaf.kind == LEAF_COPY ? " (sent again)" : "";
     if (proven->leaf.kind == LEAF_CLOSING) {
-        snprintf(text, RECEIPT_WHAT_BYTES, "closing of " PLURAL_FORMAT,
-                 PLURAL(proven->leaf.close_count, "poll", "polls"));
-    } else if (proven->leaf.kind == LEAF_INTERNAL_COMMANDS) {
-        snprintf(text, RECEIPT_WHAT_BYTES, PLURAL_FORMAT " of the leader",
-                 PLURAL(proven->leaf.internal_count, "internal command", "internal commands"));
-    } else if (!proven->has_command) {
-        snprintf(text, RECEIPT_WHAT_BYTES, "a command whose bytes are not in the receipt%s", copy);
-    } else {
-        snprintf(text, RECEIPT_WHAT_BYTES, "%.*s by %.*s%s", (int)proven->envelope.kind.size,
-                 (const char *)proven->envelope.kind.data, (int)proven->envelope.author.size,
-                 (const char *)proven->envelope.author.data, copy);
+        return scope_format(scope, "closing of " PLURAL_FORMAT,
+                            PLURAL(proven->leaf.close_count, "poll", "polls"));
     }
+    if (proven->leaf.kind == LEAF_INTERNAL_COMMANDS) {
+        return scope_format(
+            scope, PLURAL_FORMAT " of the leader",
+            PLURAL(proven->leaf.internal_count, "internal command", "internal commands"));
+    }
+    if (!proven->has_command) {
+        return scope_format(scope, "a command whose bytes are not in the receipt%s", copy);
+    }
+    return scope_format(scope, "%s by %s%s", scope_copy(scope, proven->envelope.kind),
+                        scope_copy(scope, proven->envelope.author), copy);
 }
 
 static json_t *text_json(struct slice text)
@@ -187,136 +186,121 @@ static void print_json(const struct output *output, const struct audit_receipt *
 
 /* --- Text --- */
 
-static void print_answers(const struct output *output, const struct audit_receipt *proven)
+static void print_answers(const struct output *output, struct scope *scope,
+                          const struct audit_receipt *proven)
 {
-    json_t *body = signed_body_json(proven);
-    size_t i;
-    const json_t *answer;
-    json_array_foreach(json_object_get(body, "answers"), i, answer)
-    {
+    struct answer body = answer_own(scope, signed_body_json(proven));
+    answer_foreach (answer, body, "answers") {
         output_print(output, OUTPUT_PLAIN, "  ");
-        output_safe(output, OUTPUT_BOLD, convert_text(answer, "q"));
+        output_safe(output, OUTPUT_BOLD, answer_text(answer, "q"));
         output_print(output, OUTPUT_PLAIN, "  ");
-        struct scope scope = {0};
-        output_safe(output, OUTPUT_PLAIN, answer_line(answer_borrow(&scope, answer)));
+        output_safe(output, OUTPUT_PLAIN, answer_line(answer));
         output_print(output, OUTPUT_PLAIN, "\n");
-        scope_clear(&scope);
-        if (convert_text(answer, "why_sha256")[0] != '\0') {
-            output_block(output, 6, convert_text(answer, "why"));
+        if (answer_text(answer, "why_sha256")[0] != '\0') {
+            output_block(output, 6, answer_text(answer, "why"));
             output_print(output, OUTPUT_DIM, "      sha256 %s\n",
-                         convert_text(answer, "why_sha256"));
+                         answer_text(answer, "why_sha256"));
         }
     }
-    json_decref(body);
 }
 
-static void print_hex(const struct output *output, const char *name, struct slice bytes)
-{
-    char *text = convert_hex(bytes);
-    output_field(output, name, text == NULL ? "" : text);
-    memory_free(text);
-}
-
-static void print_signers(const struct output *output, const struct audit_receipt *proven)
+static void print_signers(const struct output *output, struct scope *scope,
+                          const struct audit_receipt *proven)
 {
     const struct checkpoint_verdict *verdict = &proven->verdict;
-    char text[320];
+    struct builder text = builder_begin(scope);
     uint64_t last_s = 0;
-    int used = snprintf(text, sizeof text, "by the log (node %" PRIu64 "), cosigned by node",
-                        verdict->issuer);
-    for (unsigned i = 0; i < verdict->cosigner_count && used > 0 && (size_t)used < sizeof text;
-         i++) {
-        used += snprintf(text + used, sizeof text - (size_t)used, "%s %" PRIu64,
-                         i == 0 ? (verdict->cosigner_count > 1 ? "s" : "") : ",",
-                         verdict->cosigners[i]);
+    builder_format(&text, "by the log (node %" PRIu64 "), cosigned by node%s", verdict->issuer,
+                   verdict->cosigner_count > 1 ? "s" : "");
+    for (unsigned i = 0; i < verdict->cosigner_count; i++) {
+        builder_format(&text, "%s %" PRIu64, i == 0 ? "" : ",", verdict->cosigners[i]);
         last_s = verdict->cosigned_s[i] > last_s ? verdict->cosigned_s[i] : last_s;
     }
-    if (used > 0 && (size_t)used < sizeof text) {
-        snprintf(text + used, sizeof text - (size_t)used, " of %u (%u needed)",
-                 proven->signers.nodes.count, checkpoint_majority(&proven->signers.nodes));
-    }
-    output_field(output, "signed", text);
+    builder_format(&text, " of %u (%u needed)", proven->signers.nodes.count,
+                   checkpoint_majority(&proven->signers.nodes));
+    output_field(output, "signed", text.text);
     if (proven->signers.by_chair[0] != '\0') {
-        snprintf(text, sizeof text,
-                 "the signature of the chair \"%s\" made these nodes the signers, not signatures "
-                 "of the former signers",
-                 proven->signers.by_chair);
-        output_field(output, "", text);
+        output_field(
+            output, "",
+            scope_format(
+                scope,
+                "the signature of the chair \"%s\" made these nodes the signers, not signatures "
+                "of the former signers",
+                proven->signers.by_chair));
     }
-    char time[FORMAT_TIME_BYTES];
-    format_time(last_s < UINT64_MAX / 1000 ? last_s * 1000 : 0, time);
-    output_field(output, "  last at", time);
+    output_field(output, "  last at",
+                 scope_time(scope, last_s < UINT64_MAX / 1000 ? last_s * 1000 : 0));
 }
 
-static void print_place(const struct output *output, const struct audit_receipt *proven)
+static void print_place(const struct output *output, struct scope *scope,
+                        const struct audit_receipt *proven)
 {
-    char time[FORMAT_TIME_BYTES];
-    char text[128];
-    format_time(proven->leaf.time_ms, time);
-    if (!leaf_is_command(&proven->leaf)) {
-        snprintf(text, sizeof text, "%" PRIu64 ", at %s", proven->leaf.index, time);
-    } else {
-        snprintf(text, sizeof text, "%" PRIu64 ", position %" PRIu32 ", at %s", proven->leaf.index,
-                 proven->leaf.position, time);
-    }
-    output_field(output, "log", text);
+    const struct leaf *leaf = &proven->leaf;
+    const char *position =
+        leaf_is_command(leaf) ? scope_format(scope, ", position %" PRIu32, leaf->position) : "";
+    output_field(output, "log",
+                 scope_format(scope, "%" PRIu64 "%s, at %s", leaf->index, position,
+                              scope_time(scope, leaf->time_ms)));
 }
 
-static void print_command(const struct output *output, const struct audit_receipt *proven,
-                          const struct receipt_shown *shown)
+static void print_command(const struct output *output, struct scope *scope,
+                          const struct audit_receipt *proven, const struct receipt_shown *shown)
 {
     char poll[LIMIT_ID_BYTES + 1];
-    char code[80];
     char refusal[REFUSAL_SENTENCE_BYTES];
-    snprintf(code, sizeof code, "%.*s", (int)proven->leaf.code.size,
-             (const char *)proven->leaf.code.data);
-    output_field(output, "decided", code);
+    output_field(output, "decided", scope_copy(scope, proven->leaf.code));
     if (find_refusal(proven, refusal)) {
         output_field(output, "message", refusal);
     }
     if (receipt_poll(proven, poll)) {
         output_field(output, "poll", poll);
         output_print(output, OUTPUT_PLAIN, "answers\n");
-        print_answers(output, proven);
+        print_answers(output, scope, proven);
     }
-    print_hex(output, "envelope", proven->leaf.envelope);
-    char signature[AUTH_PUBLIC_KEY_TEXT_BYTES + 32];
-    snprintf(signature, sizeof signature, "valid, with the key %s",
-             shown->signed_by == NULL ? "" : shown->signed_by);
+    output_field(output, "envelope", scope_hex(scope, proven->leaf.envelope));
     output_field(output, "signature",
-                 shown->signed_by != NULL ? signature
-                                          : "not checked: needs the author's key (--public-key)");
+                 shown->signed_by != NULL
+                     ? scope_format(scope, "valid, with the key %s", shown->signed_by)
+                     : "not checked: needs the author's key (--public-key)");
 }
 
-void receipt_print(const struct output *output, const struct audit_receipt *proven,
-                   const struct receipt_shown *shown)
+static void print_text(const struct output *output, struct scope *scope,
+                       const struct audit_receipt *proven, const struct receipt_shown *shown)
 {
-    ASSERT(output != NULL && proven != NULL && shown != NULL);
-    if (output->json) {
-        print_json(output, proven, shown);
-        return;
-    }
-    char what[RECEIPT_WHAT_BYTES];
-    char text[128];
     output_print(output, OUTPUT_GOOD, "proven");
     output_print(output, OUTPUT_PLAIN, "  ");
     output_safe(output, OUTPUT_PLAIN, shown->path);
     output_print(output, OUTPUT_PLAIN, "\n");
-    receipt_what(proven, what);
-    output_field(output, "command", what);
-    print_place(output, proven);
+    output_field(output, "command", receipt_what(scope, proven));
+    print_place(output, scope, proven);
     if (leaf_is_command(&proven->leaf)) {
-        print_command(output, proven, shown);
+        print_command(output, scope, proven, shown);
     }
-    print_hex(output, "cluster",
-              slice_of(proven->signers.nodes.cluster_id, sizeof proven->signers.nodes.cluster_id));
+    output_field(output, "cluster",
+                 scope_hex(scope, slice_of(proven->signers.nodes.cluster_id,
+                                           sizeof proven->signers.nodes.cluster_id)));
     if (!shown->pinned) {
         output_field(output, "",
                      "compare this id with the cluster id that you know, or use --cluster");
     }
-    snprintf(text, sizeof text, "%" PRIu64 ", in a tree of %" PRIu64 " leaves",
-             proven->receipt.number, proven->verdict.checkpoint.size);
+    const char *text = scope_format(scope, "%" PRIu64 ", in a tree of %" PRIu64 " leaves",
+                                    proven->receipt.number, proven->verdict.checkpoint.size);
     output_field(output, "leaf", text);
-    print_hex(output, "root", slice_of(proven->verdict.checkpoint.root.bytes, MERKLE_HASH_BYTES));
-    print_signers(output, proven);
+    output_field(
+        output, "root",
+        scope_hex(scope, slice_of(proven->verdict.checkpoint.root.bytes, MERKLE_HASH_BYTES)));
+    print_signers(output, scope, proven);
+}
+
+void receipt_print(struct cli *cli, const struct audit_receipt *proven,
+                   const struct receipt_shown *shown)
+{
+    ASSERT(cli != NULL && proven != NULL && shown != NULL);
+    if (cli->output.json) {
+        print_json(&cli->output, proven, shown);
+        return;
+    }
+    struct scope scope = {.parent = &cli->scope};
+    print_text(&cli->output, &scope, proven, shown);
+    scope_clear(&scope);
 }

@@ -13,12 +13,11 @@ struct receipt_shown {
 };
 
 /* Prints the receipt as text or, with --json, as an object conclave.receipt.v1 on one line. */
-void receipt_print(const struct output *output, const struct audit_receipt *proven,
+void receipt_print(struct cli *cli, const struct audit_receipt *proven,
                    const struct receipt_shown *shown);
 
 /* Describes what the receipt is for: "ballot.cast by bob" or "closing of 2 polls". */
-#define RECEIPT_WHAT_BYTES 192u
-void receipt_what(const struct audit_receipt *proven, char text[RECEIPT_WHAT_BYTES]);
+const char *receipt_what(struct scope *scope, const struct audit_receipt *proven);
 
 /* Finds the poll of a ballot. Returns false if the command is not a ballot, or not in the
  * receipt. */

@@ -115,20 +115,11 @@ void receipts_name(const struct audit_receipt *proven, char name[RECEIPTS_NAME_B
 
 /* --- Requests --- */
 
-static void copy_body(struct body *to, const struct body *from)
-{
-    body_init(to);
-    if (from->pairs.size > 0) {
-        buffer_append(&to->pairs, from->pairs.data, from->pairs.size);
-        to->count = from->count;
-    }
-}
-
-static enum conclave_code check_answer(const struct cli *cli, const json_t *answer,
+static enum conclave_code check_answer(const struct cli *cli, struct answer answer,
                                        const uint8_t *cluster_id, struct buffer *text,
                                        struct codec_error *error)
 {
-    const json_t *receipt = json_object_get(answer, "receipt");
+    const json_t *receipt = answer_at(answer, "receipt").json;
     struct audit_receipt proven;
     if (!json_is_string(receipt)) {
         codec_error_set(error, "the node's answer has no receipt");
@@ -156,15 +147,14 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
     ASSERT(text != NULL && error != NULL);
     enum conclave_code code;
     for (;;) {
-        struct body once;
+        struct scope scope = {.parent = &cli->scope};
         uint64_t now_ms = clock_monotonic_ms(&clock_system);
-        copy_body(&once, params);
         conclave_set_timeout(cli->client, deadline_ms > now_ms ? deadline_ms - now_ms : 1);
-        json_t *answer = session_try_since(cli, "record.receipt", &once, 0, &code);
-        if (answer != NULL) {
-            code = check_answer(cli, answer, cluster_id, text, error);
-            json_decref(answer);
-        }
+        struct answer answer = cli_ask(cli, "record.receipt", PARAMS(param_body(params)),
+                                       .scope = &scope, .is_quiet = true);
+        code = answer.json == NULL ? cli->cluster.code
+                                   : check_answer(cli, answer, cluster_id, text, error);
+        scope_clear(&scope);
         if (code != CONCLAVE_NOT_FINAL) {
             break;
         }
@@ -181,7 +171,7 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
 
 /* The contents of a pending file. */
 struct pending {
-    json_t *json;
+    uint64_t index, position; /* the place in the log; index 0: unknown */
     struct buffer command;
     struct envelope envelope;
     bool decoded;
@@ -193,23 +183,26 @@ static void pending_close(struct pending *pending)
         envelope_close(&pending->envelope);
     }
     buffer_close(&pending->command);
-    json_decref(pending->json);
 }
 
 static bool pending_read(const char *path, struct pending *pending)
 {
     struct buffer bytes;
     struct codec_error error;
+    json_t *json = NULL;
     *pending = (struct pending){.decoded = false};
     buffer_init(&bytes, PENDING_BYTES_MAX);
     buffer_init(&pending->command, PENDING_BYTES_MAX);
     if (kept_file_read(path, &bytes) == CONCLAVE_OK && bytes.size > 0) {
-        pending->json = json_loadb((const char *)bytes.data, bytes.size, 0, NULL);
+        json = json_loadb((const char *)bytes.data, bytes.size, 0, NULL);
     }
     buffer_close(&bytes);
     pending->decoded =
-        convert_base64_parse(convert_text(pending->json, "command"), &pending->command) &&
+        convert_base64_parse(convert_text(json, "command"), &pending->command) &&
         envelope_decode(&pending->envelope, buffer_slice(&pending->command), &error) == CONCLAVE_OK;
+    pending->index = convert_u64(json, "index");
+    pending->position = convert_u64(json, "position");
+    json_decref(json);
     return pending->decoded;
 }
 
@@ -217,11 +210,10 @@ static bool pending_read(const char *path, struct pending *pending)
  * the reply to a request expires. */
 static void pending_params(const struct pending *pending, struct body *params)
 {
-    uint64_t index = convert_u64(pending->json, "index");
     body_init(params);
-    if (index > 0) {
-        body_u64(params, "index", index);
-        body_u64(params, "position", convert_u64(pending->json, "position"));
+    if (pending->index > 0) {
+        body_u64(params, "index", pending->index);
+        body_u64(params, "position", pending->position);
         return;
     }
     char author[LIMIT_ID_BYTES + 1];
@@ -274,18 +266,20 @@ static enum conclave_code match(const struct cli *cli, const struct pending *pen
 }
 
 /* Returns whether the command has expired by the cluster's time and is not in the log. */
-static bool never_came(struct cli *cli, const struct pending *pending)
+static bool was_never_decided(struct cli *cli, const struct pending *pending)
 {
     struct body params;
-    enum conclave_code code;
-    if (convert_u64(pending->json, "index") > 0 ||
+    if (pending->index > 0 ||
         own_clock_cluster_ms(cli) < pending->envelope.not_after_ms + NEVER_AFTER_MS) {
         return false;
     }
     pending_params(pending, &params);
-    json_t *answer = session_try_since(cli, "request", &params, 0, &code);
-    bool absent = strcmp(convert_text(answer, "state"), "absent") == 0;
-    json_decref(answer);
+    struct scope scope = {.parent = &cli->scope};
+    struct answer answer =
+        cli_ask(cli, "request", PARAMS(param_body(&params)), .scope = &scope, .is_quiet = true);
+    bool absent = answer_is(answer, "state", "absent");
+    scope_clear(&scope);
+    body_close(&params);
     return absent;
 }
 
@@ -341,7 +335,7 @@ static void complete(struct cli *cli, const char *directory, const char *name, u
     } else if (code == CONCLAVE_NOT_PROVEN) {
         result->state = RECEIPTS_REFUSED;
         snprintf(result->why, sizeof result->why, "%s", error.text);
-    } else if (code == CONCLAVE_NOT_FOUND && never_came(cli, &pending)) {
+    } else if (code == CONCLAVE_NOT_FOUND && was_never_decided(cli, &pending)) {
         result->state = RECEIPTS_NEVER_CAME;
         snprintf(result->why, sizeof result->why, "the command was never decided, and has expired");
         (void)unlink(path);
@@ -480,7 +474,7 @@ static bool look_into(const char *name, void *context)
            !looking->found;
 }
 
-static void say_what_is_wrong(struct cli *cli, const struct receipts_result *result, void *context)
+static void report_problem(struct cli *cli, const struct receipts_result *result, void *context)
 {
     (void)context;
     if (result->state == RECEIPTS_REFUSED || result->state == RECEIPTS_NEVER_CAME ||
@@ -504,6 +498,6 @@ void receipts_after_command(struct cli *cli)
     }
     conclave_set_timeout(cli->client, RECEIPTS_CATCH_UP_MS);
     if (conclave_cluster_id(cli->client, cluster_id) == CONCLAVE_OK) {
-        (void)receipts_catch_up(cli, cluster_id, RECEIPTS_CATCH_UP_MS, say_what_is_wrong, NULL);
+        (void)receipts_catch_up(cli, cluster_id, RECEIPTS_CATCH_UP_MS, report_problem, NULL);
     }
 }

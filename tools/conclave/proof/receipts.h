@@ -55,6 +55,7 @@ enum receipts_state {
 };
 
 #define RECEIPTS_WHY_BYTES 640u
+/* The texts are arrays, so that a fork or a refusal is reported even if memory runs out. */
 struct receipts_result {
     enum receipts_state state;
     char path[CLI_PATH_BYTES];

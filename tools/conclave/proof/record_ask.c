@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 
 #define GENESIS_ENTRIES 8u /* genesis is in the first entry with commands */
@@ -31,7 +30,7 @@ int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], boo
 int record_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
 {
     ASSERT(cli != NULL && id != NULL);
-    uint8_t told[AUTH_CLUSTER_ID_BYTES];
+    uint8_t reported[AUTH_CLUSTER_ID_BYTES];
     bool named;
     int status = record_named_cluster(cli, id, &named);
     if (status == 0) {
@@ -40,61 +39,49 @@ int record_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES])
     if (status != 0) {
         return status;
     }
-    if (conclave_cluster_id(cli->client, told) != CONCLAVE_OK) {
+    if (conclave_cluster_id(cli->client, reported) != CONCLAVE_OK) {
         return cli_failure(cli, NULL);
     }
-    if (named && memcmp(id, told, sizeof told) != 0) {
-        char *wanted = convert_hex(slice_of(id, AUTH_CLUSTER_ID_BYTES));
-        char *has = convert_hex(slice_of(told, sizeof told));
-        status = cli_error(cli, CONCLAVE_WRONG_CLUSTER,
-                           "connect to the nodes of that cluster with --endpoint",
-                           "these nodes belong to the cluster %s, not to %s",
-                           has == NULL ? "" : has, wanted == NULL ? "" : wanted);
-        memory_free(wanted);
-        memory_free(has);
-        return status;
+    if (named && memcmp(id, reported, sizeof reported) != 0) {
+        return cli_error(cli, CONCLAVE_WRONG_CLUSTER,
+                         "connect to the nodes of that cluster with --endpoint",
+                         "these nodes belong to the cluster %s, not to %s",
+                         scope_hex(&cli->scope, slice_of(reported, sizeof reported)),
+                         scope_hex(&cli->scope, slice_of(id, AUTH_CLUSTER_ID_BYTES)));
     }
-    memcpy(id, told, sizeof told);
+    memcpy(id, reported, sizeof reported);
     return 0;
 }
 
 /* --- Genesis --- */
 
 /* Returns the first command in the entries, in base64url. */
-static const char *first_command(const json_t *page)
+static const char *first_command(struct answer page)
 {
-    size_t i;
-    const json_t *entry;
-    json_array_foreach(json_object_get(page, "items"), i, entry)
-    {
-        const json_t *commands = json_object_get(entry, "commands");
-        if (json_array_size(commands) > 0) {
-            return convert_text(json_array_get(commands, 0), "command");
+    answer_foreach (entry, page, "items") {
+        if (answer_count(entry, "commands") > 0) {
+            return answer_text(entry, "commands.0.command");
         }
     }
     return "";
 }
 
 /* Reads the command that founds the cluster, from the first entry with commands from `index` on. */
-static int founding_at(struct cli *cli, uint64_t index, struct audit_signers *signers,
-                       struct buffer *command)
+static int read_genesis_at(struct cli *cli, uint64_t index, struct audit_signers *signers,
+                           struct buffer *command)
 {
-    struct body params;
     struct codec_error error = {.text = "it is not base64url"};
-    int status;
-    body_init(&params);
-    body_u64(&params, "from", index);
-    body_u64(&params, "limit", GENESIS_ENTRIES);
-    json_t *page = session_query(cli, "log.read", &params, &status);
-    if (page == NULL) {
-        return status;
+    struct answer page =
+        cli_ask(cli, "log.read",
+                PARAMS(param_number("from", index), param_number("limit", GENESIS_ENTRIES)));
+    if (page.json == NULL) {
+        return cli->status;
     }
     enum conclave_code code = CONCLAVE_BAD_REQUEST;
     buffer_clear(command);
     if (convert_base64_parse(first_command(page), command)) {
         code = audit_signers_begin(signers, buffer_slice(command), cli->chair_key, &error);
     }
-    json_decref(page);
     return code == CONCLAVE_OK
                ? 0
                : cli_error(cli, CONCLAVE_NOT_PROVEN, "",
@@ -105,13 +92,11 @@ static int founding_at(struct cli *cli, uint64_t index, struct audit_signers *si
  * nodes' answer is not trusted, because the cluster's id proves the genesis there. */
 static int restored_at(struct cli *cli, uint64_t *index)
 {
-    int status;
-    json_t *cluster = session_query(cli, "cluster.get", NULL, &status);
-    if (cluster == NULL) {
-        return status;
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
     }
-    *index = convert_u64(json_object_get(cluster, "restored"), "index");
-    json_decref(cluster);
+    *index = answer_u64(cluster, "restored.index");
     return 0;
 }
 
@@ -121,12 +106,12 @@ int record_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
     ASSERT(cli != NULL && id != NULL && signers != NULL);
     struct buffer command;
     buffer_init(&command, LIMIT_FRAME_BYTES);
-    int status = founding_at(cli, 1, signers, &command);
+    int status = read_genesis_at(cli, 1, signers, &command);
     if (status == 0 && memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) != 0) {
         uint64_t index = 0;
         status = restored_at(cli, &index);
         if (status == 0 && index > 0) {
-            status = founding_at(cli, index, signers, &command);
+            status = read_genesis_at(cli, index, signers, &command);
         }
     }
     if (status == 0 && memcmp(signers->nodes.cluster_id, id, AUTH_CLUSTER_ID_BYTES) != 0) {
@@ -176,9 +161,9 @@ static enum conclave_code follow_links(struct audit_signers *signers, const json
     return code;
 }
 
-enum conclave_code record_checkpoint_take(struct record_checkpoint *checkpoint, struct slice note,
-                                          json_t *links, const struct audit_signers *genesis,
-                                          struct codec_error *error)
+enum conclave_code record_checkpoint_verify(struct record_checkpoint *checkpoint, struct slice note,
+                                            json_t *links, const struct audit_signers *genesis,
+                                            struct codec_error *error)
 {
     ASSERT(checkpoint != NULL && genesis != NULL && error != NULL);
     struct audit_signers signers = *genesis;
@@ -202,22 +187,22 @@ enum conclave_code record_newest(struct cli *cli, const struct audit_signers *ge
                                  struct record_checkpoint *checkpoint, struct codec_error *error)
 {
     ASSERT(cli != NULL && genesis != NULL && checkpoint != NULL && error != NULL);
-    struct body params;
-    enum conclave_code code;
-    body_init(&params);
-    json_t *answer = session_try_since(cli, "record.checkpoint", &params, 0, &code);
-    if (answer == NULL) {
+    struct scope scope = {.parent = &cli->scope};
+    struct answer answer = cli_ask(cli, "record.checkpoint", .scope = &scope, .is_quiet = true);
+    enum conclave_code code = cli->cluster.code;
+    if (answer.json == NULL) {
         const struct conclave_failure *failure = conclave_last_failure(cli->client);
         codec_error_set(error, "%s",
                         failure->code == code ? failure->message : conclave_code_text(code));
+        scope_clear(&scope);
         return code;
     }
-    const json_t *note = json_object_get(answer, "note");
+    const json_t *note = answer_at(answer, "note").json;
     if (json_is_string(note)) {
         struct codec_error inner = {.text = "out of memory"};
-        code = record_checkpoint_take(checkpoint,
-                                      slice_of(json_string_value(note), json_string_length(note)),
-                                      json_object_get(answer, "links"), genesis, &inner);
+        code = record_checkpoint_verify(checkpoint,
+                                        slice_of(json_string_value(note), json_string_length(note)),
+                                        answer_at(answer, "links").json, genesis, &inner);
         if (code != CONCLAVE_OK) {
             codec_error_set(error, "the cluster's newest checkpoint is not valid: %.130s",
                             inner.text);
@@ -226,50 +211,45 @@ enum conclave_code record_newest(struct cli *cli, const struct audit_signers *ge
         codec_error_set(error, "the cluster has no final checkpoint yet");
         code = CONCLAVE_NOT_FINAL;
     }
-    json_decref(answer);
+    scope_clear(&scope);
     return code;
 }
 
-void record_signers(const struct checkpoint_verdict *verdict, char text[RECORD_SIGNERS_BYTES])
+const char *record_signers(struct scope *scope, const struct checkpoint_verdict *verdict)
 {
-    ASSERT(verdict != NULL && text != NULL);
-    size_t used = 0;
-    text[0] = '\0';
+    ASSERT(verdict != NULL);
+    struct builder text = builder_begin(scope);
     for (unsigned i = 0; i < verdict->cosigner_count; i++) {
         const char *between = i == 0 ? "" : i + 1 == verdict->cosigner_count ? " and " : ", ";
-        int written = snprintf(text + used, RECORD_SIGNERS_BYTES - used, "%s%" PRIu64, between,
-                               verdict->cosigners[i]);
-        ASSERT(written > 0 && used + (size_t)written < RECORD_SIGNERS_BYTES);
-        used += (size_t)written;
+        builder_format(&text, "%s%" PRIu64, between, verdict->cosigners[i]);
     }
+    return text.text;
 }
 
-void record_root(const struct merkle_hash *root, char text[RECORD_ROOT_BYTES])
+const char *record_root(struct scope *scope, const struct merkle_hash *root)
 {
-    ASSERT(root != NULL && text != NULL);
-    char *hex = convert_hex(slice_of(root->bytes, MERKLE_HASH_BYTES));
-    snprintf(text, RECORD_ROOT_BYTES, "%.16s", hex == NULL ? "" : hex);
-    memory_free(hex);
+    ASSERT(root != NULL);
+    return scope_hex(scope, slice_of(root->bytes, 8));
 }
 
 /* --- Proofs --- */
 
-static bool take_hash(const char *hex, struct merkle_hash *hash)
+static bool parse_hash(const char *hex, struct merkle_hash *hash)
 {
     return convert_hex_parse(hex, hash->bytes, MERKLE_HASH_BYTES);
 }
 
-static bool take_proof(const json_t *answer, bool inclusion, struct record_proof *proof)
+static bool parse_proof(struct answer answer, bool inclusion, struct record_proof *proof)
 {
-    const json_t *hashes = json_object_get(answer, "hashes");
-    *proof = (struct record_proof){.proof = {.count = (unsigned)json_array_size(hashes)}};
-    if (!json_is_array(hashes) || json_array_size(hashes) > MERKLE_PROOF_HASHES ||
-        !take_hash(convert_text(answer, "root"), &proof->root) ||
-        (!inclusion && !take_hash(convert_text(answer, "from_root"), &proof->from_root))) {
+    struct answer hashes = answer_at(answer, "hashes");
+    *proof = (struct record_proof){.proof = {.count = (unsigned)answer_count(hashes, "")}};
+    if (!json_is_array(hashes.json) || answer_count(hashes, "") > MERKLE_PROOF_HASHES ||
+        !parse_hash(answer_text(answer, "root"), &proof->root) ||
+        (!inclusion && !parse_hash(answer_text(answer, "from_root"), &proof->from_root))) {
         return false;
     }
     for (unsigned i = 0; i < proof->proof.count; i++) {
-        if (!take_hash(convert_item_text(hashes, i), &proof->proof.hashes[i])) {
+        if (!parse_hash(answer_text(answer_item(hashes, i), ""), &proof->proof.hashes[i])) {
             return false;
         }
     }
@@ -283,16 +263,17 @@ enum conclave_code record_prove(struct cli *cli, uint64_t leaf, uint64_t from, u
     bool inclusion = leaf != UINT64_MAX;
     uint64_t give_up_ms = clock_monotonic_ms(&clock_system) + BEHIND_MOST_MS;
     for (;;) {
-        struct body params;
-        enum conclave_code code;
-        body_init(&params);
-        body_u64(&params, inclusion ? "leaf" : "from", inclusion ? leaf : from);
-        body_u64(&params, "to", to);
-        json_t *answer = session_try_since(cli, "record.proof", &params, 0, &code);
-        if (answer != NULL && !take_proof(answer, inclusion, proof)) {
+        struct scope scope = {.parent = &cli->scope};
+        struct answer answer =
+            cli_ask(cli, "record.proof",
+                    PARAMS(param_number(inclusion ? "leaf" : "from", inclusion ? leaf : from),
+                           param_number("to", to)),
+                    .scope = &scope, .is_quiet = true);
+        enum conclave_code code = cli->cluster.code;
+        if (answer.json != NULL && !parse_proof(answer, inclusion, proof)) {
             code = CONCLAVE_INTERNAL;
         }
-        json_decref(answer);
+        scope_clear(&scope);
         /* Another node, whose log is longer, may have answered before. */
         if (code != CONCLAVE_NOT_FOUND || clock_monotonic_ms(&clock_system) >= give_up_ms) {
             return code;

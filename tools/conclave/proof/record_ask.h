@@ -31,9 +31,9 @@ void record_checkpoint_close(struct record_checkpoint *checkpoint);
 
 /* Verifies a checkpoint. It must be final for the signers to which `links` lead from `genesis`;
  * `links` may be NULL. Returns NOT_PROVEN with `error`, or NO_MEMORY on failure. */
-enum conclave_code record_checkpoint_take(struct record_checkpoint *checkpoint, struct slice note,
-                                          json_t *links, const struct audit_signers *genesis,
-                                          struct codec_error *error) MUST_USE;
+enum conclave_code record_checkpoint_verify(struct record_checkpoint *checkpoint, struct slice note,
+                                            json_t *links, const struct audit_signers *genesis,
+                                            struct codec_error *error) MUST_USE;
 
 /* Gets the cluster's newest final checkpoint. Returns NOT_FINAL if there is none yet, NOT_PROVEN if
  * it is not valid, or the client's error. `error` has the reason. */
@@ -42,12 +42,10 @@ enum conclave_code record_newest(struct cli *cli, const struct audit_signers *ge
     MUST_USE;
 
 /* Lists the nodes that cosigned: "1, 2 and 3". */
-#define RECORD_SIGNERS_BYTES 192u
-void record_signers(const struct checkpoint_verdict *verdict, char text[RECORD_SIGNERS_BYTES]);
+const char *record_signers(struct scope *scope, const struct checkpoint_verdict *verdict);
 
-/* Writes the first digits of a root, for messages. */
-#define RECORD_ROOT_BYTES 17u
-void record_root(const struct merkle_hash *root, char text[RECORD_ROOT_BYTES]);
+/* Returns the first 16 digits of a root, for messages. */
+const char *record_root(struct scope *scope, const struct merkle_hash *root);
 
 /* The answer to record.proof. */
 struct record_proof {

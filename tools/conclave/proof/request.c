@@ -2,36 +2,29 @@
 #include <string.h>
 
 #include "frame/commands.h"
-#include "client/answer/format.h"
 #include "frame/message_times.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 
 #define MESSAGE_BYTES 1024u
 
-static void print_reply(const struct output *output, const json_t *reply)
+static void print_reply(const struct output *output, struct answer reply)
 {
-    char time[FORMAT_TIME_BYTES];
-    char place[96];
     char message[MESSAGE_BYTES];
-    const char *code = convert_text(reply, "code");
+    const char *code = answer_text(reply, "code");
     bool accepted = strcmp(code, "ok") == 0;
-    format_time(convert_u64(reply, "time"), time);
-    snprintf(place, sizeof place, "%s, position %s, at %s", convert_text(reply, "index"),
-             convert_text(reply, "position"), time);
     output_field(output, "decided", accepted ? "accepted" : "refused");
     output_field(output, "code", code);
     output_field(output, "message",
-                 message_times(convert_text(reply, "message"), message, sizeof message));
-    output_field(output, "log", place);
+                 message_times(answer_text(reply, "message"), message, sizeof message));
+    output_field(output, "log",
+                 answer_format(reply, "{index}, position {position}, at {time:time}"));
     const char *key;
     json_t *value;
-    json_t *result = json_object_get(reply, "result");
-    json_object_foreach(result, key, value)
+    struct answer result = answer_at(reply, "result");
+    json_object_foreach(result.json, key, value)
     {
         if (strcmp(key, "closes_at") == 0) {
-            format_time(convert_u64(result, key), time);
-            output_field(output, key, time);
+            output_field(output, key, answer_format(result, "{closes_at:time}"));
         } else if (json_is_string(value)) {
             output_field(output, key, json_string_value(value));
         }
@@ -40,26 +33,25 @@ static void print_reply(const struct output *output, const json_t *reply)
 
 static int run_request(struct cli *cli)
 {
-    struct body params;
-    body_init(&params);
-    int status = session_take_request(cli, args_word(&cli->args, 0), &params);
+    struct body *params = body_new(&cli->scope);
+    int status = params == NULL ? cli_no_memory(cli)
+                                : session_take_request(cli, args_word(&cli->args, 0), params);
     if (status != 0) {
-        body_close(&params);
         return status;
     }
-    json_t *answer = session_query(cli, "request", &params, &status);
-    if (answer == NULL) {
-        return status;
+    struct answer answer = cli_ask(cli, "request", PARAMS(param_body(params)));
+    if (answer.json == NULL) {
+        return cli->status;
     }
-    const char *state = convert_text(answer, "state");
+    const char *state = answer_text(answer, "state");
     bool committed = strcmp(state, "committed") == 0;
     bool absent = strcmp(state, "absent") == 0;
     status = committed ? 0
                        : conclave_code_exit_status(absent ? CONCLAVE_NOT_FOUND
                                                           : CONCLAVE_UNKNOWN_OUTCOME);
     if (cli->output.json) {
-        (void)json_object_set_new(answer, "request", json_string(args_word(&cli->args, 0)));
-        output_json(&cli->output, "request", answer);
+        (void)json_object_set_new(answer.json, "request", json_string(args_word(&cli->args, 0)));
+        output_json(&cli->output, "request", json_incref(answer.json));
         return status;
     }
     const struct output *output = &cli->output;
@@ -67,18 +59,17 @@ static int run_request(struct cli *cli)
     output_safe(output, committed ? OUTPUT_GOOD : OUTPUT_NOTICE, state);
     output_print(output, OUTPUT_PLAIN, "\n");
     if (committed) {
-        print_reply(output, json_object_get(answer, "reply"));
+        print_reply(output, answer_at(answer, "reply"));
     } else if (absent) {
         output_print(output, OUTPUT_PLAIN,
                      "The log has no such command up to entry %s. It may still arrive until it "
                      "expires, an hour after it was signed.\n",
-                     convert_text(answer, "index"));
+                     answer_text(answer, "index"));
     } else {
         output_print(output, OUTPUT_PLAIN,
                      "The command has expired, and the stored replies do not reach back that far. "
                      "`conclave log --from 1` shows every decided command.\n");
     }
-    json_decref(answer);
     return status;
 }
 

@@ -49,15 +49,15 @@ __attribute__((format(printf, 4, 5))) static int refuse(struct verify *verify,
     return conclave_code_exit_status(code);
 }
 
-static int take_fault(struct verify *verify)
+static int report_audit_fault(struct verify *verify)
 {
     const struct audit_fault *fault = audit_fault(verify->audit);
-    char where[64] = "";
+    const char *where = "";
     if (fault->index > 0 && fault->has_position) {
-        snprintf(where, sizeof where, "log %" PRIu64 ", command %" PRIu32 ": ", fault->index,
-                 fault->position);
+        where = scope_format(&verify->cli->scope, "log %" PRIu64 ", command %" PRIu32 ": ",
+                             fault->index, fault->position);
     } else if (fault->index > 0) {
-        snprintf(where, sizeof where, "log %" PRIu64 ": ", fault->index);
+        where = scope_format(&verify->cli->scope, "log %" PRIu64 ": ", fault->index);
     }
     return refuse(verify, CONCLAVE_NOT_PROVEN, fault->index, "%s%s", where, fault->text);
 }
@@ -68,7 +68,7 @@ int verify_settle(struct verify *verify)
     progress_end(&verify->progress);
     if (wrong != NULL) {
         (void)audit_signature_fault(verify->audit, wrong);
-        return take_fault(verify);
+        return report_audit_fault(verify);
     }
     return verify_scratch_failure(&verify->scratch) == CONCLAVE_OK
                ? 0
@@ -78,7 +78,7 @@ int verify_settle(struct verify *verify)
 int verify_out_of_memory(struct verify *verify)
 {
     int status = verify_settle(verify);
-    return status != 0 ? status : cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    return status != 0 ? status : cli_no_memory(verify->cli);
 }
 
 int verify_bad_line(struct verify *verify, const char *what)
@@ -98,7 +98,7 @@ int verify_conclude(struct verify *verify, enum conclave_code code)
     if (code == CONCLAVE_OK || status != 0) {
         return status;
     }
-    return code == CONCLAVE_NOT_PROVEN ? take_fault(verify)
+    return code == CONCLAVE_NOT_PROVEN ? report_audit_fault(verify)
                                        : refuse(verify, code, 0, "%s:%" PRIu64 ": %s", verify->path,
                                                 verify->line, conclave_code_text(code));
 }
@@ -116,11 +116,11 @@ int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, j
     if (!differs || status != 0) {
         return status;
     }
-    char where[64];
+    const char *where;
     if (index > 0) {
-        snprintf(where, sizeof where, "log %" PRIu64, index);
+        where = scope_format(&verify->cli->scope, "log %" PRIu64, index);
     } else {
-        snprintf(where, sizeof where, "the line %s", convert_text(shown, "schema"));
+        where = scope_format(&verify->cli->scope, "the line %s", convert_text(shown, "schema"));
     }
     return refuse(verify, CONCLAVE_NOT_PROVEN, index,
                   "%s: \"%s\" shows %s, but the signed bytes give %s", where, difference.where,
@@ -331,7 +331,7 @@ static int open_and_run(struct verify *verify)
     }
     verify->signatures = verify_signatures_open(verify_processors());
     if (verify->signatures == NULL) {
-        return cli_error(verify->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(verify->cli);
     }
     verify_scratch_open(&verify->scratch, verify->cli);
     int status = run_audit(verify);
@@ -347,7 +347,7 @@ static int read_file(struct cli *cli, const struct verify_wish *wish,
 {
     struct verify *verify = memory_allocate_zeroed(1, sizeof *verify);
     if (verify == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     verify->cli = cli;
     verify->wish = wish;
@@ -410,7 +410,8 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     if (strcmp(first.text, second.text) == 0) {
         return print_fault(cli, &first, HINT);
     }
-    char hint[sizeof second.text + sizeof HINT + 64];
-    snprintf(hint, sizeof hint, HINT ". It also fails without the second opinion: %s", second.text);
+    const char *hint;
+    hint = scope_format(&cli->scope, HINT ". It also fails without the second opinion: %s",
+                        second.text);
     return print_fault(cli, &first, hint);
 }

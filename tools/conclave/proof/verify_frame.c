@@ -9,7 +9,7 @@
 /* --- The first line --- */
 
 /* Stores the first line. Its values are checked after all entries have been read. */
-static int take_head(struct verify *verify, const json_t *json)
+static int read_head(struct verify *verify, const json_t *json)
 {
     verify->expected = EXPECT_CHECKPOINT;
     verify->head = json_deep_copy(json);
@@ -62,9 +62,9 @@ static int check_head(struct verify *verify, const struct audit_summary *summary
 
 /* --- Checkpoints --- */
 
-typedef enum conclave_code take_link(struct verify *verify, void *context, struct slice link);
+typedef enum conclave_code link_handler(struct verify *verify, void *context, struct slice link);
 
-static int each_link(struct verify *verify, const json_t *json, take_link *take, void *context)
+static int each_link(struct verify *verify, const json_t *json, link_handler *handle, void *context)
 {
     const json_t *links = json_object_get(json, "links");
     struct buffer link;
@@ -76,7 +76,7 @@ static int each_link(struct verify *verify, const json_t *json, take_link *take,
     for (size_t i = 0; status == 0 && i < json_array_size(links); i++) {
         buffer_clear(&link);
         status = convert_base64_parse(convert_item_text(links, i), &link)
-                     ? verify_conclude(verify, take(verify, context, buffer_slice(&link)))
+                     ? verify_conclude(verify, handle(verify, context, buffer_slice(&link)))
                      : verify_bad_line(verify, "an item of \"links\" is not base64url");
     }
     buffer_close(&link);
@@ -120,7 +120,7 @@ static int check_checkpoint(struct verify *verify, const json_t *json, const cha
     return verify_compare(verify, 0, json, derived);
 }
 
-static int take_checkpoint(struct verify *verify, const json_t *json)
+static int read_checkpoint(struct verify *verify, const json_t *json)
 {
     verify->expected = EXPECT_ENTRY;
     verify->checkpoint = json_deep_copy(json);
@@ -136,7 +136,7 @@ static int take_checkpoint(struct verify *verify, const json_t *json)
 
 /* Reads a later checkpoint that covers all entries, from a log that has grown while the backup was
  * saved. */
-static int take_proof(struct verify *verify, const json_t *json)
+static int check_proof(struct verify *verify, const json_t *json)
 {
     static const char *const proven[] = {"schema", "note", "links", "from", "hashes", NULL};
     verify->expected = EXPECT_END;
@@ -177,7 +177,7 @@ static int check_end(struct verify *verify, const json_t *json, const struct aud
                   json_sprintf("%llu", (unsigned long long)summary->decisions)));
 }
 
-static int take_end(struct verify *verify, const json_t *json)
+static int finish(struct verify *verify, const json_t *json)
 {
     verify->expected = verify->backup ? EXPECT_CHECKSUM : EXPECT_NOTHING;
     static const char *const proven[] = {"schema", "note", "links", NULL};
@@ -212,12 +212,12 @@ int verify_line(struct verify *verify, const json_t *json)
     if (verify->expected == EXPECT_HEAD) {
         verify->backup = strcmp(schema, BACKUP_HEAD_SCHEMA) == 0;
         return verify->backup || strcmp(schema, "conclave.export.v1") == 0
-                   ? take_head(verify, json)
+                   ? read_head(verify, json)
                    : verify_bad_line(verify,
                                      "this is not an export: the first line is not its head");
     }
     if (strcmp(schema, "conclave.checkpoint.v1") == 0 && verify->expected == EXPECT_CHECKPOINT) {
-        return take_checkpoint(verify, json);
+        return read_checkpoint(verify, json);
     }
     if (is_entry && (verify->expected == EXPECT_CHECKPOINT || verify->expected == EXPECT_ENTRY)) {
         verify->expected = EXPECT_ENTRY;
@@ -230,10 +230,10 @@ int verify_line(struct verify *verify, const json_t *json)
     }
     if (strcmp(schema, "conclave.proof.v1") == 0 && verify->backup && may_end &&
         verify->expected != EXPECT_END) {
-        return take_proof(verify, json);
+        return check_proof(verify, json);
     }
     if (strcmp(schema, "conclave.end.v1") == 0 && may_end) {
-        return take_end(verify, json);
+        return finish(verify, json);
     }
     return verify_bad_line(verify, "this kind of line cannot come here");
 }

@@ -2,11 +2,7 @@
  * verify_lines.h. */
 #include <inttypes.h>
 
-#include "common/base/memory.h"
 #include "common/base/plural.h"
-#include "client/answer/format.h"
-#include "terminal/text.h"
-#include "common/json/convert.h"
 #include "proof/verify_lines.h"
 
 /* Names of the unsigned members of an entry's line, ended by NULL. */
@@ -23,27 +19,26 @@ static bool is_whole(const struct verify *verify, const struct audit_summary *su
 }
 
 /* Describes which entries a majority of the nodes has signed. */
-static void write_reach(const struct verify *verify, const struct audit_summary *summary,
-                        char text[AUDIT_FAULT_BYTES])
+static const char *describe_reach(const struct verify *verify, const struct audit_summary *summary)
 {
-    char time[FORMAT_TIME_BYTES];
-    format_time(summary->covered_time_ms, time);
+    struct scope *scope = &verify->cli->scope;
+    const char *time = scope_time(scope, summary->covered_time_ms);
     if (summary->covered_index == 0) {
-        snprintf(text, AUDIT_FAULT_BYTES,
-                 "no checkpoint covers any entry, so no node is known to have signed this log. "
-                 "Commands may be missing");
-    } else if (summary->final_size < summary->leaves) {
-        snprintf(text, AUDIT_FAULT_BYTES,
-                 "a majority of the nodes has signed the log up to entry %" PRIu64
-                 ", at %s; no majority is known to have signed the entries after it, up to %" PRIu64
-                 ". Commands may be missing there",
-                 summary->covered_index, time, summary->last_index);
-    } else {
-        snprintf(text, AUDIT_FAULT_BYTES, "%s, up to entry %" PRIu64 ", at %s",
-                 is_whole(verify, summary) ? "all of it is proven"
-                                           : "a majority of the nodes has signed all of it",
-                 summary->covered_index, time);
+        return "no checkpoint covers any entry, so no node is known to have signed this log. "
+               "Commands may be missing";
     }
+    if (summary->final_size < summary->leaves) {
+        return scope_format(
+            scope,
+            "a majority of the nodes has signed the log up to entry %" PRIu64
+            ", at %s; no majority is known to have signed the entries after it, up to %" PRIu64
+            ". Commands may be missing there",
+            summary->covered_index, time, summary->last_index);
+    }
+    return scope_format(scope, "%s, up to entry %" PRIu64 ", at %s",
+                        is_whole(verify, summary) ? "all of it is proven"
+                                                  : "a majority of the nodes has signed all of it",
+                        summary->covered_index, time);
 }
 
 static void print_dispute(const struct verify *verify)
@@ -102,9 +97,9 @@ static void print_tree(const struct verify *verify, const struct audit_summary *
                      PLURAL(receipts, "receipt agrees", "receipts agree"));
     }
     if (summary->recovered_index > 0) {
-        char node[32] = "an unknown node";
+        const char *node = "an unknown node";
         if (summary->recovered_node != GENESIS_NODE_UNKNOWN) {
-            snprintf(node, sizeof node, "node %" PRIu64, summary->recovered_node);
+            node = scope_format(&verify->cli->scope, "node %" PRIu64, summary->recovered_node);
         }
         output_print(
             output, OUTPUT_NOTICE,
@@ -183,12 +178,11 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     (void)json_object_set_new(object, "whole", json_boolean(is_whole(verify, summary)));
     (void)json_object_set_new(object, "reach", json_string(reach));
     if (verify->dispute != NULL) {
-        char *safe = text_safe_copy(slice_of_text(verify->dispute->text), TEXT_ONE_LINE);
+        const char *safe = scope_safe(&verify->cli->scope, verify->dispute->text);
         (void)json_object_set_new(object, "disputed",
                                   json_pack("{s:o, s:s?}", "index",
                                             json_sprintf("%" PRIu64, verify->dispute->index),
                                             "message", safe));
-        memory_free(safe);
     }
     (void)json_object_set(object, "not_proven", verify->doubts);
     (void)json_object_set_new(
@@ -201,12 +195,11 @@ static void print_json(const struct verify *verify, const struct audit_summary *
 int verify_print(const struct verify *verify)
 {
     struct audit_summary summary;
-    char reach[AUDIT_FAULT_BYTES];
     audit_summary(verify->audit, &summary);
-    write_reach(verify, &summary, reach);
+    const char *reach = describe_reach(verify, &summary);
     bool whole = is_whole(verify, &summary);
-    char *hex = convert_hex(slice_of(summary.cluster_id, sizeof summary.cluster_id));
-    const char *cluster = hex == NULL ? "" : hex;
+    const char *cluster =
+        scope_hex(&verify->cli->scope, slice_of(summary.cluster_id, sizeof summary.cluster_id));
     const struct output *output = &verify->cli->output;
     if (output->json) {
         print_json(verify, &summary, cluster, reach);
@@ -221,6 +214,5 @@ int verify_print(const struct verify *verify)
         print_tree(verify, &summary);
         print_not_proven(verify);
     }
-    memory_free(hex);
     return whole ? 0 : verify->dispute != NULL ? VERIFY_DISPUTED : VERIFY_IN_PART;
 }

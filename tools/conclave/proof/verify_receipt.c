@@ -16,8 +16,7 @@ static int check_author(struct cli *cli, const char *path, const struct audit_re
     if (public_key == NULL || audit_receipt_signed_by(proven, public_key)) {
         return 0;
     }
-    char text[AUTH_PUBLIC_KEY_TEXT_BYTES];
-    auth_public_key_text(public_key, text);
+    const char *text = key_public_text(&cli->scope, public_key);
     return cli_error(cli, CONCLAVE_NOT_PROVEN, "the author may have had another key at that time",
                      proven->has_command ? "%s: the command's signature does not match the key %s"
                                          : "%s: the receipt does not include the command, so the "
@@ -48,14 +47,11 @@ static int verify_one(struct cli *cli, const char *path, const uint8_t *cluster_
     }
     status = check_author(cli, path, &proven, public_key);
     if (status == 0 && (!cli->output.quiet || cli->output.json)) {
-        char key_text[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
-        if (public_key != NULL) {
-            auth_public_key_text(public_key, key_text);
-        }
-        const struct receipt_shown shown = {.path = path,
-                                            .pinned = cluster_id != NULL,
-                                            .signed_by = public_key == NULL ? NULL : key_text};
-        receipt_print(&cli->output, &proven, &shown);
+        const char *signed_by = public_key == NULL ? NULL
+                                                   : key_public_text(&cli->scope, public_key);
+        const struct receipt_shown shown = {
+            .path = path, .pinned = cluster_id != NULL, .signed_by = signed_by};
+        receipt_print(cli, &proven, &shown);
     }
     audit_receipt_close(&proven);
     buffer_close(&text);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
-#include "client/answer/format.h"
 #include "proof/readable.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
@@ -96,7 +95,7 @@ static void check_stamp(struct verify *verify, const struct audit_entry *entry)
     }
 }
 
-static int take_entry(struct verify *verify, const struct audit_entry *entry)
+static int replay_entry(struct verify *verify, const struct audit_entry *entry)
 {
     check_stamp(verify, entry);
     verify->command_count += entry->command_count;
@@ -151,7 +150,7 @@ int verify_entry(struct verify *verify, const json_t *json)
         .with_internal_commands = internal_commands != NULL,
         .internal_commands = verify->internal_commands,
         .internal_count = (uint32_t)json_array_size(internal_commands)};
-    status = take_entry(verify, &entry);
+    status = replay_entry(verify, &entry);
     return status == 0 ? compare_entry(verify, json, &entry) : status;
 }
 
@@ -180,7 +179,7 @@ int verify_usual_entry(struct verify *verify, struct slice text)
                                       .with_internal_commands = line->with_internal_commands};
     int status = check_term(verify, line->term);
     if (status == 0) {
-        status = take_entry(verify, &entry);
+        status = replay_entry(verify, &entry);
     }
     if (status != 0 || has_right_log_time(verify, line)) {
         return status;
@@ -220,7 +219,7 @@ static const char *proposal_of(const json_t *decision)
 /* Removes a link from the derived decision that the export does not have, if it is from another
  * matter. State machine version 3 made such links. Nodes do not show them after the upgrade to
  * version 4, which may be later than the export's last entry. */
-static void drop_taken_link(struct verify *verify, const json_t *json, json_t *derived)
+static void drop_foreign_link(struct verify *verify, const json_t *json, json_t *derived)
 {
     if (derived == NULL || !convert_is_null(json, "superseded_by") ||
         !convert_is_null(derived, "replaced_by")) {
@@ -286,7 +285,7 @@ static int compare_decision(struct verify *verify, const json_t *json)
     if (verify->input.source.parts > 0) {
         backup_parts_drop_links(derived);
     } else if (shown != NULL) {
-        drop_taken_link(verify, shown, derived);
+        drop_foreign_link(verify, shown, derived);
     }
     int status = verify_compare(verify, convert_u64(json, "index"), shown, derived);
     json_decref(shown);

@@ -10,10 +10,8 @@
 #include <string.h>
 
 #include "common/base/clock.h"
-#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
-#include "common/json/convert.h"
 #include "proof/witness_state.h"
 
 #define INTERVAL_MS     10000u
@@ -35,32 +33,32 @@ static uint64_t now_ms(void)
 }
 
 /* Returns whether the error is temporary. */
-static bool passes(enum conclave_code code)
+static bool is_temporary(enum conclave_code code)
 {
     return conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE);
 }
 
-static int say_cosigned(struct witnessing *witnessing, const char *path)
+static int print_cosigned(struct witnessing *witnessing, const char *path)
 {
     const struct output *output = &witnessing->cli->output;
     const struct checkpoint *checkpoint = &witnessing->now.verdict.checkpoint;
-    char signers[RECORD_SIGNERS_BYTES];
-    char *root = convert_hex(slice_of(checkpoint->root.bytes, MERKLE_HASH_BYTES));
-    record_signers(&witnessing->now.verdict, signers);
+    struct scope scope = {.parent = &witnessing->cli->scope};
+    const char *root = scope_hex(&scope, slice_of(checkpoint->root.bytes, MERKLE_HASH_BYTES));
+    const char *signers = record_signers(&scope, &witnessing->now.verdict);
     if (output->json) {
         output_json_line(output, "witnessed",
                          json_pack("{s:s, s:o, s:s, s:s, s:s}", "witness",
                                    witnessing->state.name.name, "size",
-                                   json_sprintf("%" PRIu64, checkpoint->size), "root",
-                                   root == NULL ? "" : root, "nodes", signers, "file", path));
+                                   json_sprintf("%" PRIu64, checkpoint->size), "root", root,
+                                   "nodes", signers, "file", path));
     } else if (!output->quiet) {
         output_print(output, OUTPUT_GOOD, "cosigned");
         output_print(output, OUTPUT_PLAIN, "  %" PRIu64 " leaves, root %s, signed by nodes %s\n",
-                     checkpoint->size, root == NULL ? "" : root, signers);
+                     checkpoint->size, root, signers);
     }
     (void)fflush(output->file);
-    memory_free(root);
-    return 0;
+    scope_clear(&scope);
+    return scope.failed ? cli_no_memory(witnessing->cli) : 0;
 }
 
 static int stop_at_fork(struct witnessing *witnessing, const struct record_proof *proof,
@@ -77,14 +75,14 @@ static int stop_at_fork(struct witnessing *witnessing, const struct record_proof
                      "%s; the evidence is in %s", sentence, path);
 }
 
-/* Accepts the first checkpoint, which has no predecessor. */
-static int take_now(struct witnessing *witnessing)
+/* Cosigns the new checkpoint, which is the first one or continues the last one. */
+static int cosign(struct witnessing *witnessing)
 {
     char path[CLI_PATH_BYTES];
     int status = witness_state_cosign(witnessing->cli, &witnessing->state, &witnessing->now, path);
     if (status == 0) {
         witnessing->left--;
-        status = say_cosigned(witnessing, path);
+        status = print_cosigned(witnessing, path);
     }
     return status;
 }
@@ -97,7 +95,7 @@ static int compare(struct witnessing *witnessing, enum conclave_code *code)
     const struct checkpoint *now = &witnessing->now.verdict.checkpoint;
     struct record_proof proof = {.proof = {.count = 0}};
     bool newer = now->size > last->size;
-    char sentence[WITNESS_SENTENCE_BYTES];
+    const char *sentence = "";
     *code = CONCLAVE_OK;
     if (now->size != last->size && now->size > 0) {
         *code = record_prove(witnessing->cli, UINT64_MAX, newer ? last->size : now->size,
@@ -108,9 +106,10 @@ static int compare(struct witnessing *witnessing, enum conclave_code *code)
         return 0;
     }
     *code = CONCLAVE_OK;
-    switch (witness_compare(last, now, none ? NULL : &proof.proof, sentence)) {
+    switch (witness_compare(&witnessing->cli->scope, last, now, none ? NULL : &proof.proof,
+                            &sentence)) {
     case WITNESS_NEWER:
-        return take_now(witnessing);
+        return cosign(witnessing);
     case WITNESS_SAME:
     case WITNESS_OLDER:
         return 0;
@@ -123,20 +122,18 @@ static int compare(struct witnessing *witnessing, enum conclave_code *code)
 /* Checks that the nodes belong to the cluster in the witness's directory. */
 static int check_cluster(struct witnessing *witnessing, enum conclave_code *code)
 {
-    uint8_t told[AUTH_CLUSTER_ID_BYTES];
+    uint8_t reported[AUTH_CLUSTER_ID_BYTES];
     struct cli *cli = witnessing->cli;
-    *code = conclave_cluster_id(cli->client, told);
+    *code = conclave_cluster_id(cli->client, reported);
     if (*code != CONCLAVE_OK ||
-        memcmp(told, witnessing->state.signers.nodes.cluster_id, sizeof told) == 0) {
+        memcmp(reported, witnessing->state.signers.nodes.cluster_id, sizeof reported) == 0) {
         return 0;
     }
-    char *has = convert_hex(slice_of(told, sizeof told));
-    int status = cli_error(
+    const char *has = scope_hex(&cli->scope, slice_of(reported, sizeof reported));
+    return cli_error(
         cli, CONCLAVE_WRONG_CLUSTER, "use a separate directory for each cluster",
-        "these nodes belong to the cluster %s, and the witness in %s follows another cluster",
-        has == NULL ? "" : has, witnessing->state.directory);
-    memory_free(has);
-    return status;
+        "these nodes belong to the cluster %s, and the witness in %s follows another cluster", has,
+        witnessing->state.directory);
 }
 
 /* Processes the newest checkpoint. Returns 0, or the exit status of a reported error. `code` is a
@@ -148,7 +145,7 @@ static int look(struct witnessing *witnessing, enum conclave_code *code, struct 
     if (status == 0 && *code == CONCLAVE_OK) {
         *code = record_newest(cli, &witnessing->state.signers, &witnessing->now, error);
         if (*code == CONCLAVE_OK) {
-            status = witnessing->state.has_last ? compare(witnessing, code) : take_now(witnessing);
+            status = witnessing->state.has_last ? compare(witnessing, code) : cosign(witnessing);
         } else if (*code == CONCLAVE_NOT_PROVEN) {
             return cli_error(cli, *code, "", "%s", error->text);
         } else if (*code == CONCLAVE_NOT_FINAL) {
@@ -164,7 +161,8 @@ static int look(struct witnessing *witnessing, enum conclave_code *code, struct 
 }
 
 /* Reports a temporary error once, until it is over. */
-static void say_lost(struct witnessing *witnessing, enum conclave_code code, const char *why)
+static void report_connection(struct witnessing *witnessing, enum conclave_code code,
+                              const char *why)
 {
     const struct output *output = &witnessing->cli->output;
     if (code == CONCLAVE_OK && witnessing->lost && !output->quiet) {
@@ -184,10 +182,10 @@ static int follow(struct witnessing *witnessing)
         if (status != 0) {
             return status;
         }
-        if (code != CONCLAVE_OK && (witnessing->once || !passes(code))) {
+        if (code != CONCLAVE_OK && (witnessing->once || !is_temporary(code))) {
             return cli_error(witnessing->cli, code, NULL, "%s", error.text);
         }
-        say_lost(witnessing, code, error.text);
+        report_connection(witnessing, code, error.text);
         uint64_t at_ms = now_ms();
         if (witnessing->once || witnessing->left == 0 || at_ms >= witnessing->until_ms ||
             ferror(witnessing->cli->output.file)) {
@@ -199,7 +197,7 @@ static int follow(struct witnessing *witnessing)
     }
 }
 
-static int take_duration(struct cli *cli, const char *option, uint64_t least, uint64_t *ms)
+static int parse_duration(struct cli *cli, const char *option, uint64_t least, uint64_t *ms)
 {
     const char *text = args_text(&cli->args, option);
     if (text != NULL && (!format_parse_duration(text, ms) || *ms < least || *ms > INT32_MAX)) {
@@ -208,15 +206,15 @@ static int take_duration(struct cli *cli, const char *option, uint64_t least, ui
     return 0;
 }
 
-static int take_options(struct witnessing *witnessing)
+static int parse_options(struct witnessing *witnessing)
 {
     struct cli *cli = witnessing->cli;
     uint64_t for_ms = UINT64_MAX;
     witnessing->once = args_given(&cli->args, "once");
     witnessing->interval_ms = INTERVAL_MS;
-    int status = take_duration(cli, "interval", INTERVAL_MS_MIN, &witnessing->interval_ms);
+    int status = parse_duration(cli, "interval", INTERVAL_MS_MIN, &witnessing->interval_ms);
     if (status == 0) {
-        status = take_duration(cli, "for", 1, &for_ms);
+        status = parse_duration(cli, "for", 1, &for_ms);
     }
     if (status == 0) {
         status = session_number(cli, "count", 1, UINT64_MAX, UINT64_MAX, &witnessing->left);
@@ -226,7 +224,7 @@ static int take_options(struct witnessing *witnessing)
 }
 
 /* Prints the witness's name and public key, with which others can verify its cosignatures. */
-static void say_who(const struct witnessing *witnessing)
+static void print_identity(const struct witnessing *witnessing)
 {
     const struct output *output = &witnessing->cli->output;
     struct buffer text;
@@ -242,27 +240,26 @@ static void say_who(const struct witnessing *witnessing)
 
 static int run_witness(struct cli *cli)
 {
-    struct witnessing *witnessing = memory_allocate_zeroed(1, sizeof *witnessing);
+    struct witnessing *witnessing = scope_allocate(&cli->scope, 1, sizeof *witnessing);
     if (witnessing == NULL) {
-        return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        return cli_no_memory(cli);
     }
     witnessing->cli = cli;
     cli->stale = false; /* disable stale reads, because a node that lags proves nothing */
     record_checkpoint_init(&witnessing->now);
-    int status = take_options(witnessing);
+    int status = parse_options(witnessing);
     if (status == 0) {
         status = session_connect(cli);
     }
     if (status == 0) {
         status = witness_state_open(cli, args_word(&cli->args, 0), &witnessing->state);
         if (status == 0) {
-            say_who(witnessing);
+            print_identity(witnessing);
             status = follow(witnessing);
         }
         witness_state_close(&witnessing->state);
     }
     record_checkpoint_close(&witnessing->now);
-    memory_free(witnessing);
     return status;
 }
 

@@ -12,7 +12,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
-#include "client/answer/format.h"
 #include "files/kept_file.h"
 #include "common/json/convert.h"
 #include "people/key.h"
@@ -22,11 +21,23 @@
 #define LINKS_BYTES_MAX   (512u * 1024u)
 #define NAME_DIGITS       8u
 
+static int join(struct cli *cli, const struct witness_state *state, char path[CLI_PATH_BYTES],
+                const char *format, ...) __attribute__((format(printf, 4, 5)));
+
 /* Writes the path of a file in the state's directory to `path`. */
-static int join(struct cli *cli, const struct witness_state *state, const char *name,
-                char path[CLI_PATH_BYTES])
+static int join(struct cli *cli, const struct witness_state *state, char path[CLI_PATH_BYTES],
+                const char *format, ...)
 {
+    struct scope scope = {.parent = &cli->scope};
+    va_list arguments;
+    va_start(arguments, format);
+    const char *name = scope_vformat(&scope, format, arguments);
+    va_end(arguments);
     int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", state->directory, name);
+    scope_clear(&scope);
+    if (scope.failed) {
+        return cli_no_memory(cli);
+    }
     return size < 0 || (size_t)size >= CLI_PATH_BYTES
                ? cli_usage(cli, "the path of the directory is too long")
                : 0;
@@ -62,7 +73,7 @@ static int read_file(struct cli *cli, const char *path, struct buffer *bytes)
 static int lock(struct cli *cli, struct witness_state *state)
 {
     char path[CLI_PATH_BYTES];
-    int status = join(cli, state, "LOCK", path);
+    int status = join(cli, state, path, "LOCK");
     if (status != 0) {
         return status;
     }
@@ -82,19 +93,16 @@ static int lock(struct cli *cli, struct witness_state *state)
 /* Makes the witness's key. The default name has the first digits of the public key. */
 static int make_key(struct cli *cli, const char *path)
 {
-    char name[LIMIT_ID_BYTES + 1];
     struct auth_key key;
-    const char *given = args_text(&cli->args, "name");
+    const char *name = args_text(&cli->args, "name");
     auth_key_generate(&key);
-    if (given != NULL) {
-        snprintf(name, sizeof name, "%.*s", (int)LIMIT_ID_BYTES, given);
-    } else {
-        char *hex = convert_hex(slice_of(key.public_key, sizeof key.public_key));
-        snprintf(name, sizeof name, "witness-%.*s", (int)NAME_DIGITS, hex == NULL ? "" : hex);
-        memory_free(hex);
+    if (name == NULL) {
+        name = scope_format(&cli->scope, "witness-%s",
+                            scope_hex(&cli->scope, slice_of(key.public_key, NAME_DIGITS / 2)));
     }
-    enum conclave_code code =
-        key_file_save(path, name, &key, slice_of_text(""), &key_file_cost_standard);
+    enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY
+                                                : key_file_save(path, name, &key, slice_of_text(""),
+                                                                &key_file_cost_standard);
     auth_key_wipe(&key);
     return code == CONCLAVE_OK ? 0
                                : cli_error(cli, code, "", "the key file %s cannot be created: %s",
@@ -106,7 +114,7 @@ static int load_key(struct cli *cli, struct witness_state *state)
     char path[CLI_PATH_BYTES];
     const char *given = args_text(&cli->args, "witness-key");
     const char *name = args_text(&cli->args, "name");
-    int status = given == NULL ? join(cli, state, "witness.key", path) : 0;
+    int status = given == NULL ? join(cli, state, path, "witness.key") : 0;
     if (name != NULL && (!envelope_id_valid(slice_of_text(name)) || strchr(name, '+') != NULL)) {
         return cli_usage(cli, "--name %s: 1 to %u letters, digits and . _ - :", name,
                          LIMIT_ID_BYTES);
@@ -137,8 +145,8 @@ static int load_key(struct cli *cli, struct witness_state *state)
 /* --- The cluster --- */
 
 /* Reads the stored genesis. */
-static int take_genesis(struct cli *cli, struct witness_state *state, const char *path,
-                        const struct buffer *text)
+static int parse_genesis(struct cli *cli, struct witness_state *state, const char *path,
+                         const struct buffer *text)
 {
     struct buffer command;
     struct codec_error error = {.text = "the file is not a genesis"};
@@ -177,7 +185,7 @@ static int fetch_genesis(struct cli *cli, struct witness_state *state, const cha
         buffer_append(&text, base64, base64 == NULL ? 0 : strlen(base64));
         buffer_append(&text, "\n", 1);
         status = base64 == NULL || text.status != CONCLAVE_OK
-                     ? cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory")
+                     ? cli_no_memory(cli)
                      : write_file(cli, path, buffer_slice(&text));
         memory_free(base64);
     }
@@ -192,7 +200,7 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
     uint8_t named_id[AUTH_CLUSTER_ID_BYTES];
     bool named = false;
     struct buffer text;
-    int status = join(cli, state, "genesis", path);
+    int status = join(cli, state, path, "genesis");
     if (status == 0) {
         status = record_named_cluster(cli, named_id, &named);
     }
@@ -202,7 +210,7 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
     buffer_init(&text, 2u * GENESIS_BYTES_MAX);
     status = read_file(cli, path, &text);
     if (status == 0) {
-        status = text.size > 0 ? take_genesis(cli, state, path, &text)
+        status = text.size > 0 ? parse_genesis(cli, state, path, &text)
                                : fetch_genesis(cli, state, path);
     }
     buffer_close(&text);
@@ -219,9 +227,7 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
 static int signers_path(struct cli *cli, const struct witness_state *state, uint64_t size,
                         char path[CLI_PATH_BYTES])
 {
-    char name[64];
-    snprintf(name, sizeof name, "signers/%020" PRIu64, size);
-    return join(cli, state, name, path);
+    return join(cli, state, path, "signers/%020" PRIu64, size);
 }
 
 /* Stores the links to a checkpoint's signers, before the checkpoint itself. */
@@ -233,7 +239,7 @@ static int save_links(struct cli *cli, const struct witness_state *state,
     if (checkpoint->links == NULL) {
         return 0;
     }
-    int status = join(cli, state, "signers", path);
+    int status = join(cli, state, path, "signers");
     if (status == 0) {
         status = make_directory(cli, path);
     }
@@ -288,7 +294,7 @@ static int load_last(struct cli *cli, struct witness_state *state)
     char path[CLI_PATH_BYTES];
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
-    int status = join(cli, state, "checkpoint", path);
+    int status = join(cli, state, path, "checkpoint");
     if (status != 0) {
         return status;
     }
@@ -299,8 +305,8 @@ static int load_last(struct cli *cli, struct witness_state *state)
         status = load_links(cli, state, buffer_slice(&text), links);
     }
     if (status == 0 && text.size > 0) {
-        enum conclave_code code = record_checkpoint_take(&state->last, buffer_slice(&text), links,
-                                                         &state->signers, &error);
+        enum conclave_code code = record_checkpoint_verify(&state->last, buffer_slice(&text), links,
+                                                           &state->signers, &error);
         state->has_last = code == CONCLAVE_OK;
         if (code != CONCLAVE_OK) {
             status = cli_error(cli, CONCLAVE_CONFIG,
@@ -319,8 +325,8 @@ int witness_state_open(struct cli *cli, const char *directory, struct witness_st
     ASSERT(cli != NULL && directory != NULL && state != NULL);
     *state = (struct witness_state){.lock = -1};
     record_checkpoint_init(&state->last);
-    int size = snprintf(state->directory, sizeof state->directory, "%s", directory);
-    if (size <= 0 || (size_t)size >= sizeof state->directory) {
+    state->directory = directory;
+    if (directory[0] == '\0' || strlen(directory) >= CLI_PATH_BYTES) {
         return cli_usage(cli, "the path of the directory is empty or too long");
     }
     int status = make_directory(cli, state->directory);
@@ -374,7 +380,6 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
                          const struct record_checkpoint *checkpoint, char path[CLI_PATH_BYTES])
 {
     ASSERT(cli != NULL && state != NULL && checkpoint != NULL && path != NULL);
-    char name[64];
     char last_path[CLI_PATH_BYTES];
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
@@ -382,7 +387,7 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
     witness_write_cosigned(&text, buffer_slice(&checkpoint->note), &state->name, &state->key,
                            clock_wall_ms(&clock_system) / 1000);
     int status = text.status == CONCLAVE_OK
-                     ? join(cli, state, "cosigned", path)
+                     ? join(cli, state, path, "cosigned")
                      : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
     if (status == 0) {
         status = make_directory(cli, path);
@@ -391,20 +396,20 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
         status = save_links(cli, state, checkpoint);
     }
     if (status == 0) {
-        status = join(cli, state, "checkpoint", last_path);
+        status = join(cli, state, last_path, "checkpoint");
     }
     if (status == 0) {
         status = write_file(cli, last_path, buffer_slice(&text));
     }
-    snprintf(name, sizeof name, "cosigned/%020" PRIu64, checkpoint->verdict.checkpoint.size);
     if (status == 0) {
-        status = join(cli, state, name, path);
+        status =
+            join(cli, state, path, "cosigned/%020" PRIu64, checkpoint->verdict.checkpoint.size);
     }
     if (status == 0) {
         status = write_file(cli, path, buffer_slice(&text));
     }
     if (status == 0) {
-        enum conclave_code code = record_checkpoint_take(
+        enum conclave_code code = record_checkpoint_verify(
             &state->last, buffer_slice(&text), checkpoint->links, &state->signers, &error);
         state->has_last = code == CONCLAVE_OK;
         status = code == CONCLAVE_OK ? 0 : cli_error(cli, code, "", "%s", error.text);
@@ -415,55 +420,42 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
 
 /* --- Comparing --- */
 
-enum witness_verdict witness_compare(const struct checkpoint *last, const struct checkpoint *now,
-                                     const struct merkle_proof *proof,
-                                     char sentence[WITNESS_SENTENCE_BYTES])
+enum witness_verdict witness_compare(struct scope *scope, const struct checkpoint *last,
+                                     const struct checkpoint *now, const struct merkle_proof *proof,
+                                     const char **sentence)
 {
     ASSERT(last != NULL && now != NULL && sentence != NULL);
-    char was[RECORD_ROOT_BYTES];
-    char is[RECORD_ROOT_BYTES];
     bool newer = now->size > last->size;
     const struct checkpoint *low = newer ? last : now;
     const struct checkpoint *high = newer ? now : last;
-    record_root(&last->root, was);
-    record_root(&now->root, is);
     if (now->size == last->size) {
         if (merkle_hash_equal(&last->root, &now->root)) {
             return WITNESS_SAME;
         }
-        snprintf(sentence, WITNESS_SENTENCE_BYTES,
-                 "fork: the nodes signed two roots for %" PRIu64 " leaves: %s... and now %s...",
-                 now->size, was, is);
+        *sentence = scope_format(
+            scope, "fork: the nodes signed two roots for %" PRIu64 " leaves: %s... and now %s...",
+            now->size, record_root(scope, &last->root), record_root(scope, &now->root));
         return WITNESS_FORK;
     }
     if (low->size > 0 && proof != NULL &&
         merkle_verify_consistency(low->size, &low->root, high->size, &high->root, proof)) {
         return newer ? WITNESS_NEWER : WITNESS_OLDER;
     }
-    snprintf(sentence, WITNESS_SENTENCE_BYTES,
-             "fork: the nodes signed %" PRIu64 " leaves with the root %s..., and now %" PRIu64
-             " leaves with the root %s..., and %s",
-             last->size, was, now->size, is,
-             proof == NULL
-                 ? "the cluster has no proof that the longer log continues the shorter one"
-                 : "the longer log does not continue the shorter one");
+    *sentence = scope_format(
+        scope,
+        "fork: the nodes signed %" PRIu64 " leaves with the root %s..., and now %" PRIu64
+        " leaves with the root %s..., and %s",
+        last->size, record_root(scope, &last->root), now->size, record_root(scope, &now->root),
+        proof == NULL ? "the cluster has no proof that the longer log continues the shorter one"
+                      : "the longer log does not continue the shorter one");
     return WITNESS_FORK;
 }
 
 /* --- Evidence --- */
 
-static void add_text(struct buffer *text, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-
-static void add_text(struct buffer *text, const char *format, ...)
+static void add_text(struct buffer *text, const char *words)
 {
-    char line[1024];
-    va_list arguments;
-    va_start(arguments, format);
-    int size = vsnprintf(line, sizeof line, format, arguments);
-    va_end(arguments);
-    ASSERT(size >= 0);
-    buffer_append(text, line, (size_t)size < sizeof line ? (size_t)size : sizeof line - 1);
+    buffer_append(text, words, strlen(words));
 }
 
 /* Includes the links to the signers, for readers who know only the cluster's id. */
@@ -475,19 +467,19 @@ static void add_checkpoint(struct buffer *text, const struct record_checkpoint *
         if (i == 0) {
             add_text(text, "\nlinks to its signers:\n\n");
         }
-        buffer_append(text, link, strlen(link));
+        add_text(text, link);
         add_text(text, "\n");
     }
 }
 
-static void write_evidence(struct buffer *text, const struct witness_state *state,
-                           const struct record_checkpoint *now, const struct record_proof *proof,
-                           const char *sentence)
+static void write_evidence(struct scope *scope, struct buffer *text,
+                           const struct witness_state *state, const struct record_checkpoint *now,
+                           const struct record_proof *proof, const char *sentence)
 {
-    char time[FORMAT_TIME_BYTES];
-    format_time_exact(clock_wall_ms(&clock_system), time);
-    add_text(text, "conclave-fork-evidence-v1\nfound %s by %s\n%s\n\nseen before:\n\n", time,
-             state->name.name, sentence);
+    add_text(text, scope_format(scope,
+                                "conclave-fork-evidence-v1\nfound %s by %s\n%s\n\nseen before:\n\n",
+                                scope_time_exact(scope, clock_wall_ms(&clock_system)),
+                                state->name.name, sentence));
     add_checkpoint(text, &state->last);
     add_text(text, "\nseen now:\n\n");
     add_checkpoint(text, now);
@@ -508,20 +500,17 @@ int witness_state_keep_evidence(struct cli *cli, const struct witness_state *sta
                                 char path[CLI_PATH_BYTES])
 {
     ASSERT(cli != NULL && state != NULL && state->has_last && now != NULL && sentence != NULL);
-    char name[128];
-    char root[RECORD_ROOT_BYTES];
     struct buffer text;
-    record_root(&now->verdict.checkpoint.root, root);
-    snprintf(name, sizeof name, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
-             state->last.verdict.checkpoint.size, now->verdict.checkpoint.size, root);
     buffer_init(&text, 4u * NOTE_BYTES_MAX + 2u * LINKS_BYTES_MAX);
-    write_evidence(&text, state, now, proof, sentence);
-    int status = join(cli, state, "evidence", path);
+    write_evidence(&cli->scope, &text, state, now, proof, sentence);
+    int status = join(cli, state, path, "evidence");
     if (status == 0) {
         status = make_directory(cli, path);
     }
     if (status == 0) {
-        status = join(cli, state, name, path);
+        status = join(cli, state, path, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
+                      state->last.verdict.checkpoint.size, now->verdict.checkpoint.size,
+                      record_root(&cli->scope, &now->verdict.checkpoint.root));
     }
     if (status == 0) {
         status = text.status == CONCLAVE_OK

@@ -18,7 +18,7 @@
 #include "proof/record_ask.h"
 
 struct witness_state {
-    char directory[CLI_PATH_BYTES];
+    const char *directory;
     int lock; /* descriptor of the locked file; -1: none */
     struct auth_key key;
     struct note_key name;         /* its key in the format of signed notes */
@@ -60,11 +60,10 @@ enum witness_verdict {
 };
 
 /* Compares two checkpoints by the consistency proof from the smaller to the larger one. The proof
- * is ignored if the sizes are equal, and is NULL if the cluster has none. For WITNESS_FORK, writes
- * a description with both sizes and roots. Pure function. */
-#define WITNESS_SENTENCE_BYTES 512u
-enum witness_verdict witness_compare(const struct checkpoint *last, const struct checkpoint *now,
-                                     const struct merkle_proof *proof,
-                                     char sentence[WITNESS_SENTENCE_BYTES]);
+ * is ignored if the sizes are equal, and is NULL if the cluster has none. For WITNESS_FORK, sets
+ * `sentence` to a description with both sizes and roots. Uses `scope` only then. */
+enum witness_verdict witness_compare(struct scope *scope, const struct checkpoint *last,
+                                     const struct checkpoint *now, const struct merkle_proof *proof,
+                                     const char **sentence);
 
 #endif

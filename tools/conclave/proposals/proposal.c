@@ -71,7 +71,7 @@ static bool is_same_text(struct slice a, struct slice b)
 /* Opens the present text of the proposal in the editor. */
 static int edit_body(struct cli *cli, struct buffer *text)
 {
-    char problem[EDITOR_PROBLEM_BYTES];
+    const char *problem;
     struct answer proposal =
         cli_ask(cli, "proposal.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
     if (proposal.json == NULL) {
@@ -82,7 +82,7 @@ static int edit_body(struct cli *cli, struct buffer *text)
     if (text->status != CONCLAVE_OK) {
         return cli_no_memory(cli);
     }
-    if (!editor_edit(text, problem)) {
+    if (!editor_edit(&cli->scope, text, &problem)) {
         return cli_error(cli, CONCLAVE_IO, "", "%s", problem);
     }
     return is_same_text(buffer_slice(text), before)

@@ -115,7 +115,7 @@ static int parse_since(struct cli *cli, uint64_t *since_ms)
     if (cli_ask(cli, "cluster.get").json == NULL) { /* sets the clock */
         return cli->status;
     }
-    return past_take_at(cli, "since", own_clock_cluster_ms(cli), true, since_ms);
+    return past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, since_ms);
 }
 
 static int run_insight(struct cli *cli)

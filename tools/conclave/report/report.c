@@ -129,9 +129,9 @@ static int choose_period(struct cli *cli, const char *zone, struct report_period
     uint64_t now_ms = own_clock_cluster_ms(cli);
     uint64_t since_ms = 0;
     now_ms = now_ms > last_ms ? now_ms : last_ms;
-    int status = past_take_at(cli, "since", now_ms, true, &since_ms);
+    int status = past_read_option_at(cli, "since", now_ms, true, &since_ms);
     if (status == 0) {
-        status = past_take_at(cli, "until", now_ms, false, &last_ms);
+        status = past_read_option_at(cli, "until", now_ms, false, &last_ms);
     }
     if (status != 0) {
         return status;

@@ -30,15 +30,14 @@ const char *editor_command(void)
 }
 
 /* Creates an empty file of mode 0600. */
-static bool make_file(char path[PATH_BYTES], char problem[EDITOR_PROBLEM_BYTES])
+static bool make_file(struct scope *scope, char path[PATH_BYTES], const char **problem)
 {
     const char *directory = getenv("TMPDIR");
     directory = directory == NULL || directory[0] == '\0' ? "/tmp" : directory;
     int size = snprintf(path, PATH_BYTES, "%s/conclave-XXXXXX.txt", directory);
     int fd = size < 0 || (size_t)size >= PATH_BYTES ? -1 : mkstemps(path, 4);
     if (fd < 0) {
-        snprintf(problem, EDITOR_PROBLEM_BYTES, "cannot create a file in %.150s (TMPDIR)",
-                 directory);
+        *problem = scope_format(scope, "cannot create a file in %.150s (TMPDIR)", directory);
         return false;
     }
     (void)close(fd);
@@ -86,15 +85,15 @@ static int run(const char *path)
     return cause == 0 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }
 
-bool editor_edit(struct buffer *text, char problem[EDITOR_PROBLEM_BYTES])
+bool editor_edit(struct scope *scope, struct buffer *text, const char **problem)
 {
     ASSERT(text != NULL && problem != NULL);
     char path[PATH_BYTES];
-    if (!make_file(path, problem)) {
+    if (!make_file(scope, path, problem)) {
         return false;
     }
     if (kept_file_write(path, buffer_slice(text)) != CONCLAVE_OK) {
-        snprintf(problem, EDITOR_PROBLEM_BYTES, "%s: %s", path, strerror(errno));
+        *problem = scope_format(scope, "%s: %s", path, strerror(errno));
         (void)unlink(path);
         return false;
     }
@@ -106,21 +105,20 @@ bool editor_edit(struct buffer *text, char problem[EDITOR_PROBLEM_BYTES])
     struct saved_text_problem encoding;
     if (code != CONCLAVE_OK) {
         char why[KEPT_FILE_WHY_BYTES];
-        snprintf(problem, EDITOR_PROBLEM_BYTES,
-                 "the text in %s cannot be read (the file is kept): %s", path,
-                 kept_file_why(code, &edited, why));
+        *problem = scope_format(scope, "the text in %s cannot be read (the file is kept): %s", path,
+                                kept_file_why(code, &edited, why));
     } else if (status != 0) {
         bool changed = !slice_equal(buffer_slice(text), buffer_slice(&edited));
-        snprintf(problem, EDITOR_PROBLEM_BYTES, "the editor `%.100s` failed (%s %d)%s%s",
-                 editor_command(), status < 0 ? "error" : "exit status",
-                 status < 0 ? cause : status,
-                 changed ? ": the saved text is in " : ": set VISUAL or EDITOR to another",
-                 changed ? path : "");
+        *problem =
+            scope_format(scope, "the editor `%.100s` failed (%s %d)%s%s", editor_command(),
+                         status < 0 ? "error" : "exit status", status < 0 ? cause : status,
+                         changed ? ": the saved text is in " : ": set VISUAL or EDITOR to another",
+                         changed ? path : "");
         if (!changed) {
             (void)unlink(path);
         }
     } else if (!saved_text_decode(&edited, &encoding)) {
-        snprintf(problem, EDITOR_PROBLEM_BYTES, "%s:%d: %s", path, encoding.line, encoding.text);
+        *problem = scope_format(scope, "%s:%d: %s", path, encoding.line, encoding.text);
     } else {
         saved_text_use_line_feeds(&edited);
         (void)unlink(path);

@@ -4,10 +4,8 @@
 
 #include <stdbool.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/scope.h"
 #include "terminal/output.h"
-
-#define EDITOR_PROBLEM_BYTES 512u
 
 /* Returns the editor command: $VISUAL, $EDITOR, or vi. */
 const char *editor_command(void);
@@ -18,7 +16,7 @@ const char *editor_command(void);
  *
  * Meanwhile the text is in a temporary file (TMPDIR). After a failure a changed file is not
  * deleted, and `problem` names it. */
-bool editor_edit(struct buffer *text, char problem[EDITOR_PROBLEM_BYTES]) MUST_USE;
+bool editor_edit(struct scope *scope, struct buffer *text, const char **problem) MUST_USE;
 
 /* Saves a text that could not be sent to FOLDER/unsent.md in the user's data directory, and prints
  * its path. Prints the text if it cannot be saved. */

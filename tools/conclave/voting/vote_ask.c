@@ -112,7 +112,7 @@ static void say_rationale(const struct output *output, const struct rationale *r
 static const char *edit_why(const struct rationale *rationale, struct answer question,
                             const struct draft_answer *answer, struct buffer *text)
 {
-    char problem[EDITOR_PROBLEM_BYTES] = "";
+    const char *problem;
     const char *about = scope_format(question.scope, "Question %s, %.300s: your answer is %s%s.",
                                      answer->question, answer_text(question, "title"),
                                      answer->choice[0] == '\0' ? "left out" : answer->choice,
@@ -123,8 +123,8 @@ static const char *edit_why(const struct rationale *rationale, struct answer que
     if (text->status != CONCLAVE_OK) {
         return conclave_code_text(text->status);
     }
-    if (!editor_edit(text, problem)) {
-        return scope_copy(question.scope, slice_of_text(problem));
+    if (!editor_edit(question.scope, text, &problem)) {
+        return problem;
     }
     for (size_t i = 0; i < text->size; i++) { /* a zero byte would end the text */
         text->data[i] = text->data[i] == '\0' ? ' ' : text->data[i];

@@ -6,8 +6,6 @@
 
 #include <cmocka.h>
 
-#include <string.h>
-
 #include "client/view/advice.h"
 #include "client/view/cluster_view.h"
 
@@ -21,8 +19,8 @@ static struct cluster_view view_of(const char *const answers[3])
         node->up = answers[i] != NULL;
         (void)snprintf(node->why, sizeof node->why, "%s", node->up ? "" : "refused");
         if (node->up) {
-            node->status = json_loads(answers[i], 0, NULL);
-            assert_non_null(node->status);
+            node->status = answer_own(&node->scope, json_loads(answers[i], 0, NULL));
+            assert_non_null(node->status.json);
         }
     }
     return view;

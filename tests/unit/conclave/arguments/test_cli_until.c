@@ -134,13 +134,13 @@ static void other_words_are_refused(void **state)
 static void the_time_zone_is_shown(void **state)
 {
     (void)state;
-    char text[UNTIL_TEXT_BYTES];
+    struct scope scope = {.parent = NULL};
     use_zone(BERLIN);
-    until_local_text(1785585600000, text);
-    assert_string_equal(text, "2026-08-01 14:00:00 +0200 (CEST)");
+    assert_string_equal(until_local_time(&scope, 1785585600000),
+                        "2026-08-01 14:00:00 +0200 (CEST)");
     use_zone("UTC0");
-    until_local_text(1785585600000, text);
-    assert_string_equal(text, "");
+    assert_string_equal(until_local_time(&scope, 1785585600000), "");
+    scope_clear(&scope);
 }
 
 static void an_unknown_time_zone_is_reported(void **state)
@@ -153,11 +153,11 @@ static void an_unknown_time_zone_is_reported(void **state)
     }
     use_zone("Europe/Berln");
     assert_string_equal(until_unknown_zone(), "Europe/Berln");
-    char text[UNTIL_TEXT_BYTES];
-    until_local_text(1785585600000, text);
-    assert_string_equal(text, "");
+    struct scope scope = {.parent = NULL};
+    assert_string_equal(until_local_time(&scope, 1785585600000), "");
     use_zone(":Berlin");
     assert_string_equal(until_unknown_zone(), "Berlin");
+    scope_clear(&scope);
 }
 
 static void a_title_has_no_other_part(void **state)

@@ -11,7 +11,8 @@
 #include "tools/conclave/proof/witness_state.h"
 
 static struct merkle_hash leaves[4], pair, three, four;
-static char sentence[WITNESS_SENTENCE_BYTES];
+static struct scope scope = {.parent = NULL};
+static const char *sentence;
 
 /* Computes the roots of the trees with the leaves "0", "01", "012" and "0123". */
 static int setup(void **state)
@@ -26,7 +27,14 @@ static int setup(void **state)
     merkle_hash_nodes(&pair, &leaves[2], &three);
     merkle_hash_nodes(&leaves[2], &leaves[3], &right);
     merkle_hash_nodes(&pair, &right, &four);
-    sentence[0] = '\0';
+    sentence = "";
+    return 0;
+}
+
+static int teardown(void **state)
+{
+    (void)state;
+    scope_clear(&scope);
     return 0;
 }
 
@@ -41,9 +49,9 @@ static void test_a_consistent_checkpoint_is_accepted(void **state)
     const struct checkpoint two = of(2, &pair);
     const struct checkpoint last = of(3, &three);
     const struct merkle_proof proof = {.count = 1, .hashes = {leaves[2]}};
-    assert_int_equal(witness_compare(&two, &last, &proof, sentence), WITNESS_NEWER);
-    assert_int_equal(witness_compare(&last, &two, &proof, sentence), WITNESS_OLDER);
-    assert_int_equal(witness_compare(&two, &two, NULL, sentence), WITNESS_SAME);
+    assert_int_equal(witness_compare(&scope, &two, &last, &proof, &sentence), WITNESS_NEWER);
+    assert_int_equal(witness_compare(&scope, &last, &two, &proof, &sentence), WITNESS_OLDER);
+    assert_int_equal(witness_compare(&scope, &two, &two, NULL, &sentence), WITNESS_SAME);
     assert_string_equal(sentence, "");
 }
 
@@ -54,16 +62,16 @@ static void test_an_inconsistent_checkpoint_is_a_fork(void **state)
     const struct checkpoint other = of(2, &four);
     const struct checkpoint last = of(3, &three);
     const struct merkle_proof wrong = {.count = 1, .hashes = {leaves[3]}};
-    assert_int_equal(witness_compare(&two, &other, NULL, sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &two, &other, NULL, &sentence), WITNESS_FORK);
     assert_non_null(strstr(sentence, "the nodes signed two roots for 2 leaves: "));
 
-    assert_int_equal(witness_compare(&two, &last, &wrong, sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &two, &last, &wrong, &sentence), WITNESS_FORK);
     assert_non_null(strstr(sentence, "fork: the nodes signed 2 leaves with the root "));
     assert_non_null(strstr(sentence, "..., and now 3 leaves with the root "));
     assert_non_null(strstr(sentence, "the longer log does not continue the shorter one"));
-    assert_int_equal(witness_compare(&last, &two, &wrong, sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &last, &two, &wrong, &sentence), WITNESS_FORK);
     assert_non_null(strstr(sentence, "fork: the nodes signed 3 leaves "));
-    assert_int_equal(witness_compare(&two, &last, NULL, sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &two, &last, NULL, &sentence), WITNESS_FORK);
     assert_non_null(strstr(sentence, "the cluster has no proof"));
 }
 
@@ -74,8 +82,8 @@ static void test_empty(void **state)
     const struct checkpoint none = of(0, &pair);
     const struct checkpoint two = of(2, &pair);
     const struct merkle_proof proof = {.count = 0};
-    assert_int_equal(witness_compare(&two, &none, &proof, sentence), WITNESS_FORK);
-    assert_int_equal(witness_compare(&none, &two, &proof, sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &two, &none, &proof, &sentence), WITNESS_FORK);
+    assert_int_equal(witness_compare(&scope, &none, &two, &proof, &sentence), WITNESS_FORK);
 }
 
 static void test_a_cosignature_verifies(void **state)
@@ -110,10 +118,10 @@ static void test_a_cosignature_verifies(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(test_a_consistent_checkpoint_is_accepted, setup),
-        cmocka_unit_test_setup(test_an_inconsistent_checkpoint_is_a_fork, setup),
-        cmocka_unit_test_setup(test_empty, setup),
-        cmocka_unit_test_setup(test_a_cosignature_verifies, setup),
+        cmocka_unit_test_setup_teardown(test_a_consistent_checkpoint_is_accepted, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_an_inconsistent_checkpoint_is_a_fork, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_empty, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_a_cosignature_verifies, setup, teardown),
     };
     if (auth_init() != CONCLAVE_OK) {
         return 1;

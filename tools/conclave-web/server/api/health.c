@@ -2,7 +2,6 @@
 #include "server/api/health.h"
 
 #include "client/library/connection.h"
-#include "common/json/convert.h"
 #include "server/limits.h"
 #include "client/view/advice.h"
 #include "client/view/cluster_json.h"
@@ -39,11 +38,10 @@ void health_make(struct api_job *job, struct conclave_client *client)
             cluster_view_judge(&view);
         }
         json_t *answer = cluster_json(&view);
-        json_t *state = cluster_view_ask_leader(&view, "cluster.get");
+        struct answer state = cluster_view_ask_leader(&view, &job->scope, "cluster.get");
         (void)json_object_set_new(answer, "warnings", advice_list(&view));
-        json_t *counts = json_object_get(state, "counts");
+        json_t *counts = answer_at(state, "counts").json;
         (void)json_object_set(answer, "counts", counts == NULL ? json_null() : counts);
-        json_decref(state);
         job_answer_json(job, answer);
     }
     cluster_view_close(&view);
