@@ -100,7 +100,7 @@ test('clocks that are wrong by hours', { timeout: 1_500_000 }, async (t) => {
     assert.equal(again.error, '', 'a program reads at most one object there');
     assert.ok(isAbout(Number(JSON.parse(again.out).clock_offset_ms), -2 * hourMs));
     const shown = await cluster.conclave(['poll', 'show', 'tea'], { environment: own.environment });
-    assert.match(shown.out, /\ncloses .*\((59m \d+s|1h 0m|5\dm \d+s) left\)\n/);
+    assert.match(shown.out, /\ncloses .*\(in (1 h|5\d min( \d+ s)?)\)\n/);
   });
 
   await t.test('a poll that is opened there closes by the cluster\'s clock', async () => {
