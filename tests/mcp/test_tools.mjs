@@ -201,7 +201,7 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
       assert.equal((await leo.call('vote_cast', ballot)).repeated, false);
       assert.equal((await leo.call('vote_cast', ballot)).repeated, true); // nothing new is signed, so no person has to confirm it
       assert.equal(asked.length, 3);
-      assert.match(asked[0], new RegExp(`"Why\\?"\nAnswer: abstain\nReason, by the agent: "${revision}"\nRule: Passes if yes`));
+      assert.match(asked[0], new RegExp(`"Why\\?"\nAnswer: abstain\nReason, by the agent: "${revision}"\nRule: More than half`));
     });
   }
 

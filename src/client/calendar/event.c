@@ -4,6 +4,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/words/words.h"
+
 #define DEADLINE_MS (15u * UINT64_C(60000)) /* how long the event of a deadline lasts */
 #define DAY_MS      UINT64_C(86400000)
 /* Starts an event. `name` is a template that makes the UID unique in the cluster. */
@@ -17,10 +19,12 @@ static void begin(struct event *event, const struct event_view *view, struct ans
         .lasts_ms = DEADLINE_MS};
 }
 
-static void summarize(struct event *event, const char *what, struct answer item)
+/* Sets the summary to a message with the item's title. */
+static void summarize(struct event *event, const char *id, struct answer item)
 {
-    event->summary = scope_format(item.scope, "%s%s%s", event->cancelled ? "Cancelled: " : "", what,
-                                  answer_text(item, "title"));
+    const char *text = words_say(item.scope, id, "title", answer_text(item, "title"));
+    event->summary = event->cancelled ? words_say(item.scope, "calendar.cancelled", "text", text)
+                                      : text;
 }
 
 /* Returns whether a meeting or a cancelled event at this time is recent enough to be shown. */
@@ -83,7 +87,7 @@ bool event_of_meeting(const struct event_view *view, struct answer meeting, stru
     event->changed_ms = changed_ms;
     event->cancelled = answer_is(meeting, "status", "cancelled");
     event->busy = !event->cancelled;
-    summarize(event, "", meeting);
+    summarize(event, "calendar.meeting", meeting);
     struct builder text = builder_begin(meeting.scope);
     builder_add(&text, event->cancelled ? answer_format(meeting, "[Reason: {reason}\n]") : "");
     answer_foreach (topic, meeting, "agenda") {
@@ -105,7 +109,7 @@ bool event_of_poll(const struct event_view *view, struct answer poll, struct eve
     event->cancelled = strcmp(state, "cancelled") == 0;
     event->sequence = event->cancelled ? 1 : 0; /* only a cancellation changes it */
     event->changed_ms = answer_u64(poll, event->cancelled ? "closed_at" : "opened_at");
-    summarize(event, "Vote closes: ", poll);
+    summarize(event, "calendar.vote", poll);
     event->description =
         answer_format(poll, event->cancelled ? "conclave poll show {id}" : "conclave vote {id}");
     return event->cancelled ? is_recent(view, event->begins_ms) : strcmp(state, "open") == 0;
@@ -119,7 +123,7 @@ bool event_of_task(const struct event_view *view, struct answer task, struct eve
     event->cancelled = strcmp(status, "dropped") == 0;
     event->sequence = changes_of(task, "changes");
     event->changed_ms = answer_u64(task, "changed");
-    summarize(event, "Task due: ", task);
+    summarize(event, "calendar.task", task);
     event->description = answer_format(
         task, event->cancelled ? "For {owner}, on {on}\nconclave task show {task}"
                                : "For {owner}, on {on}\nconclave task update {task} --status done");
@@ -162,9 +166,9 @@ bool event_of_step(const struct event_view *view, struct answer proposal, struct
     static const struct {
         const char *kind, *what, *command;
     } kinds[] = {
-        {"review", "Review due: ", "proposal review {id} --approve"},
-        {"discussion", "Discussion ends: ", "comment add {id}"},
-        {"work", "Work due: ", "task list --on {id}"},
+        {"review", "calendar.review", "proposal review {id} --approve"},
+        {"discussion", "calendar.discussion", "comment add {id}"},
+        {"work", "calendar.work", "task list --on {id}"},
     };
     struct answer step = answer_at(proposal, "step");
     uint64_t due_ms = answer_u64(step, "due");
@@ -198,7 +202,7 @@ bool event_of_report(const struct event_view *view, struct answer proposal, stru
         return false;
     }
     begin_proposal(event, view, proposal, "report-{id}-{step.report_due}", due_ms);
-    summarize(event, "Report due: ", proposal);
+    summarize(event, "calendar.report", proposal);
     event->description = answer_format(
         proposal, "{author} reports on the work for proposal {id}\nconclave comment add {id}");
     return true;

@@ -23,6 +23,12 @@ static inline struct words_question words_question(struct answer tally, bool is_
     return (struct words_question){tally, is_final, WORDS_IDS_AND_TITLES};
 }
 
+/* Returns a question as it is worded for AI agents. */
+static inline struct words_question words_for_agent(struct answer tally, bool is_final)
+{
+    return (struct words_question){tally, is_final, WORDS_IDS};
+}
+
 /* Returns the name of an option, or of "none of these". */
 const char *words_option(struct words_question question, const char *id);
 

@@ -299,6 +299,11 @@ struct answer words_rule(struct words_question question)
     return list_topics(rule_of(answer_at(question.tally, "rule"), question));
 }
 
+const char *words_rule_text(struct words_question question)
+{
+    return words_list_join(words_rule(question), " ");
+}
+
 struct answer words_policy(struct answer policy, enum words_names names)
 {
     return list_topics(

@@ -9,6 +9,9 @@
  * veto. Leaves out what goes without saying, for example that a vote can be changed. */
 struct answer words_rule(struct words_question question);
 
+/* Returns the same sentences as one text. */
+const char *words_rule_text(struct words_question question);
+
 /* Returns the list of words_rule for a policy that belongs to no question. */
 struct answer words_policy(struct answer policy, enum words_names names);
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "agents/quote.h"
-#include "agents/rule_words.h"
 #include "agents/shown.h"
+#include "client/words/rule.h"
 #include "common/base/sha256.h"
 #include "common/codec/text.h"
 #include "common/json/convert.h"
@@ -62,7 +62,6 @@ static void add_options(struct builder *message, struct answer question)
 static void add_answer(struct builder *message, struct answer poll, struct answer question,
                        const struct draft_answer *answer)
 {
-    char words[RULE_WORDS_BYTES];
     builder_format(message, "\n\nQuestion %s, by %s: ", answer->question,
                    answer_format(poll, "{author|the cluster}"));
     confirm_quote(message, answer_text(question, "title"), TITLE_COLUMNS);
@@ -87,8 +86,7 @@ static void add_answer(struct builder *message, struct answer poll, struct answe
         builder_add(message, "\nReason, by the agent: ");
         confirm_quote(message, answer->why, REASON_COLUMNS);
     }
-    rule_words(question.json, words);
-    builder_format(message, "\nRule: %s", words);
+    builder_format(message, "\nRule: %s", words_rule_text(words_for_agent(question, false)));
     add_superseded(message, question);
 }
 

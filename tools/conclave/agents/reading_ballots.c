@@ -4,6 +4,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/outcome.h"
 #include "common/json/convert.h"
 
 /* --- Ballots --- */
@@ -126,6 +127,8 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
     quote_words(shown, tally, "proposal");
     quote_words(shown, answer_at(tally, "result"), "winners");
     (void)json_object_set_new(shown, "because", json_string(answer_text(decision, "text")));
+    (void)json_object_set_new(shown, "why",
+                              json_string(words_reason(words_for_agent(tally, true))));
     quote_texts(shown, decision, "reason", answer_text(decision, "closed_early.by"));
     quote_times(shown, decision, "time");
     return shown;

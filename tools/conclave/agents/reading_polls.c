@@ -3,8 +3,9 @@
 
 #include "agents/quote.h"
 #include "agents/reading.h"
-#include "agents/rule_words.h"
 #include "agents/shown.h"
+#include "client/words/outcome.h"
+#include "client/words/rule.h"
 #include "voting/option_answer.h"
 #include "common/json/convert.h"
 
@@ -79,14 +80,12 @@ static void add_rights(json_t *shown, struct answer rule, struct answer voter)
 /* Adds the possible answers to a question, its voting rule, and the requirements for reasons. */
 static void add_rule(json_t *shown, struct answer question)
 {
-    char text[RULE_WORDS_BYTES];
     struct answer reason = answer_at(question, "rule.rationale");
     const char *mode = quote_word(reason, "mode");
     json_t *headings = scope_json(question.scope, json_array());
-    rule_words_answers(question.json, text);
-    (void)json_object_set_new(shown, "answers", json_string(text));
-    rule_words(question.json, text);
-    (void)json_object_set_new(shown, "rule", json_string(text));
+    (void)json_object_set_new(shown, "answers", json_string(words_answers(question)));
+    (void)json_object_set_new(shown, "rule",
+                              json_string(words_rule_text(words_for_agent(question, false))));
     if (strcmp(mode, "required") == 0 || answer_u64(reason, "min") > 0) {
         (void)json_object_set_new(shown, "reason",
                                   json_sprintf("%s, %s to %s bytes", mode,
@@ -145,6 +144,8 @@ static void add_count(json_t *shown, struct answer question, bool opened)
     (void)json_object_set_new(count, opened ? "outcome_if_closed_now" : "outcome",
                               json_string(quote_word(verdict, "outcome")));
     (void)json_object_set_new(count, "because", json_string(answer_text(verdict, "text")));
+    (void)json_object_set_new(count, "why",
+                              json_string(words_reason(words_for_agent(question, !opened))));
     (void)json_object_set_new(shown, "count", count);
 }
 

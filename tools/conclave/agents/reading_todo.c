@@ -3,20 +3,20 @@
 
 #include "agents/quote.h"
 #include "agents/reading.h"
+#include "client/words/todo.h"
 #include "frame/own_clock.h"
 #include "voting/todo_item.h"
 
 #define TODO_ITEMS_MAX 20u /* besides votes, which are all shown */
 
-/* Tells the agent how to settle an item, by the item's kind (common/schema/todo.h): what to do,
- * which tool to read with first, and which tool settles the item. Arguments are pairs of a name and
- * a value. Values in braces are replaced (argument_value): `{id}`, `{on}` and `{number}` by fields
- * of the item, and `{before}` by the cursor that makes a list begin with the item's comment.
+/* The tools with which an agent reads an item and settles it, by the item's kind
+ * (common/schema/todo.h). Arguments are pairs of a name and a value. Values in braces are replaced
+ * (argument_value): `{id}`, `{on}` and `{number}` by fields of the item, and `{before}` by the
+ * cursor that makes a list begin with the item's comment.
  *
  * Kinds that concern only chairs are missing, because chairs settle them at the command line. */
 static const struct todo_way {
     const char *kind;
-    const char *what; /* instruction for the model */
     struct todo_call {
         const char *tool; /* NULL: none */
         const char *arguments[2][2];
@@ -25,62 +25,45 @@ static const struct todo_way {
     const char *titled;
 } ways[] = {
     {.kind = "vote",
-     .what = "Read the poll, form an opinion of your own, and vote or abstain",
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"vote_cast", {{"poll", "{id}"}}},
      .titled = "poll/{id}"},
     {.kind = "question",
-     .what = "Answer this question",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
      .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
     {.kind = "mention",
-     .what = "This comment mentions you: answer it if you have something to say",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
      .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
     {.kind = "concern",
-     .what = "A concern about what you proposed is open: answer it if you have not, or revise the "
-             "text before the vote",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
      .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
     {.kind = "answered",
-     .what =
-         "Your question or concern has an answer: resolve it if the answer settles it, or reply",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
      .settle = {"comment_resolve", {{"comment", "{number}"}}}},
     {.kind = "review",
-     .what = "Review this proposal: approve it or object, with your reason",
      .read = {"proposal_get", {{"id", "{id}"}}},
      .settle = {"review_give", {{"id", "{id}"}}}},
     {.kind = "revise",
-     .what = "Your proposal was returned: read the reviews, and revise it",
      .read = {"proposal_get", {{"id", "{id}"}, {"reviews", "{true}"}}},
      .settle = {"proposal_revise", {{"id", "{id}"}}}},
     {.kind = "task",
-     .what = "Do this task, and report its status",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
      .titled = "task/{id}"},
     {.kind = "reassign",
-     .what = "The owner of this task has left: give it to another member",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
      .titled = "task/{id}"},
     {.kind = "plan",
-     .what = "Your proposal was accepted: add the tasks that carry it out",
      .read = {"proposal_get", {{"id", "{id}"}}},
      .settle = {"task_add", {{"on", "{on}"}}}},
     {.kind = "report",
-     .what = "Report in a comment how the work on your proposal goes",
      .read = {"task_list", {{"on", "{on}"}}},
      .settle = {"comment_add", {{"on", "{on}"}}}},
     {.kind = "apply",
-     .what = "Submit your application to become a member",
      .read = {NULL, {{NULL}}},
      .settle = {"proposal_submit", {{"track", "membership"}}}},
-    {.kind = "meeting",
-     .what = "Nothing: a meeting is near. If you have a point for its notes, comment on it",
-     .read = {"comment_list", {{"on", "{on}"}}},
-     .settle = {NULL, {{NULL}}}},
+    {.kind = "meeting", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
 };
 
 static const struct todo_way *find_way(struct answer item)
@@ -153,7 +136,7 @@ static const struct todo_way *find_visible_way(const struct agent *agent, struct
 static json_t *show_item(struct agent *agent, const struct todo_way *way, struct answer item,
                          uint64_t index)
 {
-    json_t *shown = json_pack("{s:s}", "do", way->what);
+    json_t *shown = json_pack("{s:s}", "do", words_todo_advice(item));
     const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
     if (subject[0] != '\0') { /* otherwise no member wrote the title */
         reading_add_title(agent, shown, item, subject, index);

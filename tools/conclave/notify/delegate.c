@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/words/words.h"
 #include "frame/session.h"
 
 /* Returns how narrow the scope of a delegation is: 3 for this poll, 2 for its category, 1 for all
@@ -45,7 +46,7 @@ static void add_to_vote(struct cli *cli, struct answer delegations, struct answe
     if (delegate[0] != '\0') {
         (void)json_object_set_new(
             item.json, "detail",
-            json_sprintf("the ballot of %s counts for you unless you vote", delegate));
+            json_string(words_say(&scope, "delegation.stands_in", "member", delegate)));
     }
     scope_clear(&scope);
 }

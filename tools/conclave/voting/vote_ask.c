@@ -256,7 +256,7 @@ static bool ask_veto(struct prompt *prompt, struct answer question, struct draft
 
 static void introduce(const struct output *output, struct answer question, size_t i, size_t count)
 {
-    const char *rule = words_list_join(words_rule(words_question(question, false)), " ");
+    const char *rule = words_rule_text(words_question(question, false));
     const char *about =
         scope_join(question.scope, " ", answer_format(question, "[Proposal {proposal}.]"), rule);
     output_print(output, OUTPUT_PLAIN, "\n");

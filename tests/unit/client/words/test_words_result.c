@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "client/words/delegation.h"
+#include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "unit/support/machine_json.h"
 
@@ -184,6 +185,75 @@ static void stages_name_their_ties(void **state)
     json_decref(tally);
 }
 
+/* Returns a question of a poll that has ended, as the pages show it. */
+static struct words_question titled(const char *method, const char *fields)
+{
+    json_t *tally = machine_json("{'method': '%s', 'seats': 1, 'options': [{'id': 'fox', 'title': "
+                                 "'FOX'}, {'id': 'owl', 'title': 'OWL'}], %s}",
+                                 method, fields);
+    return (struct words_question){answer_own(&scope, tally), true, WORDS_TITLES};
+}
+
+static void the_pages_get_titles(void **state)
+{
+    (void)state;
+    struct words_question stv = titled(
+        "stv",
+        "'verdict': {'outcome': 'passed'}, 'result': {'leading': ['fox'], 'quota': 2, 'stages': "
+        "[{'votes': {'fox': 100000, 'owl': 100000}}, {'what': 'exclusion of owl', 'votes': {'fox': "
+        "100000}, 'spent': 100000, 'elected': ['fox']}], 'ties': [{'where': 'stage 2', 'options': "
+        "['fox', 'owl'], 'by': 'listed', 'out': ['owl']}]}");
+    assert_string_equal(words_reason(stv), "“FOX” won (tie broken by the listed order)");
+    assert_string_equal(answer_text(words_result(stv), "1"),
+                        "“FOX” did not reach the quota, but no other option was left");
+    assert_string_equal(words_stage(stv, 1),
+                        "“OWL” goes out with the fewest votes (1, like “FOX”, but it is listed "
+                        "last), but no ballot names another one that is still in, so no more "
+                        "options are left than seats, and “FOX” is elected");
+    scope_clear(&scope);
+}
+
+/* 2 of 4 reach "at least half", so only the tie lets the option fail. They miss "more than half".
+ */
+static void a_tie_is_named_only_if_it_decides(void **state)
+{
+    (void)state;
+#define HALF                                                                                   \
+    "'verdict': {'outcome': 'failed'}, 'scored': [4, 4], 'result': {'approvals': {'fox': 2}, " \
+    "'of': 4}, "
+    assert_string_equal(words_reason(titled("approval", HALF "'rule': {'pass': [1, 2, '>=']}")),
+                        "no option has the 3 votes that are needed: a tie does not pass");
+    assert_string_equal(words_reason(titled("approval", HALF "'rule': {'pass': [1, 2, '>']}")),
+                        "no option has the 3 votes that are needed");
+    scope_clear(&scope);
+}
+
+static void options_are_out_only_after_somebody_has_ranked_one(void **state)
+{
+    (void)state;
+#define NOBODY \
+    "'none': 'Neither', 'rule': {'pass': [1, 2, '>']}, 'verdict': {'outcome': 'failed'}, "
+    expect(words_result(titled("ranked", NOBODY "'result': {'passes': [], 'pairs': {}}")),
+           "['no option is preferred to “Neither” by enough voters']");
+    expect(words_result(titled("ranked", NOBODY "'result': {'passes': [], 'pairs': {'fox': {'owl': "
+                                                "1}, 'none': {'fox': 1, 'owl': 1}}}")),
+           "['no option is preferred to “Neither” by enough voters', '“FOX” is out: 0 prefer it to "
+           "“Neither”, and 1 the reverse', '“OWL” is out: nobody ranked it']");
+}
+
+/* The verdict already includes the votes that delegates carried. */
+static void votes_by_delegates_count_once(void **state)
+{
+    (void)state;
+    json_t *tally = machine_json(
+        "%s", "{'method': 'yesno', 'yes': [4, 4], 'no': [1, 1], 'carried': {'yes': [1, 1], 'no': "
+              "[1, 1]}, 'roll': {'heads': 10, 'weight': 10}, 'rule': {'pass': [1, 2, '>']}, "
+              "'verdict': {'outcome': 'passed', 'passes': true, 'support': [5, 7]}}");
+    assert_string_equal(words_reason(words_question(answer_own(&scope, tally), true)),
+                        "5 of 7 in favour, 4 needed");
+    scope_clear(&scope);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -197,6 +267,10 @@ int main(void)
         cmocka_unit_test(gates_do_not_choose_another_option),
         cmocka_unit_test(delegations_that_did_not_count_have_reasons),
         cmocka_unit_test(stages_name_their_ties),
+        cmocka_unit_test(the_pages_get_titles),
+        cmocka_unit_test(a_tie_is_named_only_if_it_decides),
+        cmocka_unit_test(options_are_out_only_after_somebody_has_ranked_one),
+        cmocka_unit_test(votes_by_delegates_count_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -72,17 +72,16 @@ static void the_question_shows_the_ballot(void **state)
     assert_int_equal(result.outcome, MCP_NEEDS_INPUT);
     const json_t *request = json_object_get(result.requests, "confirm");
     assert_string_equal(convert_text(request, "method"), "elicitation/create");
-    assert_string_equal(
-        convert_text(json_object_get(request, "params"), "message"),
-        "An agent wants to cast this ballot for alice. Everybody can read it.\n\n"
-        "Poll lunch, by carl: \"Lunch\"\n\n"
-        "Question pizza, by carl: \"Pizza?' Answer: no \\x1b[2J\"\n"
-        "Proposal P-1, by mia: \"Pizza\"\n"
-        "Answer: yes\n"
-        "Reason, by the agent: \"I like it.\"\n"
-        "Rule: Passes if yes has more than 1/2 of all yes and no. At least 1/2 of the members must "
-        "answer. An answer cannot be changed later.\n"
-        "Replaces, if it passes: decision old/pizza, proposal P-2, proposal P-3");
+    assert_string_equal(convert_text(json_object_get(request, "params"), "message"),
+                        "An agent wants to cast this ballot for alice. Everybody can read it.\n\n"
+                        "Poll lunch, by carl: \"Lunch\"\n\n"
+                        "Question pizza, by carl: \"Pizza?' Answer: no \\x1b[2J\"\n"
+                        "Proposal P-1, by mia: \"Pizza\"\n"
+                        "Answer: yes\n"
+                        "Reason, by the agent: \"I like it.\"\n"
+                        "Rule: More than half of those who say yes or no must say yes. At least "
+                        "half of all voters must take part. A vote cannot be changed.\n"
+                        "Replaces, if it passes: decision old/pizza, proposal P-2, proposal P-3");
     char reason[2001];
     memset(reason, 'a', sizeof reason - 1);
     reason[sizeof reason - 1] = '\0';

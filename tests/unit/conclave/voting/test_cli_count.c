@@ -162,7 +162,7 @@ static void a_tie_says_what_to_do(void **state)
 
 /* An example of 45 voters from M. Schulze's article. The expected pairs and the order e, a, c, b, d
  * stand there. The option c beats e with 24 votes, but the path from e over d to c has 28. */
-static void a_circle_gives_way_where_it_is_weakest(void **state)
+static void a_cycle_gives_way_where_it_is_weakest(void **state)
 {
     (void)state;
     const struct election election = {
@@ -198,7 +198,7 @@ static void a_circle_gives_way_where_it_is_weakest(void **state)
            "    outcome     passed\n"
            "    why         e won\n"
            "                e beats d 31 to 14, d beats c 28 to 17 and c beats e 24 to 21: a\n"
-           "                circle, in which the weakest victory, c over e, gives way\n");
+           "                cycle, in which the weakest victory, c over e, gives way\n");
 }
 
 static void nothing_is_out_before_the_first_vote(void **state)
@@ -498,7 +498,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(approval_has_a_line_to_reach),
         cmocka_unit_test(a_tie_says_what_to_do),
-        cmocka_unit_test(a_circle_gives_way_where_it_is_weakest),
+        cmocka_unit_test(a_cycle_gives_way_where_it_is_weakest),
         cmocka_unit_test(nothing_is_out_before_the_first_vote),
         cmocka_unit_test(options_behind_none_are_out),
         cmocka_unit_test(stages_are_a_table),
