@@ -123,6 +123,10 @@ static void report_failure(void *context, enum conclave_code code, const char *p
 {
     struct agent_source *source = context;
     struct cli *cli = source->agent->cli;
+    if (code == CONCLAVE_NO_MEMORY && source->result == NULL) {
+        scope_fail(
+            agent_scope(source->agent)); /* otherwise the result would silently lack a part */
+    }
     cli_source(cli)->report(cli, code, problem);
     agent_read_error(source->agent, source->result);
 }
