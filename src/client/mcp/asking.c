@@ -29,7 +29,7 @@ static struct mcp_request request_of(const struct mcp_server *server, const json
 
 /* Removes the i-th stored call, and returns it. The caller releases it. Notifies the client that
  * the open requests of the call are cancelled. */
-static json_t *take_out(struct mcp_server *server, size_t i)
+static json_t *remove_call(struct mcp_server *server, size_t i)
 {
     json_t *waiting = json_incref(json_array_get(server->asking, i));
     const char *number;
@@ -46,9 +46,9 @@ static json_t *take_out(struct mcp_server *server, size_t i)
 /* Removes the i-th stored call. Answers it with `problem`, or runs it again if `problem` is NULL.
  * Sends the answer separately, even while a batch is processed, because the call is not part of
  * that batch. */
-static void go_on(struct mcp_server *server, size_t i, const char *problem)
+static void resume_call(struct mcp_server *server, size_t i, const char *problem)
 {
-    json_t *waiting = take_out(server, i);
+    json_t *waiting = remove_call(server, i);
     json_t *batch = server->batch;
     const struct mcp_request request = request_of(server, waiting);
     server->batch = NULL;
@@ -59,6 +59,11 @@ static void go_on(struct mcp_server *server, size_t i, const char *problem)
     }
     server->batch = batch;
     json_decref(waiting);
+}
+
+static json_t *request_id(uint64_t number)
+{
+    return json_sprintf("ask-%" PRIu64, number);
 }
 
 void mcp_ask(struct mcp_server *server, const struct mcp_request *request,
@@ -73,14 +78,14 @@ void mcp_ask(struct mcp_server *server, const struct mcp_request *request,
         return;
     }
     if (json_array_size(server->asking) == MCP_ASKING_MAX) { /* end the oldest call */
-        go_on(server, 0, "Too many calls wait for input. Call again after some of them");
+        resume_call(server, 0, "Too many calls wait for input. Call again after some of them");
     }
     uint64_t first = server->asked + 1;
     json_object_foreach(result->requests, key, asked)
     {
-        char number[24];
-        (void)snprintf(number, sizeof number, "ask-%" PRIu64, ++server->asked);
-        (void)json_object_set_new(open, number, json_string(key));
+        json_t *number = request_id(++server->asked);
+        (void)json_object_set_new(open, json_string_value(number), json_string(key));
+        json_decref(number);
     }
     uint64_t until = clock_monotonic_ms(server->clock) + MCP_STATE_MS;
     (void)json_array_append_new(
@@ -91,16 +96,14 @@ void mcp_ask(struct mcp_server *server, const struct mcp_request *request,
     json_object_foreach(result->requests, key, asked)
     {
         json_t *message = json_copy(asked);
-        char number[24];
-        (void)snprintf(number, sizeof number, "ask-%" PRIu64, first++);
-        (void)json_object_set_new(message, "id", json_string(number));
+        (void)json_object_set_new(message, "id", request_id(first++));
         mcp_send_message(server, message);
     }
 }
 
 /* Processes the response to a request of the i-th stored call. `number` is the request's id. */
-static void take_input(struct mcp_server *server, size_t i, const char *number,
-                       const json_t *message)
+static void handle_input(struct mcp_server *server, size_t i, const char *number,
+                         const json_t *message)
 {
     const json_t *waiting = json_array_get(server->asking, i);
     json_t *open = json_object_get(waiting, "open");
@@ -110,21 +113,21 @@ static void take_input(struct mcp_server *server, size_t i, const char *number,
                           json_string_value(json_object_get(open, number)), response);
     (void)json_object_del(open, number);
     if (!json_is_object(response)) {
-        go_on(server, i, "The client could not ask for the input that this needs");
+        resume_call(server, i, "The client could not ask for the input that this needs");
     } else if (clock_monotonic_ms(server->clock) > until) {
-        go_on(server, i, "The input came too late. Call again");
+        resume_call(server, i, "The input came too late. Call again");
     } else if (json_object_size(open) == 0) {
-        go_on(server, i, NULL);
+        resume_call(server, i, NULL);
     }
 }
 
-void mcp_take_response(struct mcp_server *server, const json_t *message)
+void mcp_handle_response(struct mcp_server *server, const json_t *message)
 {
     const char *number = json_string_value(json_object_get(message, "id"));
     for (size_t i = 0; number != NULL && i < json_array_size(server->asking); i++) {
         const json_t *open = json_object_get(json_array_get(server->asking, i), "open");
         if (json_object_get(open, number) != NULL) {
-            take_input(server, i, number, message);
+            handle_input(server, i, number, message);
             return;
         }
     }
@@ -134,7 +137,7 @@ void mcp_cancel(struct mcp_server *server, const json_t *id)
 {
     for (size_t i = 0; i < json_array_size(server->asking); i++) {
         if (json_equal(json_object_get(json_array_get(server->asking, i), "id"), id) == 1) {
-            json_decref(take_out(server, i));
+            json_decref(remove_call(server, i));
             return;
         }
     }

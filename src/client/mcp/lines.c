@@ -50,7 +50,7 @@ static void make_room(struct mcp_lines *lines)
     lines->next = 0;
 }
 
-bool mcp_lines_take(struct mcp_lines *lines, struct slice *line, bool *continues)
+bool mcp_lines_next(struct mcp_lines *lines, struct slice *line, bool *continues)
 {
     ASSERT(lines != NULL && line != NULL && continues != NULL);
     size_t searched = lines->next;

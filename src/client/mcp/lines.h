@@ -9,9 +9,9 @@
 struct mcp_lines {
     int file;
     bool has_ended; /* end of the file, or a read error */
-    bool is_cut;    /* mcp_lines_take has returned a part of a line */
+    bool is_cut;    /* mcp_lines_next has returned a part of a line */
     char *data;
-    size_t next;  /* offset in `data` of the line that mcp_lines_take returns next */
+    size_t next;  /* offset in `data` of the line that mcp_lines_next returns next */
     size_t ahead; /* offset in `data` of the line that mcp_lines_look returns next */
     size_t end;   /* how many bytes of `data` are used */
 };
@@ -24,11 +24,11 @@ void mcp_lines_close(struct mcp_lines *lines);
 /* Waits for the next line, and returns it without its line feed. The line stays valid until the
  * next call. A line of more than MCP_LINE_BYTES may come in parts: `continues` is true for all but
  * the last, which may be empty. Returns false at the end of the file. */
-bool mcp_lines_take(struct mcp_lines *lines, struct slice *line, bool *continues) MUST_USE;
+bool mcp_lines_next(struct mcp_lines *lines, struct slice *line, bool *continues) MUST_USE;
 
-/* Reads ahead: returns the next line after the one that mcp_lines_take returned, without removing
+/* Reads ahead: returns the next line after the one that mcp_lines_next returned, without removing
  * it from the buffer. Each call returns a later line. Returns false if no further line has arrived,
- * without waiting for one. The line of mcp_lines_take stays valid. */
+ * without waiting for one. The line of mcp_lines_next stays valid. */
 bool mcp_lines_look(struct mcp_lines *lines, struct slice *line) MUST_USE;
 
 #endif

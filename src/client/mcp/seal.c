@@ -4,6 +4,7 @@
 #include <sodium.h>
 #include <string.h>
 
+#include "client/answer/answer.h"
 #include "common/base/memory.h"
 #include "common/base/sha256.h"
 #include "common/json/convert.h"
@@ -17,79 +18,63 @@ void mcp_seal_open(struct mcp_seal *seal)
     crypto_auth_keygen(seal->key);
 }
 
-/* Returns the request's SHA-256 in hexadecimal, or NULL if there is no memory. */
-static char *digest_of(const json_t *request)
+/* Returns a value as compact JSON, or "" if there is no memory. */
+static const char *dump(struct scope *scope, const json_t *value, size_t flags)
 {
-    uint8_t digest[SHA256_BYTES];
-    char *text = json_dumps(request, JSON_COMPACT | JSON_SORT_KEYS);
-    if (text == NULL) {
-        return NULL;
-    }
-    sha256(slice_of_text(text), digest);
-    free(text);
-    return convert_hex(slice_of(digest, sizeof digest));
+    const char *text = scope_own(scope, json_dumps(value, JSON_COMPACT | flags), free);
+    return text == NULL ? "" : text;
 }
 
-/* Returns the HMAC of a text in base64url, or NULL if there is no memory. */
-static char *authenticate(const struct mcp_seal *seal, const char *text, size_t size)
+/* Returns bytes in base64url, or "" if there is no memory. */
+static const char *encode(struct scope *scope, struct slice bytes)
+{
+    const char *text = scope_own(scope, convert_base64(bytes), memory_free);
+    return text == NULL ? "" : text;
+}
+
+/* Returns the request's SHA-256 in hexadecimal. */
+static const char *digest_of(struct scope *scope, const json_t *request)
+{
+    uint8_t digest[SHA256_BYTES];
+    sha256(slice_of_text(dump(scope, request, JSON_SORT_KEYS)), digest);
+    return scope_hex(scope, slice_of(digest, sizeof digest));
+}
+
+/* Returns the HMAC of a text in base64url. */
+static const char *authenticate(struct scope *scope, const struct mcp_seal *seal, const char *text)
 {
     uint8_t code[crypto_auth_BYTES];
-    (void)crypto_auth(code, (const uint8_t *)text, size, seal->key);
-    return convert_base64(slice_of(code, sizeof code));
+    (void)crypto_auth(code, (const uint8_t *)text, strlen(text), seal->key);
+    return encode(scope, slice_of(code, sizeof code));
 }
 
 json_t *mcp_seal_write(const struct mcp_seal *seal, const json_t *state, const json_t *request,
                        uint64_t until_ms)
 {
-    json_t *sealed = NULL;
-    char *code = NULL;
-    char *body = NULL;
-    char *digest = digest_of(request);
-    json_t *all = digest == NULL ? NULL
-                                 : json_pack("{s:O?, s:s, s:I}", "state", state, "of", digest,
-                                             "until", (json_int_t)until_ms);
-    char *text = json_dumps(all, JSON_COMPACT);
-    if (text != NULL) {
-        body = convert_base64(slice_of_text(text));
-    }
-    if (body != NULL) {
-        code = authenticate(seal, body, strlen(body));
-    }
-    if (code != NULL) {
-        sealed = json_sprintf("%s.%s", body, code);
-    }
-    memory_free(code);
-    memory_free(body);
-    free(text);
-    json_decref(all);
-    memory_free(digest);
+    struct scope scope = {0};
+    json_t *all =
+        scope_json(&scope, json_pack("{s:O?, s:s, s:I}", "state", state, "of",
+                                     digest_of(&scope, request), "until", (json_int_t)until_ms));
+    const char *body = encode(&scope, slice_of_text(dump(&scope, all, 0)));
+    const char *code = authenticate(&scope, seal, body);
+    json_t *sealed = scope.failed ? NULL : json_sprintf("%s.%s", body, code);
+    scope_clear(&scope);
     return sealed;
 }
 
-/* Returns whether `code` is the HMAC of the first `size` bytes of `text`, in base64url. */
-static bool is_authentic(const struct mcp_seal *seal, const char *text, size_t size,
-                         const char *code)
+/* Returns the contents of a sealed text. They are missing unless its HMAC is right. */
+static struct answer unseal(struct scope *scope, const struct mcp_seal *seal, const char *text,
+                            const char *dot)
 {
-    char *expected = authenticate(seal, text, size);
-    bool is_equal = expected != NULL && strlen(expected) == strlen(code) &&
-                    sodium_memcmp(expected, code, strlen(code)) == 0;
-    memory_free(expected);
-    return is_equal;
-}
-
-/* Decodes base64url(JSON). Returns the JSON value, or NULL on failure. */
-static json_t *decode(const char *text, size_t size)
-{
-    struct buffer bytes;
-    json_t *all = NULL;
-    buffer_init(&bytes, SEALED_BYTES_MAX);
-    char *body = strndup(text, size);
-    if (body != NULL && convert_base64_parse(body, &bytes)) {
-        all = json_loadb((const char *)bytes.data, bytes.size, 0, NULL);
+    const char *body = scope_copy(scope, slice_of(text, (size_t)(dot - text)));
+    const char *expected = authenticate(scope, seal, body);
+    const char *code = dot + 1;
+    struct buffer *bytes = scope_buffer(scope, SEALED_BYTES_MAX);
+    if (scope->failed || strlen(expected) != strlen(code) ||
+        sodium_memcmp(expected, code, strlen(code)) != 0 || !convert_base64_parse(body, bytes)) {
+        return answer_borrow(scope, NULL);
     }
-    free(body);
-    buffer_close(&bytes);
-    return all;
+    return answer_own(scope, json_loadb((const char *)bytes->data, bytes->size, 0, NULL));
 }
 
 json_t *mcp_seal_read(const struct mcp_seal *seal, const json_t *sealed, const json_t *request,
@@ -97,19 +82,14 @@ json_t *mcp_seal_read(const struct mcp_seal *seal, const json_t *sealed, const j
 {
     const char *text = json_string_value(sealed);
     const char *dot = text == NULL ? NULL : strchr(text, '.');
-    if (dot == NULL || !is_authentic(seal, text, (size_t)(dot - text), dot + 1)) {
+    if (dot == NULL) {
         return NULL;
     }
-    json_t *state = NULL;
-    json_t *all = decode(text, (size_t)(dot - text));
-    char *digest = digest_of(request);
-    const char *of = json_string_value(json_object_get(all, "of"));
-    uint64_t until_ms = (uint64_t)json_integer_value(json_object_get(all, "until"));
-    if (digest != NULL && of != NULL && strcmp(of, digest) == 0 && now_ms <= until_ms) {
-        state = json_incref(json_object_get(all, "state"));
-        state = state == NULL ? json_null() : state;
-    }
-    memory_free(digest);
-    json_decref(all);
+    struct scope scope = {0};
+    struct answer all = unseal(&scope, seal, text, dot);
+    bool is_valid = answer_is(all, "of", digest_of(&scope, request)) &&
+                    now_ms <= answer_u64(all, "until") && !scope.failed;
+    json_t *state = is_valid ? json_incref(answer_at(all, "state").json) : NULL;
+    scope_clear(&scope);
     return state;
 }

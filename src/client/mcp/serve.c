@@ -51,7 +51,7 @@ bool mcp_serve(const struct mcp_service *service, int in, FILE *out)
     struct mcp_server *server = mcp_server_new(service, &clock_system, send_line, out);
     lacks_memory = !mcp_lines_open(&lines, in) || server == NULL;
     while (!lacks_memory && !is_alone && ferror(out) == 0 &&
-           mcp_lines_take(&lines, &line, &continues)) {
+           mcp_lines_next(&lines, &line, &continues)) {
         if (continues) {
             mcp_server_receive_part(server, line);
             continue;

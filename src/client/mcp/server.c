@@ -224,7 +224,7 @@ static bool is_offered(const struct mcp_service *service, const char *method)
            (strncmp(method, "prompts/", 8) != 0 || service->prompt_count > 0);
 }
 
-static void take_request(struct mcp_server *server, struct mcp_request *request)
+static void handle_request(struct mcp_server *server, struct mcp_request *request)
 {
     if (find_cancelled(server, request->id) < json_array_size(server->cancelled)) {
         return;
@@ -249,7 +249,7 @@ static void take_request(struct mcp_server *server, struct mcp_request *request)
     mcp_refuse(server, request->id, MCP_ERROR_METHOD, "There is no such method", NULL);
 }
 
-static void take_notification(struct mcp_server *server, const char *method, const json_t *params)
+static void handle_notification(struct mcp_server *server, const char *method, const json_t *params)
 {
     if (strcmp(method, CANCELLED) == 0) {
         const json_t *id = json_object_get(params, "requestId");
@@ -258,7 +258,7 @@ static void take_notification(struct mcp_server *server, const char *method, con
     }
 }
 
-static void take_message(struct mcp_server *server, const json_t *message)
+static void handle_message(struct mcp_server *server, const json_t *message)
 {
     const json_t *id = json_object_get(message, "id");
     const json_t *params = json_object_get(message, "params");
@@ -267,18 +267,18 @@ static void take_message(struct mcp_server *server, const json_t *message)
     bool is_id = json_is_string(id) || json_is_integer(id);
     if (method == NULL &&
         (json_object_get(message, "result") != NULL || json_object_get(message, "error") != NULL)) {
-        mcp_take_response(server, message);
+        mcp_handle_response(server, message);
     } else if (method == NULL || version == NULL || strcmp(version, "2.0") != 0 ||
                (id != NULL && !is_id)) {
         mcp_refuse(server, is_id || json_is_real(id) ? id : NULL, MCP_ERROR_REQUEST,
                    "This is not a JSON-RPC request", NULL);
     } else if (id == NULL) {
-        take_notification(server, method, params);
+        handle_notification(server, method, params);
     } else {
         json_t *none = json_object();
         struct mcp_request request = {
             .id = id, .method = method, .params = params == NULL ? none : params};
-        take_request(server, &request);
+        handle_request(server, &request);
         json_decref(none);
     }
 }
@@ -291,7 +291,7 @@ static void refuse_line(struct mcp_server *server, int code, const char *message
     for (size_t at = 0; at < responses->size;) {
         const char *id = (const char *)responses->data + at;
         json_t *failure = json_pack("{s:o*}", "id", json_loads(id, JSON_DECODE_ANY, NULL));
-        mcp_take_response(server, failure);
+        mcp_handle_response(server, failure);
         json_decref(failure);
         at += strlen(id) + 1;
     }
@@ -299,7 +299,7 @@ static void refuse_line(struct mcp_server *server, int code, const char *message
 
 /* Processes a batch, an array of messages in revision 2025-03-26. Sends the answers as one array.
  * If a tool needs input first, its answer is sent separately later. */
-static void take_batch(struct mcp_server *server, const json_t *messages)
+static void handle_batch(struct mcp_server *server, const json_t *messages)
 {
     size_t count = json_array_size(messages);
     if (count == 0 || count > MCP_BATCH_MAX) {
@@ -309,7 +309,7 @@ static void take_batch(struct mcp_server *server, const json_t *messages)
     json_t *answers = json_array();
     server->batch = answers;
     for (size_t i = 0; i < count; i++) {
-        take_message(server, json_array_get(messages, i));
+        handle_message(server, json_array_get(messages, i));
     }
     server->batch = NULL;
     if (json_array_size(answers) > 0) {
@@ -349,7 +349,7 @@ static const char *unsupported_json(const json_error_t *error)
     }
 }
 
-static void take_line(struct mcp_server *server, struct slice line)
+static void handle_line(struct mcp_server *server, struct slice line)
 {
     json_error_t error;
     json_t *message = json_loadb((const char *)line.data, line.size,
@@ -360,9 +360,9 @@ static void take_line(struct mcp_server *server, struct slice line)
     } else if (message == NULL) {
         mcp_refuse(server, NULL, MCP_ERROR_PARSE, "Parse error: Invalid JSON", NULL);
     } else if (json_is_array(message)) {
-        take_batch(server, message);
+        handle_batch(server, message);
     } else {
-        take_message(server, message);
+        handle_message(server, message);
     }
     json_decref(message);
 }
@@ -381,7 +381,7 @@ void mcp_server_receive(struct mcp_server *server, struct slice line)
     if (limit != NULL) {
         refuse_line(server, MCP_ERROR_REQUEST, limit);
     } else if (line.size > 0 && !slice_is_text(line, "\r")) {
-        take_line(server, line);
+        handle_line(server, line);
     }
     mcp_outline_close(&server->outline);
     mcp_outline_init(&server->outline);

@@ -99,7 +99,7 @@ void mcp_ask(struct mcp_server *server, const struct mcp_request *request,
 
 /* Processes a response of the client. Runs the stored call again when all its requests have
  * responses. Ignores responses to unknown or cancelled requests. */
-void mcp_take_response(struct mcp_server *server, const json_t *message);
+void mcp_handle_response(struct mcp_server *server, const json_t *message);
 
 /* Drops the stored call with this request id, if there is one, and sends no answer to it. */
 void mcp_cancel(struct mcp_server *server, const json_t *id);
