@@ -88,8 +88,6 @@ const char *catalogue_find_plural(const char *id, uint64_t count)
     return text != NULL ? text : find_form(find_english, id, count);
 }
 
-/* --- Checking a translation --- */
-
 /* Returns the index of a plural form, or FORMS if `name` is not a form. */
 static size_t form_index(const char *name)
 {
@@ -99,6 +97,17 @@ static size_t form_index(const char *name)
     }
     return i;
 }
+
+bool catalogue_has(const char *id)
+{
+    const char *suffix = strrchr(id, '_');
+    if (suffix != NULL && form_index(suffix + 1) < FORMS) {
+        return false;
+    }
+    return find_english(id) != NULL || find_joined(find_english, id, '_', "other") != NULL;
+}
+
+/* --- Checking a translation --- */
 
 /* Returns the id without the suffix of its plural form, or NULL if it has no such suffix. */
 static const char *plural_stem(struct scope *scope, const char *id)

@@ -32,6 +32,9 @@ extern const size_t catalogue_english_count;
  * The translation applies to the whole process, so load it before other threads start. */
 const char *catalogue_load(struct scope *scope, const char *path) MUST_USE;
 
+/* Returns whether a message has this id. The id of a plural message has no suffix here. */
+bool catalogue_has(const char *id);
+
 /* Returns the text of a message, or NULL if there is no such id. */
 const char *catalogue_find(const char *id);
 

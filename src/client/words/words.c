@@ -41,10 +41,7 @@ const char *words_fill(struct scope *scope, const uint64_t *count, const char *c
 const char *words_id(struct scope *scope, const char *family, const char *word)
 {
     const char *id = scope_join(scope, "", family, word);
-    /* A plural form is not a word of the family, because its values differ. */
-    bool is_form = strstr(word, "_one") != NULL || strstr(word, "_other") != NULL;
-    return !is_form && (catalogue_find(id) != NULL || catalogue_find_plural(id, 0) != NULL) ? id
-                                                                                            : NULL;
+    return catalogue_has(id) ? id : NULL;
 }
 
 const char *words_lookup(struct scope *scope, const char *family, const char *word,

@@ -63,6 +63,8 @@ static void a_translation_has_its_own_plural_forms(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_string_equal(words_count(&scope, "time.hours", cases[i].count), cases[i].text);
     }
+    assert_string_equal(words_id(&scope, "time.", "hours"), "time.hours");
+    assert_null(words_id(&scope, "time.", "hours_few")); /* a node can send any word */
     machine_expect(catalogue_export(&scope, "time.hours"), "%s",
                    "{'time.hours_one': 'godzina', 'time.hours_few': '{count} godziny', "
                    "'time.hours_other': '{count} godzin'}");
