@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "common/base/memory.h"
 #include "frame/session.h"
 #include "import/election/csv_options.h"
 #include "import/election/formats.h"
@@ -18,22 +17,20 @@
 static int choose(struct cli *cli, const char *option, const char *const *words, int otherwise)
 {
     const char *value = args_text(&cli->args, option);
-    char all[128] = "";
-    for (int i = 0; value != NULL && words[i] != NULL; i++) {
-        if (strcmp(value, words[i]) == 0) {
-            return i;
-        }
-        size_t used = strlen(all);
-        snprintf(all + used, sizeof all - used, "%s%s", used == 0 ? "" : ", ", words[i]);
-    }
     if (value == NULL) {
         return otherwise;
     }
-    (void)cli_usage(cli, "--%s %s: not one of %s", option, value, all);
+    for (int i = 0; words[i] != NULL; i++) {
+        if (strcmp(value, words[i]) == 0) {
+            return i;
+        }
+    }
+    (void)cli_usage(cli, "--%s %s: not one of %s", option, value,
+                    scope_join_array(&cli->scope, ", ", words));
     return -1;
 }
 
-static int take_method(struct cli *cli, struct recount_rules *rules)
+static int parse_method(struct cli *cli, struct recount_rules *rules)
 {
     static const char *const methods[] = {"stv", "ranked", "approval", NULL};
     static const char *const unranked[] = {"last", "skip", NULL};
@@ -63,13 +60,13 @@ static int take_method(struct cli *cli, struct recount_rules *rules)
     return 0;
 }
 
-static int take_rules(struct cli *cli, struct recount_rules *rules)
+static int parse_rules(struct cli *cli, struct recount_rules *rules)
 {
     static const char *const overvotes[] = {"equal", "skip", "stop", NULL};
     static const char *const repeats[] = {"skip", "stop", NULL};
     uint64_t seats = 0;
     uint64_t gaps = RECOUNT_GAPS_ANY;
-    int status = take_method(cli, rules);
+    int status = parse_method(cli, rules);
     bool stv = rules->rule.method == TALLY_STV;
     if (status == 0) {
         status = session_number(cli, "seats", 1, CONTEST_OPTIONS_MAX, 0, &seats);
@@ -106,7 +103,7 @@ static int take_rules(struct cli *cli, struct recount_rules *rules)
     return 0;
 }
 
-static int take_names(struct cli *cli, struct election *election)
+static int parse_file_options(struct cli *cli, struct election *election)
 {
     if (choose(cli, "format", election_forms, 0) < 0) {
         return conclave_code_exit_status(CONCLAVE_USAGE);
@@ -194,10 +191,10 @@ static int print_check(struct election_import *import, const struct election *el
                               json_sprintf("%" PRIu64, recount->gaps), "repeated",
                               json_sprintf("%" PRIu64, recount->repeated), "blank",
                               json_sprintf("%" PRIu64, recount->blank), "understood",
-                              import->understood, "questions", import->question));
+                              import->understood.json, "questions", import->question.json));
         return 0;
     }
-    count_print(output, answer_borrow(&import->cli->scope, import->question), true);
+    count_print(output, import->question, true);
     return 0;
 }
 
@@ -222,8 +219,8 @@ static int check_options(struct cli *cli, const struct election *election)
 }
 
 /* Counts the election, and imports it unless --check is given. */
-static int proceed(struct election_import *import, struct election *election,
-                   const struct recount_rules *rules)
+static int count_and_record(struct election_import *import, struct election *election,
+                            const struct recount_rules *rules)
 {
     struct cli *cli = import->cli;
     bool good = problems_count(&election->problems) == 0 &&
@@ -232,10 +229,10 @@ static int proceed(struct election_import *import, struct election *election,
     int status = good ? check_options(cli, election)
                       : problems_tell(cli, &election->problems, "nothing was counted or imported");
     if (status == 0) {
-        import->question = recount_count(&import->recount);
-        import->understood = understood_report(election, &import->recount, &cli->args);
-        if (import->question == NULL || import->understood == NULL) {
-            status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+        import->question = answer_own(&cli->scope, recount_count(&import->recount));
+        import->understood = understood_report(&cli->scope, election, &import->recount, &cli->args);
+        if (import->question.json == NULL || import->understood.json == NULL) {
+            status = cli_no_memory(cli);
         }
     }
     if (status == 0 && !cli->output.json) {
@@ -245,8 +242,6 @@ static int proceed(struct election_import *import, struct election *election,
         status = args_given(&cli->args, "check") ? print_check(import, election)
                                                  : election_record(import);
     }
-    json_decref(import->understood);
-    json_decref(import->question);
     recount_close(&import->recount);
     return status;
 }
@@ -255,21 +250,19 @@ int election_import_run(struct cli *cli)
 {
     size_t count = cli->args.word_count;
     struct recount_rules rules = {0};
-    struct election_import *import = memory_allocate_zeroed(1, sizeof *import);
-    struct election *election = memory_allocate_zeroed(1, sizeof *election);
-    struct buffer *contents = memory_allocate_zeroed(count, sizeof *contents);
-    struct csv_options *table = memory_allocate_zeroed(1, sizeof *table);
-    int status = 0;
+    struct election_import *import = scope_allocate(&cli->scope, 1, sizeof *import);
+    struct election *election = scope_allocate(&cli->scope, 1, sizeof *election);
+    struct buffer *contents = scope_allocate(&cli->scope, count, sizeof *contents);
+    struct csv_options *table = scope_allocate(&cli->scope, 1, sizeof *table);
     if (import == NULL || election == NULL || table == NULL || contents == NULL) {
-        status = cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
-        goto done;
+        return cli_no_memory(cli);
     }
     import->cli = cli;
     election_init(election);
-    status = take_rules(cli, &rules);
+    int status = parse_rules(cli, &rules);
     election->method = rules.rule.method;
     if (status == 0) {
-        status = take_names(cli, election);
+        status = parse_file_options(cli, election);
     }
     if (status == 0) {
         election->table = table;
@@ -279,17 +272,12 @@ int election_import_run(struct cli *cli)
         status = read_files(import, election, contents, count);
     }
     if (status == 0) {
-        status = proceed(import, election, &rules);
+        status = count_and_record(import, election, &rules);
     }
     election_close(election);
     for (size_t i = 0; i < count; i++) {
         buffer_close(&contents[i]);
     }
-done:
-    memory_free(table);
-    memory_free(contents);
-    memory_free(election);
-    memory_free(import);
     return status;
 }
 

@@ -11,8 +11,8 @@ int election_import_run(struct cli *cli);
 struct election_import {
     struct cli *cli;
     struct recount recount;
-    json_t *question;   /* the count, as the query `tally` has it */
-    json_t *understood; /* see understood_report */
+    struct answer question;   /* the count, as the query `tally` has it */
+    struct answer understood; /* see understood_report */
     /* The names of the files, and the options that change how ballots are read. */
     char source[LIMIT_TITLE_BYTES + 1];
     uint8_t sha256[AUTH_SHA256_BYTES]; /* of the file, or of the files' hashes */

@@ -7,18 +7,16 @@
  * connection ends, and the next run continues with what is missing.
  */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "common/base/state_version.h"
-#include "common/codec/writer.h"
 #include "frame/session.h"
 #include "frame/submit_many.h"
-#include "common/json/convert.h"
 #include "import/election/record.h"
 #include "import/minutes/minutes_id.h"
+#include "import/requests.h"
 #include "voting/count.h"
 
-#define PREFIX "election-"
+#define ID_BYTES (LIMIT_LABEL_BYTES - 1u) /* the id is also the name of a class */
 /* The largest original ballot that fits in a command, beside its answer and signature. */
 #define SOURCE_BYTES (LIMIT_BALLOT_BYTES - 4096u)
 
@@ -30,19 +28,18 @@ static int name_poll(struct recording *recording)
     const char *slash = strrchr(path, '/');
     const char *name = slash == NULL ? path : slash + 1;
     const char *dot = strrchr(name, '.');
-    snprintf(recording->file, sizeof recording->file, "%s", name);
+    recording->file = scope_format(&cli->scope, "%.*s", (int)LIMIT_TITLE_BYTES, name);
+    const char *stem = scope_format(
+        &cli->scope, "%.*s", dot == NULL ? (int)strlen(name) : (int)(dot - name), recording->file);
     char made[LIMIT_ID_BYTES + 1];
-    char stem[LIMIT_TITLE_BYTES + 1];
-    snprintf(stem, sizeof stem, "%.*s", dot == NULL ? (int)strlen(name) : (int)(dot - name), name);
     const char *id = args_text(&cli->args, "id");
     if (id == NULL && !minutes_id(stem, made, sizeof made)) {
         return cli_usage(cli, "%s: no id can be made from this name: give one with --id", name);
     }
-    int size = id != NULL ? snprintf(recording->id, sizeof recording->id, "%s", id)
-                          : snprintf(recording->id, sizeof recording->id, PREFIX "%s", made);
-    if (size < 0 || (size_t)size >= sizeof recording->id) {
-        return cli_usage(cli, "the id %s is too long: give one of at most %zu bytes with --id",
-                         id != NULL ? id : made, sizeof recording->id - 1);
+    recording->id = id != NULL ? id : scope_format(&cli->scope, "election-%s", made);
+    if (strlen(recording->id) > ID_BYTES) {
+        return cli_usage(cli, "the id %s is too long: give one of at most %u bytes with --id",
+                         id != NULL ? id : made, ID_BYTES);
     }
     return 0;
 }
@@ -77,44 +74,25 @@ static int check_sizes(const struct recording *recording)
     return 0;
 }
 
-/* Queries an object that may be missing. Returns NULL with `*status` 0 if it is. */
-static json_t *find(struct recording *recording, const char *method, const char *key, int *status)
-{
-    struct body params;
-    enum conclave_code code;
-    body_init(&params);
-    body_text(&params, key, recording->id);
-    json_t *found = session_try(recording->cli, method, &params, &code);
-    bool missing = found == NULL &&
-                   conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_NOT_FOUND);
-    *status = found != NULL || missing ? 0 : cli_failure(recording->cli, NULL);
-    return found;
-}
-
 /* Returns whether the poll has the same question: method, seats and candidates. */
-static bool is_same_question(const struct recording *recording, const json_t *poll)
+static bool is_same_question(const struct recording *recording, struct answer poll)
 {
-    static const char *const keys[] = {"title", "method", "options", "seats", "none"};
-    const json_t *asked = json_array_get(json_object_get(poll, "questions"), 0);
-    const json_t *rule = json_object_get(asked, "rule");
-    const json_t *ours = recording->import->question;
-    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        if (!json_equal(json_object_get(asked, keys[i]), json_object_get(ours, keys[i]))) {
+    static const char *const paths[] = {"title", "method", "options", "seats", "none"};
+    struct answer theirs = answer_at(poll, "questions.0");
+    struct answer ours = recording->import->question;
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
+        if (!json_equal(answer_at(theirs, paths[i]).json, answer_at(ours, paths[i]).json)) {
             return false;
         }
     }
-    return strcmp(convert_text(rule, "unranked"),
-                  convert_text(json_object_get(ours, "rule"), "unranked")) == 0;
+    return answer_is(theirs, "rule.unranked", answer_text(ours, "rule.unranked"));
 }
 
-static int check_poll(const struct recording *recording, const json_t *poll)
+/* Checks that an existing poll is from the same files and options. */
+static int check_poll(const struct recording *recording, struct answer poll)
 {
-    uint8_t stored[AUTH_SHA256_BYTES];
-    const json_t *imported = json_object_get(poll, "imported");
-    if (strcmp(convert_text(poll, "state"), "cancelled") != 0 &&
-        convert_hex_parse(convert_text(imported, "sha256"), stored, sizeof stored) &&
-        memcmp(stored, recording->import->sha256, sizeof stored) == 0 &&
-        strcmp(convert_text(imported, "source"), recording->import->source) == 0 &&
+    if (import_poll_has_hash(poll, recording->import->sha256) &&
+        answer_is(poll, "imported.source", recording->import->source) &&
         is_same_question(recording, poll)) {
         return 0;
     }
@@ -124,51 +102,29 @@ static int check_poll(const struct recording *recording, const json_t *poll)
                      recording->id);
 }
 
-static int check_version(struct recording *recording)
+static int check_version(struct cli *cli)
 {
-    struct body params;
-    int status;
-    body_init(&params);
-    json_t *cluster = session_query(recording->cli, "cluster.get", &params, &status);
-    if (cluster != NULL && convert_u64(cluster, "rules") < STATE_VERSION_4) {
-        status =
-            cli_error(recording->cli, CONCLAVE_UNKNOWN_KIND,
-                      "see `conclave cluster upgrade --help`; --check counts without a cluster",
-                      "this cluster has state machine version %s; elections need version %u",
-                      convert_text(cluster, "rules"), STATE_VERSION_4);
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL || answer_u64(cluster, "rules") >= STATE_VERSION_4) {
+        return cli->status;
     }
-    json_decref(cluster);
-    return status;
+    return cli_error(cli, CONCLAVE_UNKNOWN_KIND,
+                     "see `conclave cluster upgrade --help`; --check counts without a cluster",
+                     "this cluster has state machine version %s; elections need version %u",
+                     answer_text(cluster, "rules"), STATE_VERSION_4);
 }
 
 /* --- Policy and members --- */
 
-static int submit(struct recording *recording, const char *kind, struct body *body, json_t **reply)
-{
-    json_t *answer;
-    int status = session_submit(recording->cli, kind, body, &answer);
-    if (reply != NULL) {
-        *reply = json_incref(json_object_get(answer, "result"));
-    }
-    json_decref(answer);
-    return status;
-}
-
 static int put_policy(struct recording *recording)
 {
-    int status;
-    json_t *found = find(recording, "policy.get", "id", &status);
-    json_decref(found);
-    if (status != 0 || found != NULL) {
-        return status;
+    struct cli *cli = recording->cli;
+    if (import_lookup_id(cli, "policy.get", recording->id).json != NULL || cli->status != 0) {
+        return cli->status;
     }
-    struct body body;
-    json_t *policy = recount_policy(recording->recount);
-    body_init(&body);
-    body_text(&body, "id", recording->id);
-    body_json(&body, "policy", policy);
-    json_decref(policy);
-    return submit(recording, "policy.put", &body, NULL);
+    const json_t *policy = scope_json(&cli->scope, recount_policy(recording->recount));
+    return import_submit(cli, "policy.put",
+                         PARAMS(param_text("id", recording->id), param_json("policy", policy)));
 }
 
 static const char *name_of_poll(const void *context, size_t i)
@@ -222,11 +178,10 @@ static json_t *question_of(const struct recording *recording)
 
 static int cancel(struct recording *recording)
 {
-    struct body body;
-    body_init(&body);
-    body_text(&body, "id", recording->id);
-    body_text(&body, "reason", "its members are not those of the imported ballots");
-    int status = submit(recording, "poll.cancel", &body, NULL);
+    int status = import_submit(
+        recording->cli, "poll.cancel",
+        PARAMS(param_text("id", recording->id),
+               param_text("reason", "its members are not those of the imported ballots")));
     return status != 0 ? status
                        : cli_error(recording->cli, CONCLAVE_DUPLICATE_ID,
                                    "import the election with another --id",
@@ -234,82 +189,55 @@ static int cancel(struct recording *recording)
                                    recording->id, recording->id);
 }
 
+/* Opens the poll, and cancels it if its roll is not exactly the members for these ballots. */
 static int open_poll(struct recording *recording)
 {
+    struct cli *cli = recording->cli;
     const struct recount *recount = recording->recount;
-    const struct election_import *import = recording->import;
-    json_t *result;
-    struct body body;
-    json_t *questions = json_pack("[o]", question_of(recording));
-    body_init(&body);
-    body_text(&body, "id", recording->id);
-    body_text(&body, "title", recount->title);
-    body_json(&body, "questions", questions);
-    json_decref(questions);
-    body_u64(&body, "open_for_ms", LIMIT_POLL_DURATION_MS); /* the import closes the poll itself */
-    body_key(&body, "classes");
-    codec_write_array(&body.pairs, 1);
-    codec_write_text(&body.pairs, recording->id);
-    body_key(&body, "imported");
-    codec_write_map(&body.pairs, 2);
-    codec_write_text(&body.pairs, "source");
-    codec_write_text(&body.pairs, import->source);
-    codec_write_text(&body.pairs, "sha256");
-    codec_write_bytes(&body.pairs, slice_of(import->sha256, sizeof import->sha256));
-    int status = submit(recording, "poll.open", &body, &result);
-    bool same = convert_u64(result, "roll") == bag_count(&recount->papers) &&
-                convert_u64(result, "weight") == recount->weight;
-    json_decref(result);
-    return status == 0 && !same ? cancel(recording) : status;
+    const json_t *questions = scope_json(&cli->scope, json_pack("[o]", question_of(recording)));
+    struct answer reply = import_poll_open(cli, recording->id, recount->title, questions,
+                                           recording->id, recording->import->source,
+                                           recording->import->sha256);
+    if (reply.json == NULL) {
+        return cli->status;
+    }
+    bool is_our_roll = answer_u64(reply, "result.roll") == bag_count(&recount->papers) &&
+                       answer_u64(reply, "result.weight") == recount->weight;
+    return is_our_roll ? 0 : cancel(recording);
 }
 
-static int close_poll(struct recording *recording)
-{
-    struct body body;
-    body_init(&body);
-    body_text(&body, "id", recording->id);
-    return submit(recording, "poll.close", &body, NULL);
-}
-
-/* Shows the cluster's count. Returns 1 if it differs from the count on this machine. */
+/* Shows the cluster's count. Fails if it differs from the count on this machine. */
 static int show(struct recording *recording, bool recorded)
 {
-    struct body params;
-    int status;
     struct cli *cli = recording->cli;
-    body_init(&params);
-    body_text(&params, "poll", recording->id);
-    json_t *answer = session_query(cli, "tally", &params, &status);
-    if (answer == NULL) {
-        return status;
+    struct answer tally = cli_ask(cli, "tally", PARAMS(param_text("poll", recording->id)));
+    if (tally.json == NULL) {
+        return cli->status;
     }
-    const json_t *question = json_array_get(json_object_get(answer, "questions"), 0);
-    if (!json_equal(json_object_get(question, "result"),
-                    json_object_get(recording->import->question, "result"))) {
-        json_decref(answer);
+    struct answer question = answer_at(tally, "questions.0");
+    if (!json_equal(answer_at(question, "result").json,
+                    answer_at(recording->import->question, "result").json)) {
         return cli_error(cli, CONCLAVE_INTERNAL, "compare `conclave tally` with --check",
                          "%s: the cluster's count differs from the count on this machine",
                          recording->id);
     }
-    if (cli->output.json) {
-        (void)json_object_set_new(answer, "recorded", json_boolean(recorded));
-        (void)json_object_set(answer, "understood", recording->import->understood);
-        output_json(&cli->output, "tally", answer);
-        return 0;
+    (void)json_object_set_new(tally.json, "recorded", json_boolean(recorded));
+    (void)json_object_set(tally.json, "understood", recording->import->understood.json);
+    if (cli_printed(cli, "tally", tally)) {
+        return cli->status;
     }
     output_print(&cli->output, OUTPUT_PLAIN, "%s %s, with %" PRIu64 " ballots of %zu members\n\n",
                  recorded ? "imported as poll" : "nothing to do: this is already poll",
                  recording->id, recording->recount->weight, bag_count(&recording->recount->papers));
-    count_print(&cli->output, answer_borrow(&cli->scope, question), true);
-    json_decref(answer);
+    count_print(&cli->output, question, true);
     return 0;
 }
 
 /* Submits the commands that no earlier run has submitted. */
-static int record(struct recording *recording, const json_t *poll)
+static int record(struct recording *recording, bool is_open)
 {
     int status = 0;
-    if (poll == NULL) {
+    if (!is_open) {
         status = put_policy(recording);
         if (status == 0) {
             status = submit_all(recording, "member.admit");
@@ -321,12 +249,14 @@ static int record(struct recording *recording, const json_t *poll)
     if (status == 0) {
         status = submit_all(recording, "ballot.cast");
     }
-    return status == 0 ? close_poll(recording) : status;
+    return status != 0 ? status
+                       : import_submit(recording->cli, "poll.close",
+                                       PARAMS(param_text("id", recording->id)));
 }
 
 int election_record(struct election_import *import)
 {
-    ASSERT(import != NULL && import->question != NULL);
+    ASSERT(import != NULL && import->question.json != NULL);
     struct recording recording = {
         .import = import, .cli = import->cli, .recount = &import->recount};
     int status = name_poll(&recording);
@@ -337,22 +267,16 @@ int election_record(struct election_import *import)
         status = session_load_key(import->cli);
     }
     if (status == 0) {
-        status = session_connect(import->cli);
-    }
-    if (status == 0) {
-        status = check_version(&recording);
+        status = check_version(import->cli);
     }
     if (status != 0) {
         return status;
     }
-    json_t *poll = find(&recording, "poll.get", "id", &status);
-    if (status == 0 && poll != NULL) {
-        status = check_poll(&recording, poll);
-    }
-    bool closed = strcmp(convert_text(poll, "state"), "closed") == 0;
+    struct answer poll = import_lookup_id(import->cli, "poll.get", recording.id);
+    status = poll.json == NULL ? import->cli->status : check_poll(&recording, poll);
+    bool closed = answer_is(poll, "state", "closed");
     if (status == 0 && !closed) {
-        status = record(&recording, poll);
+        status = record(&recording, poll.json != NULL);
     }
-    json_decref(poll);
     return status == 0 ? show(&recording, !closed) : status;
 }

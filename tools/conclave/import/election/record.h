@@ -11,8 +11,8 @@ struct recording {
     struct election_import *import;
     struct cli *cli;
     const struct recount *recount;
-    char id[LIMIT_LABEL_BYTES]; /* of the poll, its policy and the class of its voters */
-    char file[LIMIT_TITLE_BYTES + 1];
+    const char *id;   /* of the poll, its policy and the class of its voters */
+    const char *file; /* the name of the first file, cut to the length of a title */
 };
 
 /* Functions of struct submit_many, whose context is a struct recording. They admit the member for

@@ -6,7 +6,7 @@
 #include "common/codec/writer.h"
 #include "import/election/record.h"
 
-/* Returns the id of the member who casts the i-th different ballot. */
+/* Writes the id of the member who casts the i-th different ballot. */
 static void member_id(const struct recording *recording, size_t i, char id[LIMIT_ID_BYTES + 1])
 {
     snprintf(id, LIMIT_ID_BYTES + 1, "%s.%u", recording->id, (unsigned)i + 1);

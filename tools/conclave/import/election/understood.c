@@ -3,26 +3,16 @@
 
 #include <inttypes.h>
 
-#include "common/json/convert.h"
-
 #define EXAMPLES 3u
 
-/* Returns the texts of an array with `joint` between them, or NULL if memory runs out. */
-static json_t *join(const json_t *texts, const char *joint)
+/* Returns the texts of an array with `separator` between them. */
+static const char *join(struct answer texts, const char *separator)
 {
-    struct buffer all;
-    size_t i;
-    const json_t *text;
-    buffer_init(&all, SIZE_MAX / 2);
-    json_array_foreach(texts, i, text)
-    {
-        buffer_append(&all, joint, i == 0 ? 0 : strlen(joint));
-        buffer_append(&all, json_string_value(text), json_string_length(text));
+    struct builder all = builder_begin(texts.scope);
+    answer_foreach (text, texts, "") {
+        builder_format(&all, "%s%s", text_index == 0 ? "" : separator, answer_text(text, ""));
     }
-    buffer_append(&all, "", 1);
-    json_t *joined = all.status == CONCLAVE_OK ? json_string((const char *)all.data) : NULL;
-    buffer_close(&all);
-    return joined;
+    return all.text;
 }
 
 /* --- Ballots in words --- */
@@ -47,40 +37,32 @@ static json_t *ranks_of(const struct election *election, const struct bag_item *
 }
 
 /* Returns "1. Ann, 2. Bob and Cem", or "approves Ann and Bob". */
-static json_t *words_of(const json_t *ranks, bool approves)
+static const char *words_of(struct answer ranks, bool approves)
 {
-    json_t *parts = json_array();
-    size_t i;
-    const json_t *names;
-    json_array_foreach(ranks, i, names)
-    {
-        json_t *joined = json_array_size(names) == 0 ? NULL : join(names, " and ");
-        if (joined != NULL) {
-            (void)json_array_append_new(
-                parts, approves ? json_incref(joined)
-                                : json_sprintf("%zu. %s", i + 1, json_string_value(joined)));
+    struct builder words = builder_begin(ranks.scope);
+    answer_foreach (names, ranks, "") {
+        if (answer_count(names, "") == 0) {
+            continue;
         }
-        json_decref(joined);
+        if (approves) {
+            builder_add(&words, words.size == 0 ? "approves " : " and ");
+        } else {
+            builder_format(&words, "%s%zu. ", words.size == 0 ? "" : ", ", names_index + 1);
+        }
+        builder_add(&words, join(names, " and "));
     }
-    json_t *all = join(parts, approves ? " and " : ", ");
-    json_t *words =
-        all == NULL ? NULL
-                    : json_sprintf("%s%s", approves ? "approves " : "",
-                                   json_array_size(parts) == 0 ? "nobody" : json_string_value(all));
-    json_decref(all);
-    json_decref(parts);
-    return words;
+    return words.size > 0 ? words.text : approves ? "approves nobody" : "nobody";
 }
 
 /* Returns the first different ballots of the files. */
-static json_t *examples_of(const struct election *election, bool approves)
+static json_t *examples_of(struct scope *scope, const struct election *election, bool approves)
 {
     json_t *examples = json_array();
     for (size_t i = 0; i < EXAMPLES && i < bag_count(&election->ballots); i++) {
         const struct bag_item *ballot = bag_at(&election->ballots, i);
         json_t *ranks = ranks_of(election, ballot);
-        json_t *words = words_of(ranks, approves);
-        (void)json_array_append_new(examples, json_pack("{s:o, s:o, s:o}", "count",
+        const char *words = words_of(answer_borrow(scope, ranks), approves);
+        (void)json_array_append_new(examples, json_pack("{s:o, s:o, s:s}", "count",
                                                         json_sprintf("%" PRIu64, ballot->weight),
                                                         "ranks", ranks, "words", words));
     }
@@ -97,7 +79,7 @@ static void remark_ballots(json_t *remarks, uint64_t count, const char *what)
     }
 }
 
-/* Says if no ballot needed the rule that the user gave with this option. */
+/* Adds a remark if the user gave this option and it applied to no ballot. */
 static void remark_unneeded(json_t *remarks, const struct args *args, const char *option,
                             uint64_t count)
 {
@@ -107,23 +89,22 @@ static void remark_unneeded(json_t *remarks, const struct args *args, const char
     }
 }
 
-static json_t *remarks_of(const struct election *election, const struct recount *recount,
-                          const struct args *args)
+static json_t *remarks_of(struct scope *scope, const struct election *election,
+                          const struct recount *recount, const struct args *args)
 {
     static const char *const overvotes[] = {
-        "several candidates at one rank: they are equal (--overvotes equal)",
-        "several candidates at one rank, which does not count (--overvotes skip)",
-        "several candidates at one rank, where the ballot ends (--overvotes stop)"};
+        "with several candidates at one rank: they are equal (--overvotes equal)",
+        "with several candidates at one rank, which does not count (--overvotes skip)",
+        "with several candidates at one rank, where the ballot ends (--overvotes stop)"};
     const struct recount_rules *rules = &recount->rules;
     bool approves = rules->rule.method == TALLY_APPROVAL;
     json_t *remarks = election->remarks == NULL ? json_array() : json_copy(election->remarks);
-    char text[128];
-    snprintf(text, sizeof text, "with %s", overvotes[rules->overvotes]);
     remark_ballots(remarks, approves && rules->overvotes == RECOUNT_EQUAL ? 0 : recount->overvotes,
-                   text);
+                   overvotes[rules->overvotes]);
     remark_unneeded(remarks, args, "overvotes", recount->overvotes);
-    snprintf(text, sizeof text, "that ended at more than %u empty ranks (--gaps)", rules->gaps);
-    remark_ballots(remarks, recount->gaps, text);
+    remark_ballots(
+        remarks, recount->gaps,
+        scope_format(scope, "that ended at more than %u empty ranks (--gaps)", rules->gaps));
     remark_unneeded(remarks, args, "gaps", recount->gaps);
     remark_ballots(
         remarks, recount->repeated,
@@ -152,62 +133,43 @@ static json_t *names_of(const struct election *election, bool withdrawn)
     return names;
 }
 
-json_t *understood_report(const struct election *election, const struct recount *recount,
-                          const struct args *args)
+struct answer understood_report(struct scope *scope, const struct election *election,
+                                const struct recount *recount, const struct args *args)
 {
     ASSERT(election != NULL && recount != NULL && args != NULL);
-    return json_pack(
+    json_t *report = json_pack(
         "{s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "format",
         election->format == NULL ? "" : election->format, "candidates", names_of(election, false),
         "withdrawn", names_of(election, true), "ballots", json_sprintf("%" PRIu64, recount->weight),
         "different", json_sprintf("%zu", bag_count(&recount->papers)), "examples",
-        examples_of(election, recount->rules.rule.method == TALLY_APPROVAL), "left_out",
+        examples_of(scope, election, recount->rules.rule.method == TALLY_APPROVAL), "left_out",
         election->left_out == NULL ? json_array() : json_incref(election->left_out), "remarks",
-        remarks_of(election, recount, args));
+        remarks_of(scope, election, recount, args));
+    return answer_own(scope, report);
 }
 
-/* Prints a line of the report, and releases `text`. Only the first line of a list has the name. */
-static void print_line(const struct output *output, const char *name, size_t i, json_t *text)
+void understood_print(const struct output *output, struct answer report)
 {
-    output_field(output, i == 0 ? name : "", text == NULL ? "" : json_string_value(text));
-    json_decref(text);
-}
-
-static json_t *left_out_words(const json_t *column)
-{
-    const char *sample = convert_text(column, "sample");
-    return json_sprintf("column %s \"%s\" (%s)%s%s%s", convert_text(column, "column"),
-                        convert_text(column, "name"), convert_text(column, "why"),
-                        sample[0] == '\0' ? "" : ", such as \"", sample,
-                        sample[0] == '\0' ? "" : "\"");
-}
-
-void understood_print(const struct output *output, const json_t *report)
-{
-    ASSERT(output != NULL && report != NULL);
-    const json_t *candidates = json_object_get(report, "candidates");
-    size_t i;
-    json_t *item;
-    output_print(output, OUTPUT_PLAIN, "%s ballot%s, %s different, %zu candidates\n",
-                 convert_text(report, "ballots"), convert_u64(report, "ballots") == 1 ? "" : "s",
-                 convert_text(report, "different"), json_array_size(candidates));
-    output_field(output, "format", convert_text(report, "format"));
-    print_line(output, "candidates", 0, join(candidates, "; "));
-    print_line(output, "withdrawn", 0, join(json_object_get(report, "withdrawn"), "; "));
-    json_array_foreach(json_object_get(report, "examples"), i, item)
-    {
-        print_line(output, "for example", i,
-                   json_sprintf("%s ballot%s: %s", convert_text(item, "count"),
-                                convert_u64(item, "count") == 1 ? "" : "s",
-                                convert_text(item, "words")));
+    ASSERT(output != NULL && report.json != NULL);
+    output_print(output, OUTPUT_PLAIN, "%s ballot%s, %s\n", answer_text(report, "ballots"),
+                 answer_u64(report, "ballots") == 1 ? "" : "s",
+                 answer_format(report, "{different} different, {candidates:count} candidates"));
+    output_field(output, "format", answer_text(report, "format"));
+    output_field(output, "candidates", join(answer_at(report, "candidates"), "; "));
+    output_field(output, "withdrawn", join(answer_at(report, "withdrawn"), "; "));
+    answer_foreach (example, report, "examples") {
+        output_field(output, example_index == 0 ? "for example" : "",
+                     answer_format(example, answer_u64(example, "count") == 1
+                                                ? "{count} ballot: {words}"
+                                                : "{count} ballots: {words}"));
     }
-    json_array_foreach(json_object_get(report, "left_out"), i, item)
-    {
-        print_line(output, "left out", i, left_out_words(item));
+    answer_foreach (column, report, "left_out") {
+        output_field(
+            output, column_index == 0 ? "left out" : "",
+            answer_format(column, "column {column} \"{name}\" ({why})[, such as \"{sample}\"]"));
     }
-    json_array_foreach(json_object_get(report, "remarks"), i, item)
-    {
-        print_line(output, "remarks", i, json_incref(item));
+    answer_foreach (remark, report, "remarks") {
+        output_field(output, remark_index == 0 ? "remarks" : "", answer_text(remark, ""));
     }
     output_print(output, OUTPUT_PLAIN, "\n");
 }

@@ -9,7 +9,6 @@
 #include "client/answer/format.h"
 #include "frame/member_id.h"
 #include "frame/own_clock.h"
-#include "common/json/convert.h"
 #include "import/election/command.h"
 #include "import/minutes/minutes_id.h"
 
@@ -34,8 +33,7 @@ static int check_class(struct import *import, const char *names)
 {
     for (const char *name = names; *name != '\0';) {
         size_t length = strcspn(name, ",");
-        char wanted[256];
-        snprintf(wanted, sizeof wanted, "%.*s", (int)length, name);
+        const char *wanted = scope_copy(&import->cli->scope, slice_of(name, length));
         bool voted = length == 0;
         for (size_t i = 0; i < import->minutes.ballot_count && !voted; i++) {
             const struct minutes_ballot *ballot = &import->minutes.ballots[i];
@@ -51,7 +49,7 @@ static int check_class(struct import *import, const char *names)
 
 /* Marks the voters of the class general, who may veto: those in --class general=A,B,..., or all
  * voters without the option. Returns 0, or the exit status. */
-static int take_class(struct import *import)
+static int mark_veto_class(struct import *import)
 {
     const char *option = args_text(&import->cli->args, "class");
     const char *names = NULL;
@@ -78,7 +76,8 @@ static int take_class(struct import *import)
 #define OPTIONS_MAX 1000u
 
 /* Collects the values of --skip and --map. Returns 0, or the exit status. */
-static int take_options(struct cli *cli, struct minutes_option options[OPTIONS_MAX], size_t *count)
+static int collect_options(struct cli *cli, struct minutes_option options[OPTIONS_MAX],
+                           size_t *count)
 {
     static const char *const names[] = {"skip", "map"};
     *count = 0;
@@ -122,23 +121,15 @@ static int open_minutes(struct import *import, struct minutes_option *options, s
                          "%s: there is no such directory", directory);
     }
     if (code != CONCLAVE_OK) {
-        size_t i;
-        const json_t *problem;
         bool has_ballots = false;
         size_t size = strlen(directory);
         while (size > 1 && directory[size - 1] == '/') { /* a shell completes "0101/" */
             size--;
         }
-        json_array_foreach(import->minutes.problems, i, problem)
-        {
-            const json_t *line = json_object_get(problem, "line");
-            char place[32] = "";
-            has_ballots = has_ballots || strncmp(convert_text(problem, "file"), "votes/", 6) == 0;
-            if (json_is_integer(line)) {
-                snprintf(place, sizeof place, ":%" JSON_INTEGER_FORMAT, json_integer_value(line));
-            }
-            fprintf(import->cli->output.error, "%.*s/%s%s: %s\n", (int)size, directory,
-                    convert_text(problem, "file"), place, convert_text(problem, "text"));
+        answer_foreach (problem, answer_borrow(&import->cli->scope, import->minutes.problems), "") {
+            has_ballots = has_ballots || strncmp(answer_text(problem, "file"), "votes/", 6) == 0;
+            fprintf(import->cli->output.error, "%.*s/%s\n", (int)size, directory,
+                    answer_format(problem, "{file}[:{line}]: {text}"));
         }
         return cli_error(import->cli, code,
                          has_ballots
@@ -149,7 +140,7 @@ static int open_minutes(struct import *import, struct minutes_option *options, s
     return 0;
 }
 
-/* Says how the first timestamp without an offset is read. */
+/* Warns once if a timestamp has no UTC offset, because it is read as UTC. */
 static void check_timestamps(struct import *import)
 {
     for (size_t i = 0; i < import->minutes.ballot_count; i++) {
@@ -163,13 +154,13 @@ static void check_timestamps(struct import *import)
 }
 
 /* Checks and counts the minutes without the cluster. Returns 0, or the exit status. */
-static int understand(struct import *import)
+static int check_and_count(struct import *import)
 {
     if (!import_name_version(import, 1)) {
         return cli_error(import->cli, CONCLAVE_BAD_VALUE, NULL, "the id %s is too long",
                          import->minutes.id);
     }
-    int status = take_class(import);
+    int status = mark_veto_class(import);
     if (status == 0) {
         import_count(import);
         import_check_ballots(import);
@@ -181,32 +172,24 @@ static int understand(struct import *import)
 
 /* --- Recording --- */
 
-/* Finds the default directory for members' keys: beside the chair's key file. */
-static int default_keys(struct import *import, char *path, size_t size)
+/* Sets the directory for members' keys: --keys, or imported/ beside the chair's key file. */
+static int find_keys_directory(struct import *import)
 {
-    const char *given = args_text(&import->cli->args, "keys");
-    const char *slash = strrchr(import->cli->key_path, '/');
-    int length = given != NULL ? snprintf(path, size, "%s", given)
-                 : slash != NULL
-                     ? snprintf(path, size, "%.*s/imported", (int)(slash - import->cli->key_path),
-                                import->cli->key_path)
-                     : snprintf(path, size, "imported");
-    if (length < 0 || (size_t)length >= size) {
-        return cli_usage(import->cli, "--keys: the path is too long");
-    }
-    import->keys_directory = path;
-    return 0;
+    struct cli *cli = import->cli;
+    const char *given = args_text(&cli->args, "keys");
+    const char *slash = strrchr(cli->key_path, '/');
+    int length = slash == NULL ? 0 : (int)(slash + 1 - cli->key_path);
+    import->keys_directory =
+        given != NULL ? given : scope_format(&cli->scope, "%.*simported", length, cli->key_path);
+    return strlen(import->keys_directory) < CLI_PATH_BYTES
+               ? 0
+               : cli_usage(cli, "--keys: the path is too long");
 }
 
 static int find_rules(struct import *import)
 {
-    int status;
-    struct body params;
-    body_init(&params);
-    json_t *cluster = import_find(import, "cluster.get", &params, &status);
-    import->rules = convert_u64(cluster, "rules");
-    json_decref(cluster);
-    return status;
+    import->rules = answer_u64(cli_ask(import->cli, "cluster.get", .is_fresh = true), "rules");
+    return import->cli->status;
 }
 
 /* Gives each voter the id as the cluster spells it. */
@@ -224,7 +207,7 @@ static int resolve_voters(struct import *import)
 
 static int record(struct import *import)
 {
-    json_t *poll = NULL;
+    struct answer poll = {.json = NULL};
     int status = session_load_key(import->cli);
     if (status == 0) {
         status = session_connect(import->cli);
@@ -238,7 +221,7 @@ static int record(struct import *import)
     if (status == 0) {
         status = import_find_version(import, &poll);
     }
-    if (status == 0 && poll == NULL) {
+    if (status == 0 && poll.json == NULL) {
         status = import_check_members(import);
         if (status == 0) {
             status = import_make_members(import);
@@ -247,7 +230,6 @@ static int record(struct import *import)
     if (status == 0) {
         status = import_make_poll(import, poll);
     }
-    json_decref(poll);
     import->recorded = status == 0;
     return status;
 }
@@ -257,19 +239,18 @@ static int run_minutes(struct cli *cli)
     struct import import = {.cli = cli};
     struct minutes_option options[OPTIONS_MAX];
     size_t option_count;
-    char keys[CLI_PATH_BYTES];
-    int status = default_keys(&import, keys, sizeof keys);
+    int status = find_keys_directory(&import);
     if (status == 0) {
-        status = take_options(cli, options, &option_count);
+        status = collect_options(cli, options, &option_count);
     }
     if (status != 0) {
         return status;
     }
-    import.counted = json_array();
-    import.members = json_object();
+    import.counted = answer_own(&cli->scope, json_array());
+    import.members = answer_own(&cli->scope, json_object());
     status = open_minutes(&import, options, option_count);
     if (status == 0) {
-        status = understand(&import);
+        status = check_and_count(&import);
     }
     if (status == 0 && import.minutes.unread == 0 && !args_given(&cli->args, "dry-run")) {
         status = record(&import);
@@ -277,8 +258,6 @@ static int run_minutes(struct cli *cli)
     if (status == 0) {
         status = import_report(&import);
     }
-    json_decref(import.counted);
-    json_decref(import.members);
     minutes_close(&import.minutes);
     return status;
 }

@@ -13,37 +13,35 @@
 #ifndef CONCLAVE_IMPORT_H
 #define CONCLAVE_IMPORT_H
 
-#include "frame/session.h"
+#include "import/requests.h"
 #include "import/minutes/minutes.h"
 #include "governance/tally/tally.h"
 
-#define IMPORT_VETO_SCORE    2u
-#define IMPORT_VETO_REJECT   80u /* hundredths of the veto class */
-#define IMPORT_VETO_REVISE   50u
-#define IMPORT_VERSIONS_MAX  100u
-#define IMPORT_VERSION_BYTES (MINUTES_ID_BYTES + 13u) /* "0003-v2" */
+#define IMPORT_VETO_SCORE   2u
+#define IMPORT_VETO_REJECT  80u /* hundredths of the veto class */
+#define IMPORT_VETO_REVISE  50u
+#define IMPORT_VERSIONS_MAX 100u
 
 struct import {
     struct cli *cli;
     struct minutes minutes;
     const char *keys_directory;
-    unsigned version;                          /* from 1; each version corrects the one before */
-    char name[IMPORT_VERSION_BYTES];           /* name of the version: "0003", "0003-v2" */
-    char poll[LIMIT_ID_BYTES + 1];             /* "minutes-0003" */
-    char voters_class[LIMIT_LABEL_BYTES + 1];  /* "minutes:0003": who is on the roll */
-    char general_class[LIMIT_LABEL_BYTES + 1]; /* "minutes:0003:general": who may veto */
-    json_t *counted;                           /* tallies by import_count, in the query's format */
-    json_t *members;                           /* voter's id -> the existing member, or null */
-    uint64_t rules;                            /* state machine version of the cluster */
-    bool recorded;                             /* the cluster has these minutes */
+    unsigned version;          /* from 1; each version corrects the one before */
+    const char *name;          /* name of the version: "0003", "0003-v2" */
+    const char *poll;          /* "minutes-0003" */
+    const char *voters_class;  /* "minutes:0003": the members on the roll */
+    const char *general_class; /* "minutes:0003:general": the members who may veto */
+    struct answer counted;     /* tallies by import_count, in the query's format */
+    struct answer members;     /* the voters that were members already, by their ids */
+    uint64_t rules;            /* state machine version of the cluster */
+    bool recorded;             /* the cluster has these minutes */
     uint64_t members_made, proposals_made, policies_made, ballots_made, polls_made;
 };
 
 /* Sets the version and the names made from it. Returns false if the id is too long for them. */
 bool import_name_version(struct import *import, unsigned version) MUST_USE;
 
-/* Writes the id of a version's poll. */
-void import_poll_id(const struct import *import, unsigned version, char id[LIMIT_ID_BYTES + 1]);
+const char *import_poll_id(const struct import *import, unsigned version);
 
 /* Counts every question into `counted`. Reports a problem if a threshold may be a rounded two
  * thirds and the outcome depends on it. */
@@ -55,26 +53,11 @@ struct tally_rule import_rule(const struct import *import, const struct minutes_
 bool import_is_veto(const struct tally_rule *rule, const struct minutes_ballot *ballot,
                     const struct minutes_answer *answer);
 
-/* Writes the threshold of a question, such as ">= 60/100" or "> 1/2". */
-#define IMPORT_PASS_BYTES 40u
-void import_pass_text(const struct import *import, const struct minutes_question *question,
-                      char text[IMPORT_PASS_BYTES]);
+/* Returns the threshold of a question, such as ">= 60/100" or "> 1/2". */
+const char *import_pass_text(const struct import *import, const struct minutes_question *question);
 
-/* Writes the id of the policy for a question. */
-void import_policy_id(const struct import *import, const struct minutes_question *question,
-                      char id[LIMIT_ID_BYTES + 1]);
-
-/* Queries an object by its id. Returns a new reference. Returns NULL with `*status` 0 if the object
- * does not exist, else with the exit status of an error that was reported. */
-json_t *import_find(struct import *import, const char *method, struct body *params, int *status)
-    MUST_USE;
-json_t *import_find_by_id(struct import *import, const char *method, const char *id, int *status)
-    MUST_USE;
-
-/* Submits a command as the chair and increments `counter`. `result`, unless NULL, gets a new
- * reference to the result map. */
-int import_submit(struct import *import, const char *kind, struct body *body, uint64_t *counter,
-                  json_t **result) MUST_USE;
+/* Returns the path of an imported member's key file. */
+const char *import_key_path(const struct import *import, const char *member);
 
 /* The functions below that return an int return 0, or the exit status of an error that they have
  * reported. */
@@ -83,21 +66,20 @@ int import_submit(struct import *import, const char *kind, struct body *body, ui
  * not available or its weight is not 1. */
 int import_check_members(struct import *import) MUST_USE;
 
-/* Finds the version with these files and sets `*poll` to its poll. For new files it takes the next
- * version number, which needs --new-version after the first one, and sets `*poll` to NULL. */
-int import_find_version(struct import *import, json_t **poll) MUST_USE;
+/* Finds the version with these files and sets `*poll` to its poll. For new files it uses the next
+ * version number, which needs --new-version after the first one, and `*poll` is missing. */
+int import_find_version(struct import *import, struct answer *poll) MUST_USE;
 
-/* Writes the id of the decision that this version corrects for a question, "poll/question", or ""
- * if there is none. */
-int import_corrected(struct import *import, const char *question,
-                     char decision[2 * LIMIT_ID_BYTES + 2]) MUST_USE;
+/* Sets `decision` to the id of the decision that this version corrects for a question,
+ * "poll/question", or to NULL if there is none. */
+int import_corrected(struct import *import, const char *question, const char **decision) MUST_USE;
 
 /* Returns whether a member exists only because of imported minutes: all its classes are from them,
  * and it has no role. */
-bool import_is_historic(const json_t *member);
+bool import_is_historic(struct answer member);
 
 int import_make_members(struct import *import) MUST_USE;
-int import_make_poll(struct import *import, const json_t *poll) MUST_USE;
+int import_make_poll(struct import *import, struct answer poll) MUST_USE;
 
 /* Reports a problem for each ballot that is too large to be cast. */
 void import_check_ballots(struct import *import);
@@ -113,6 +95,6 @@ int import_load_key(struct import *import, const char *member, bool make, struct
 int import_report(struct import *import) MUST_USE;
 
 /* Prints the report as text (import_print.c). */
-void import_print(const struct import *import, const json_t *report);
+void import_print(const struct import *import, struct answer report);
 
 #endif

@@ -4,14 +4,12 @@
 #include "client/library/ballot_body.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
-#include "common/json/convert.h"
 #include "import/minutes/import.h"
 
 #define TIMESTAMP_BYTES 64u  /* the longest timestamp in a ballot */
 #define ENVELOPE_BYTES  512u /* for author, nonce and signature around the body */
 
-/* Writes one answer in the format of ballot.cast. `reasons`: include comments that are not needed
- * for a veto. */
+/* The context of fill_answer. */
 struct imported_ballot {
     const struct import *import;
     const struct minutes_ballot *ballot;
@@ -136,15 +134,14 @@ static int submit_ballot(struct import *import, const struct minutes_ballot *bal
  * status. */
 static int look_for_ballot(struct import *import, const struct minutes_ballot *ballot, bool *found)
 {
-    int status;
-    struct body params;
-    body_init(&params);
-    body_text(&params, "poll", import->poll);
-    body_text(&params, "member", ballot->voter);
-    json_t *stored = import_find(import, "ballot.get", &params, &status);
-    *found = stored != NULL;
-    json_decref(stored);
-    return status;
+    struct cli *cli = import->cli;
+    struct scope round = {.parent = &cli->scope};
+    struct answer stored = import_lookup(
+        cli, &round, "ballot.get",
+        PARAMS(param_text("poll", import->poll), param_text("member", ballot->voter)));
+    *found = stored.json != NULL;
+    scope_clear(&round);
+    return cli->status;
 }
 
 int import_cast_ballots(struct import *import)

@@ -10,29 +10,28 @@
 struct tally_rule import_rule(const struct import *import, const struct minutes_question *question)
 {
     bool score = import->minutes.method == MINUTES_SCORE;
-    bool said = question->pass.denominator > 0;
-    return (struct tally_rule){
-        .method = score ? TALLY_SCORE : TALLY_YESNO,
-        .score_min = score ? MINUTES_SCORE_MIN : 0,
-        .score_max = score ? MINUTES_SCORE_MAX : 0,
-        .base = TALLY_DECISIVE,
-        .pass = {said ? question->pass.numerator : 1, said ? question->pass.denominator : 2},
-        .comparison = said ? TALLY_AT_LEAST : TALLY_GREATER,
-        .has_veto = import->minutes.vetoes,
-        .trigger = score ? TALLY_TRIGGER_SCORE : TALLY_TRIGGER_EXPLICIT,
-        .trigger_score = score ? IMPORT_VETO_SCORE : 0,
-        .veto_share_of = TALLY_OF_ROLL,
-        .veto_reject = {IMPORT_VETO_REJECT, 100},
-        .veto_revise = {IMPORT_VETO_REVISE, 100}};
+    bool is_given = question->pass.denominator > 0;
+    return (struct tally_rule){.method = score ? TALLY_SCORE : TALLY_YESNO,
+                               .score_min = score ? MINUTES_SCORE_MIN : 0,
+                               .score_max = score ? MINUTES_SCORE_MAX : 0,
+                               .base = TALLY_DECISIVE,
+                               .pass = {is_given ? question->pass.numerator : 1,
+                                        is_given ? question->pass.denominator : 2},
+                               .comparison = is_given ? TALLY_AT_LEAST : TALLY_GREATER,
+                               .has_veto = import->minutes.vetoes,
+                               .trigger = score ? TALLY_TRIGGER_SCORE : TALLY_TRIGGER_EXPLICIT,
+                               .trigger_score = score ? IMPORT_VETO_SCORE : 0,
+                               .veto_share_of = TALLY_OF_ROLL,
+                               .veto_reject = {IMPORT_VETO_REJECT, 100},
+                               .veto_revise = {IMPORT_VETO_REVISE, 100}};
 }
 
-void import_pass_text(const struct import *import, const struct minutes_question *question,
-                      char text[IMPORT_PASS_BYTES])
+const char *import_pass_text(const struct import *import, const struct minutes_question *question)
 {
     struct tally_rule rule = import_rule(import, question);
-    snprintf(text, IMPORT_PASS_BYTES, "%s %" PRIu32 "/%" PRIu32,
-             rule.comparison == TALLY_GREATER ? ">" : ">=", rule.pass.numerator,
-             rule.pass.denominator);
+    return scope_format(&import->cli->scope, "%s %" PRIu32 "/%" PRIu32,
+                        rule.comparison == TALLY_GREATER ? ">" : ">=", rule.pass.numerator,
+                        rule.pass.denominator);
 }
 
 bool import_is_veto(const struct tally_rule *rule, const struct minutes_ballot *ballot,
@@ -48,7 +47,7 @@ bool import_is_veto(const struct tally_rule *rule, const struct minutes_ballot *
 
 /* Applies the veto rule for scores. A low score with a comment is a veto, so the comment is dropped
  * if the ballot denies a veto. A veto with a higher score does not count, and a note says so. */
-static void settle_vetoes(struct import *import)
+static void apply_veto_rule(struct import *import)
 {
     struct minutes *minutes = &import->minutes;
     if (!minutes->vetoes || minutes->method != MINUTES_SCORE) {
@@ -62,11 +61,11 @@ static void settle_vetoes(struct import *import)
             if (answer->veto_denied && low) {
                 answer->why = NULL;
             } else if (answer->veto && !low) {
-                char text[160];
-                snprintf(text, sizeof text, "the veto on %s does not count: its score is above %u",
-                         minutes->questions[answer->question].id, IMPORT_VETO_SCORE);
+                json_t *text = json_sprintf("the veto on %s does not count: its score is above %u",
+                                            minutes->questions[answer->question].id,
+                                            IMPORT_VETO_SCORE);
                 (void)json_array_append_new(
-                    minutes->notes, json_pack("{s:s, s:s}", "file", ballot->file, "text", text));
+                    minutes->notes, json_pack("{s:s, s:o}", "file", ballot->file, "text", text));
             }
         }
     }
@@ -123,7 +122,7 @@ static void check_two_thirds(struct import *import, const struct minutes_questio
                         question->pass_name, question->pass.numerator, question->pass.denominator);
 }
 
-static json_t *two(uint64_t first, uint64_t second)
+static json_t *pair(uint64_t first, uint64_t second)
 {
     return json_pack("[o, o]", json_sprintf("%" PRIu64, first), json_sprintf("%" PRIu64, second));
 }
@@ -137,11 +136,11 @@ static json_t *tally_json(const struct minutes_question *question, const struct 
                        tally->scored_heads;
     return json_pack("{s:s, s:s, s:o, s:o, s:o, s:{s:s, s:s, s:o, s:o}}", "question", question->id,
                      "title", question->title, "answers", json_sprintf("%" PRIu64, answers), "yes",
-                     two(tally->yes_heads, tally->yes_weight), "no",
-                     two(tally->no_heads, tally->no_weight), "verdict", "outcome",
+                     pair(tally->yes_heads, tally->yes_weight), "no",
+                     pair(tally->no_heads, tally->no_weight), "verdict", "outcome",
                      tally_outcome_name(verdict->outcome), "text", text, "support",
-                     two(verdict->support, verdict->support_of), "veto",
-                     two(verdict->veto_have, verdict->veto_of));
+                     pair(verdict->support, verdict->support_of), "veto",
+                     pair(verdict->veto_have, verdict->veto_of));
 }
 
 void import_count(struct import *import)
@@ -151,7 +150,7 @@ void import_count(struct import *import)
     for (size_t i = 0; i < minutes->ballot_count; i++) {
         roll.veto_heads += minutes->vetoes && minutes->ballots[i].general ? 1 : 0;
     }
-    settle_vetoes(import);
+    apply_veto_rule(import);
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         const struct minutes_question *question = &minutes->questions[i];
         struct tally_rule rule = import_rule(import, question);
@@ -160,6 +159,7 @@ void import_count(struct import *import)
         count_question(import, i, &rule, &tally);
         tally_decide(&tally, &rule, &roll, &verdict);
         check_two_thirds(import, question, &verdict);
-        (void)json_array_append_new(import->counted, tally_json(question, &rule, &tally, &verdict));
+        (void)json_array_append_new(import->counted.json,
+                                    tally_json(question, &rule, &tally, &verdict));
     }
 }

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "common/json/convert.h"
 #include "import/minutes/import.h"
 
 /* Returns the outcome in the words of results.json: "approved", "rejected" or "vetoed". */
@@ -25,24 +24,24 @@ static const char *const unit_names[] = {
 
 /* The published figure of a question, and the counted support for comparison. */
 struct figure {
-    bool there, percent; /* whether there is a figure, and whether its key or a sign says percent */
+    bool exists;
+    bool percent; /* its key or a percent sign says so */
     struct minutes_number number;
     uint64_t have, of;
 };
 
-static struct figure figure_of(const struct import *import, const json_t *tally)
+static struct figure figure_of(const struct import *import, struct answer tally)
 {
     const char *status;
     struct figure figure = {0};
-    int question = minutes_question_at(&import->minutes, convert_text(tally, "question"));
-    const json_t *support = json_object_get(json_object_get(tally, "verdict"), "support");
+    int question = minutes_question_at(&import->minutes, answer_text(tally, "question"));
     const json_t *entry =
         question < 0 ? NULL : minutes_published(&import->minutes, (uint32_t)question, &status);
     const json_t *value = minutes_published_figure(entry, &figure.percent);
-    figure.there = value != NULL && minutes_number(value, &figure.number);
+    figure.exists = value != NULL && minutes_number(value, &figure.number);
     figure.percent = figure.percent || figure.number.percent;
-    figure.have = convert_item_u64(support, 0);
-    figure.of = convert_item_u64(support, 1);
+    figure.have = answer_u64(tally, "verdict.support.0");
+    figure.of = answer_u64(tally, "verdict.support.1");
     return figure;
 }
 
@@ -61,17 +60,14 @@ static bool figure_is(const struct figure *figure, enum minutes_unit unit)
 
 /* Returns the unit of the published figures: points, percent or averages. All figures have the same
  * unit, so it is the one in which most of them match the count. */
-static enum minutes_unit find_unit(const struct import *import, const json_t *tallies)
+static enum minutes_unit find_unit(const struct import *import, struct answer tallies)
 {
     size_t agree[MINUTES_AVERAGE + 1] = {0};
     enum minutes_unit best = MINUTES_POINTS;
-    size_t i;
-    const json_t *tally;
-    json_array_foreach(tallies, i, tally)
-    {
+    answer_foreach (tally, tallies, "") {
         const struct figure figure = figure_of(import, tally);
         for (enum minutes_unit unit = MINUTES_POINTS; unit <= MINUTES_AVERAGE; unit++) {
-            agree[unit] += figure.there && figure_is(&figure, unit);
+            agree[unit] += figure.exists && figure_is(&figure, unit);
         }
     }
     for (enum minutes_unit unit = MINUTES_POINTS; unit <= MINUTES_AVERAGE; unit++) {
@@ -98,11 +94,11 @@ static json_t *figure_text(const json_t *entry)
 /* --- The questions --- */
 
 /* Returns the report of a question: its tally beside the published result. */
-static json_t *examine(const struct import *import, const json_t *tally, enum minutes_unit unit)
+static json_t *question_report(const struct import *import, struct answer tally,
+                               enum minutes_unit unit)
 {
-    const char *id = convert_text(tally, "question");
-    const json_t *verdict = json_object_get(tally, "verdict");
-    const char *outcome = convert_text(verdict, "outcome");
+    const char *id = answer_text(tally, "question");
+    const char *outcome = answer_text(tally, "verdict.outcome");
     const char *status = "";
     int question = minutes_question_at(&import->minutes, id);
     const json_t *published =
@@ -110,16 +106,16 @@ static json_t *examine(const struct import *import, const json_t *tally, enum mi
     const struct figure figure = figure_of(import, tally);
     /* With open problems the count may be incomplete, so it is not compared. */
     bool whole = import->recorded || import->minutes.unread == 0;
-    bool differs = whole && figure.there && !figure_is(&figure, unit);
+    bool differs = whole && figure.exists && !figure_is(&figure, unit);
     bool flips = whole && minutes_status(status) != NULL &&
                  strcmp(status, decision_of(outcome)) != 0;
-    json_t *entry = json_pack(
-        "{s:s, s:O?, s:O?, s:s, s:s, s:O?, s:O?, s:s, s:s, s:b, s:b}", "question", id, "title",
-        json_object_get(tally, "title"), "support", json_object_get(verdict, "support"), "yes",
-        convert_item_text(json_object_get(tally, "yes"), 0), "no",
-        convert_item_text(json_object_get(tally, "no"), 0), "veto",
-        json_object_get(verdict, "veto"), "answers", json_object_get(tally, "answers"), "outcome",
-        outcome, "text", convert_text(verdict, "text"), "differs", differs, "flips", flips);
+    json_t *entry =
+        json_pack("{s:s, s:O?, s:O?, s:s, s:s, s:O?, s:O?, s:s, s:s, s:b, s:b}", "question", id,
+                  "title", answer_at(tally, "title").json, "support",
+                  answer_at(tally, "verdict.support").json, "yes", answer_text(tally, "yes.0"),
+                  "no", answer_text(tally, "no.0"), "veto", answer_at(tally, "verdict.veto").json,
+                  "answers", answer_at(tally, "answers").json, "outcome", outcome, "text",
+                  answer_text(tally, "verdict.text"), "differs", differs, "flips", flips);
     (void)json_object_set_new(
         entry, "published",
         published == NULL
@@ -147,7 +143,7 @@ static json_t *voters(const struct import *import)
     return list;
 }
 
-static json_t *rule_taken(const struct import *import)
+static json_t *applied_rule(const struct import *import)
 {
     json_t *general = json_array();
     for (size_t i = 0; i < import->minutes.ballot_count; i++) {
@@ -157,62 +153,56 @@ static json_t *rule_taken(const struct import *import)
     }
     json_t *passes = json_object();
     for (uint32_t i = 0; i < import->minutes.question_count; i++) {
-        char text[IMPORT_PASS_BYTES];
-        import_pass_text(import, &import->minutes.questions[i], text);
-        (void)json_object_set_new(passes, import->minutes.questions[i].id, json_string(text));
+        const struct minutes_question *question = &import->minutes.questions[i];
+        (void)json_object_set_new(passes, question->id,
+                                  json_string(import_pass_text(import, question)));
     }
     return json_pack("{s:s, s:o, s:b, s:{s:o}}", "method",
                      import->minutes.method == MINUTES_SCORE ? "score 1..10" : "yesno", "pass",
                      passes, "veto", import->minutes.vetoes, "classes", "general", general);
 }
 
-static json_t *build(struct import *import, const json_t *tallies)
+static json_t *build(struct import *import, struct answer tallies)
 {
     const struct minutes *minutes = &import->minutes;
     enum minutes_unit unit = find_unit(import, tallies);
     json_t *questions = json_array();
-    size_t i;
-    const json_t *tally;
-    json_array_foreach(tallies, i, tally)
-    {
-        (void)json_array_append_new(questions, examine(import, tally, unit));
+    answer_foreach (tally, tallies, "") {
+        (void)json_array_append_new(questions, question_report(import, tally, unit));
     }
     json_t *created = json_pack(
         "{s:o, s:o, s:o, s:o, s:o}", "members", number_text(import->members_made), "policies",
         number_text(import->policies_made), "proposals", number_text(import->proposals_made),
         "polls", number_text(import->polls_made), "ballots", number_text(import->ballots_made));
-    json_t *report = json_pack("{s:s, s:s, s:b, s:o, s:o, s:o, s:O, s:o, s:O, s:o, s:O}", "minute",
-                               minutes->id, "poll", import->poll, "recorded", import->recorded,
-                               "created", created, "voters", voters(import), "took",
-                               rule_taken(import), "chain", minutes->chain, "questions", questions,
-                               "not_on_poll", minutes->not_on_poll, "published_elsewhere",
-                               minutes_published_elsewhere(minutes), "problems", minutes->problems);
+    json_t *report = json_pack(
+        "{s:s, s:s, s:b, s:o, s:o, s:o, s:O, s:o, s:O, s:o, s:O}", "minute", minutes->id, "poll",
+        import->poll, "recorded", import->recorded, "created", created, "voters", voters(import),
+        "took", applied_rule(import), "chain", minutes->chain, "questions", questions,
+        "not_on_poll", minutes->not_on_poll, "published_elsewhere",
+        minutes_published_elsewhere(minutes), "problems", minutes->problems);
     (void)json_object_set(report, "notes", minutes->notes);
     (void)json_object_set(report, "mapped", minutes->mapped);
     (void)json_object_set_new(report, "published_as", json_string(unit_names[unit]));
-    char before[LIMIT_ID_BYTES + 1];
-    import_poll_id(import, import->version - (import->version > 1 ? 1 : 0), before);
     (void)json_object_set_new(report, "supersedes",
-                              import->version > 1 ? json_string(before) : json_null());
+                              import->version > 1
+                                  ? json_string(import_poll_id(import, import->version - 1))
+                                  : json_null());
     return report;
 }
 
 /* Reports a problem for each question where the cluster's count differs from the count in
  * import_count. */
-static void compare(struct import *import, const json_t *tallies)
+static void compare(struct import *import, struct answer tallies)
 {
-    size_t i;
-    const json_t *tally;
-    json_array_foreach(tallies, i, tally)
-    {
-        const json_t *verdict = json_object_get(tally, "verdict");
-        const json_t *counted = json_object_get(json_array_get(import->counted, i), "verdict");
-        if (!json_equal(json_object_get(verdict, "support"), json_object_get(counted, "support")) ||
-            strcmp(convert_text(verdict, "outcome"), convert_text(counted, "outcome")) != 0) {
-            minutes_add_problem(&import->minutes, import->poll, convert_text(tally, "question"),
-                                NULL, "%s: the cluster counts %s, these files give %s",
-                                convert_text(tally, "question"), convert_text(verdict, "text"),
-                                convert_text(counted, "text"));
+    answer_foreach (tally, tallies, "") {
+        struct answer verdict = answer_at(tally, "verdict");
+        struct answer counted = answer_at(answer_item(import->counted, tally_index), "verdict");
+        if (!json_equal(answer_at(verdict, "support").json, answer_at(counted, "support").json) ||
+            !answer_is(verdict, "outcome", answer_text(counted, "outcome"))) {
+            const char *question = answer_text(tally, "question");
+            minutes_add_problem(&import->minutes, import->poll, question, NULL,
+                                "%s: the cluster counts %s, these files give %s", question,
+                                answer_text(verdict, "text"), answer_text(counted, "text"));
         }
     }
 }
@@ -220,35 +210,26 @@ static void compare(struct import *import, const json_t *tallies)
 int import_report(struct import *import)
 {
     ASSERT(import != NULL);
-    json_t *tallies = json_incref(import->counted);
+    struct cli *cli = import->cli;
+    struct answer tallies = import->counted;
     if (import->recorded) {
-        int status;
-        struct body params;
-        body_init(&params);
-        body_text(&params, "poll", import->poll);
-        json_t *answer = import_find(import, "tally", &params, &status);
-        if (answer == NULL) {
-            json_decref(tallies);
-            return status != 0
-                       ? status
-                       : cli_error(import->cli, CONCLAVE_INTERNAL, NULL,
+        struct answer poll =
+            import_lookup(cli, &cli->scope, "tally", PARAMS(param_text("poll", import->poll)));
+        if (poll.json == NULL) {
+            return cli->status != 0
+                       ? cli->status
+                       : cli_error(cli, CONCLAVE_INTERNAL, NULL,
                                    "the poll %s is not there after its import", import->poll);
         }
-        json_decref(tallies);
-        tallies = json_incref(json_object_get(answer, "questions"));
-        json_decref(answer);
+        tallies = answer_at(poll, "questions");
         compare(import, tallies);
     }
-    json_t *report = build(import, tallies);
-    json_decref(tallies);
-    if (report == NULL) {
-        return cli_error(import->cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
+    struct answer report = answer_own(&cli->scope, build(import, tallies));
+    if (report.json == NULL) {
+        return cli_no_memory(cli);
     }
-    if (import->cli->output.json) {
-        output_json(&import->cli->output, "import", report);
-    } else {
+    if (!cli_printed(cli, "import", report)) {
         import_print(import, report);
-        json_decref(report);
     }
     return import->minutes.unread == 0 ? 0 : 1;
 }
