@@ -7,7 +7,7 @@
 static void print_tools(FILE *file, const struct agent_tool *tools, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        (void)fprintf(file, "| `%s` | %s | %s |\n", tools[i].name, tools[i].title,
+        (void)fprintf(file, "|`%s`|%s|%s|\n", tools[i].name, tools[i].title,
                       tools[i].signs ? "yes" : "");
     }
 }
@@ -15,20 +15,20 @@ static void print_tools(FILE *file, const struct agent_tool *tools, size_t count
 void agents_print(FILE *file, const char *table)
 {
     if (strcmp(table, "tools") == 0) {
-        (void)fprintf(file, "| tool | purpose | signs |\n| --- | --- | --- |\n");
+        (void)fprintf(file, "|tool|purpose|signs|\n|-|-|-|\n");
         print_tools(file, agent_reading, agent_reading_count);
         print_tools(file, agent_voting, agent_voting_count);
         print_tools(file, agent_contributing, agent_contributing_count);
         return;
     }
-    (void)fprintf(file, "| prompt | purpose | arguments |\n| --- | --- | --- |\n");
+    (void)fprintf(file, "|prompt|purpose|arguments|\n|-|-|-|\n");
     for (size_t i = 0; i < agent_prompts_count; i++) {
         const struct mcp_argument *argument = agent_prompts[i].arguments;
-        (void)fprintf(file, "| `%s` | %s | ", agent_prompts[i].name, agent_prompts[i].description);
+        (void)fprintf(file, "|`%s`|%s|", agent_prompts[i].name, agent_prompts[i].description);
         for (size_t j = 0; argument[j].name != NULL; j++) {
             (void)fprintf(file, "%s`%s%s`", j == 0 ? "" : ", ", argument[j].name,
                           argument[j].is_required ? "" : "?");
         }
-        (void)fprintf(file, " |\n");
+        (void)fprintf(file, "|\n");
     }
 }
