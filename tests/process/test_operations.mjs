@@ -1,4 +1,4 @@
-// Runs the marked commands of the pages in docs/operating on a live cluster, and compares their output with the pages.
+// Runs the marked commands of the pages in docs/operating, and of the guides to voting, on live clusters. Compares their output with the pages.
 //
 //   ```sh run         Bash runs the block, which must end with status 0; with `sh run=5`, with status 5. The variables that OPERATIONS.md
 //                     names are set. A variable that a block exports is also set in the later visible blocks under the same heading.
@@ -16,6 +16,7 @@ import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluste
 // In this order, because each task leaves the cluster to the next one, and a restore ends it.
 const documents = ['DEPLOYING', 'OPERATIONS', 'MONITORING', 'TROUBLESHOOTING', 'KEYS', 'NODES', 'UPGRADES', 'BACKUPS']
   .map((name) => `docs/operating/${name}.md`);
+const votingGuides = ['docs/start/FIRST_VOTE.md', 'docs/guides/VOTES.md']; // the second continues the first
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
@@ -78,6 +79,32 @@ function matches(printed, wanted) {
   });
 }
 
+// Runs each task as a subtest. `scriptsOf(command, step)` returns the scripts that run a step, all at once, with the `options` of `run`.
+async function runTasks(t, tasks, options, scriptsOf) {
+  for (const { task, steps } of tasks) {
+    await t.test(task, async () => {
+      let exported = ''; // variables exported by earlier blocks of this task
+      for (const step of steps) {
+        const command = step.hidden ? step.command : exported + step.command;
+        const deadline = Date.now() + 180_000;
+        for (;;) {
+          const results = await Promise.all(scriptsOf(command, step).map((one) => run('bash', ['-c', one], options)));
+          const wrong = results.find((result) => result.status !== step.status || !matches(result.out, step.prints));
+          if (!wrong) break;
+          const { status, out, error } = wrong;
+          // Repeat a command if its output is compared, because it may come too early. Run other commands once, because they may change
+          // something.
+          if (Date.now() > deadline || step.prints.length === 0) {
+            assert.fail(`${step.place}: ${step.command}\nended with ${status}, printed:\n${out}${error}\nwanted ${step.status} and:\n${step.prints.join('\n')}`);
+          }
+          await new Promise((resolve) => setTimeout(resolve, 200)); // between two attempts
+        }
+        if (!step.hidden) exported += (step.command.match(/^export .*$/gm) ?? []).map((line) => `${line}\n`).join('');
+      }
+    });
+  }
+}
+
 test('the runbook', { timeout: 1_500_000 }, async (t) => {
   const tasks = readTasks();
   assert.ok(tasks.length >= 30 && tasks.flatMap((task) => task.steps).length >= 100);
@@ -135,29 +162,21 @@ done
   const here = (command) => command
     .replace(/10\.0\.0\.([123]):7([12])01/g, (_, node, kind) => `127.0.0.1:${cluster.portBase + 4 + Number(node) + (kind === '2' ? 100 : 0)}`);
 
-  for (const { task, steps } of tasks) {
-    await t.test(task, async () => {
-      let exported = ''; // variables exported by earlier blocks of this task
-      for (const step of steps) {
-        const command = here(step.hidden ? step.command : exported + step.command);
-        const deadline = Date.now() + 180_000;
-        for (;;) {
-          const commands = step.each ? [1, 2, 3].map((node) => asMachine(command, node)) : [command];
-          const results = await Promise.all(commands.map((one) => run('bash', ['-c', one], { directory: home, environment })));
-          const wrong = results.find((result) => result.status !== step.status || !matches(result.out, step.prints));
-          if (!wrong) break;
-          const { status, out, error } = wrong;
-          // Repeat a command if its output is compared, because it may come too early. Run other commands once, because they may change
-          // something.
-          if (Date.now() > deadline || step.prints.length === 0) {
-            assert.fail(`${step.place}: ${step.command}\nended with ${status}, printed:\n${out}${error}\nwanted ${step.status} and:\n${step.prints.join('\n')}`);
-          }
-          await new Promise((resolve) => setTimeout(resolve, 200)); // between two attempts
-        }
-        if (!step.hidden) exported += (step.command.match(/^export .*$/gm) ?? []).map((line) => `${line}\n`).join('');
-      }
-    });
-  }
+  await runTasks(t, tasks, { directory: home, environment }, (command, step) => (
+    step.each ? [1, 2, 3].map((node) => asMachine(here(command), node)) : [here(command)]));
+});
+
+test('the first vote, and the guide to running votes', async (t) => {
+  const tasks = votingGuides.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks) }))
+    .filter((task) => task.steps.length > 0);
+  assert.ok(tasks.length >= 10);
+  const cluster = await Cluster.start(t, 3);
+  const environment = {
+    CONCLAVE_ENDPOINTS: cluster.endpoints(),
+    CONCLAVE_KEY: path.join(cluster.data, 'chair.key'),
+    PATH: `${binaryDirectory}:${process.env.PATH}`,
+  };
+  await runTasks(t, tasks, { directory: cluster.directory, environment }, (command) => [`set -eo pipefail\n${command}`]);
 });
 
 // Reads the names of commands in sentences, without arguments: "`conclave cluster ticket 3`" ->
@@ -199,6 +218,12 @@ test('links lead to existing files and headings', () => {
   assert.ok(links.filter(({ to }) => to).length >= 100);
   const broken = links.filter(({ target, to }) => !fs.existsSync(path.join(sourceDirectory, target)) || (to && !anchors(target).includes(to)));
   assert.deepEqual(broken.map(({ page, text }) => `${page}: ${text}`), []);
+});
+
+test('the index lists every page', () => {
+  const index = read('docs/README.md');
+  const pages = pagesIn('docs').map((page) => path.relative('docs', page));
+  assert.deepEqual(pages.filter((page) => page !== 'README.md' && !index.includes(`](${page})`)), []);
 });
 
 test('a missing line is noticed', () => {
