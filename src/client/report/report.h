@@ -5,7 +5,7 @@
  * same period in the same time zone give the same report, byte for byte, because nothing in it
  * depends on the clock.
  *
- * docs/guides/REPORTS.md describes the object. Texts of users in it are not escaped.
+ * common/schema/answers/reports.c describes the object. Texts of users in it are not escaped.
  */
 #ifndef REPORT_REPORT_H
 #define REPORT_REPORT_H

@@ -1,6 +1,6 @@
 /* Examines the ballots of one poll in the order in which they were cast. Each function returns an
  * object with the facts that it found and the number of cases that it examined.
- * docs/guides/INSIGHT.md describes these objects. They belong to the scope of the poll. */
+ * common/schema/answers/reports.c describes these objects. They belong to the poll's scope. */
 #ifndef REPORT_INSIGHT_COURSE_H
 #define REPORT_INSIGHT_COURSE_H
 

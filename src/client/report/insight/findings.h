@@ -9,7 +9,7 @@
 
 /* Adds the fields `findings`, `more` and `independence.text` to an insight, which must have its
  * other fields. The insight comes from `conclave insight`, or is the field `insight` of a report.
- * docs/guides/INSIGHT.md describes the fields. */
+ * common/schema/answers/reports.c describes the fields. */
 void findings_add(struct answer insight);
 
 /* Returns the sentence about the effective number of independent voters. */

@@ -6,7 +6,7 @@
  * simple guess in these tests.
  *
  * The result is the same on every node, because it uses only integers and takes the present from
- * the last log entry. docs/guides/INSIGHT.md describes the object. */
+ * the last log entry. common/schema/answers/reports.c describes the object. */
 #ifndef REPORT_INSIGHT_FORECAST_H
 #define REPORT_INSIGHT_FORECAST_H
 

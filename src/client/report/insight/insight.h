@@ -4,7 +4,7 @@
  *
  * The facts are counts, and say nothing about intentions. Each comes with the number of questions
  * or words that it is based on, and with a command that shows its data. docs/guides/INSIGHT.md
- * describes the object and the methods. */
+ * describes the methods, and common/schema/answers/reports.c the object. */
 #ifndef REPORT_INSIGHT_INSIGHT_H
 #define REPORT_INSIGHT_INSIGHT_H
 

@@ -1,5 +1,5 @@
 /* Tests the sentences that explain the arithmetic of a decision. The votes and the needed numbers
- * are from the examples in docs/reference/SEMANTICS.md. */
+ * were counted by hand, by the rules in docs/reference/SEMANTICS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

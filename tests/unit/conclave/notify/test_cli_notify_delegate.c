@@ -18,7 +18,7 @@ static void expect(const char *delegations, const char *poll, const char *delega
     scope_clear(&scope);
 }
 
-/* The examples follow the table of scopes in docs/reference/SEMANTICS.md: the narrowest scope holds
+/* The examples follow the rule of scopes in docs/reference/SEMANTICS.md: the narrowest scope holds
  * alone. */
 static void the_narrowest_scope_holds_alone(void **state)
 {

@@ -1,5 +1,5 @@
-/* Tests the auditor's count with the examples of docs/reference/SEMANTICS.md, which were counted by
- * hand. */
+/* Tests the auditor's count with examples that were counted by hand, by the rules in
+ * docs/reference/SEMANTICS.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -3,7 +3,7 @@
  * Real cast vote records have some hundred megabytes, so a limit for the whole file would not stop
  * one huge line or value. Therefore each part that a reader needs at once has a limit too: a line,
  * a row of a table, or a record. This is no parser. It follows only what separates the parts, and
- * accepts invalid text. docs/guides/ELECTIONS.md states the limits. */
+ * accepts invalid text. docs/reference/LIMITS.md states the limits. */
 #ifndef CONCLAVE_ELECTION_FILE_LIMITS_H
 #define CONCLAVE_ELECTION_FILE_LIMITS_H
 
