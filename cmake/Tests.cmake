@@ -21,10 +21,15 @@ set(SLOW_TESTS
     test_rpc_flood test_machine_commands test_machine_shares test_replica_soak test_sim)
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)
+# Campaigns that take too long under sanitizers. `tests/run --sanitizers` leaves their label `long` to the long tier. They always run without sanitizers.
+set(LONG_WITH_SANITIZERS test_audit_elections test_audit_random test_model_shares test_sim)
 # The pattern of the tests that run alone, with the label `alone`. Other tests would change how long their voters wait.
 set(LONE_TESTS "^(process/test_flood|chaos/test_(chaos|ends|machines))$")
 
 function(schedule_test NAME)
+    if(CONCLAVE_SANITIZE AND NAME IN_LIST LONG_WITH_SANITIZERS)
+        set_property(TEST ${NAME} APPEND PROPERTY LABELS long)
+    endif()
     if(NAME IN_LIST SLOW_TESTS)
         set_tests_properties(${NAME} PROPERTIES COST 1000)
     elseif(NAME IN_LIST WAITING_TESTS)

@@ -1,10 +1,11 @@
-// Tests how people join, use existing keys, and add and remove a second device, in Chromium and Firefox, only by keyboard. The command line uses the
-// key files that the pages save, and the pages use those of the command line.
+// Tests how people join, use existing keys, and add and remove a second device, only by keyboard. The long tier repeats this in Firefox.
+// The command line uses the key files that the pages save, and the pages use those of the command line.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
+import { byTier } from '../process/support/tier.mjs';
 import { fillIn, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
 
 const PASSPHRASE = 'correct horse';
@@ -93,7 +94,7 @@ test('people join, bring their keys, and add and remove devices', { timeout: 600
   const made = await cluster.conclave(['key', 'new', 'locked', '--passphrase', '--passphrase-fd', '0'], { key: locked, input: `${PASSPHRASE}\n` });
   assert.equal(made.status, 0, made.error);
   await cluster.admit('locked');
-  await Promise.all(['chrome', 'firefox'].map(async (name) => {
+  await Promise.all(byTier(['chrome'], ['chrome', 'firefox']).map(async (name) => {
     const saved = path.join(cluster.directory, name);
     const { browser, newDevice } = await launchSaving(t, name, saved);
     const chair = await open(browser, site);

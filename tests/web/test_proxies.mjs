@@ -5,6 +5,7 @@ import http2 from 'node:http2';
 import path from 'node:path';
 import test from 'node:test';
 import { binaryDirectory, Cluster, run, until } from '../process/support/cluster.mjs';
+import { byTier } from '../process/support/tier.mjs';
 import { fieldOf, launch, open, press, shows, signIn, waitFor } from './support/browser.mjs';
 import { spawnGateway, startGateway } from './support/gateway.mjs';
 import { PASSWORD, startHaproxy, startNginx, USER } from './support/proxy.mjs';
@@ -125,7 +126,7 @@ test('gateways behind proxies', { timeout: 600_000 }, async (t) => {
 
   await t.test('two gateways behind HAProxy', (t) => behindHaproxy(t, cluster, team));
 
-  for (const [i, [strips, browser]] of [[false, 'firefox'], [true, 'chrome']].entries()) {
+  for (const [i, [strips, browser]] of [[false, byTier('chrome', 'firefox')], [true, 'chrome']].entries()) {
     await t.test(`below a path of nginx, which ${strips ? 'removes' : 'keeps'} it, in ${browser}`, async (t) => {
       const port = cluster.portBase + 260 + 2 * i;
       const gateway = await startGateway(t, cluster, port, '--path', strips ? '/vote/' : '/vote', '--proxies', '127.0.0.1', '--key', team.keyFile('chair'));
