@@ -6,7 +6,7 @@
 struct reader {
     struct csv_row row;
     bool row_ended, stopped;
-    csv_take_row *take;
+    csv_row_handler *handle;
     void *context;
 };
 
@@ -43,7 +43,7 @@ static void end_row(int end, void *context)
     (void)end;
     struct reader *reader = context;
     if (reader->row.filled > 0 && !reader->stopped && reader->row.text.status == CONCLAVE_OK) {
-        reader->stopped = !reader->take(&reader->row, reader->context);
+        reader->stopped = !reader->handle(&reader->row, reader->context);
     }
     reader->row_ended = true;
     reader->row.count = 0;
@@ -93,12 +93,12 @@ static int read_lines(struct reader *reader, struct csv_parser *parser, struct s
     return CSV_SUCCESS;
 }
 
-enum conclave_code csv_read_rows(struct slice text, char separator, csv_take_row *take,
+enum conclave_code csv_read_rows(struct slice text, char separator, csv_row_handler *handle,
                                  void *context, uint32_t *line)
 {
-    ASSERT(take != NULL && line != NULL);
+    ASSERT(handle != NULL && line != NULL);
     struct csv_parser parser;
-    struct reader reader = {.row_ended = true, .take = take, .context = context};
+    struct reader reader = {.row_ended = true, .handle = handle, .context = context};
     if (csv_init(&parser, CSV_STRICT | CSV_STRICT_FINI) != 0) {
         return CONCLAVE_NO_MEMORY;
     }

@@ -22,11 +22,11 @@ struct csv_row {
 struct slice csv_field(const struct csv_row *row, size_t i);
 
 /* Receives a row. Returns false to stop reading. */
-typedef bool csv_take_row(const struct csv_row *row, void *context);
+typedef bool csv_row_handler(const struct csv_row *row, void *context);
 
-/* Calls `take` for every row that is not blank. Returns BAD_VALUE, with `*line` set, for a quote
+/* Calls `handle` for every row that is not blank. Returns BAD_VALUE, with `*line` set, for a quote
  * that is not closed or is inside a value, and NO_MEMORY on failure. */
-enum conclave_code csv_read_rows(struct slice text, char separator, csv_take_row *take,
+enum conclave_code csv_read_rows(struct slice text, char separator, csv_row_handler *handle,
                                  void *context, uint32_t *line) MUST_USE;
 
 #endif

@@ -65,16 +65,14 @@ enum conclave_code kept_file_read(const char *path, struct buffer *bytes)
     return code;
 }
 
-const char *kept_file_why(enum conclave_code code, const struct buffer *bytes,
-                          char text[KEPT_FILE_WHY_BYTES])
+const char *kept_file_why(struct scope *scope, enum conclave_code code, const struct buffer *bytes)
 {
     char size[BOUNDED_FILE_SIZE_BYTES];
     if (code != CONCLAVE_TOO_LARGE) {
         return code == CONCLAVE_NO_MEMORY ? conclave_code_text(code) : strerror(errno);
     }
-    (void)snprintf(text, KEPT_FILE_WHY_BYTES, "it is larger than the limit of %s",
-                   bounded_file_size_text(bytes->limit, size));
-    return text;
+    return scope_format(scope, "it is larger than the limit of %s",
+                        bounded_file_size_text(bytes->limit, size));
 }
 
 bool kept_name_ends(const char *name, const char *end)

@@ -6,7 +6,7 @@
 #include <conclave/codes.h>
 #include <stdbool.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/scope.h"
 
 /* Finds the path of `name` in the user's data directory: $XDG_DATA_HOME/conclave/NAME, or
  * ~/.local/share/conclave/NAME. Returns NOT_FOUND if neither XDG_DATA_HOME nor HOME is set, and
@@ -26,9 +26,7 @@ enum conclave_code kept_file_write(const char *path, struct slice bytes) MUST_US
 enum conclave_code kept_file_read(const char *path, struct buffer *bytes) MUST_USE;
 
 /* Returns why kept_file_read has just failed with `code`, with the limit if that is the cause. */
-#define KEPT_FILE_WHY_BYTES 80u
-const char *kept_file_why(enum conclave_code code, const struct buffer *bytes,
-                          char text[KEPT_FILE_WHY_BYTES]);
+const char *kept_file_why(struct scope *scope, enum conclave_code code, const struct buffer *bytes);
 
 /* Returns whether a name ends with `end` and has more characters before it. */
 bool kept_name_ends(const char *name, const char *end);

@@ -57,7 +57,7 @@ struct list {
 
 /* Reads a file into `contents`, for list_read. Checks the limits while it reads,
  * and stops at the first one that is passed. Returns 0, or the exit status after it has printed an
- * error. `nothing_done` is as for problems_tell. */
+ * error. `nothing_done` is as for problems_report. */
 int list_load(struct cli *cli, const char *path, struct buffer *contents, const char *nothing_done)
     MUST_USE;
 

@@ -80,16 +80,17 @@ static char find_separator(struct list *list, struct slice text, struct problems
     if (best != 0) {
         return best;
     }
-    char names[256] = "";
-    for (size_t i = 0, used = 0; i < list->field_count && used < sizeof names; i++) {
+    struct scope scope = {.newest = NULL};
+    struct builder names = builder_begin(&scope);
+    for (size_t i = 0; i < list->field_count; i++) {
         const char *name = list->fields[i].names;
-        used += (size_t)snprintf(names + used, sizeof names - used, "%s%.*s", i == 0 ? "" : ",",
-                                 (int)strcspn(name, " "), name);
+        builder_format(&names, "%s%.*s", i == 0 ? "" : ",", (int)strcspn(name, " "), name);
     }
     problems_add(problems, 1,
                  "the names of the columns are missing: add a first line with %.*s and those of %s "
                  "that the file has",
-                 (int)strcspn(list->fields[0].names, " "), list->fields[0].names, names);
+                 (int)strcspn(list->fields[0].names, " "), list->fields[0].names, names.text);
+    scope_clear(&scope);
     return 0;
 }
 
@@ -151,7 +152,7 @@ static bool is_null(struct slice value)
     return false;
 }
 
-static bool take_values(const struct csv_row *row, void *context)
+static bool read_values(const struct csv_row *row, void *context)
 {
     struct reader *reader = context;
     if (row->line <= reader->header_line) {
@@ -201,7 +202,7 @@ void list_read_csv(struct list *list, struct slice text, struct problems *proble
         problems_add(problems, 0, "out of memory");
         return;
     }
-    enum conclave_code code = csv_read_rows(text, separator, take_values, &reader, &line);
+    enum conclave_code code = csv_read_rows(text, separator, read_values, &reader, &line);
     if (code == CONCLAVE_BAD_VALUE) {
         problems_add(problems, line,
                      "a quote is not closed, or is inside a value: put quotes around the whole "

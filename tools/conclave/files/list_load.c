@@ -181,7 +181,7 @@ int list_load(struct cli *cli, const char *path, struct buffer *contents, const 
     struct outline outline = {.problems = {.file = path}};
     int status = session_check_file(cli, path, LIST_FILE_BYTES, contents, check, &outline);
     if (status == 0) {
-        status = problems_tell(cli, &outline.problems, nothing_done);
+        status = problems_report(cli, &outline.problems, nothing_done);
     }
     problems_close(&outline.problems);
     return status;

@@ -19,7 +19,7 @@ struct rows {
     json_t *unknown; /* {name: true}: the unknown names that were noted */
 };
 
-static void take_text(const struct rows *rows, unsigned field, const struct tree_node *value,
+static void read_text(const struct rows *rows, unsigned field, const struct tree_node *value,
                       bool item)
 {
     char digits[TREE_NUMBER_BYTES];
@@ -42,12 +42,12 @@ static void note_unknown(const struct rows *rows, struct slice key, uint32_t lin
     list_note_unused(rows->list, key, line, rows->problems);
 }
 
-static void take_items(const struct rows *rows, unsigned field, const struct tree_node *array)
+static void read_items(const struct rows *rows, unsigned field, const struct tree_node *array)
 {
     for (uint32_t i = array->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *item = tree_node(rows->tree, i);
         if (item->kind == TREE_TEXT) {
-            take_text(rows, field, item, true);
+            read_text(rows, field, item, true);
         } else {
             problems_add(rows->problems, item->line, "%.*s: write a list of texts",
                          (int)array->key_size, (const char *)tree_key(rows->tree, array).data);
@@ -55,7 +55,7 @@ static void take_items(const struct rows *rows, unsigned field, const struct tre
     }
 }
 
-static void take_record(struct rows *rows, const struct tree_node *map, struct slice id)
+static void read_record(struct rows *rows, const struct tree_node *map, struct slice id)
 {
     bool seen[LIST_FIELDS_MAX] = {false};
     list_add_row(rows->list, map->line);
@@ -79,9 +79,9 @@ static void take_record(struct rows *rows, const struct tree_node *map, struct s
         }
         seen[field] = true;
         if (value->kind == TREE_LIST) {
-            take_items(rows, field, value);
+            read_items(rows, field, value);
         } else if (value->kind == TREE_TEXT) {
-            take_text(rows, field, value, false);
+            read_text(rows, field, value, false);
         } else if (value->kind == TREE_MAP) {
             problems_add(rows->problems, value->line, "%.*s: write a text or a list of texts",
                          (int)key.size, (const char *)key.data);
@@ -89,12 +89,12 @@ static void take_record(struct rows *rows, const struct tree_node *map, struct s
     }
 }
 
-static void take_records(struct rows *rows, const struct tree_node *array)
+static void read_records(struct rows *rows, const struct tree_node *array)
 {
     for (uint32_t i = array->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *item = tree_node(rows->tree, i);
         if (item->kind == TREE_MAP) {
-            take_record(rows, item, slice_of("", 0));
+            read_record(rows, item, slice_of("", 0));
         } else if (item->kind != TREE_EMPTY) {
             struct slice text = tree_text(rows->tree, item);
             problems_add(rows->problems, item->line,
@@ -183,7 +183,7 @@ static bool has_known_name(const struct rows *rows, const struct tree_node *map)
 
 /* Adds the entries of a map such as "bob: {key: ...}". The key is the id, unless the entry has
  * one. */
-static void take_named_records(struct rows *rows, const struct tree_node *map)
+static void read_named_records(struct rows *rows, const struct tree_node *map)
 {
     for (uint32_t i = map->first; i != TREE_NONE; i = tree_node(rows->tree, i)->next) {
         const struct tree_node *entry = tree_node(rows->tree, i);
@@ -194,7 +194,7 @@ static void take_named_records(struct rows *rows, const struct tree_node *map)
                          "\"members\" or \"proposals\", or give this one an id",
                          (int)key.size, (const char *)key.data);
         } else if (entry->kind == TREE_MAP && has_known_name(rows, entry)) {
-            take_record(rows, entry, has_id(rows, entry) ? slice_of("", 0) : key);
+            read_record(rows, entry, has_id(rows, entry) ? slice_of("", 0) : key);
         } else if (entry->kind == TREE_LIST && entry->first != TREE_NONE &&
                    tree_node(rows->tree, entry->first)->kind == TREE_MAP) {
             problems_add(rows->problems, entry->line,
@@ -223,7 +223,7 @@ static void note_others(struct rows *rows, const struct tree_node *map,
     }
 }
 
-static void take_root(struct rows *rows)
+static void read_root(struct rows *rows)
 {
     if (rows->tree->nodes.size == 0) {
         if (!rows->list->is_record) {
@@ -234,7 +234,7 @@ static void take_root(struct rows *rows)
     const struct tree_node *root = tree_node(rows->tree, 0);
     if (rows->list->is_record) {
         if (root->kind == TREE_MAP) {
-            take_record(rows, root, slice_of("", 0));
+            read_record(rows, root, slice_of("", 0));
         }
         return;
     }
@@ -245,13 +245,13 @@ static void take_root(struct rows *rows)
             root = collection;
         }
     } else if (root->kind == TREE_MAP) {
-        take_record(rows, root, slice_of("", 0));
+        read_record(rows, root, slice_of("", 0));
         return;
     }
     if (root->kind == TREE_LIST) {
-        take_records(rows, root);
+        read_records(rows, root);
     } else if (root->kind == TREE_MAP) {
-        take_named_records(rows, root);
+        read_named_records(rows, root);
     } else {
         problems_add(rows->problems, root->line, "not a list: write \"- id: ...\" for each entry");
     }
@@ -293,7 +293,7 @@ void list_read_tree(struct list *list, enum list_format format, struct buffer *c
     if (good && tree_is_out_of_memory(&tree)) {
         problems_add(problems, 0, "out of memory");
     } else if (good) {
-        take_root(&rows);
+        read_root(&rows);
     }
     json_decref(rows.unknown);
     tree_close(&tree);

@@ -101,7 +101,7 @@ static int read_yaml(struct cli *cli, struct map_file *file, struct slice text,
             file->value = json_of(&converting, root, false);
         }
     }
-    int status = problems_tell(cli, &problems, "nothing was changed");
+    int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);
     return status;
 }

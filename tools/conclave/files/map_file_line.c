@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/answer/answer.h"
 #include "files/map_file.h"
 #include "common/json/convert.h"
 #include "common/schema/parts.h"
@@ -24,7 +25,7 @@ enum points {
 
 struct search {
     const struct map_file *file;
-    const json_t *details;
+    struct answer details;
     const char *reason, *field; /* `field` is "veto.class", or "" */
     size_t step;                /* from 1: the number of the step that has the field; 0: none */
     const char *sentence;       /* "": its words say nothing about the file */
@@ -116,7 +117,7 @@ static bool is_detail(const struct search *search, struct slice text)
     static const char *const names[] = {"value", "label", "policy", "proposal", "got"};
     bool found = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && text.size > 0; i++) {
-        found = found || slice_is_text(text, convert_text(search->details, names[i]));
+        found = found || slice_is_text(text, answer_text(search->details, names[i]));
     }
     return found;
 }
@@ -129,11 +130,11 @@ static bool is_misfit(const struct search *search, const struct place *place)
     if (strncmp(search->reason, "field_not_", strlen("field_not_")) == 0) {
         return place->field != NULL && !has_type(place->value, place->field->type);
     }
-    if (json_object_get(search->details, "got_ms") != NULL) {
-        return (uint64_t)json_integer_value(place->value) == convert_u64(search->details, "got_ms");
+    if (answer_has(search->details, "got_ms")) {
+        return (uint64_t)json_integer_value(place->value) == answer_u64(search->details, "got_ms");
     }
     return json_string_length(place->value) + json_array_size(place->value) ==
-           convert_u64(search->details, "got");
+           answer_u64(search->details, "got");
 }
 
 static unsigned points_of(const struct search *search, const struct place *place)
@@ -172,8 +173,8 @@ static void offer(struct search *search, unsigned points, unsigned line)
 
 static bool is_scope(const struct search *search, const struct place *place)
 {
-    const char *step = convert_text(search->details, "step");
-    const char *question = convert_text(search->details, "question");
+    const char *step = answer_text(search->details, "step");
+    const char *question = answer_text(search->details, "question");
     return (place->number == search->step && slice_is_text(place->outer_key, "steps")) ||
            (step[0] != '\0' && strcmp(step, convert_text(place->value, "name")) == 0) ||
            (question[0] != '\0' && slice_is_text(place->outer_key, "questions") &&
@@ -233,7 +234,7 @@ static void walk(struct search *search, struct place place, const struct schema_
 }
 
 /* Splits a field such as "step 2: within". */
-static void take_step_number(struct search *search)
+static void parse_step_number(struct search *search)
 {
     static const char prefix[] = "step ";
     if (strncmp(search->field, prefix, sizeof prefix - 1) == 0) {
@@ -247,18 +248,18 @@ unsigned map_file_line(const struct map_file *file, enum conclave_code code, con
                        const json_t *reply)
 {
     ASSERT(file != NULL && message != NULL);
-    const json_t *details = json_object_get(reply, "details");
+    struct answer refusal = answer_borrow(NULL, reply); /* no text is made, so it needs no scope */
     bool is_about_form = reply != NULL &&
                          (code == CONCLAVE_BAD_REQUEST || code == CONCLAVE_BAD_VALUE);
     struct search search = {.file = file,
-                            .details = details,
-                            .reason = convert_text(reply, "reason"),
-                            .field = convert_text(details, "field"),
+                            .details = answer_at(refusal, "details"),
+                            .reason = answer_text(refusal, "reason"),
+                            .field = answer_text(refusal, "details.field"),
                             .sentence = is_about_form ? message : ""};
-    take_step_number(&search);
+    parse_step_number(&search);
     struct place root = {.node = tree_node(&file->tree, 0),
                          .value = file->value,
-                         .owner = convert_text(reply, "kind")};
+                         .owner = answer_text(refusal, "kind")};
     const struct schema_command *command = schema_find_command(slice_of_text(root.owner));
     const struct schema_field *fields = command == NULL ? NULL : command->fields();
     /* The file is the body of the command, or the value of its one map, such as `track`. */

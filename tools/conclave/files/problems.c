@@ -7,11 +7,18 @@
 
 #include "common/base/memory.h"
 #include "terminal/text.h"
-#include "common/json/convert.h"
 
-#define PROBLEM_BYTES 1024u
+#define PROBLEM_BYTES 1024u /* limits what a message quotes from a file */
 
 void problems_add(struct problems *problems, unsigned line, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    problems_vadd(problems, line, format, arguments);
+    va_end(arguments);
+}
+
+void problems_vadd(struct problems *problems, unsigned line, const char *format, va_list arguments)
 {
     ASSERT(problems != NULL && problems->file != NULL && format != NULL);
     if (json_array_size(problems->items) == PROBLEMS_KEPT) {
@@ -19,10 +26,7 @@ void problems_add(struct problems *problems, unsigned line, const char *format, 
         return;
     }
     char text[PROBLEM_BYTES];
-    va_list arguments;
-    va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
-    va_end(arguments);
     if (problems->items == NULL) {
         problems->items = json_array();
     }
@@ -45,13 +49,7 @@ void problems_close(struct problems *problems)
     problems->dropped = 0;
 }
 
-static uint64_t line_of(const json_t *item)
-{
-    return convert_u64(item, "line");
-}
-
 struct place {
-    const json_t *item;
     const char *file;
     uint64_t line;
     size_t order;
@@ -69,53 +67,45 @@ static int compare_places(const void *left, const void *right)
                               : (a->order > b->order) - (a->order < b->order);
 }
 
-/* Returns the problems sorted by file and line, as a new reference, or NULL if memory runs out. */
-static json_t *in_order(const struct problems *problems)
+/* Returns the problems sorted by file and line. The answer is missing if memory runs out. */
+static struct answer in_order(struct answer items)
 {
-    size_t count = json_array_size(problems->items);
-    struct place *places = memory_allocate_zeroed(count, sizeof *places);
+    size_t count = answer_count(items, "");
+    struct place *places = scope_allocate(items.scope, count, sizeof *places);
     if (places == NULL) {
-        return NULL;
+        return answer_borrow(items.scope, NULL);
     }
-    for (size_t i = 0; i < count; i++) {
-        const json_t *item = json_array_get(problems->items, i);
-        places[i] = (struct place){item, json_string_value(json_object_get(item, "file")),
-                                   line_of(item), i};
+    answer_foreach (item, items, "") {
+        places[item_index] =
+            (struct place){answer_text(item, "file"), answer_u64(item, "line"), item_index};
     }
     qsort(places, count, sizeof *places, compare_places);
-    json_t *sorted = json_array();
+    struct answer sorted = answer_own(items.scope, json_array());
     for (size_t i = 0; i < count; i++) {
-        (void)json_array_append(sorted, json_array_get(problems->items, places[i].order));
+        (void)json_array_append(sorted.json, answer_item(items, places[i].order).json);
     }
-    memory_free(places);
     return sorted;
 }
 
-int problems_tell(struct cli *cli, const struct problems *problems, const char *nothing_done)
+int problems_report(struct cli *cli, const struct problems *problems, const char *nothing_done)
 {
     ASSERT(cli != NULL && problems != NULL && nothing_done != NULL);
     size_t count = problems_count(problems);
     if (count == 0) {
         return 0;
     }
-    json_t *sorted = in_order(problems);
-    size_t i;
-    const json_t *item;
-    json_array_foreach(sorted, i, item)
-    {
-        const char *file = json_string_value(json_object_get(item, "file"));
-        const char *text = json_string_value(json_object_get(item, "text"));
-        if (!cli->output.json && line_of(item) > 0) {
-            (void)fprintf(cli->output.error, "%s:%d: %s\n", file, (int)line_of(item), text);
-        } else if (!cli->output.json) {
-            (void)fprintf(cli->output.error, "%s: %s\n", file, text);
+    struct answer sorted = in_order(answer_borrow(&cli->scope, problems->items));
+    if (!cli->output.json) {
+        answer_foreach (item, sorted, "") {
+            (void)fputs(answer_format(item, answer_u64(item, "line") > 0 ? "{file}:{line}: {text}\n"
+                                                                         : "{file}: {text}\n"),
+                        cli->output.error);
         }
     }
-    cli->problems = sorted;
+    cli->problems = sorted.json;
     int status = cli_error(cli, CONCLAVE_USAGE, "", "%zu %s to correct%s: %s", count,
                            count == 1 ? "problem" : "problems",
                            problems->dropped > 0 ? ", not all of them shown" : "", nothing_done);
     cli->problems = NULL;
-    json_decref(sorted);
     return status;
 }

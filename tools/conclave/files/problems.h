@@ -17,11 +17,14 @@ struct problems {
 void problems_add(struct problems *problems, unsigned line, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+void problems_vadd(struct problems *problems, unsigned line, const char *format, va_list arguments)
+    __attribute__((format(printf, 3, 0)));
+
 size_t problems_count(const struct problems *problems);
 void problems_close(struct problems *problems);
 
 /* Prints all problems, then `nothing_done`, such as "nobody was admitted". Returns the exit status,
  * or 0 if there are no problems. */
-int problems_tell(struct cli *cli, const struct problems *problems, const char *nothing_done);
+int problems_report(struct cli *cli, const struct problems *problems, const char *nothing_done);
 
 #endif

@@ -143,7 +143,7 @@ static bool merge_map(struct tree *tree, uint32_t map, json_t *keys, struct prob
     return true;
 }
 
-/* Takes the merge key out of the innermost open map, and adds the other keys to `keys`. Returns the
+/* Removes the merge key from the innermost open map, and adds the other keys to `keys`. Returns the
  * value of the merge key, or TREE_NONE after a problem. */
 static uint32_t unlink_merge_key(struct tree *tree, json_t *keys, struct problems *problems)
 {

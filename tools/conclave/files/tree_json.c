@@ -29,7 +29,7 @@ static size_t scalar_size(struct slice text)
 }
 
 /* Adds the key or scalar at the start of `text` to the tree. Returns its size. */
-static size_t take_scalar(struct tree *tree, struct slice text, uint32_t line)
+static size_t add_scalar(struct tree *tree, struct slice text, uint32_t line)
 {
     struct slice raw = slice_of(text.data, scalar_size(text));
     if (raw.data[0] != '"') { /* numbers keep their digits as typed */
@@ -68,7 +68,7 @@ void tree_read_json(struct tree *tree, struct slice text)
             tree_end(tree);
             i++;
         } else {
-            i += take_scalar(tree, slice_of(text.data + i, text.size - i), line);
+            i += add_scalar(tree, slice_of(text.data + i, text.size - i), line);
         }
     }
 }

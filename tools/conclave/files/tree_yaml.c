@@ -58,7 +58,7 @@ static bool check_document(struct reading *reading)
     return false;
 }
 
-static bool take_scalar(struct reading *reading, const yaml_event_t *event, uint32_t line)
+static bool add_scalar(struct reading *reading, const yaml_event_t *event, uint32_t line)
 {
     struct tree *tree = reading->tree;
     struct yaml_scalar scalar;
@@ -120,7 +120,7 @@ static bool end_collection(struct reading *reading)
     return true;
 }
 
-static bool take_alias(struct reading *reading, const char *name, uint32_t line)
+static bool add_alias(struct reading *reading, const char *name, uint32_t line)
 {
     struct tree *tree = reading->tree;
     if (reading->events.anchor == TREE_NONE) {
@@ -152,12 +152,12 @@ static bool take_alias(struct reading *reading, const char *name, uint32_t line)
     return tree_check_tag(tree, &anchor->node, reading->problems);
 }
 
-static bool take_event(struct reading *reading, const yaml_event_t *event)
+static bool handle_event(struct reading *reading, const yaml_event_t *event)
 {
     uint32_t line = (uint32_t)event->start_mark.line + 1;
     switch (event->type) {
     case YAML_SCALAR_EVENT:
-        return take_scalar(reading, event, line);
+        return add_scalar(reading, event, line);
     case YAML_SEQUENCE_START_EVENT:
         return begin_collection(reading, TREE_LIST, line);
     case YAML_MAPPING_START_EVENT:
@@ -166,7 +166,7 @@ static bool take_event(struct reading *reading, const yaml_event_t *event)
     case YAML_MAPPING_END_EVENT:
         return end_collection(reading);
     case YAML_ALIAS_EVENT:
-        return take_alias(reading, (const char *)event->data.alias.anchor, line);
+        return add_alias(reading, (const char *)event->data.alias.anchor, line);
     case YAML_DOCUMENT_START_EVENT:
         reading->document_line = line;
         return true;
@@ -227,7 +227,7 @@ bool tree_read_yaml(struct tree *tree, struct slice text, const struct tree_limi
     buffer_init(&reading.anchors, SIZE_MAX / 2);
     for (bool good = true;
          good && has_memory(&reading) && yaml_events_next(&reading.events, &event);) {
-        good = take_event(&reading, &event);
+        good = handle_event(&reading, &event);
         yaml_event_delete(&event);
     }
     bool has_problem = problems_count(problems) > before;

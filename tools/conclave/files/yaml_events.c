@@ -72,9 +72,9 @@ static bool is_long(const yaml_char_t *name)
     return name != NULL && strlen((const char *)name) > NAME_BYTES;
 }
 
-/* Takes the anchor and the tag of a value, which may be NULL. */
-static bool take_names(struct yaml_events *events, const yaml_char_t *anchor,
-                       const yaml_char_t *tag)
+/* Checks and records the anchor and the tag of a value, which may be NULL. */
+static bool check_anchor_and_tag(struct yaml_events *events, const yaml_char_t *anchor,
+                                 const yaml_char_t *tag)
 {
     static const struct yaml_extent unfinished = {.bytes = 0};
     if (is_long(anchor) || is_long(tag)) {
@@ -127,7 +127,7 @@ static void count_end(struct yaml_events *events, struct yaml_extent value)
 
 static bool count_scalar(struct yaml_events *events, const yaml_event_t *event)
 {
-    if (!take_names(events, event->data.scalar.anchor, event->data.scalar.tag)) {
+    if (!check_anchor_and_tag(events, event->data.scalar.anchor, event->data.scalar.tag)) {
         return false;
     }
     size_t size = event->data.scalar.length;
@@ -142,7 +142,7 @@ static bool count_scalar(struct yaml_events *events, const yaml_event_t *event)
 static bool count_collection(struct yaml_events *events, bool is_map, const yaml_char_t *anchor,
                              const yaml_char_t *tag)
 {
-    if (!take_names(events, anchor, tag)) {
+    if (!check_anchor_and_tag(events, anchor, tag)) {
         return false;
     }
     if (!count_start(events)) {

@@ -64,15 +64,15 @@ void yaml_syntax_report(const yaml_parser_t *parser, struct slice text, struct p
             line += text.data[i] == '\n';
         }
     }
-    char context[128] = "";
-    if (parser->context != NULL && parser->context_mark.line == line) {
-        (void)snprintf(context, sizeof context, " %s", parser->context);
-    } else if (parser->context != NULL) {
-        (void)snprintf(context, sizeof context, " %s that begins on line %zu", parser->context,
-                       parser->context_mark.line + 1);
-    }
+    struct scope scope = {.newest = NULL};
+    const char *context = parser->context == NULL ? ""
+                          : parser->context_mark.line == line
+                              ? scope_format(&scope, " %s", parser->context)
+                              : scope_format(&scope, " %s that begins on line %zu", parser->context,
+                                             parser->context_mark.line + 1);
     problems_add(problems, (unsigned)line + 1, "not valid YAML: %s%s%s", parser->problem, context,
                  explain_syntax(parser, text, line));
+    scope_clear(&scope);
 }
 
 bool yaml_syntax_check_comments(struct slice text, struct problems *problems)

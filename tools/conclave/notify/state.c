@@ -106,8 +106,7 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
             status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged", path);
         }
     } else if (code == CONCLAVE_TOO_LARGE) {
-        char why[KEPT_FILE_WHY_BYTES];
-        status = cli_error(cli, code, "", "%s: %s", path, kept_file_why(code, &text, why));
+        status = cli_error(cli, code, "", "%s: %s", path, kept_file_why(&cli->scope, code, &text));
     } else if (code != CONCLAVE_NOT_FOUND) {
         status = report(cli, code, path);
     }

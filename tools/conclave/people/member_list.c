@@ -458,7 +458,7 @@ static int submit(struct admission *admission)
                       accepted, commands.count);
     }
     if (status == 0) {
-        status = problems_tell(admission->cli, &admission->problems, "the others were admitted");
+        status = problems_report(admission->cli, &admission->problems, "the others were admitted");
     }
     return status != 0 ? status : report(admission, accepted);
 }
@@ -505,7 +505,7 @@ static int admit(struct admission *admission, const char *path, const char *keys
     if (status == 0) {
         find_missing(admission, keys);
     }
-    int wrong = problems_tell(admission->cli, &admission->problems, "nobody was admitted");
+    int wrong = problems_report(admission->cli, &admission->problems, "nobody was admitted");
     if (wrong != 0 || status != 0) {
         return wrong != 0 ? wrong : status;
     }

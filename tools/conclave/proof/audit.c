@@ -357,8 +357,7 @@ static bool audit_one(const char *name, void *context)
         return false;
     }
     if (code == CONCLAVE_TOO_LARGE) {
-        char limit[KEPT_FILE_WHY_BYTES];
-        codec_error_set(&error, "%s", kept_file_why(code, &text, limit));
+        codec_error_set(&error, "%s", kept_file_why(&auditing->scope, code, &text));
         code = CONCLAVE_NOT_PROVEN;
     } else {
         code = open_receipt(auditing, &proven, buffer_slice(&text), &error);

@@ -265,9 +265,8 @@ static int expect_receipt(struct verify *verify, const char *path, const uint8_t
     enum conclave_code code = kept_file_read(path, &text);
     int status = 0;
     if (code != CONCLAVE_OK) {
-        char why[KEPT_FILE_WHY_BYTES];
         status = cli_error(cli, code, "", "%s cannot be read: %s", path,
-                           kept_file_why(code, &text, why));
+                           kept_file_why(&cli->scope, code, &text));
     } else if ((code = open_receipt(cli, &proven, buffer_slice(&text), cluster_id, &error)) !=
                CONCLAVE_OK) {
         status = cli_error(cli, code, "", "%s: %s", path, error.text);

@@ -66,8 +66,8 @@ static int read_file(struct cli *cli, const char *path, struct buffer *bytes)
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
         return 0;
     }
-    char why[KEPT_FILE_WHY_BYTES];
-    return cli_error(cli, code, "", "%s cannot be read: %s", path, kept_file_why(code, bytes, why));
+    return cli_error(cli, code, "", "%s cannot be read: %s", path,
+                     kept_file_why(&cli->scope, code, bytes));
 }
 
 static int lock(struct cli *cli, struct witness_state *state)

@@ -231,7 +231,7 @@ static int check_replaces(struct submission *submission)
         proposal_replaces_check(&draft->about.replaces, submission->standings, draft->line,
                                 problems);
     }
-    return problems_tell(submission->drafts.cli, problems, "nothing was submitted");
+    return problems_report(submission->drafts.cli, problems, "nothing was submitted");
 }
 
 static int run(struct submission *submission, const char *path)
@@ -239,7 +239,7 @@ static int run(struct submission *submission, const char *path)
     struct cli *cli = submission->drafts.cli;
     int status = proposal_drafts_read(&submission->drafts, path, args_text(&cli->args, "metadata"));
     if (status == 0) {
-        status = problems_tell(cli, &submission->drafts.problems, "nothing was submitted");
+        status = problems_report(cli, &submission->drafts.problems, "nothing was submitted");
     }
     if (status != 0) {
         return status;

@@ -86,7 +86,7 @@ int proposal_replaces_read(struct cli *cli, const char *file, struct slice text,
         problems.file = file;
         read_front_matter(text, replaces, &problems);
     }
-    int status = problems_tell(cli, &problems, "nothing was submitted");
+    int status = problems_report(cli, &problems, "nothing was submitted");
     problems_close(&problems);
     return status;
 }

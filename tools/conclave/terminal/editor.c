@@ -104,9 +104,8 @@ bool editor_edit(struct scope *scope, struct buffer *text, const char **problem)
     enum conclave_code code = kept_file_read(path, &edited);
     struct saved_text_problem encoding;
     if (code != CONCLAVE_OK) {
-        char why[KEPT_FILE_WHY_BYTES];
         *problem = scope_format(scope, "the text in %s cannot be read (the file is kept): %s", path,
-                                kept_file_why(code, &edited, why));
+                                kept_file_why(scope, code, &edited));
     } else if (status != 0) {
         bool changed = !slice_equal(buffer_slice(text), buffer_slice(&edited));
         *problem =

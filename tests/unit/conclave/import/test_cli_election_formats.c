@@ -468,7 +468,7 @@ static void many_small_parts_are_within_the_limits(void **state)
         struct buffer file;
         fill(&file, cases[i].start, cases[i].part, 3 * FILE_LIMITS_MIB);
         file_limits_init(&limits, cases[i].shape, &problems);
-        assert_true(file_limits_take(&limits, buffer_slice(&file)));
+        assert_true(file_limits_check(&limits, buffer_slice(&file)));
         buffer_close(&file);
     }
 }

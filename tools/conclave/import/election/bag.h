@@ -8,7 +8,7 @@ struct bag_item {
     size_t key; /* offset in bag->keys */
     uint32_t size;
     uint64_t weight;
-    struct slice source; /* the first equal ballot as its file has it; borrowed */
+    struct slice source; /* the first such ballot in the file; borrowed */
 };
 
 struct bag {

@@ -79,8 +79,8 @@ static json_t *candidates_by_id(const struct cdf *cdf)
     return candidates;
 }
 
-/* Returns the name of the candidate that a ContestSelection chooses: its first one, or "Write-in"
- * for all names that voters have written. Returns "" if it has no candidate. */
+/* Returns the name of the first candidate of a ContestSelection, "Write-in" for any write-in, or ""
+ * if it has no candidate. */
 static const char *name_of(const json_t *candidates, const json_t *selection)
 {
     const char *id = convert_item_text(json_object_get(selection, "CandidateIds"), 0);
@@ -102,7 +102,7 @@ static uint32_t number_of(const json_t *object, const char *key, uint32_t most)
     return number > most ? 0 : (uint32_t)number;
 }
 
-static bool take_candidates(struct cdf *cdf, const json_t *candidates)
+static bool add_candidates(struct cdf *cdf, const json_t *candidates)
 {
     size_t i;
     const json_t *selection;
@@ -133,7 +133,7 @@ bool cdf_choose(struct cdf *cdf)
     ASSERT(cdf != NULL && cdf->selections == NULL);
     cdf->selections = json_object();
     json_t *candidates = candidates_by_id(cdf);
-    bool good = find_contest(cdf) && take_candidates(cdf, candidates);
+    bool good = find_contest(cdf) && add_candidates(cdf, candidates);
     json_decref(candidates);
     return good;
 }
@@ -151,9 +151,10 @@ static bool says_no(const json_t *position, const char *key)
     return strcmp(convert_text(position, key), "no") == 0;
 }
 
-/* Marks the ranks of a CVRContestSelection. Marks that machine or people have found invalid do not
- * count (NIST SP 1500-103, 3.4.2). Returns false if a rank is missing. */
-static bool take_selection(const json_t *selection, uint32_t candidate,
+/* Adds the ranks of a CVRContestSelection to the ballot. Skips marks that a scanner or an
+ * adjudicator has declared invalid (NIST SP 1500-103, 3.4.2). Returns false if a rank is
+ * missing. */
+static bool mark_selection(const json_t *selection, uint32_t candidate,
                            struct election_marks *marks)
 {
     size_t i;
@@ -175,8 +176,9 @@ static bool take_selection(const json_t *selection, uint32_t candidate,
     return true;
 }
 
-/* Marks the selections of a CVRContest. Returns false with `problem` set. */
-static bool take_contest(const struct cdf *cdf, const json_t *contest, struct election_marks *marks,
+/* Adds the selections of a CVRContest to the ballot. On failure sets `problem` and returns
+ * false. */
+static bool mark_contest(const struct cdf *cdf, const json_t *contest, struct election_marks *marks,
                          char problem[CDF_PROBLEM_BYTES])
 {
     size_t i;
@@ -194,7 +196,7 @@ static bool take_contest(const struct cdf *cdf, const json_t *contest, struct el
                      "this record selects \"%.60s\", which the contest does not have", id);
             return false;
         }
-        if (!take_selection(selection, (uint32_t)json_integer_value(candidate), marks)) {
+        if (!mark_selection(selection, (uint32_t)json_integer_value(candidate), marks)) {
             snprintf(problem, CDF_PROBLEM_BYTES, "this record selects \"%.60s\" without a rank",
                      id);
             return false;
@@ -203,9 +205,10 @@ static bool take_contest(const struct cdf *cdf, const json_t *contest, struct el
     return true;
 }
 
-/* Returns the snapshot with the marks of the voter, or NULL. That is the current one, except in the
- * records that RCTab writes after a count. They have a snapshot ID-round-N for each round, in which
- * only the mark that counts in this round is allocable, and the marks are in the snapshot ID. */
+/* Returns the snapshot with the voter's marks, or NULL. That is the current snapshot, except in the
+ * records that RCTab writes after a count. These have a snapshot ID-round-N for each round, in
+ * which only the mark that counts in this round is allocable. The voter's marks are in the snapshot
+ * ID. */
 static const json_t *snapshot_of(struct cdf *cdf, const json_t *record)
 {
     const json_t *snapshots = json_object_get(record, "CVRSnapshot");
@@ -226,8 +229,8 @@ static const json_t *snapshot_of(struct cdf *cdf, const json_t *record)
     return find_by_id(snapshots, current);
 }
 
-bool cdf_take_record(struct cdf *cdf, const json_t *record, struct slice source,
-                     char problem[CDF_PROBLEM_BYTES])
+bool cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source,
+                    char problem[CDF_PROBLEM_BYTES])
 {
     const json_t *snapshot = snapshot_of(cdf, record);
     const char *contest_id = convert_text(cdf->contest, "@id");
@@ -241,12 +244,12 @@ bool cdf_take_record(struct cdf *cdf, const json_t *record, struct slice source,
     json_array_foreach(json_object_get(snapshot, "CVRContest"), i, contest)
     {
         if (strcmp(convert_text(contest, "ContestId"), contest_id) == 0) {
-            if (!take_contest(cdf, contest, &marks, problem)) {
+            if (!mark_contest(cdf, contest, &marks, problem)) {
                 return false;
             }
             election_add_ballots(cdf->election, &marks, 1, source);
             return true;
         }
     }
-    return true; /* the voter was not asked */
+    return true; /* the contest was not on this ballot */
 }

@@ -16,11 +16,11 @@ struct cdf {
 /* Finds the contest and its candidates in `elections`. Returns false after adding a problem. */
 bool cdf_choose(struct cdf *cdf) MUST_USE;
 
-/* Adds the ballot in a CVR, if it has the contest. Returns false with `problem` set if it is not
- * valid. */
+/* Adds the ballot of a cast vote record (CVR) if it has the contest. If the record is not valid,
+ * sets `problem` and returns false. */
 #define CDF_PROBLEM_BYTES 160u
-bool cdf_take_record(struct cdf *cdf, const json_t *record, struct slice source,
-                     char problem[CDF_PROBLEM_BYTES]) MUST_USE;
+bool cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source,
+                    char problem[CDF_PROBLEM_BYTES]) MUST_USE;
 
 void cdf_close(struct cdf *cdf);
 

@@ -226,8 +226,9 @@ static int count_and_record(struct election_import *import, struct election *ele
     bool good = problems_count(&election->problems) == 0 &&
                 recount_open(&import->recount, election, rules) &&
                 understood_has_votes(election, &import->recount);
-    int status = good ? check_options(cli, election)
-                      : problems_tell(cli, &election->problems, "nothing was counted or imported");
+    int status = good
+                     ? check_options(cli, election)
+                     : problems_report(cli, &election->problems, "nothing was counted or imported");
     if (status == 0) {
         import->question = answer_own(&cli->scope, recount_count(&import->recount));
         import->understood = understood_report(&cli->scope, election, &import->recount, &cli->args);
@@ -266,7 +267,7 @@ int election_import_run(struct cli *cli)
     }
     if (status == 0) {
         election->table = table;
-        status = csv_options_take(table, cli, &rules);
+        status = csv_options_parse(table, cli, &rules);
     }
     if (status == 0) {
         status = read_files(import, election, contents, count);

@@ -32,7 +32,8 @@ static void list_columns(const struct csv_table *table, char list[TEXT_BYTES])
 
 /* --- Columns that the user names --- */
 
-/* Gives a column the role of an option. A contest collects the columns of ballots. */
+/* Assigns a column the role that an option gives it. Columns with votes are added to one
+ * contest. */
 static bool name_column(struct csv_table *table, struct csv_column *column, enum csv_role role)
 {
     if (column->role != CSV_LEFT_OUT) {
@@ -46,7 +47,7 @@ static bool name_column(struct csv_table *table, struct csv_column *column, enum
     return true;
 }
 
-/* Returns the number of a column that the text is, or 0. */
+/* Parses the text as the number of a column. Returns 0 if it is none. */
 static size_t read_number(const struct csv_table *table, struct slice text)
 {
     struct csv_cell cell = csv_cell_read(text);
@@ -72,8 +73,8 @@ static size_t find_name(const struct csv_table *table, struct slice text)
     return found;
 }
 
-/* Takes a name, a number or a range of numbers such as "2-5" or "5-2". A number is always the
- * number of a column, because a header may consist of numbers too. */
+/* Selects columns by a name, a number or a range of numbers such as "2-5" or "5-2". A number always
+ * means a column's position, even if the header has numbers as names. */
 static bool name_range(struct csv_table *table, const char *option, struct slice text,
                        enum csv_role role)
 {
@@ -102,7 +103,8 @@ static bool name_range(struct csv_table *table, const char *option, struct slice
     }
 }
 
-/* Takes the value of an option: a name, or several names, numbers and ranges with commas. */
+/* Selects the columns in the value of an option: one name, or a comma-separated list of names,
+ * numbers and ranges. */
 static bool name_columns(struct csv_table *table, const char *option, const char *value,
                          enum csv_role role)
 {
@@ -118,7 +120,7 @@ static bool name_columns(struct csv_table *table, const char *option, const char
     return true;
 }
 
-static bool take_named(struct csv_table *table)
+static bool select_named_columns(struct csv_table *table)
 {
     const struct csv_options *options = table->options;
     const char *option = csv_option_of(options->named);
@@ -163,7 +165,7 @@ static bool find_count(struct csv_table *table)
     }
     for (size_t i = 0; i < table->count; i++) {
         struct csv_column *column = &table->columns[i];
-        /* "Number" and "Ballots" may also number the voters. */
+        /* A column "Number" or "Ballots" may be a serial number instead of a count. */
         bool is_id = minutes_key_is(column->name, "number")
                          ? column->filled > 2 && bag_count(&column->values) == column->filled
                          : column->is_serial && column->filled > 2 &&
@@ -187,7 +189,8 @@ static bool find_count(struct csv_table *table)
         found = column->role == CSV_COUNT ? column : found;
     }
     if (found != NULL) {
-        csv_table_remark(table, "column \"%s\" is the number of equal ballots", found->name);
+        election_remark(table->election, "column \"%s\" is the number of equal ballots",
+                        found->name);
     }
     return true;
 }
@@ -201,8 +204,9 @@ static void name_of(const struct csv_contest *contest, char name[CSV_NAME_BYTES]
                                               : slice_of_text(contest->first->name));
 }
 
-/* Returns how well --contest fits: 0 not at all, 1 as a part of the name, 2 as all words that tell
- * contests apart. So "President" chooses "Rank for President" beside "Rank for Vice President". */
+/* Returns how well --contest matches: 0 not at all, 1 a part of the name, 2 all of its
+ * distinguishing words. So "President" prefers "Rank for President" to "Rank for Vice
+ * President". */
 static int fit_of(const struct csv_contest *contest, const char *wanted)
 {
     char name[CSV_NAME_BYTES];
@@ -218,8 +222,8 @@ static int fit_of(const struct csv_contest *contest, const char *wanted)
     return is_all || strcasecmp(name, wanted) == 0 ? 2 : 1;
 }
 
-/* Beside a ranking, checkboxes and grids without ranks are other questions of the form, unless
- * they ask for a vote. */
+/* If the table has a ranking, drops checkboxes and grids without ranks as other questions of the
+ * form, unless their names ask for a vote. */
 static void drop_other_questions(struct csv_table *table)
 {
     bool has_ranking = false;
@@ -330,7 +334,7 @@ bool csv_columns_choose(struct csv_table *table)
     ASSERT(table != NULL && table->chosen == NULL);
     struct election *election = table->election;
     bool good = table->options->named != CSV_LEFT_OUT
-                    ? take_named(table) && find_count(table)
+                    ? select_named_columns(table) && find_count(table)
                     : find_count(table) && choose_contest(table) && csv_readings_check(table);
     if (!good) {
         return false;

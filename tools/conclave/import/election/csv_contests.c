@@ -13,7 +13,7 @@
 #include "import/election/csv_table.h"
 #include "import/minutes/minutes_value.h"
 
-#define JOINED_MAX 64u /* differently worded ranks, because all pairs of them are compared */
+#define JOINED_MAX 64u /* limits the pairwise comparison of differently worded ranks */
 #define MARK_PARTS 6u  /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
 
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name)
@@ -83,7 +83,7 @@ static struct csv_contest *contest_named(struct csv_table *table, enum csv_role 
     return csv_contest_add(table, role, name);
 }
 
-/* The cells of all columns of a contest. */
+/* Totals over the cells of all columns of a contest. */
 struct sums {
     uint64_t cells[CSV_CELL_KINDS], filled;
     size_t columns; /* that are not empty */
@@ -154,7 +154,7 @@ static void read_rank_name(struct csv_column *column)
     }
 }
 
-/* Puts a column into the first contest with the same words that lacks its rank. */
+/* Adds a rank column to the first contest that has the same name and lacks this rank. */
 static void add_rank(struct csv_table *table, struct csv_column *column)
 {
     struct csv_contest *contest = NULL;
@@ -188,8 +188,9 @@ static bool share_a_value(const struct csv_column *a, const struct csv_column *b
     return false;
 }
 
-/* Returns whether the columns of `part` can be later ranks of `whole` in other words: `whole` lacks
- * these ranks, and has the same names in its first rank or in the rank before. */
+/* Returns whether the columns of `part` can be later ranks of `whole` with a differently worded
+ * header: `whole` lacks these ranks, and has the same candidates in its first rank or in the
+ * preceding rank. */
 static bool continues(const struct csv_table *table, const struct csv_contest *whole,
                       const struct csv_contest *part)
 {
@@ -263,7 +264,7 @@ static void find_ranks(struct csv_table *table)
         if (is_free(column)) {
             read_rank_name(column);
         }
-        /* "Why is she your first choice?" */
+        /* A column such as "Why is she your first choice?" is a comment, not a rank. */
         bool is_comment = (column->hints & CSV_HINT_COMMENT) != 0 && column->question.size == 0 &&
                           csv_column_has_texts(column);
         if (column->rank_name.rank > 0 && !is_comment) {
@@ -286,7 +287,7 @@ static bool has_votes(const struct csv_table *table, const struct csv_column *co
 {
     bool is_too_high = column->lowest != UINT32_MAX && table->rows > 1 &&
                        (column->is_serial ? column->highest : column->lowest) > table->count;
-    /* A weak candidate may mostly have an answer that we do not know. */
+    /* Most cells of an unpopular candidate may have an unknown word for "no". */
     bool has_answers = column->cells[CSV_ORDINAL] + column->cells[CSV_YES] > 0 &&
                        !csv_column_is_aside(column) && bag_count(&column->values) < column->filled;
     return (!csv_column_has_texts(column) || has_answers) && !is_too_high;
@@ -313,8 +314,8 @@ static bool is_plain_vote(const struct csv_table *table, const struct csv_column
     return is_free(column) && column->question.size == 0 && has_votes(table, column);
 }
 
-/* Splits names such as "Mayor: Ann" like those of a grid. Titles have colons too, so every column
- * that can be a candidate must share its question with another one. */
+/* Splits names such as "Mayor: Ann" into question and label, as in a grid. Titles have colons too,
+ * so it splits only if every possible candidate column shares its question with another column. */
 static void split_questions(struct csv_table *table)
 {
     size_t sizes[CSV_COLUMNS_MAX];
@@ -414,9 +415,9 @@ static bool has_other_contest(const struct csv_table *table, const struct csv_co
     return false;
 }
 
-/* Returns whether a column whose name suggests another question has the same kind of ranks as the
- * candidates. "Who Framed Roger Rabbit?" and "Ann Ward" can be candidates. `is_only` says that the
- * table has no other contest. */
+/* Returns whether a column is a candidate although its name suggests another question, because its
+ * ranks resemble those of the candidates. "Who Framed Roger Rabbit?" and "Ann Ward" can be
+ * candidates. `is_only` means that the table has no other contest. */
 static bool is_like_ranks(const struct csv_column *column, const struct sums *ranks, size_t count,
                           bool is_only)
 {
@@ -460,7 +461,7 @@ static void find_candidates(struct csv_table *table)
         }
     }
     struct sums sums = sums_of(table, ranks);
-    /* A column with only ones or blanks fits both. */
+    /* A column with only ones and blanks can be ranks or approvals. */
     struct csv_contest *rest = ranks->count > (approvals->count > 1 ? 1 : 0) ? ranks : approvals;
     bool is_only = approvals->count == 0 && !has_other_contest(table, ranks);
     for (size_t i = 0; i < table->count; i++) {
@@ -500,7 +501,8 @@ static struct slice opening_of(const struct csv_column *column)
     return slice_of(column->name, rest.size == 0 ? 0 : strlen(column->name) - rest.size);
 }
 
-/* If the table has no other contest, takes questions with yes and no that all begin alike. */
+/* If the table has no other contest, makes one from the yes/no questions that begin with the same
+ * words. */
 static void find_questions(struct csv_table *table)
 {
     struct csv_contest *contest = csv_contest_add(table, CSV_CANDIDATE, slice_of(NULL, 0));

@@ -1,6 +1,6 @@
 /* Looks for signs that a table was misread: ballots that do not look like rankings of one contest,
  * and columns that were left out although they could hold votes. See csv_table.h. A user who names
- * the columns has settled these doubts, except those about weights. */
+ * the columns turns off these checks, except those about weights. */
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -9,7 +9,8 @@
 
 /* --- The ballots --- */
 
-/* Counts for each column whether the ballot is two rankings, one before and one from there on. */
+/* Updates `spans` and `splits` of each column. A ballot with a first rank both before a column and
+ * from that column on suggests that a second contest begins there. */
 static void look_for_split(struct csv_table *table, const uint32_t *ranks)
 {
     size_t first = SIZE_MAX;
@@ -28,7 +29,8 @@ static void look_for_split(struct csv_table *table, const uint32_t *ranks)
     }
 }
 
-/* Counts for each column whether the ballot would have a gap without it. */
+/* Updates `shared` and `alone` of each column. A column that is alone at its rank belongs to the
+ * ranking, because the ballot would have a gap without it. */
 static void look_for_need(struct csv_table *table, const struct election_marks *marks,
                           const uint32_t *ranks)
 {
@@ -46,8 +48,8 @@ static void look_for_need(struct csv_table *table, const struct election_marks *
     }
 }
 
-void csv_doubts_look(struct csv_table *table, const struct election_marks *marks,
-                     const uint32_t *ranks)
+void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks,
+                        const uint32_t *ranks)
 {
     ASSERT(table != NULL && marks != NULL && ranks != NULL);
     uint32_t ties = 0;
@@ -82,13 +84,14 @@ void csv_doubts_look(struct csv_table *table, const struct election_marks *marks
     }
 }
 
-/* Returns whether nine tenths of the ballots, and at least two, have a property. */
+/* Returns whether `have` is at least two, and at least 90 % of `of`. */
 static bool is_usual(uint64_t have, uint64_t of)
 {
     return have > 1 && 10 * have >= 9 * of;
 }
 
-/* Returns whether a column may be another question. `with_ranks` columns have a number above 1. */
+/* Returns whether a candidate's column may really be another question. `with_ranks` is the number
+ * of columns that have a number above 1. */
 static bool doubt_candidate(struct csv_table *table, const struct csv_column *column,
                             size_t with_ranks)
 {
@@ -99,14 +102,15 @@ static bool doubt_candidate(struct csv_table *table, const struct csv_column *co
         return column->shared > column->alone || (table->tied > 0 && column->ties == table->tied) ||
                (column->alone == 0 && (column->hints & (CSV_HINT_QUESTION | CSV_HINT_WEIGHT)) != 0);
     }
-    /* The other columns are rankings without gaps, and this one is often in their way. */
+    /* The other columns form complete rankings, and this column often duplicates one of their
+     * ranks. */
     return (is_usual(column->shared, column->shared + column->alone) &&
             2 * column->shared >= column->filled) ||
            (column->alone == 0 && column->shared > 0 && column->ties == table->tied &&
             2 * table->tied >= table->marked);
 }
 
-/* Columns outside a grid may belong to different questions. */
+/* Checks that columns which are not in a grid belong to one question. */
 static void doubt_candidates(struct csv_table *table)
 {
     const struct csv_column *odd = NULL;
@@ -200,7 +204,7 @@ static void doubt_ballots(struct csv_table *table)
     }
 }
 
-/* Points the reader of the report to the misreadings that leave no sign in the table. */
+/* Adds remarks about possible misreadings that the table itself cannot reveal. */
 static void remark_guesses(struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
@@ -208,20 +212,21 @@ static void remark_guesses(struct csv_table *table)
         return;
     }
     if (!contest->has_ranks) {
-        csv_table_remark(table, "each column with approvals was read as a candidate: if one is "
-                                "another question, leave it out with --without");
+        election_remark(table->election,
+                        "each column with approvals was read as a candidate: if one is "
+                        "another question, leave it out with --without");
     }
     if (contest->count > table->rows) {
-        csv_table_remark(table,
-                         "there are more candidates than rows: if the columns are the voters, "
-                         "save the table with a row for each ballot");
+        election_remark(table->election,
+                        "there are more candidates than rows: if the columns are the voters, "
+                        "save the table with a row for each ballot");
     }
 }
 
 /* --- The other columns --- */
 
-/* Returns whether a text of the column names candidates, or all of its numbers do. Candidates vote
- * too, so the name of each may be once in a column that describes the voter. */
+/* Returns whether a column has the name of a candidate, or only numbers of candidates. Candidates
+ * vote too, so a column that describes the voter may have each name once. */
 static bool names_candidates(struct csv_table *table, const struct csv_column *column)
 {
     bool is_detail = (column->hints & CSV_HINT_DETAIL) != 0;
@@ -272,7 +277,8 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
                ((column->cells[CSV_NUMBER] > 0 && column->lowest <= contest->count + 1) ||
                 (!contest->is_sure && csv_column_has(column, "x")));
     }
-    /* Beside approvals, a few different words may be answers that we do not know. */
+    /* In a table of approvals, a column with few different words may have unknown words for yes and
+     * no. */
     return column->highest == 1 || (!is_aside && column->cells[CSV_TEXT] > 0 &&
                                     bag_count(&column->values) < column->filled);
 }
@@ -335,7 +341,7 @@ static void doubt_column(struct csv_table *table, const struct csv_column *colum
     }
 }
 
-/* Returns why a column was left out without a look at its cells, or NULL. */
+/* Returns the reason for leaving out a column regardless of its cells, or NULL. */
 static const char *certain_reason(const struct csv_column *column)
 {
     return column->is_without                    ? "by --without"
@@ -366,7 +372,7 @@ static void list_column(struct csv_table *table, size_t i, const char *why)
                   column->is_named ? column->name : "", "sample", sample, "why", why));
 }
 
-void csv_doubts_tell(struct csv_table *table)
+void csv_doubts_report(struct csv_table *table)
 {
     ASSERT(table != NULL && table->chosen != NULL);
     const struct csv_contest *contest = table->chosen;
@@ -392,7 +398,7 @@ void csv_doubts_tell(struct csv_table *table)
         if (column->role != CSV_LEFT_OUT || (!column->is_named && column->filled == 0)) {
             continue;
         }
-        if (why == NULL && !election_is_hopeless(table->election)) {
+        if (why == NULL && !election_has_enough_problems(table->election)) {
             doubt_column(table, column);
         }
         list_column(table, i,

@@ -40,7 +40,7 @@ static bool measure_row(const struct csv_row *row, void *context)
     return ++layout->count < FIRST_ROWS;
 }
 
-/* Takes the first row with at least three quarters as many filled fields as the fullest row. The
+/* Returns the first row with at least three quarters as many filled fields as the fullest row. The
  * rows above it are titles. */
 static size_t find_header(const struct layout *layout)
 {
@@ -64,7 +64,8 @@ static void measure(struct layout *layout, const struct csv_table *table, char s
     uint32_t line;
     *layout =
         (struct layout){.separator = separator, .from_line = wanted == CSV_NO_HEADER ? 0 : wanted};
-    /* A wrong separator often breaks the quotes. The survey reports those that remain broken. */
+    /* A wrong separator often causes quoting errors, so they are not reported here.
+     * csv_table_survey reports those of the chosen separator. */
     if (csv_read_rows(table->text, separator, measure_row, layout, &line) == CONCLAVE_NO_MEMORY ||
         layout->count == 0) {
         return;
@@ -77,8 +78,9 @@ static void measure(struct layout *layout, const struct csv_table *table, char s
     }
 }
 
-/* Returns whether the file is one column of rankings such as "Ann;Bob" below its name. Then the
- * supposed header is a ballot: its first field begins another row too. */
+/* Returns whether the file is a single column of rankings such as "Ann;Bob" below its name. In that
+ * case the row chosen as the header is really a ballot, and its first field also begins another
+ * row. */
 static bool is_one_column(const struct layout *layout)
 {
     if (layout->header == 0 || layout->rows[layout->header - 1].fields > 1) {

@@ -9,7 +9,7 @@
 /* The items of a column, as one separator divides its different cells. */
 struct items {
     json_t *all;            /* by key: {ballots, cells, next} */
-    uint64_t uses, repeats; /* of all items, and of those on several ballots */
+    uint64_t uses, repeats; /* counts of all items, and of those on several ballots */
     size_t fewest, most;    /* items in a cell */
     bool is_shared;         /* an item is in different cells */
     bool is_closed;         /* every cell ends with the separator */
@@ -23,7 +23,7 @@ static json_int_t add_to(json_t *item, const char *key, uint64_t more)
     return sum;
 }
 
-/* Records what follows an item: always the same key, or otherwise "". */
+/* Records the item that follows `item` in a cell, or "" if different items do. */
 static void set_next(json_t *item, const char *key)
 {
     const char *next = json_string_value(json_object_get(item, "next"));
@@ -106,17 +106,17 @@ static bool is_list(const struct items *items, const struct csv_column *column, 
     if (separator == ';' || separator == '>') {
         return recurs || items->is_closed;
     }
-    /* Names, places and dates have commas too. */
+    /* A comma alone proves no list, because names, places and dates have commas too. */
     return recurs && items->is_shared && !items->has_number &&
            (column->hints & CSV_HINT_DETAIL) == 0;
 }
 
 /* Removes a number such as "2." or "2)" from the start of an item. Returns it, or 0. */
-static uint32_t take_position(struct slice *item)
+static uint32_t consume_position(struct slice *item)
 {
     uint32_t number;
     return scan_number(item, ELECTION_RANKS_MAX, &number) &&
-                   (scan_take(item, ".") || scan_take(item, ")") || scan_take(item, ":"))
+                   (scan_consume(item, ".") || scan_consume(item, ")") || scan_consume(item, ":"))
                ? number
                : 0;
 }
@@ -127,7 +127,7 @@ static bool is_numbered(const struct csv_column *column, const char *separator)
         struct slice rest = csv_column_value(column, i);
         for (uint32_t position = 1; rest.size > 0; position++) {
             struct slice item = csv_split(&rest, separator);
-            if (take_position(&item) != position) {
+            if (consume_position(&item) != position) {
                 return false;
             }
         }
@@ -138,7 +138,7 @@ static bool is_numbered(const struct csv_column *column, const char *separator)
 struct slice csv_list_name(const struct csv_list *list, struct slice item)
 {
     struct slice name = item;
-    if (!list->is_numbered || take_position(&name) == 0) {
+    if (!list->is_numbered || consume_position(&name) == 0) {
         name = item;
     }
     if (list->separator[0] == '>' && name.size > 0 && name.data[name.size - 1] == '-') {

@@ -1,16 +1,16 @@
-/* Checks the names that the cells of a table have. Two spellings of a name would divide the votes
- * of one candidate. See csv_table.h. */
+/* Checks the candidates' names in the cells of a table. Two spellings of a name would split the
+ * votes of one candidate. See csv_table.h. */
 #include "import/election/csv_table.h"
 #include "import/election/scan.h"
 #include "import/minutes/minutes_value.h"
 #include "client/report/rationales/words.h"
 
-/* With more candidates, similar names are usual: most are write-ins. */
+/* Above this number of candidates, similar names are not reported, because most are write-ins. */
 #define SIMILAR_MAX 32u
 
 /* --- Names that look the same --- */
 
-/* Copies a name without the signs that people add or forget. "C++" and "C#" keep theirs. */
+/* Copies a name without the punctuation that people add or forget. "C++" and "C#" keep theirs. */
 static void copy_bare(char bare[CSV_NAME_BYTES], const char *name)
 {
     for (; *name != '\0'; name++) {
@@ -39,7 +39,8 @@ static void check_spellings(struct csv_table *table)
 {
     struct election *election = table->election;
     uint32_t sums[ELECTION_CANDIDATES_MAX];
-    for (uint32_t i = 0; i < election->candidate_count && !election_is_hopeless(election); i++) {
+    for (uint32_t i = 0; i < election->candidate_count && !election_has_enough_problems(election);
+         i++) {
         const char *name = election->candidates[i].name;
         char bare[CSV_NAME_BYTES];
         char other[CSV_NAME_BYTES];
@@ -94,7 +95,7 @@ static bool is_typo(const char *typed, const char *name)
             strcmp(typed + at + 2, name + at + 2) == 0);
 }
 
-/* Sets a bit for each two candidates who are on one ballot, and so are different people. */
+/* Sets a bit for each pair of candidates on the same ballot, who must be different people. */
 static void find_together(const struct election *election, uint32_t together[SIMILAR_MAX])
 {
     struct election_marks marks;
@@ -144,7 +145,8 @@ static void check_similar(struct csv_table *table)
 static void check_signs(struct csv_table *table)
 {
     struct election *election = table->election;
-    for (uint32_t i = 0; i < election->candidate_count && !election_is_hopeless(election); i++) {
+    for (uint32_t i = 0; i < election->candidate_count && !election_has_enough_problems(election);
+         i++) {
         const char *name = election->candidates[i].name;
         if ((scan_has_only(slice_of_text(name), "\"'?.") ||
              minutes_key_is(name, "ditto|same|sameasabove|\xe2\x80\x9d|\xe3\x80\x83")) &&
@@ -158,7 +160,8 @@ static void check_signs(struct csv_table *table)
     }
 }
 
-/* A word such as "None" is an empty rank in some tables, and an option that can win in others. */
+/* Checks for names such as "None", which mean an empty rank in some tables, and an option that can
+ * win in others. */
 static void check_nobody(struct csv_table *table)
 {
     struct election *election = table->election;
@@ -186,7 +189,8 @@ void csv_names_check(struct csv_table *table)
     check_signs(table);
     check_nobody(table);
     check_spellings(table);
-    /* Forms offer the items of a list, and a single choice never has two candidates. */
+    /* Lists and single choices are not checked for similar names: a form offers the items of a
+     * list, and a single choice never has two candidates on one ballot. */
     if (problems_count(&election->problems) == problems && contest->role == CSV_RANK &&
         contest->count > 1 && contest->first->question.size == 0 &&
         election->candidate_count <= SIMILAR_MAX) {

@@ -9,7 +9,7 @@ const char *csv_option_of(enum csv_role role)
     return role == CSV_RANK ? "ranks" : role == CSV_CANDIDATE ? "candidates" : "ranking";
 }
 
-static int take_answer(struct csv_options *options, struct cli *cli, const char *text)
+static int parse_map_option(struct csv_options *options, struct cli *cli, const char *text)
 {
     const char *equals = strrchr(text, '=');
     if (options->answer_count == CSV_ANSWERS_MAX) {
@@ -46,7 +46,7 @@ static int take_answer(struct csv_options *options, struct cli *cli, const char 
     return 0;
 }
 
-static int take_columns(struct csv_options *options, struct cli *cli)
+static int parse_column_options(struct csv_options *options, struct cli *cli)
 {
     for (enum csv_role role = CSV_RANK; role <= CSV_LIST; role++) {
         if (!args_given(&cli->args, csv_option_of(role))) {
@@ -67,8 +67,8 @@ static int take_columns(struct csv_options *options, struct cli *cli)
     return 0;
 }
 
-int csv_options_take(struct csv_options *options, struct cli *cli,
-                     const struct recount_rules *rules)
+int csv_options_parse(struct csv_options *options, struct cli *cli,
+                      const struct recount_rules *rules)
 {
     ASSERT(options != NULL && cli != NULL && rules != NULL);
     const char *header = args_text(&cli->args, "header");
@@ -82,9 +82,9 @@ int csv_options_take(struct csv_options *options, struct cli *cli,
     options->none = rules->none;
     options->needs_ranks = rules->rule.method == TALLY_STV && !args_given(&cli->args, "overvotes");
     for (size_t i = 0; status == 0 && i < args_count(&cli->args, "map"); i++) {
-        status = take_answer(options, cli, args_nth(&cli->args, "map", i));
+        status = parse_map_option(options, cli, args_nth(&cli->args, "map", i));
     }
-    return status == 0 ? take_columns(options, cli) : status;
+    return status == 0 ? parse_column_options(options, cli) : status;
 }
 
 int csv_options_check(const struct csv_options *options, struct cli *cli)

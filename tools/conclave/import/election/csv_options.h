@@ -1,4 +1,4 @@
-/* The options with which the user says how a table of ballots is to be read. */
+/* The command line options that say how to read a table of ballots. */
 #ifndef CONCLAVE_ELECTION_CSV_OPTIONS_H
 #define CONCLAVE_ELECTION_CSV_OPTIONS_H
 
@@ -26,7 +26,7 @@ struct csv_answer {
     bool is_found;
 };
 
-/* All zeros are the defaults. */
+/* A struct of zeros has the defaults. */
 struct csv_options {
     const struct args *args; /* has the names of columns */
     enum csv_role named;     /* of the columns that the user has named; LEFT_OUT: none */
@@ -34,7 +34,7 @@ struct csv_options {
     uint32_t header_line;    /* 0: find it */
     struct csv_answer answers[CSV_ANSWERS_MAX];
     size_t answer_count;
-    bool has_best;    /* --map makes another number than 1 the first rank */
+    bool has_best;    /* --map gives the first rank to a number other than 1 */
     uint32_t best;    /* that number */
     const char *none; /* --none, which is a candidate even if it is called "Abstain" */
     bool needs_ranks; /* the method is stv, without a rule for overvotes */
@@ -44,9 +44,9 @@ struct csv_options {
 /* Returns the option that names columns of a role: "ranks", "candidates" or "ranking". */
 const char *csv_option_of(enum csv_role role);
 
-/* Takes the options of the command. Returns 0, or the exit status. */
-int csv_options_take(struct csv_options *options, struct cli *cli,
-                     const struct recount_rules *rules) MUST_USE;
+/* Parses the options of the command. Returns 0, or the exit status. */
+int csv_options_parse(struct csv_options *options, struct cli *cli,
+                      const struct recount_rules *rules) MUST_USE;
 
 /* Refuses options that had no effect on the files. Returns 0, or the exit status. */
 int csv_options_check(const struct csv_options *options, struct cli *cli) MUST_USE;

@@ -1,4 +1,4 @@
-/* Refuses a contest whose header and cells allow a second reading. See csv_table.h. */
+/* Refuses a contest whose header and cells are ambiguous. See csv_table.h. */
 #include "import/election/csv_table.h"
 #include "import/minutes/minutes_value.h"
 
@@ -35,7 +35,8 @@ static bool check_list(struct csv_table *table)
                             name, number);
 }
 
-/* Returns whether the cells of a column all differ, and no other column of its contest has one. */
+/* Returns whether all cells of a column differ, and none of them occurs in another column of its
+ * contest. */
 static bool has_own_names(const struct csv_table *table, const struct csv_column *column)
 {
     size_t count = bag_count(&column->values);
@@ -79,7 +80,7 @@ static bool check_ranks(struct csv_table *table, const struct csv_column *column
     return true;
 }
 
-/* Returns whether another candidate is approved with a word of this column. */
+/* Returns whether this column's word for approval also occurs in another candidate's column. */
 static bool shares_approval(struct csv_table *table, const struct csv_column *column)
 {
     bool has_others = false;
@@ -184,7 +185,7 @@ static bool check_cells(struct csv_table *table)
     const struct csv_column *first = contest->first;
     char label[CSV_NAME_BYTES];
     election_copy_text(label, sizeof label, first->label);
-    /* A header of bare numbers may be a ballot, which csv_readings_check_header says. */
+    /* A header of bare numbers may be a ballot. csv_readings_check_header reports that. */
     bool is_numbered = (csv_hints(label) & CSV_HINT_OPTION) == 0 &&
                        (table->options->header_line != 0 ||
                         csv_cell_read(slice_of_text(first->name)).kind != CSV_NUMBER);
@@ -224,8 +225,8 @@ static bool check_cells(struct csv_table *table)
                first->shown, highest);
 }
 
-/* Returns whether the columns seem to be the voters: they are named so, or each of them is a
- * ranking of the rows, which are too few to rank the columns. */
+/* Returns whether the columns seem to be voters and the rows candidates. Either the column names
+ * say so, or each column ranks the rows and the rows are too few to rank the columns. */
 static bool is_transposed(const struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;

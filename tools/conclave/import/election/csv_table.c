@@ -7,29 +7,15 @@
 #include "common/base/memory.h"
 
 #define HEADER_BYTES 4096u
-#define TEXT_ROWS    4096u /* so many texts and nothing else make a column one of texts */
+#define TEXT_ROWS    4096u /* after this many texts and nothing else, it is a text column */
 
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
 {
-    char text[1024];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    problems_vadd(&table->election->problems, table->header_line, format, arguments);
     va_end(arguments);
-    problems_add(&table->election->problems, table->header_line, "%s", text);
     return false;
-}
-
-void csv_table_remark(struct csv_table *table, const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    json_t *text = json_vsprintf(format, arguments);
-    va_end(arguments);
-    if (text != NULL) {
-        election_remark(table->election, json_string_value(text));
-    }
-    json_decref(text);
 }
 
 /* --- Cells --- */
@@ -207,7 +193,8 @@ static bool add_column(struct csv_table *table, struct slice name)
 
 static void survey_cell(struct csv_table *table, struct csv_column *column, struct slice text)
 {
-    /* Interpreting a million different times or addresses would take seconds. */
+    /* Stop classifying the cells of a text column, because a million different times or addresses
+     * would take seconds. */
     bool is_text = text.size > 0 && column->cells[CSV_TEXT] >= TEXT_ROWS &&
                    column->cells[CSV_TEXT] == column->filled &&
                    bag_count(&column->values) == CSV_VALUES_MAX;
@@ -278,7 +265,7 @@ static bool is_sum(struct csv_table *table, const struct csv_row *row)
         struct slice text = csv_field(row, i);
         if (!is_labelled && text.size > 0 && text.data[text.size - 1] >= '0' &&
             text.data[text.size - 1] <= '9' && !csv_is_total(text)) {
-            return false; /* without the cost of interpreting an id or a time */
+            return false; /* avoids classifying an id or a time */
         }
         enum csv_cell_kind kind = csv_table_cell(table, text, false).kind;
         if (kind == CSV_EMPTY || (is_labelled && text.data[0] >= '0' && text.data[0] <= '9')) {

@@ -3,13 +3,13 @@
  * Every column is classified by its name and by all of its cells. The table is counted only if this
  * gives exactly one reading. Otherwise a problem names the option that settles it.
  *
- * csv_options.c   takes what the user says about the table
+ * csv_options.c   parses the options for tables
  * csv_words.c     interprets a cell, and the name of a column
  * csv_layout.c    finds the separator and the header
  * csv_table.c     surveys the cells of each column
  * csv_contests.c  groups the columns into the contests that they can be (csv_lists.c)
- * csv_columns.c   chooses a contest, or takes the columns that the user has named
- * csv_readings.c  refuses a contest with two readings
+ * csv_columns.c   chooses a contest, or selects the columns that the user has named
+ * csv_readings.c  refuses an ambiguous contest
  * read_csv.c      reads the ballots
  * csv_void.c      looks for rows that may not count, such as a voter's second response
  * csv_names.c     looks for several spellings of one candidate
@@ -42,21 +42,23 @@ struct csv_column {
     bool is_serial;                     /* it numbers the rows: each cell is one more */
     struct bag values;                  /* different cells that are not empty, and their numbers */
 
-    /* Different names: of candidates beyond `values` during the survey, and later of voters. */
+    /* More different names: during the survey those of candidates that do not fit in `values`, and
+     * later those of voters. */
     struct bag seen;
 
-    /* The reading. */
+    /* How the column is used. */
     bool is_without;             /* left out by --without */
     struct csv_contest *contest; /* NULL: none */
     enum csv_role role;
     uint32_t rank, candidate;
 
     /* For csv_doubts.c: numbers of ballots. */
-    uint64_t ties;          /* whose only equal rank this column shares */
-    uint64_t shared, alone; /* on which it has a rank before the last: with another column; alone */
-    uint64_t spans, splits; /* with ranks before and from this column; with a 1 in both parts */
+    uint64_t ties;          /* whose only tie includes this column */
+    uint64_t shared, alone; /* on which its rank is not the last, and is tied; is not tied */
+    uint64_t spans, splits; /* with ranks on both sides of its left edge; with a 1 on both */
 
-    /* For csv_void.c: the rows that this column questions, and the first of them. */
+    /* For csv_void.c: the number of rows that may be void by this column, and the first such
+     * row. */
     uint64_t void_rows;
     uint32_t void_line, earlier_line;
     char void_cell[CSV_SAMPLE_BYTES];
@@ -74,7 +76,7 @@ struct csv_contest {
     enum csv_role role;
     struct slice name;
     struct csv_column *first;
-    size_t count; /* of columns; 0: it was given up */
+    size_t count; /* of columns; 0: the contest was discarded */
     /* The header says that the columns belong together: they are a grid, or certainly ranks. */
     bool is_sure;
     bool has_ranks; /* CANDIDATE: a number is above 1, so the cells are not approvals */
@@ -93,7 +95,7 @@ struct csv_table {
     size_t count;
     uint64_t rows;
     bool is_form;                 /* the responses to a form, in which a row is one voter */
-    struct csv_contest *contests; /* at most three for each column, with those given up */
+    struct csv_contest *contests; /* at most three for each column, including discarded ones */
     size_t contest_count;
     struct csv_contest *chosen;
     /* Numbers of ballots: with a mark, with two marks at one rank, with two at the first rank, with
@@ -121,15 +123,12 @@ void csv_table_close(struct csv_table *table);
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Adds a sentence to the report. */
-void csv_table_remark(struct csv_table *table, const char *format, ...)
-    __attribute__((format(printf, 2, 3)));
-
 /* Returns the meaning of a cell, by --map or else by csv_cell_read. With `counts`, records that
  * --map had an effect. */
 struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts);
 
-/* Returns what a row below the header is, such as "a row of sums", or NULL if it is a ballot. */
+/* Returns a description of a row below the header that is no ballot, such as "a row of sums".
+ * Returns NULL for a ballot. */
 const char *csv_table_other_row(struct csv_table *table, const struct csv_row *row);
 
 /* Returns the number of a column, from 1. */
@@ -156,7 +155,7 @@ bool csv_column_is_aside(const struct csv_column *column);
 /* Fills `contests`, and sets the contest of each column that is in one. */
 void csv_contests_find(struct csv_table *table);
 
-/* Adds a contest without columns, and a column to a contest. */
+/* Add an empty contest to the table, and a column to a contest. */
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name);
 void csv_contest_join(struct csv_contest *contest, struct csv_column *column);
 
@@ -176,7 +175,7 @@ struct slice csv_list_name(const struct csv_list *list, struct slice item);
 /* Sets `chosen` and the role of each column, and adds the candidates that the header names. */
 bool csv_columns_choose(struct csv_table *table) MUST_USE;
 
-/* Refuses a contest that has a second reading by its header or by the survey. */
+/* Refuses a contest whose header or cells are ambiguous. */
 bool csv_readings_check(struct csv_table *table) MUST_USE;
 
 /* Refuses a header that may be a ballot, unless the user has given --header. */
@@ -184,21 +183,22 @@ bool csv_readings_check_header(struct csv_table *table) MUST_USE;
 
 /* Collects the signs of a misreading in a row, whose ballot is `marks`. `ranks` has the rank in
  * each CANDIDATE column, or 0. */
-void csv_doubts_look(struct csv_table *table, const struct election_marks *marks,
-                     const uint32_t *ranks);
+void csv_doubts_collect(struct csv_table *table, const struct election_marks *marks,
+                        const uint32_t *ranks);
 
-/* Notes whether the columns that are left out question a row that has votes. */
-void csv_void_look(struct csv_table *table, const struct csv_row *row);
+/* Records whether an unused column suggests that a row with votes is void. */
+void csv_void_collect(struct csv_table *table, const struct csv_row *row);
 
-/* After the last ballot: adds a problem or a remark for each column that questions rows. */
-void csv_void_tell(struct csv_table *table);
+/* Adds a problem or a remark for each column that suggests void rows. Call it after the last
+ * ballot. */
+void csv_void_report(struct csv_table *table);
 
-/* After the last ballot: adds a problem for each name in the cells that may be another spelling of
- * a candidate, or no name at all. */
+/* Adds a problem for each name in the cells that may be another spelling of a candidate, or no name
+ * at all. Call it after the last ballot. */
 void csv_names_check(struct csv_table *table);
 
-/* After the last ballot: adds a problem for each doubt, and lists the columns that were left out.
- */
-void csv_doubts_tell(struct csv_table *table);
+/* Adds a problem for each sign of a misreading, and lists the unused columns. Call it after the
+ * last ballot. */
+void csv_doubts_report(struct csv_table *table);
 
 #endif

@@ -17,14 +17,14 @@ static uint32_t find_earlier(struct csv_column *column, struct slice cell, uint3
         bag_add(&column->seen, slice_of_text(key), &(struct bag_item){.weight = line});
         return 0;
     }
-    /* Words such as "anonymous" and "N/A" are no addresses or numbers. */
+    /* Placeholders such as "anonymous" and "N/A" do not identify a voter. */
     bool is_voter = (column->hints & CSV_HINT_VOTER_ID) != 0
                         ? strpbrk(key, "@0123456789") != NULL
                         : csv_cell_read(cell).kind == CSV_TEXT && strncmp(key, "anon", 4) != 0;
     return is_voter ? (uint32_t)earlier->weight : 0;
 }
 
-void csv_void_look(struct csv_table *table, const struct csv_row *row)
+void csv_void_collect(struct csv_table *table, const struct csv_row *row)
 {
     ASSERT(table != NULL && row != NULL);
     for (size_t i = 0; i < table->count && i < row->count; i++) {
@@ -49,8 +49,9 @@ static void tell_column(struct csv_table *table, const struct csv_column *column
     struct problems *problems = &table->election->problems;
     const char *rows = column->void_rows == 1 ? "row" : "rows";
     if ((column->hints & CSV_HINT_VOTER_NAME) != 0) {
-        csv_table_remark(
-            table, "\"%s\" is the voter in lines %u and %u, and both count (%" PRIu64 " such %s)",
+        election_remark(
+            table->election,
+            "\"%s\" is the voter in lines %u and %u, and both count (%" PRIu64 " such %s)",
             column->void_cell, column->earlier_line, column->void_line, column->void_rows, rows);
     } else if ((column->hints & CSV_HINT_VOTER_ID) != 0) {
         problems_add(problems, column->void_line,
@@ -66,10 +67,10 @@ static void tell_column(struct csv_table *table, const struct csv_column *column
     }
 }
 
-void csv_void_tell(struct csv_table *table)
+void csv_void_report(struct csv_table *table)
 {
     ASSERT(table != NULL);
-    for (size_t i = 0; i < table->count && !election_is_hopeless(table->election); i++) {
+    for (size_t i = 0; i < table->count && !election_has_enough_problems(table->election); i++) {
         if (table->columns[i].seen.failed) {
             (void)csv_table_refuse(table, "out of memory");
         } else if (table->columns[i].void_rows > 0) {

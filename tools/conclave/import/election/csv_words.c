@@ -15,7 +15,7 @@
 /* Words that make a number beside them a rank. */
 #define RANK_WORDS \
     "choice|rank|ranking|ranked|preference|pref|priority|wahl|rang|choix|keuze|scelta|preferencia"
-/* Words that do so only after an ordinal number: "2nd place". */
+/* Words that make a number a rank only if it is ordinal: "2nd place". */
 #define PLACE_WORDS "place|pick|vote|option|candidate|favorite|favourite|most|best|preferred"
 /* Words that do not tell contests apart. */
 #define FILLERS                                                                                  \
@@ -118,7 +118,7 @@ static size_t read_word(struct word *word, struct slice text, size_t at)
 static bool is_ordinal_suffix(const struct word *word, struct slice rest)
 {
     return minutes_key_is(word->text, "st|nd|rd|th") ||
-           (minutes_key_is(word->text, "er|e|\xc3\xa8me") && scan_take(&rest, "choix"));
+           (minutes_key_is(word->text, "er|e|\xc3\xa8me") && scan_consume(&rest, "choix"));
 }
 
 static void read_words(struct words *words, struct slice text)
@@ -167,7 +167,7 @@ static bool has_word(const struct words *words, const char *list)
 
 /* --- Ranks --- */
 
-/* How certainly a word is the rank in a name. */
+/* The strength of the evidence that a word in a column's name is its rank. */
 enum evidence {
     NO_RANK,
     ANY_NUMBER,
@@ -197,9 +197,9 @@ static enum evidence evidence_of(const struct words *words, size_t i)
                                              : ANY_NUMBER;
 }
 
-/* Returns the index of the word that is most certainly the rank, or words->count. Of two that are
- * equally certain, takes the later one, unless it is in parentheses: "If your first choice is out,
- * who is your second choice?", but "1st choice (a 2nd choice is optional)". */
+/* Returns the index of the word that is most likely the rank, or words->count. Of two equally
+ * likely words it prefers the later one, unless that is in parentheses: "If your first choice is
+ * out, who is your second choice?", but "1st choice (a 2nd choice is optional)". */
 static size_t find_rank(struct words *words, enum evidence *best)
 {
     size_t found = words->count;

@@ -43,7 +43,7 @@ void csv_rank_name_read(struct csv_rank_name *found, struct slice name);
 
 /* What the name of a column suggests, as bits. */
 enum csv_hint {
-    CSV_HINT_OWN = 1,           /* a column that the program adds, and never a vote: "Timestamp" */
+    CSV_HINT_OWN = 1,           /* added by the exporting program, and never a vote: "Timestamp" */
     CSV_HINT_DETAIL = 2,        /* probably describes the voter, but may be a candidate: "Ward" */
     CSV_HINT_COMMENT = 4,       /* "Why?" */
     CSV_HINT_QUESTION = 8,      /* "Have you paid?", "Dues" */
@@ -57,7 +57,7 @@ enum csv_hint {
     CSV_HINT_VOTER_ID = 2048,   /* identifies the voter: "Email Address" */
     CSV_HINT_VOTER_NAME = 4096, /* names the voter, who may have a namesake */
     CSV_HINT_STATUS = 8192,     /* may say that a ballot is void: "Notes" */
-    CSV_HINT_AGAINST = 16384,   /* asks for those whom the voter does not want */
+    CSV_HINT_AGAINST = 16384,   /* asks which candidates the voter opposes */
     CSV_HINT_PERSON = 32768     /* a name whose surname causes another hint: "Ann Ward" */
 };
 

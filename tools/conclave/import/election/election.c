@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "common/codec/utf8.h"
+#include "common/json/convert.h"
 
 void election_init(struct election *election)
 {
@@ -125,7 +126,7 @@ bool election_mark(struct election_marks *marks, uint32_t rank, uint32_t candida
     if (marks->count == ELECTION_MARKS_MAX) {
         return false;
     }
-    /* Keep them sorted by rank, then by candidate. Most files have this order already. */
+    /* Insertion sort by rank, then by candidate. Most files have this order already. */
     uint32_t at = marks->count++;
     while (at > 0 &&
            (marks->items[at - 1].rank > rank ||
@@ -161,23 +162,22 @@ void election_ballot(const struct election *election, const struct bag_item *bal
     }
 }
 
-void election_remark(struct election *election, const char *text)
+void election_remark(struct election *election, const char *format, ...)
 {
-    size_t i;
-    const json_t *remark;
-    json_array_foreach(election->remarks, i, remark)
-    {
-        if (strcmp(json_string_value(remark), text) == 0) {
-            return;
-        }
-    }
+    va_list arguments;
+    va_start(arguments, format);
+    json_t *text = json_vsprintf(format, arguments);
+    va_end(arguments);
     if (election->remarks == NULL) {
         election->remarks = json_array();
     }
-    (void)json_array_append_new(election->remarks, json_string(text));
+    if (text != NULL && !convert_has_text(election->remarks, json_string_value(text))) {
+        (void)json_array_append(election->remarks, text);
+    }
+    json_decref(text);
 }
 
-bool election_is_hopeless(const struct election *election)
+bool election_has_enough_problems(const struct election *election)
 {
     return problems_count(&election->problems) >= ELECTION_PROBLEMS_MAX || election->ballots.failed;
 }

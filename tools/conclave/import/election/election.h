@@ -25,19 +25,19 @@
 #include "import/election/bag.h"
 #include "governance/tally/tally.h"
 
-#define ELECTION_CANDIDATES_MAX 1000u /* in a file, with those who are left out of the count */
+#define ELECTION_CANDIDATES_MAX 1000u /* in a file, including withdrawn ones */
 #define ELECTION_RANKS_MAX      1000u
 #define ELECTION_MARKS_MAX      2000u       /* on a ballot */
-#define ELECTION_OVERVOTE       0xffffu     /* in place of candidates that the file does not name */
+#define ELECTION_OVERVOTE       0xffffu     /* a mark for several unnamed candidates */
 #define ELECTION_WEIGHT_MAX     1000000000u /* ballots in one line */
 #define ELECTION_PROBLEMS_MAX   20u
-#define ELECTION_UNCUT_BYTES    (LIMIT_TITLE_BYTES - 6u) /* a name of this size was not cut */
+#define ELECTION_UNCUT_BYTES    (LIMIT_TITLE_BYTES - 6u) /* longer names may be truncated */
 #define ELECTION_UNUSED_BYTES   256u
 #define ELECTION_WITHOUT_MAX    ELECTION_CANDIDATES_MAX
 
 struct election_candidate {
     char name[LIMIT_TITLE_BYTES + 1]; /* "" until the reader knows it */
-    uint64_t hash;                    /* of the whole name, which `name` may be the start of */
+    uint64_t hash;                    /* of the whole name, because `name` may be truncated */
     bool withdrawn;
 };
 
@@ -52,12 +52,12 @@ struct election_marks {
 
 struct election {
     const char *format;                /* for people, such as "BLT"; set by the reader */
-    const char *form;                  /* the user's choice for a file with two readings, or NULL */
+    const char *form;                  /* the value of --format, or NULL */
     char title[LIMIT_TITLE_BYTES + 1]; /* "" if the file has none */
     uint32_t seats;                    /* 0: the file does not say */
     struct election_candidate candidates[ELECTION_CANDIDATES_MAX];
     uint32_t candidate_count;
-    struct bag spellings; /* caches election_candidate: the weight of a name is its candidate */
+    struct bag spellings; /* caches election_candidate; `weight` has the candidate's index */
     bool is_unlisted;     /* the file has no list of names, so they come from the ballots */
     struct bag ballots;   /* the different ballots: see election_ballot */
     char unused[ELECTION_UNUSED_BYTES]; /* names of columns that are not part of the ballots */
@@ -68,9 +68,10 @@ struct election {
     bool without_found[ELECTION_WITHOUT_MAX];
     uint32_t without_count;
     enum tally_method method;  /* how the ballots will be counted; 0: not known */
-    bool has_contests;         /* the reader has looked for `contest` */
-    struct csv_options *table; /* what the user says about a table, or NULL */
-    /* For the report (understood.h); NULL: none. Columns of tables, and sentences of any reader. */
+    bool has_contests;         /* the format can have several contests, so --contest applies */
+    struct csv_options *table; /* the options for CSV files, or NULL */
+    /* For the report (understood.h): the unused columns of a table, and the readers' remarks. Both
+     * are NULL while they are empty. */
     json_t *left_out, *remarks;
     struct problems problems;
 };
@@ -78,19 +79,19 @@ struct election {
 void election_init(struct election *election);
 void election_close(struct election *election);
 
-/* Returns the candidate with this name, ignoring case and surrounding white space. With `adds`,
- * adds a missing one. Returns ELECTION_CANDIDATES_MAX if there is none, or no space for it. Adds a
- * problem if two names differ only in the part that is cut off. */
+/* Returns the index of the candidate with this name, ignoring case and surrounding white space.
+ * With `adds`, adds a missing candidate. Returns ELECTION_CANDIDATES_MAX if the candidate is
+ * unknown or the list is full. Adds a problem if two names are equal only after truncation. */
 uint32_t election_candidate(struct election *election, struct slice name, bool adds);
 
-/* Adds a candidate, whose name may follow later. Returns ELECTION_CANDIDATES_MAX if there is no
- * space. */
+/* Adds a candidate, whose name may be set later. Returns ELECTION_CANDIDATES_MAX if the list is
+ * full. */
 uint32_t election_add_candidate(struct election *election, struct slice name);
 
-/* Returns whether the user leaves out this candidate or column, and records that it was found. */
+/* Returns whether --without names this candidate or column, and marks that option as used. */
 bool election_is_without(struct election *election, const char *name);
 
-/* Copies a text of the file with single spaces between its words. Leaves out what does not fit. */
+/* Copies a text from the file with single spaces between its words, truncated to `size`. */
 void election_copy_text(char *to, size_t size, struct slice text);
 
 /* Adds a mark to a ballot. Returns false if the ballot has too many. */
@@ -105,11 +106,12 @@ void election_add_ballots(struct election *election, struct election_marks *mark
 void election_ballot(const struct election *election, const struct bag_item *ballot,
                      struct election_marks *marks);
 
-/* Adds a sentence to the report of what was understood, unless it is there already. */
-void election_remark(struct election *election, const char *text);
+/* Adds a sentence to the report about the files (understood.h), unless it is there already. */
+void election_remark(struct election *election, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Returns whether a reader should stop, because the file has enough problems to report. */
-bool election_is_hopeless(const struct election *election);
+bool election_has_enough_problems(const struct election *election);
 
 /* --- Readers. `text` is valid UTF-8 and outlives the election. Problems have line numbers. --- */
 void election_read_blt(struct election *election, struct slice text);

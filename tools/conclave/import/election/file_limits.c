@@ -1,7 +1,8 @@
 /* See file_limits.h. */
 #include "import/election/file_limits.h"
 
-/* JSON is counted in steps, so a record may exceed its limits by less than a step. */
+/* The limits of JSON are checked after each step, so a record may exceed them by less than a
+ * step. */
 #define JSON_STEP_BYTES 1024u
 
 enum row_state {
@@ -88,7 +89,7 @@ static inline enum row_state row_after(enum row_state state, uint8_t byte)
     }
 }
 
-static bool take_lines(struct file_limits *limits, struct slice piece)
+static bool check_lines(struct file_limits *limits, struct slice piece)
 {
     for (size_t i = 0; i < piece.size; i++) {
         if (limits->shape == FILE_LIMITS_ROWS) {
@@ -110,7 +111,7 @@ static bool take_lines(struct file_limits *limits, struct slice piece)
 
 /* --- JSON --- */
 
-static bool take_json(struct file_limits *limits, struct slice piece)
+static bool check_json(struct file_limits *limits, struct slice piece)
 {
     struct bounds *json = &limits->json;
     for (size_t at = 0; at < piece.size; at += JSON_STEP_BYTES) {
@@ -219,7 +220,7 @@ static enum xml_state xml_after(struct file_limits *limits, enum xml_state state
     UNREACHABLE("xml_state");
 }
 
-static bool take_xml(struct file_limits *limits, struct slice piece)
+static bool check_xml(struct file_limits *limits, struct slice piece)
 {
     for (size_t i = 0; i < piece.size; i++) {
         uint8_t byte = piece.data[i];
@@ -246,10 +247,10 @@ static bool take_xml(struct file_limits *limits, struct slice piece)
     return true;
 }
 
-bool file_limits_take(struct file_limits *limits, struct slice piece)
+bool file_limits_check(struct file_limits *limits, struct slice piece)
 {
     ASSERT(limits != NULL);
-    return limits->shape == FILE_LIMITS_JSON  ? take_json(limits, piece)
-           : limits->shape == FILE_LIMITS_XML ? take_xml(limits, piece)
-                                              : take_lines(limits, piece);
+    return limits->shape == FILE_LIMITS_JSON  ? check_json(limits, piece)
+           : limits->shape == FILE_LIMITS_XML ? check_xml(limits, piece)
+                                              : check_lines(limits, piece);
 }

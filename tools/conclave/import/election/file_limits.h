@@ -16,11 +16,11 @@
 #define FILE_LIMITS_LINE_BYTES    FILE_LIMITS_MIB
 #define FILE_LIMITS_RECORD_BYTES  (16 * FILE_LIMITS_MIB)
 #define FILE_LIMITS_VALUES        200000u /* of a record; in XML, elements and attributes */
-#define FILE_LIMITS_DOCTYPE_BYTES 65536u  /* with all that precedes it */
+#define FILE_LIMITS_DOCTYPE_BYTES 65536u  /* including the text before it */
 #define FILE_LIMITS_XML_DEPTH     32u     /* JSON has BOUNDS_DEPTH */
 
-/* Problems that the readers of records also report. Entities could expand a small file to any size,
- * or stand for other files. */
+/* Messages that the readers of JSON and XML also use. Entities are refused because they could
+ * expand a small file to any size, or include other files. */
 #define FILE_LIMITS_TOO_DEEP    "elements are nested deeper than the limit of 32 levels"
 #define FILE_LIMITS_NO_ENTITIES "entities are not allowed: write the text that they stand for"
 #define FILE_LIMITS_ELECTIONS \
@@ -51,6 +51,6 @@ void file_limits_init(struct file_limits *limits, enum file_limits_shape shape,
 
 /* Checks the next piece of a text in which ASCII has one byte a character. Returns false after
  * adding a problem. */
-bool file_limits_take(struct file_limits *limits, struct slice piece) MUST_USE;
+bool file_limits_check(struct file_limits *limits, struct slice piece) MUST_USE;
 
 #endif

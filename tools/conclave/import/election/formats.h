@@ -12,7 +12,7 @@
 /* The values of --format, which election->form has. The last one is NULL. */
 extern const char *const election_forms[];
 
-/* The two dialects of BLT. They differ only in files with two readings. */
+/* The two dialects of BLT. They differ only for ambiguous files (read_blt.c). */
 #define ELECTION_FORM_OPENSTV "blt-openstv"
 #define ELECTION_FORM_DROOP   "blt-droop"
 
@@ -35,8 +35,8 @@ void election_read_abif(struct election *election, struct slice text);
 int election_load(struct cli *cli, struct election *election, const char *path,
                   struct buffer *contents) MUST_USE;
 
-/* Reads the input to its end, or until it is past a limit of file_limits.h for its format. Then it
- * adds a problem and returns false. */
+/* Reads the input to its end. Adds a problem and returns false as soon as the input exceeds a limit
+ * of its format (file_limits.h). */
 bool election_check(struct election *election, struct bounded_file *input) MUST_USE;
 
 #endif

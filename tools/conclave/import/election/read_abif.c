@@ -22,7 +22,7 @@ struct abif {
     json_t *tokens;                   /* a token or name -> its candidate */
     uint32_t declared, declared_line; /* the number of ballots in the metadata */
     uint64_t counted;
-    bool has_order, has_equals; /* some ballot is more than approvals; some approves several */
+    bool has_order, has_equals; /* a ballot has a ranking; a ballot approves several */
 };
 
 /* The candidates of a ballot as it lists them. */
@@ -47,21 +47,22 @@ static bool at_end(struct slice *rest)
 static bool is_line_of_abif(struct slice line)
 {
     uint32_t count;
-    if (scan_take(&line, "{")) {
+    if (scan_consume(&line, "{")) {
         return scan_contains(line, ":") && scan_contains(line, "}") && !scan_contains(line, "[{");
     }
-    if (scan_take(&line, "=") || scan_take(&line, "[")) {
+    if (scan_consume(&line, "=") || scan_consume(&line, "[")) {
         return scan_contains(line, ":");
     }
     if (!scan_number(&line, UINT32_MAX, &count) ||
-        !(scan_take(&line, ":") || scan_take(&line, "*"))) {
+        !(scan_consume(&line, ":") || scan_consume(&line, "*"))) {
         return false;
     }
-    uint8_t next = scan_peek(&line); /* a digit: rather the time 10:30 in a table */
+    uint8_t next = scan_peek(&line); /* a digit suggests a time such as 10:30 */
     return next < '0' || next > '9' || scan_contains(line, ">");
 }
 
-/* Looks at several lines, because one alone may be JSON, or a title such as "2027: Board". */
+/* Checks several lines, because a single line could also be JSON or a title such as "2027:
+ * Board". */
 bool election_is_abif(struct slice start)
 {
     struct scan scan = scan_open(NULL, start);
@@ -109,9 +110,9 @@ static bool read_token(struct slice *rest, char token[LIMIT_TITLE_BYTES + 1])
     if (scan_peek(rest) == '"') {
         return read_string(rest, token) && token[0] != '\0';
     }
-    if (scan_take(rest, "[")) {
+    if (scan_consume(rest, "[")) {
         election_copy_text(token, LIMIT_TITLE_BYTES + 1, scan_until(rest, "]"));
-        return scan_take(rest, "]") && token[0] != '\0';
+        return scan_consume(rest, "]") && token[0] != '\0';
     }
     size_t size = 0;
     while (size < rest->size && is_bare(rest->data[size])) {
@@ -122,7 +123,7 @@ static bool read_token(struct slice *rest, char token[LIMIT_TITLE_BYTES + 1])
     return token[0] != '\0';
 }
 
-/* Lets the token stand for the candidate with this name, whom it adds if necessary. */
+/* Maps the token to the candidate with this name. Adds the candidate if necessary. */
 static bool add_token(struct abif *abif, const char *token, const char *name, uint32_t *candidate)
 {
     struct election *election = abif->scan.election;
@@ -165,7 +166,7 @@ static bool read_candidate(struct abif *abif, struct slice rest)
     char token[LIMIT_TITLE_BYTES + 1];
     char name[LIMIT_TITLE_BYTES + 1];
     uint32_t candidate;
-    if (!read_token(&rest, token) || !scan_take(&rest, ":") || !read_token(&rest, name) ||
+    if (!read_token(&rest, token) || !scan_consume(&rest, ":") || !read_token(&rest, name) ||
         !at_end(&rest)) {
         return scan_refuse(scan, scan->line, "declare a candidate as =TOKEN:[NAME]");
     }
@@ -180,8 +181,8 @@ static bool read_metadata(struct abif *abif, struct slice rest)
 {
     const struct scan *scan = &abif->scan;
     char key[LIMIT_TITLE_BYTES + 1] = "";
-    if (!scan_take(&rest, "}") &&
-        (!read_token(&rest, key) || !scan_take(&rest, ":") || !scan_contains(rest, "}"))) {
+    if (!scan_consume(&rest, "}") &&
+        (!read_token(&rest, key) || !scan_consume(&rest, ":") || !scan_contains(rest, "}"))) {
         return scan_refuse(scan, scan->line,
                            "write metadata as {KEY: VALUE}" ELECTION_OTHER_FORMAT);
     }
@@ -207,8 +208,8 @@ static bool read_choices(struct abif *abif, struct slice rest, struct choices *c
         struct slice here = rest;
         uint8_t sign = choices->count == 0 ? 0 : scan_peek(&rest);
         uint32_t rating = UNRATED;
-        if (choices->count > 0 && !scan_take(&rest, ">") && !scan_take(&rest, "=") &&
-            !scan_take(&rest, ",")) {
+        if (choices->count > 0 && !scan_consume(&rest, ">") && !scan_consume(&rest, "=") &&
+            !scan_consume(&rest, ",")) {
             return scan_refuse(scan, here,
                                "write >, = or a comma between candidates, and a name with other "
                                "signs or spaces in [square brackets]");
@@ -216,7 +217,7 @@ static bool read_choices(struct abif *abif, struct slice rest, struct choices *c
         if (!read_token(&rest, token)) {
             return scan_refuse(scan, here, "a candidate is missing, or its bracket or quote");
         }
-        if (scan_take(&rest, "/") &&
+        if (scan_consume(&rest, "/") &&
             (!scan_number(&rest, UNRATED - 1, &rating) || scan_peek(&rest) == '.')) {
             return scan_refuse(scan, here, "write the rating after / as a whole number");
         }
@@ -300,7 +301,7 @@ static void keep_approved(const struct choices *choices, struct election_marks *
     marks->count = count;
 }
 
-static bool take_ballot(struct abif *abif, const struct choices *choices, uint32_t weight)
+static bool add_ballot(struct abif *abif, const struct choices *choices, uint32_t weight)
 {
     const struct scan *scan = &abif->scan;
     struct election_marks marks;
@@ -344,12 +345,12 @@ static bool read_ballot(struct abif *abif)
     if (scan_peek(&rest) == '[') {
         return scan_refuse(scan, rest, "declare a candidate as =TOKEN:[NAME]");
     }
-    if (!scan_number(&rest, ELECTION_WEIGHT_MAX, &weight) || !scan_take(&rest, ":")) {
+    if (!scan_number(&rest, ELECTION_WEIGHT_MAX, &weight) || !scan_consume(&rest, ":")) {
         return scan_refuse(scan, scan->line,
                            "write how many voters voted so, a colon and the candidates, such as "
                            "5:A>B, or # before a comment");
     }
-    return read_choices(abif, rest, &choices) && take_ballot(abif, &choices, weight);
+    return read_choices(abif, rest, &choices) && add_ballot(abif, &choices, weight);
 }
 
 /* --- The file --- */
@@ -359,17 +360,17 @@ static bool read_lines(struct abif *abif, struct scan start, bool ballots)
 {
     bool good = true;
     abif->scan = start;
-    while (!election_is_hopeless(start.election) && scan_line_of_data(&abif->scan)) {
+    while (!election_has_enough_problems(start.election) && scan_line_of_data(&abif->scan)) {
         struct slice rest = abif->scan.line;
-        if (scan_take(&rest, "{")) {
+        if (scan_consume(&rest, "{")) {
             good = (ballots || read_metadata(abif, rest)) && good;
-        } else if (scan_take(&rest, "=")) {
+        } else if (scan_consume(&rest, "=")) {
             good = (ballots || read_candidate(abif, rest)) && good;
         } else {
             good = (!ballots || read_ballot(abif)) && good;
         }
     }
-    return good && !election_is_hopeless(start.election);
+    return good && !election_has_enough_problems(start.election);
 }
 
 static void check_ballots(const struct abif *abif)

@@ -33,13 +33,14 @@ struct blt {
     struct slice nicks[ELECTION_CANDIDATES_MAX];
 };
 
-/* The evidence for each reading of the ballots. A line is the first one of its kind, or 0. */
+/* Evidence for each dialect, from a first pass over the ballots. A field for a line has the number
+ * of the first such line, or 0. */
 struct survey {
-    uint32_t with_zero, without_zero; /* lines of ballots */
+    uint32_t with_zero, without_zero; /* lines that end with 0, and lines that do not */
     uint32_t with_id;
     uint32_t shared;                     /* a line with several ballots */
-    uint32_t beginning_lines, following; /* numbers of ballots: first on their line, and later */
-    bool all_begin_with_one;             /* after the id */
+    uint32_t beginning_lines, following; /* counts of ballots that begin a line; that do not */
+    bool all_begin_with_one;             /* the number after each id is 1 */
     uint32_t not_ranks; /* a line whose first number after the id is no first preference */
 };
 
@@ -64,15 +65,15 @@ static bool skip(struct blt_place *place, bool any_line)
     struct slice *rest = &place->rest;
     for (;;) {
         uint8_t next = scan_peek(rest);
-        if (next == '/' && scan_take(rest, "/*")) {
-            while (!scan_take(rest, "*/")) {
-                (void)scan_take(rest, "*");
+        if (next == '/' && scan_consume(rest, "/*")) {
+            while (!scan_consume(rest, "*/")) {
+                (void)scan_consume(rest, "*");
                 (void)scan_until(rest, "*");
                 if (rest->size == 0 && !next_line(place)) {
                     return false;
                 }
             }
-        } else if (rest->size > 0 && next != '#' && !(next == '/' && scan_take(rest, "//"))) {
+        } else if (rest->size > 0 && next != '#' && !(next == '/' && scan_consume(rest, "//"))) {
             return true;
         } else {
             *rest = nothing;
@@ -93,7 +94,8 @@ bool blt_is_form(const struct election *election, const char *form)
     return election->form != NULL && strcmp(election->form, form) == 0;
 }
 
-/* Returns the next word, which is empty at the end of the file, or else of the line. */
+/* Returns the next word. It is empty at the end of the file, and without `any_line` also at the end
+ * of the line. */
 static struct slice next_word(struct blt_place *place, bool any_line)
 {
     return skip(place, any_line) ? scan_until(&place->rest, " \t#") : nothing;
@@ -121,7 +123,7 @@ bool election_is_blt(struct slice start)
         !scan_is_number(next_word(&place, true), 0, UINT32_MAX, &number)) {
         return false;
     }
-    /* More numbers after tabs are the first row of a table. */
+    /* If more numbers follow after a tab, this is the first row of a table. */
     return place.rest.size == 0 || place.rest.data[0] != '\t' || !skip(&place, false);
 }
 
@@ -183,7 +185,7 @@ static bool read_option(struct blt *blt)
     struct blt_place *place = &blt->place;
     struct slice name = scan_until(&place->rest, " \t]");
     while (blt_skip(place)) {
-        if (scan_take(&place->rest, "]")) {
+        if (scan_consume(&place->rest, "]")) {
             return true;
         }
         struct slice word = scan_until(&place->rest, " \t]");
@@ -199,9 +201,9 @@ static bool read_options(struct blt *blt)
 {
     bool good = true;
     while (good && blt_skip(&blt->place)) {
-        if (scan_take(&blt->place.rest, "-")) {
+        if (scan_consume(&blt->place.rest, "-")) {
             good = withdraw(blt, scan_until(&blt->place.rest, " \t#"));
-        } else if (scan_take(&blt->place.rest, "[")) {
+        } else if (scan_consume(&blt->place.rest, "[")) {
             good = read_option(blt);
         } else {
             break;
@@ -219,7 +221,7 @@ static bool skip_id(struct blt_place *place)
         return false;
     }
     (void)scan_until(&place->rest, ")");
-    return scan_take(&place->rest, ")");
+    return scan_consume(&place->rest, ")");
 }
 
 static bool has_rank(struct slice ranks, struct slice candidate)
@@ -228,7 +230,7 @@ static bool has_rank(struct slice ranks, struct slice candidate)
         if (slice_equal(scan_until(&ranks, "="), candidate)) {
             return true;
         }
-    } while (scan_take(&ranks, "="));
+    } while (scan_consume(&ranks, "="));
     return false;
 }
 
@@ -302,7 +304,7 @@ static bool choose_reading(struct blt *blt)
                      survey.with_zero);
         return false;
     }
-    /* OpenSTV accepts no other weight than 1, and Droop no candidate twice on a ballot. */
+    /* OpenSTV requires the weight 1, and Droop forbids a candidate twice on a ballot. */
     if (survey.with_id > 0 && survey.all_begin_with_one == (survey.not_ranks == 0)) {
         problems_add(&election->problems, survey.not_ranks > 0 ? survey.not_ranks : survey.with_id,
                      "the number after the id of a ballot has two readings: write "
@@ -328,7 +330,7 @@ static bool read_rank(struct blt *blt, struct slice word, uint32_t rank,
         if (!scan_mark(&blt->place.scan, marks, rank, candidate)) {
             return false;
         }
-    } while (scan_take(&rest, "="));
+    } while (scan_consume(&rest, "="));
     return true;
 }
 
@@ -352,7 +354,7 @@ static bool read_ranks(struct blt *blt, struct election_marks *marks, struct sli
     }
 }
 
-/* Reads how many ballots are equal, which is 0 at the end of the list. */
+/* Reads the number of equal ballots. The number 0 ends the list. */
 static bool read_count(struct blt *blt, uint32_t *count)
 {
     bool has_id = skip_id(&blt->place);
@@ -372,12 +374,12 @@ static bool read_count(struct blt *blt, uint32_t *count)
            refuse(blt, word, "write here how many voters ranked so, or 0 after the last ballot");
 }
 
-/* Returns false if the list of ballots does not end. */
+/* Reads all ballots. Returns false if the 0 that ends the list is not reached. */
 static bool read_ballots(struct blt *blt)
 {
     struct election *election = blt->place.scan.election;
     struct election_marks marks;
-    while (!election_is_hopeless(election)) {
+    while (!election_has_enough_problems(election)) {
         if (!blt_skip(&blt->place)) {
             return refuse(blt, nothing, "write 0 after the last ballot, and then the names");
         }

@@ -99,7 +99,7 @@ static struct layout layout_of(struct blt_place place)
            blt_skip(&place)) {
         uint32_t strings = 0;
         do {
-            (void)read_string(&place, name); /* the second reading reports an open quote */
+            (void)read_string(&place, name); /* the second pass reports an open quote */
             strings++;
         } while (strings <= count + STRINGS_AFTER && has_more(place));
         layout.shared += layout.lines < count && strings > 1 ? 1 : 0;
@@ -127,7 +127,8 @@ static bool choose_layout(const struct blt_place *place, struct layout layout, b
     return true;
 }
 
-/* Refuses a ballot at this place. A count of 0 would otherwise drop all ballots after it. */
+/* Checks that no ballot follows. Otherwise a ballot with the count 0 would end the list, and the
+ * later ballots would be lost. */
 static bool check_no_ballot(struct blt_place place)
 {
     struct slice line = blt_skip(&place) ? scan_until(&place.rest, "#") : nothing;

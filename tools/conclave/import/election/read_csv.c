@@ -6,7 +6,7 @@
 #include "common/base/memory.h"
 #include "import/election/csv_table.h"
 
-#define OTHER_ROWS_MAX 10u /* that the report lists */
+#define OTHER_ROWS_MAX 10u /* rows without a ballot that the report lists */
 
 struct reader {
     struct csv_table table;
@@ -31,7 +31,7 @@ static bool complain(struct reader *reader, struct slice cell, const char *what)
 
 static bool is_hopeless(const struct reader *reader)
 {
-    return reader->is_full || election_is_hopeless(reader->table.election);
+    return reader->is_full || election_has_enough_problems(reader->table.election);
 }
 
 static bool mark(struct reader *reader, struct slice cell, uint32_t rank, uint32_t candidate)
@@ -42,8 +42,8 @@ static bool mark(struct reader *reader, struct slice cell, uint32_t rank, uint32
 
 /* --- Cells with names --- */
 
-/* Returns whether the user speaks of a word such as "Abstain" as a candidate. */
-static bool is_called(const struct csv_table *table, struct slice text)
+/* Returns whether the user's options name a word such as "Abstain" as a candidate. */
+static bool is_named_by_option(const struct csv_table *table, struct slice text)
 {
     char name[CSV_NAME_BYTES];
     election_copy_text(name, sizeof name, text);
@@ -52,15 +52,15 @@ static bool is_called(const struct csv_table *table, struct slice text)
             election_is_without(table->election, name));
 }
 
-static bool take_name(struct reader *reader, struct slice name, uint32_t rank)
+static bool mark_name(struct reader *reader, struct slice name, uint32_t rank)
 {
     struct csv_table *table = &reader->table;
     struct csv_cell cell = csv_table_cell(table, name, false);
     char number[16];
     if (cell.kind == CSV_EMPTY || cell.kind == CSV_OVERVOTE) {
-        cell = csv_table_cell(table, name, true); /* no other meaning of --map has an effect here */
+        cell = csv_table_cell(table, name, true); /* marks --map as used only here */
     }
-    if (cell.kind == CSV_EMPTY && !is_called(table, name)) {
+    if (cell.kind == CSV_EMPTY && !is_named_by_option(table, name)) {
         return true;
     }
     if (cell.kind == CSV_NUMBER && memchr(name.data, '.', name.size) != NULL) {
@@ -77,7 +77,8 @@ static bool take_name(struct reader *reader, struct slice name, uint32_t rank)
     return mark(reader, name, rank, candidate);
 }
 
-/* Returns how many parts of a cell are whole cells elsewhere, and sets `parts` to their number. */
+/* Splits a cell, and sets `parts` to the number of parts. Returns how many of them occur elsewhere
+ * as whole cells. */
 static size_t count_known(const struct reader *reader, struct slice cell, const char *separators,
                           size_t *parts)
 {
@@ -94,9 +95,10 @@ static size_t count_known(const struct reader *reader, struct slice cell, const 
     return known;
 }
 
-/* Returns what separates the candidates in the cell of a rank. RCTab writes them on separate lines,
- * ES&S as "Ann|Bob", and Google Forms as "Ann;Bob" or "Ann, Bob". But "Smith, Ann" and the ticket
- * "Smith/Jones" are one name, so the parts must be names elsewhere. */
+/* Returns the separators between the candidates in the cell of a rank. RCTab writes them on
+ * separate lines, ES&S as "Ann|Bob", and Google Forms as "Ann;Bob" or "Ann, Bob". But "Smith, Ann"
+ * and the ticket "Smith/Jones" are single names, so a cell is split only if its parts occur
+ * elsewhere as names. */
 static const char *separators_of(const struct reader *reader, struct slice cell)
 {
     size_t parts;
@@ -106,24 +108,24 @@ static const char *separators_of(const struct reader *reader, struct slice cell)
     return count_known(reader, cell, ";=", &parts) > 0 ? "\n|;=" : "\n|";
 }
 
-static bool take_names(struct reader *reader, struct slice cell, const char *separators,
+static bool mark_names(struct reader *reader, struct slice cell, const char *separators,
                        uint32_t rank)
 {
     while (cell.size > 0) {
-        if (!take_name(reader, csv_split(&cell, separators), rank)) {
+        if (!mark_name(reader, csv_split(&cell, separators), rank)) {
             return false;
         }
     }
     return true;
 }
 
-static bool take_list(struct reader *reader, struct slice cell)
+static bool mark_list(struct reader *reader, struct slice cell)
 {
     const struct csv_table *table = &reader->table;
     const struct csv_list *list = &table->chosen->list;
     for (uint32_t rank = 1; cell.size > 0;
          rank += table->election->method == TALLY_APPROVAL ? 0 : 1) {
-        if (!take_names(reader, csv_list_name(list, csv_split(&cell, list->separator)),
+        if (!mark_names(reader, csv_list_name(list, csv_split(&cell, list->separator)),
                         "|=", rank)) {
             return false;
         }
@@ -145,7 +147,7 @@ static void collect_names(struct reader *reader)
 
 /* --- Cells with ranks --- */
 
-/* Reports each answer that we do not know once. */
+/* Reports an unknown answer, unless it was already reported. */
 static bool refuse_answer(struct reader *reader, const struct csv_column *column, struct slice cell)
 {
     struct election *election = reader->table.election;
@@ -168,7 +170,7 @@ static bool refuse_answer(struct reader *reader, const struct csv_column *column
 }
 
 /* Marks a candidate at several ranks, as a grid of checkboxes allows: "1st, 2nd". */
-static bool take_several_ranks(struct reader *reader, size_t i, struct slice text)
+static bool mark_several_ranks(struct reader *reader, size_t i, struct slice text)
 {
     const struct csv_column *column = &reader->table.columns[i];
     bool has_words = memchr(text.data, ';', text.size) != NULL ||
@@ -185,7 +187,7 @@ static bool take_several_ranks(struct reader *reader, size_t i, struct slice tex
     return true;
 }
 
-static bool take_rank(struct reader *reader, size_t i, struct slice text)
+static bool mark_rank(struct reader *reader, size_t i, struct slice text)
 {
     const struct csv_column *column = &reader->table.columns[i];
     struct csv_cell cell = csv_table_cell(&reader->table, text, true);
@@ -194,9 +196,10 @@ static bool take_rank(struct reader *reader, size_t i, struct slice text)
         return true;
     }
     if (cell.kind == CSV_TEXT) {
-        return take_several_ranks(reader, i, text);
+        return mark_several_ranks(reader, i, text);
     }
-    /* Among scores, only the middle one is its own rank. */
+    /* If --map turns scores into ranks, it must map every score, except the middle one, whose rank
+     * is the same number. */
     const struct csv_options *options = reader->table.options;
     bool is_score = cell.kind == CSV_NUMBER && options->has_best &&
                     2 * cell.number != options->best + 1;
@@ -209,7 +212,7 @@ static bool take_rank(struct reader *reader, size_t i, struct slice text)
 
 /* --- Rows --- */
 
-static bool take_cell(struct reader *reader, size_t i, uint64_t *weight)
+static bool read_cell(struct reader *reader, size_t i, uint64_t *weight)
 {
     const struct csv_column *column = &reader->table.columns[i];
     struct slice text = i < reader->row->count ? csv_field(reader->row, i) : slice_of("", 0);
@@ -217,11 +220,11 @@ static bool take_cell(struct reader *reader, size_t i, uint64_t *weight)
     reader->ranks[i] = 0;
     switch (column->role) {
     case CSV_RANK:
-        return take_names(reader, text, separators_of(reader, text), column->rank);
+        return mark_names(reader, text, separators_of(reader, text), column->rank);
     case CSV_CANDIDATE:
-        return take_rank(reader, i, text);
+        return mark_rank(reader, i, text);
     case CSV_LIST:
-        return take_list(reader, text);
+        return mark_list(reader, text);
     case CSV_MARK:
         return csv_table_cell(&reader->table, text, true).number != 1 ||
                mark(reader, text, column->rank, column->candidate);
@@ -236,7 +239,7 @@ static bool take_cell(struct reader *reader, size_t i, uint64_t *weight)
     UNREACHABLE("csv_role");
 }
 
-/* Returns whether the row has a value behind the columns with names. */
+/* Returns whether the row has a value to the right of the last named column. */
 static bool has_more(const struct csv_row *row, size_t columns)
 {
     for (size_t i = columns; i < row->count && i < CSV_COLUMNS_MAX; i++) {
@@ -247,7 +250,8 @@ static bool has_more(const struct csv_row *row, size_t columns)
     return false;
 }
 
-/* Returns whether the row is a sentence in a first column that has numbers or times. */
+/* Returns whether the row is a note: a sentence in the first column, which otherwise has numbers or
+ * times. */
 static bool is_note(const struct csv_table *table, const struct csv_row *row)
 {
     char sample[CSV_SAMPLE_BYTES];
@@ -274,12 +278,12 @@ static void leave_out_row(struct reader *reader, const char *what)
     char text[CSV_SAMPLE_BYTES];
     election_copy_text(text, sizeof text, reader->row->source);
     if (reader->other_rows++ < OTHER_ROWS_MAX) {
-        csv_table_remark(&reader->table, "line %u is not a ballot, but %s: %s", reader->row->line,
-                         what, text);
+        election_remark(reader->table.election, "line %u is not a ballot, but %s: %s",
+                        reader->row->line, what, text);
     }
 }
 
-static bool take_row(const struct csv_row *row, void *context)
+static bool read_row(const struct csv_row *row, void *context)
 {
     struct reader *reader = context;
     struct csv_table *table = &reader->table;
@@ -300,7 +304,7 @@ static bool take_row(const struct csv_row *row, void *context)
     }
     reader->marks.count = 0;
     for (size_t i = 0; i < table->count && !is_hopeless(reader); i++) {
-        good = take_cell(reader, i, &weight) && good;
+        good = read_cell(reader, i, &weight) && good;
     }
     if (good && has_more(row, table->count)) {
         problems_add(&election->problems, row->line,
@@ -317,9 +321,9 @@ static bool take_row(const struct csv_row *row, void *context)
         bool is_new = election->candidate_count > candidates && table->marked > 1 &&
                       reader->marks.count == 1 && row->filled == 1 && is_sentence(row->source);
         table->note_line = !is_new ? 0 : table->note_line > 0 ? table->note_line : row->line;
-        csv_doubts_look(table, &reader->marks, reader->ranks);
+        csv_doubts_collect(table, &reader->marks, reader->ranks);
         if (reader->marks.count > 0 && weight > 0) {
-            csv_void_look(table, row);
+            csv_void_collect(table, row);
         }
         election_add_ballots(election, &reader->marks, weight, row->source);
     }
@@ -358,20 +362,20 @@ static void read_ballots(struct reader *reader)
     election->format = format_of(table);
     election_copy_text(name, sizeof name, table->chosen->name);
     if (name[0] != '\0' && (election->contest != NULL || table->chosen->role != CSV_RANK)) {
-        csv_table_remark(table, "the contest is \"%s\"", name);
+        election_remark(table->election, "the contest is \"%s\"", name);
     }
     collect_names(reader);
     if (reader->names == NULL || reader->unknown == NULL ||
-        csv_read_rows(table->text, table->separator, take_row, reader, &line) != CONCLAVE_OK) {
+        csv_read_rows(table->text, table->separator, read_row, reader, &line) != CONCLAVE_OK) {
         problems_add(&election->problems, 0, "out of memory");
     }
     if (reader->other_rows > OTHER_ROWS_MAX) {
-        csv_table_remark(table, "%zu more lines are not ballots",
-                         reader->other_rows - OTHER_ROWS_MAX);
+        election_remark(table->election, "%zu more lines are not ballots",
+                        reader->other_rows - OTHER_ROWS_MAX);
     }
     if (problems_count(&election->problems) == problems) {
-        csv_doubts_tell(table);
-        csv_void_tell(table);
+        csv_doubts_report(table);
+        csv_void_report(table);
     }
 }
 

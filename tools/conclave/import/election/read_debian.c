@@ -16,7 +16,7 @@
 
 #define OPTIONS_MAX 35u /* 1 to 9, and A to Z */
 
-/* How many voters prefer one option to another. Options without a rank are the last. */
+/* For each pair of options, how many voters prefer the first. Unranked options count as last. */
 struct pairs {
     uint32_t prefer[OPTIONS_MAX][OPTIONS_MAX];
 };
@@ -36,17 +36,17 @@ static uint32_t number_of(uint8_t byte)
 /* Reads the line of an option. Returns false for any other line. */
 static bool is_option(struct slice line, uint32_t *number, struct slice *name)
 {
-    if (!scan_has_only(scan_until(&line, "O"), "|/ ") || !scan_take(&line, "Option")) {
+    if (!scan_has_only(scan_until(&line, "O"), "|/ ") || !scan_consume(&line, "Option")) {
         return false;
     }
     struct slice label = scan_until(&line, "-:");
     if (!scan_is_number(label, 1, UINT32_MAX, number)) {
         *number = label.size == 1 ? number_of(label.data[0]) : 0;
     }
-    if (*number == 0 || !scan_has_only(scan_until(&line, ":"), "->") || !scan_take(&line, ":")) {
+    if (*number == 0 || !scan_has_only(scan_until(&line, ":"), "->") || !scan_consume(&line, ":")) {
         return false;
     }
-    /* Early sheets have the last line of the drawing behind the last name. */
+    /* In early sheets, the last line of the ASCII drawing follows the last name. */
     const uint8_t *space = line.size == 0 ? NULL : memrchr(line.data, ' ', line.size);
     size_t size = space == NULL ? 0 : (size_t)(space - line.data);
     bool has_drawing = size > 0 && scan_has_only(slice_of(space, line.size - size), " |/");
@@ -56,7 +56,7 @@ static bool is_option(struct slice line, uint32_t *number, struct slice *name)
 
 static bool is_vote(struct slice line)
 {
-    return scan_take(&line, "V:");
+    return scan_consume(&line, "V:");
 }
 
 bool election_is_debian(struct slice start)
@@ -78,7 +78,7 @@ bool election_is_debian(struct slice start)
 /* Reads the options, and stops at the first vote. */
 static bool read_options(struct scan *scan)
 {
-    struct scan lines[OPTIONS_MAX]; /* each with the name as its line */
+    struct scan lines[OPTIONS_MAX]; /* `line` has only the option's name */
     uint32_t count = 0;
     while (scan_line(scan) && !is_vote(scan->line)) {
         uint32_t number;
@@ -126,7 +126,7 @@ static bool read_vote(const struct scan *scan, struct election_marks *marks, str
     uint32_t count = scan->election->candidate_count;
     struct slice rest = scan->line;
     marks->count = 0;
-    if (!scan_take(&rest, "V:")) {
+    if (!scan_consume(&rest, "V:")) {
         return scan_refuse(scan, scan->line,
                            "a vote begins with V: so remove or correct this line");
     }
@@ -203,7 +203,7 @@ void election_read_debian(struct election *election, struct slice text)
     bool more = read_options(&scan) && scan.line.size > 0;
     while (more) {
         (void)read_vote(&scan, &marks, &pairs);
-        more = !election_is_hopeless(election) && scan_line(&scan);
+        more = !election_has_enough_problems(election) && scan_line(&scan);
     }
     if (election->method == TALLY_RANKED && problems_count(&election->problems) == 0) {
         check_majorities(election, &pairs);

@@ -6,8 +6,8 @@
 #include "import/election/formats.h"
 #include "import/election/scan.h"
 
-#define START_BYTES ((size_t)128 * 1024) /* in which the signature of a format must be */
-#define PIECE_BYTES (4 * START_BYTES)    /* has the start also in UTF-16, and after a mark */
+#define START_BYTES ((size_t)128 * 1024) /* a format's signature must be within these bytes */
+#define PIECE_BYTES (4 * START_BYTES)    /* holds START_BYTES in UTF-16 with a byte order mark */
 
 struct format {
     const char *name; /* for --format */
@@ -32,7 +32,8 @@ static bool is_xml(struct slice start)
     return first_sign(start) == '<';
 }
 
-/* The order matters twice: BLT may have PrefLib's comments, and ABIF may begin with a brace. */
+/* The order matters, because BLT may have PrefLib's comments, and ABIF may begin with a brace like
+ * JSON. */
 static const struct format formats[] = {
     {"blt", election_is_blt, election_read_blt, FILE_LIMITS_ROWS},
     {ELECTION_FORM_OPENSTV, NULL, election_read_blt, FILE_LIMITS_ROWS},
@@ -98,8 +99,8 @@ void election_read(struct election *election, struct buffer *contents)
 
 /* --- Before the file is in memory --- */
 
-/* Returns the piece with one byte for each unit of UTF-16, which is 0x80 unless the unit is ASCII.
- * That suffices for signatures and limits. `utf16` is the byte order, or NULL for UTF-8. */
+/* Narrows UTF-16 to one byte for each code unit: its ASCII character, or else 0x80. That suffices
+ * for signatures and limits. `utf16` is the byte order, or NULL for UTF-8. */
 static struct slice narrowed(uint8_t *piece, size_t size, const char *utf16)
 {
     if (utf16 == NULL) {
@@ -115,8 +116,8 @@ static struct slice narrowed(uint8_t *piece, size_t size, const char *utf16)
 
 static struct slice without_byte_order_mark(struct slice start)
 {
-    if (!scan_take(&start, "\xef\xbb\xbf")) {
-        (void)scan_take(&start, "\x80"); /* of narrowed UTF-16 */
+    if (!scan_consume(&start, "\xef\xbb\xbf")) {
+        (void)scan_consume(&start, "\x80"); /* the byte order mark of narrowed UTF-16 */
     }
     return start;
 }
@@ -132,7 +133,7 @@ static bool check_pieces(struct election *election, struct bounded_file *input, 
     struct file_limits limits;
     file_limits_init(&limits, format_of(election, text)->shape, &election->problems);
     while (size > 0) {
-        if (!file_limits_take(&limits, text)) {
+        if (!file_limits_check(&limits, text)) {
             return false;
         }
         if (!input->is_regular && input->size > FILE_LIMITS_PIPE_BYTES) {

@@ -58,7 +58,7 @@ static json_t *parse(struct report *report)
     return value;
 }
 
-/* Steps over a sign. Returns false after adding a problem. */
+/* Skips the expected punctuation character. Returns false after adding a problem. */
 static bool expect(struct report *report, char sign)
 {
     if (look(report) != (uint8_t)sign) {
@@ -103,7 +103,7 @@ static bool skip_value(struct report *report)
 }
 
 /* Notes where the value of a member begins, and skips it. */
-static bool take_member(struct report *report, const char *name)
+static bool locate_member(struct report *report, const char *name)
 {
     size_t *place = strcmp(name, "CVR") == 0        ? &report->records
                     : strcmp(name, "Election") == 0 ? &report->elections
@@ -119,7 +119,7 @@ static bool take_member(struct report *report, const char *name)
     return skip_value(report);
 }
 
-/* Finds the records and the elections. */
+/* Finds where the lists CVR and Election begin in the top-level object. */
 static bool read_frame(struct report *report)
 {
     if (!expect(report, '{')) {
@@ -128,7 +128,7 @@ static bool read_frame(struct report *report)
     while (look(report) != '}') {
         json_t *name = parse(report);
         bool good = name != NULL && expect(report, ':') &&
-                    take_member(report, json_is_string(name) ? json_string_value(name) : "");
+                    locate_member(report, json_is_string(name) ? json_string_value(name) : "");
         json_decref(name);
         if (!good || (look(report) != '}' && !expect(report, ','))) {
             return false;
@@ -142,7 +142,7 @@ static bool read_frame(struct report *report)
     return true;
 }
 
-/* Parses the elections, which stay in memory, so that the limits of one record hold for all. */
+/* Parses the list Election. It stays in memory, so the whole list has the limits of one record. */
 static bool read_elections(struct report *report)
 {
     if (report->elections == 0) {
@@ -177,11 +177,11 @@ static bool read_records(struct report *report)
         }
         char problem[CDF_PROBLEM_BYTES];
         struct slice source = slice_of(report->text.data + begin, report->at - begin);
-        if (!cdf_take_record(&report->cdf, record, source, problem)) {
+        if (!cdf_add_record(&report->cdf, record, source, problem)) {
             problems_add(&report->cdf.election->problems, line_of(report, begin), "%s", problem);
         }
         json_decref(record);
-        if (election_is_hopeless(report->cdf.election) ||
+        if (election_has_enough_problems(report->cdf.election) ||
             (look(report) != ']' && !expect(report, ','))) {
             return false;
         }

@@ -31,7 +31,7 @@ struct preflib {
     uint64_t counted;
     struct slice names[ELECTION_CANDIDATES_MAX + 1]; /* by number */
     struct slice category_names[CATEGORIES_MAX];
-    bool approves[CATEGORIES_MAX]; /* if approvals are counted */
+    bool approves[CATEGORIES_MAX]; /* which categories count as approval */
 };
 
 static const struct slice nothing = {0};
@@ -42,7 +42,7 @@ static const struct slice nothing = {0};
 static bool is_first_name(struct slice line)
 {
     uint32_t number;
-    return scan_number(&line, 1, &number) && scan_take(&line, ",");
+    return scan_number(&line, 1, &number) && scan_consume(&line, ",");
 }
 
 /* Returns whether the file begins like an old graph: "NODES,EDGES", then "1,NAME". */
@@ -50,7 +50,7 @@ static bool is_old_graph(struct scan scan)
 {
     uint32_t number;
     struct slice rest = scan.line;
-    return scan_number(&rest, UINT32_MAX, &number) && scan_take(&rest, ",") &&
+    return scan_number(&rest, UINT32_MAX, &number) && scan_consume(&rest, ",") &&
            scan_is_number(rest, 0, UINT32_MAX, &number) && scan_line(&scan) &&
            is_first_name(scan.line) && !scan_has_only(scan.line, "0123456789, ");
 }
@@ -62,7 +62,7 @@ bool election_is_preflib(struct slice start)
     while (scan_line(&scan) && scan.line.data[0] == '#') {
         struct slice rest = scan.line;
         if (scan_alternative(scan.line, &number, &rest) ||
-            (scan_take(&rest, "#") && scan_take(&rest, "NUMBER ALTERNATIVES:"))) {
+            (scan_consume(&rest, "#") && scan_consume(&rest, "NUMBER ALTERNATIVES:"))) {
             return true;
         }
     }
@@ -73,7 +73,7 @@ bool election_is_preflib(struct slice start)
     if (!scan_number(&rest, UINT32_MAX, &number)) {
         return false;
     }
-    if (scan_take(&rest, ":")) { /* an order without its header must not be read as CSV */
+    if (scan_consume(&rest, ":")) { /* an order without its header must not be read as CSV */
         return rest.size > 0 && scan_has_only(rest, "0123456789,{} ");
     }
     return scan_has_only(rest, ",") && scan_line(&scan) && is_first_name(scan.line);
@@ -93,7 +93,7 @@ static bool check_kind(const struct scan *scan, struct slice kind)
                  {"pwg", "a pairwise graph"}};
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         struct slice rest = kind;
-        if (scan_take(&rest, kinds[i].name) && rest.size == 0) {
+        if (scan_consume(&rest, kinds[i].name) && rest.size == 0) {
             return scan_refuse(scan, nothing,
                                "PrefLib's kind %s is %s and has no ballots: use a file of the kind "
                                "soc, soi, toc, toi or cat",
@@ -103,12 +103,12 @@ static bool check_kind(const struct scan *scan, struct slice kind)
     return true;
 }
 
-static bool take_kind(struct preflib *preflib, struct slice kind)
+static bool read_data_type(struct preflib *preflib, struct slice kind)
 {
     static const char *const names[] = {"soc", "soi", "toc", "toi", "cat"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         struct slice rest = kind;
-        if (scan_take(&rest, names[i]) && rest.size == 0) {
+        if (scan_consume(&rest, names[i]) && rest.size == 0) {
             preflib->has_categories = preflib->has_categories || strcmp(names[i], "cat") == 0;
             return true;
         }
@@ -141,7 +141,6 @@ static bool choose_approving(struct preflib *preflib)
     struct election *election = preflib->scan.election;
     for (uint32_t i = 0; i < preflib->categories; i++) {
         char name[LIMIT_TITLE_BYTES + 1];
-        char remark[sizeof name + 32];
         (void)snprintf(name, sizeof name, "category %u", i + 1);
         if (preflib->category_names[i].size > 0) {
             election_copy_text(name, sizeof name, preflib->category_names[i]);
@@ -155,14 +154,13 @@ static bool choose_approving(struct preflib *preflib)
                                name, name);
         }
         preflib->approves[i] = is_clear ? kind == CSV_YES : i == 0;
-        (void)snprintf(remark, sizeof remark, "\"%s\" %s", name,
-                       preflib->approves[i] ? "approves" : "does not approve");
-        election_remark(election, remark);
+        election_remark(election, "\"%s\" %s", name,
+                        preflib->approves[i] ? "approves" : "does not approve");
     }
     return true;
 }
 
-/* Prepares the reading of categories for the method of counting. */
+/* Checks the categories against the method of counting, and decides how to read them. */
 static bool check_categories(struct preflib *preflib)
 {
     enum tally_method method = preflib->scan.election->method;
@@ -181,7 +179,7 @@ static bool check_categories(struct preflib *preflib)
 
 /* --- The header --- */
 
-static bool take_name(struct preflib *preflib, uint32_t number, struct slice name)
+static bool add_name(struct preflib *preflib, uint32_t number, struct slice name)
 {
     if (number > ELECTION_CANDIDATES_MAX) {
         return scan_refuse(&preflib->scan, preflib->scan.line,
@@ -198,38 +196,39 @@ static bool take_name(struct preflib *preflib, uint32_t number, struct slice nam
     return true;
 }
 
-static bool take_declared(const struct scan *scan, struct slice text, uint32_t *number)
+static bool parse_declared(const struct scan *scan, struct slice text, uint32_t *number)
 {
     return scan_is_number(text, 0, UNDECLARED - 1, number) ||
            scan_refuse(scan, scan->line, "write a whole number after the colon");
 }
 
-static bool take_comment(struct preflib *preflib)
+static bool read_comment(struct preflib *preflib)
 {
     const struct scan *scan = &preflib->scan;
     struct slice rest = scan->line;
     uint32_t number;
     if (scan_alternative(scan->line, &number, &rest)) {
-        return take_name(preflib, number, rest);
+        return add_name(preflib, number, rest);
     }
-    (void)scan_take(&rest, "#");
-    if (scan_take(&rest, "TITLE:")) {
+    (void)scan_consume(&rest, "#");
+    if (scan_consume(&rest, "TITLE:")) {
         election_copy_text(scan->election->title, sizeof scan->election->title, rest);
-    } else if (scan_take(&rest, "DATA TYPE:")) {
-        return take_kind(preflib, scan_trimmed(rest));
-    } else if (scan_take(&rest, "NUMBER EDGES:")) {
+    } else if (scan_consume(&rest, "DATA TYPE:")) {
+        return read_data_type(preflib, scan_trimmed(rest));
+    } else if (scan_consume(&rest, "NUMBER EDGES:")) {
         return check_kind(scan, slice_of_text("wmd"));
-    } else if (scan_take(&rest, "NUMBER ALTERNATIVES:")) {
-        return take_declared(scan, rest, &preflib->alternatives) &&
+    } else if (scan_consume(&rest, "NUMBER ALTERNATIVES:")) {
+        return parse_declared(scan, rest, &preflib->alternatives) &&
                scan_candidates(scan, preflib->alternatives);
-    } else if (scan_take(&rest, "NUMBER VOTERS:")) {
+    } else if (scan_consume(&rest, "NUMBER VOTERS:")) {
         preflib->voters_line = scan->number;
-        return take_declared(scan, rest, &preflib->voters);
-    } else if (scan_take(&rest, "NUMBER CATEGORIES:")) {
+        return parse_declared(scan, rest, &preflib->voters);
+    } else if (scan_consume(&rest, "NUMBER CATEGORIES:")) {
         preflib->has_categories = true;
-        return take_declared(scan, rest, &preflib->categories);
-    } else if (scan_take(&rest, "CATEGORY NAME") && scan_number(&rest, CATEGORIES_MAX, &number) &&
-               number > 0 && scan_take(&rest, ":")) {
+        return parse_declared(scan, rest, &preflib->categories);
+    } else if (scan_consume(&rest, "CATEGORY NAME") &&
+               scan_number(&rest, CATEGORIES_MAX, &number) && number > 0 &&
+               scan_consume(&rest, ":")) {
         preflib->category_names[number - 1] = scan_trimmed(rest);
     }
     return true;
@@ -242,7 +241,7 @@ static bool read_header(struct preflib *preflib)
     preflib->separator = ":";
     do {
         preflib->scan = next;
-        if (!take_comment(preflib)) {
+        if (!read_comment(preflib)) {
             return false;
         }
     } while (scan_line(&next) && next.line.data[0] == '#');
@@ -267,8 +266,8 @@ static bool read_old_sizes(struct preflib *preflib)
     uint32_t sum;
     uint32_t lines;
     preflib->voters_line = scan->number;
-    if (!scan_number(&rest, UNDECLARED - 1, &preflib->voters) || !scan_take(&rest, ",") ||
-        !scan_number(&rest, UINT32_MAX, &sum) || !scan_take(&rest, ",") ||
+    if (!scan_number(&rest, UNDECLARED - 1, &preflib->voters) || !scan_consume(&rest, ",") ||
+        !scan_number(&rest, UINT32_MAX, &sum) || !scan_consume(&rest, ",") ||
         !scan_is_number(rest, 0, UINT32_MAX, &lines)) {
         return scan_refuse(scan, scan->line,
                            "after the names, write the numbers of voters, of ballots and of "
@@ -285,7 +284,8 @@ static bool read_old_sizes(struct preflib *preflib)
 static bool read_old_header(struct preflib *preflib)
 {
     struct scan *scan = &preflib->scan;
-    /* An old graph of pairs looks like orders of two alternatives. Only its name says so. */
+    /* A graph in the old form looks like orders of two alternatives. Only the extension of the file
+     * tells them apart. */
     const char *dot = strrchr(scan->election->problems.file, '.');
     preflib->separator = ",";
     if (!check_kind(scan, slice_of_text(is_old_graph(*scan) ? "wmd"
@@ -304,12 +304,12 @@ static bool read_old_header(struct preflib *preflib)
     for (uint32_t i = 0; i < preflib->alternatives; i++) {
         struct slice rest = scan_line(scan) ? unpadded(scan->line) : nothing;
         uint32_t number;
-        if (!scan_number(&rest, UINT32_MAX, &number) || !scan_take(&rest, ",")) {
+        if (!scan_number(&rest, UINT32_MAX, &number) || !scan_consume(&rest, ",")) {
             return scan_refuse(scan, scan->line,
                                "write the number and the name of an alternative here, such as "
                                "1,Ann" ELECTION_OTHER_FORMAT);
         }
-        if (!take_name(preflib, number, scan_trimmed(rest))) {
+        if (!add_name(preflib, number, scan_trimmed(rest))) {
             return false;
         }
     }
@@ -347,8 +347,8 @@ static bool read_rank(const struct preflib *preflib, struct slice *rest, uint32_
 {
     const struct scan *scan = &preflib->scan;
     uint32_t last = preflib->first + preflib->alternatives - 1;
-    bool is_group = scan_take(rest, "{");
-    if (is_group && scan_take(rest, "}")) {
+    bool is_group = scan_consume(rest, "{");
+    if (is_group && scan_consume(rest, "}")) {
         return true;
     }
     do {
@@ -362,8 +362,8 @@ static bool read_rank(const struct preflib *preflib, struct slice *rest, uint32_
         if (marks != NULL && !scan_mark(scan, marks, rank, number - preflib->first)) {
             return false;
         }
-    } while (is_group && scan_take(rest, ","));
-    return !is_group || scan_take(rest, "}") || scan_refuse(scan, scan->line, "} is missing");
+    } while (is_group && scan_consume(rest, ","));
+    return !is_group || scan_consume(rest, "}") || scan_refuse(scan, scan->line, "} is missing");
 }
 
 static bool read_ballot(struct preflib *preflib, struct election_marks *marks)
@@ -375,13 +375,13 @@ static bool read_ballot(struct preflib *preflib, struct election_marks *marks)
     bool approvals = preflib->has_categories && scan->election->method == TALLY_APPROVAL;
     marks->count = 0;
     if (!scan_number(&rest, ELECTION_WEIGHT_MAX, &count) ||
-        (rest.size > 0 && !scan_take(&rest, preflib->separator))) {
+        (rest.size > 0 && !scan_consume(&rest, preflib->separator))) {
         return scan_refuse(scan, scan->line,
                            "write how many voters ranked so, and their order, such as 5%s3,1,2",
                            preflib->separator);
     }
     while (rest.size > 0) {
-        if (rank > 0 && !scan_take(&rest, ",")) {
+        if (rank > 0 && !scan_consume(&rest, ",")) {
             return scan_refuse(scan, rest, "a comma is missing before this");
         }
         bool counts = !approvals || (rank < CATEGORIES_MAX && preflib->approves[rank]);
@@ -405,7 +405,7 @@ static void read_ballots(struct preflib *preflib)
     struct election *election = preflib->scan.election;
     struct election_marks marks;
     bool good = true;
-    while (!election_is_hopeless(election) && scan_line_of_data(&preflib->scan)) {
+    while (!election_has_enough_problems(election) && scan_line_of_data(&preflib->scan)) {
         good = read_ballot(preflib, &marks) && good;
     }
     if (good && preflib->voters != UNDECLARED && preflib->voters != preflib->counted) {

@@ -62,7 +62,8 @@ static void skip_entity(void *context, const char *name, int is_parameter)
     stop(context, FILE_LIMITS_NO_ENTITIES);
 }
 
-/* Refuses a default value, which expands like an entity: once for every element. */
+/* Refuses the default value of an attribute, because it is copied into every element and so expands
+ * like an entity. */
 static void declare_attribute(void *context, const char *element, const char *name,
                               const char *type, const char *value, int is_required)
 {
@@ -99,13 +100,13 @@ static void begin_element(void *context, const char *name, const char **attribut
     buffer_clear(&report->words);
 }
 
-static void take_words(void *context, const char *text, int size)
+static void add_text(void *context, const char *text, int size)
 {
     struct report *report = context;
     buffer_append(&report->words, text, (size_t)size);
 }
 
-/* Returns whether JSON reports have a list of these elements. */
+/* Returns whether these elements are an array in the JSON form of a report. */
 static bool is_list(const char *name)
 {
     static const char *const names[] = {"Candidate",         "Contest",     "ContestSelection",
@@ -126,7 +127,7 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
         char text[LIMIT_TITLE_BYTES + 1];
         election_copy_text(text, sizeof text, buffer_slice(&report->words));
         if (strcmp(name, "CandidateIds") == 0) {
-            text[strcspn(text, " ")] = '\0'; /* the others are of the same party ticket */
+            text[strcspn(text, " ")] = '\0'; /* further ids are running mates */
         }
         json_decref(value);
         value = json_string(text);
@@ -143,8 +144,8 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
     (void)json_array_append_new(list, value);
 }
 
-/* Takes a whole Election or CVR. */
-static void take_part(struct report *report, json_t *part)
+/* Passes a complete Election or CVR element to cdf.c. */
+static void finish_part(struct report *report, json_t *part)
 {
     struct election *election = report->cdf.election;
     char problem[CDF_PROBLEM_BYTES];
@@ -160,10 +161,10 @@ static void take_part(struct report *report, json_t *part)
         }
         return;
     }
-    if (!cdf_take_record(&report->cdf, part, source, problem)) {
+    if (!cdf_add_record(&report->cdf, part, source, problem)) {
         problems_add(&election->problems, report->line, "%s", problem);
     }
-    if (election_is_hopeless(election)) {
+    if (election_has_enough_problems(election)) {
         (void)XML_StopParser(report->parser, XML_FALSE);
     }
 }
@@ -176,7 +177,7 @@ static void end_element(void *context, const char *name)
     if (value != NULL && parent != NULL) {
         add_value(report, parent, local_name(name), value);
     } else if (value != NULL) {
-        take_part(report, value);
+        finish_part(report, value);
         json_decref(value);
     }
     buffer_clear(&report->words);
@@ -189,7 +190,7 @@ static bool read_parts(struct report *report, const char *wanted)
     size_t before = problems_count(problems);
     report->wanted = wanted;
     report->depth = 0;
-    report->parser = XML_ParserCreate("UTF-8"); /* whatever the file was before it was decoded */
+    report->parser = XML_ParserCreate("UTF-8"); /* the text is already decoded */
     if (report->parser == NULL) {
         problems_add(problems, 0, "out of memory");
         return false;
@@ -199,7 +200,7 @@ static bool read_parts(struct report *report, const char *wanted)
     XML_SetSkippedEntityHandler(report->parser, skip_entity);
     XML_SetAttlistDeclHandler(report->parser, declare_attribute);
     XML_SetElementHandler(report->parser, begin_element, end_element);
-    XML_SetCharacterDataHandler(report->parser, take_words);
+    XML_SetCharacterDataHandler(report->parser, add_text);
     enum XML_Status status = XML_STATUS_OK;
     for (size_t at = 0; at < report->text.size && status == XML_STATUS_OK; at += PIECE_BYTES) {
         size_t left = report->text.size - at;

@@ -4,7 +4,7 @@
 #include "common/base/memory.h"
 #include "governance/tally/stv.h"
 
-/* Adds up the papers, and collects them for a transferable vote. */
+/* Adds up the papers (recount.h), and collects them for a single transferable vote. */
 static enum conclave_code add_papers(const struct recount *recount, struct recount_result *counted,
                                      struct stv_papers *papers)
 {

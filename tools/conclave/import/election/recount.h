@@ -39,8 +39,9 @@ struct recount {
     char title[LIMIT_TITLE_BYTES + 1];
     struct contest contest;                        /* points to rules.rule */
     struct recount_option options[CONTEST_PLACES]; /* `none` is the last one */
-    /* The different ballots. A key has the `values` of a struct contest_answer, up to the last
-     * ranked place. It is empty for a ballot without a ranking. */
+    /* The different ballots after the rules were applied, each with its number as weight. A key has
+     * the `values` of a struct contest_answer, up to the last ranked option. It is empty for a
+     * ballot without a ranking. */
     struct bag papers;
     uint64_t weight;
     /* Numbers of ballots with an overvote, with a gap that ended them, with a candidate ranked
@@ -48,8 +49,8 @@ struct recount {
     uint64_t overvotes, gaps, repeated, blank;
 };
 
-/* Applies the rules to the ballots of an election. Adds a problem if they cannot be a question.
- * Otherwise returns true. Call recount_close in any case. */
+/* Applies the rules to the ballots of an election. Adds a problem and returns false if the election
+ * cannot be counted as a question. Call recount_close in any case. */
 bool recount_open(struct recount *recount, struct election *election,
                   const struct recount_rules *rules) MUST_USE;
 void recount_close(struct recount *recount);

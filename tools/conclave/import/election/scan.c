@@ -108,7 +108,7 @@ uint8_t scan_peek(struct slice *rest)
     return rest->size > 0 ? rest->data[0] : 0;
 }
 
-bool scan_take(struct slice *rest, const char *words)
+bool scan_consume(struct slice *rest, const char *words)
 {
     size_t size = 0;
     (void)scan_peek(rest);
@@ -182,8 +182,8 @@ bool scan_has_only(struct slice text, const char *bytes)
 
 bool scan_alternative(struct slice line, uint32_t *number, struct slice *name)
 {
-    if (!scan_take(&line, "#") || !scan_take(&line, "ALTERNATIVE NAME") ||
-        !scan_number(&line, UINT32_MAX, number) || !scan_take(&line, ":")) {
+    if (!scan_consume(&line, "#") || !scan_consume(&line, "ALTERNATIVE NAME") ||
+        !scan_number(&line, UINT32_MAX, number) || !scan_consume(&line, ":")) {
         return false;
     }
     *name = scan_trimmed(line);

@@ -10,8 +10,8 @@
 
 /* A place in a file. Copy it to look ahead. */
 struct scan {
-    struct election *election; /* gets the problems; NULL while the format is being detected */
-    struct slice after;        /* the text after the current line; no data: that is the last */
+    struct election *election; /* gets the problems; NULL while detecting the format */
+    struct slice after;        /* the text after the current line; NULL data on the last line */
     struct slice line;         /* without its line end, and without spaces at both ends */
     uint32_t number;           /* of the current line, from 1 */
 };
@@ -22,7 +22,7 @@ struct scan scan_open(struct election *election, struct slice text);
 /* Moves to the next line that is not blank. Returns false at the end of the text. */
 bool scan_line(struct scan *scan) MUST_USE;
 
-/* The same, but also skips lines that begin with #. */
+/* Like scan_line, but also skips lines that begin with #. */
 bool scan_line_of_data(struct scan *scan) MUST_USE;
 
 /* Adds a problem with the current line, which quotes `text` unless it is empty. Returns false. */
@@ -37,8 +37,8 @@ struct slice scan_trimmed(struct slice text);
 /* Returns the next byte after any spaces, or 0 at the end. */
 uint8_t scan_peek(struct slice *rest);
 
-/* Reads these words, in any case. */
-bool scan_take(struct slice *rest, const char *words);
+/* Consumes `words` if the text starts with them, ignoring case. Returns whether it does. */
+bool scan_consume(struct slice *rest, const char *words);
 
 /* Reads up to the first of the bytes in `stops`, or to the end. Returns this text, trimmed. */
 struct slice scan_until(struct slice *rest, const char *stops);
@@ -70,8 +70,8 @@ bool scan_name(const struct scan *scan, uint32_t candidate, struct slice name) M
 bool scan_mark(const struct scan *scan, struct election_marks *marks, uint32_t rank,
                uint32_t candidate) MUST_USE;
 
-/* Adds the current line as `weight` equal ballots. If approvals are counted, refuses a ballot with
- * several ranks, because it does not say which of them approve. */
+/* Adds the current line as `weight` equal ballots. With --method approval, refuses a ballot with
+ * several ranks, because it does not say which ranks are approved. */
 bool scan_ballots(const struct scan *scan, struct election_marks *marks, uint32_t weight) MUST_USE;
 
 #endif

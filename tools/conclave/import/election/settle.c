@@ -10,14 +10,14 @@ struct settling {
     struct recount *recount;
     const struct election *election;
     uint16_t places[ELECTION_CANDIDATES_MAX]; /* the option of a candidate, or NO_PLACE */
-    /* The index of a candidate's latest mark, which may be that of an earlier ballot. */
+    /* For each candidate, the index of its latest mark. It may be left from an earlier ballot. */
     uint16_t last_marks[ELECTION_CANDIDATES_MAX];
     struct election_marks marks; /* of the current ballot */
 };
 
 /* --- The options --- */
 
-static bool is_taken(const struct recount *recount, uint32_t count, const char *id)
+static bool is_id_used(const struct recount *recount, uint32_t count, const char *id)
 {
     for (uint32_t i = 0; i < count; i++) {
         if (strcmp(recount->options[i].id, id) == 0) {
@@ -40,13 +40,13 @@ static void make_id(struct recount *recount, uint32_t place)
         snprintf(id, sizeof id, "option-%u", place + 1);
     }
     snprintf(option->id, sizeof option->id, "%s", id);
-    for (uint32_t i = 2; is_taken(recount, place, option->id); i++) {
+    for (uint32_t i = 2; is_id_used(recount, place, option->id); i++) {
         snprintf(option->id, sizeof option->id, "%s-%u", id, i);
     }
 }
 
 /* Lists the candidates in the order of the options. This order can resolve ties, so it must not
- * depend on the order of the ballots. So names that only the ballots have are sorted
+ * depend on the order of the ballots. Therefore names that occur only on ballots are sorted
  * alphabetically. */
 static void list_candidates(const struct election *election,
                             uint16_t order[ELECTION_CANDIDATES_MAX])
@@ -63,7 +63,7 @@ static void list_candidates(const struct election *election,
     }
 }
 
-static bool take_options(struct settling *settling, struct election *election)
+static bool make_options(struct settling *settling, struct election *election)
 {
     struct recount *recount = settling->recount;
     const char *none = recount->rules.none;
@@ -137,8 +137,9 @@ static void rank_group(const struct settling *settling, struct group *group, uin
     }
 }
 
-static void take_back(const struct settling *settling, const struct group *group, uint16_t rank,
-                      uint16_t ranks[CONTEST_PLACES])
+/* Undoes rank_group. */
+static void unrank_group(const struct settling *settling, const struct group *group, uint16_t rank,
+                         uint16_t ranks[CONTEST_PLACES])
 {
     for (uint32_t i = group->begin; i < group->end; i++) {
         uint32_t place = place_of(settling, i);
@@ -199,7 +200,7 @@ static void settle(struct settling *settling, uint64_t weight, uint16_t ranks[CO
         repeated = repeated || group.repeats;
         ends = is_void && rules->overvotes == RECOUNT_STOP;
         if (is_void) {
-            take_back(settling, &group, rank, ranks);
+            unrank_group(settling, &group, rank, ranks);
         } else if (group.fresh > 0) {
             rank++;
         }
@@ -208,8 +209,8 @@ static void settle(struct settling *settling, uint64_t weight, uint16_t ranks[CO
     recount->repeated += repeated ? weight : 0;
 }
 
-/* Returns the key of a paper with these ranks. If unranked options are not compared, a ranking of a
- * single option says nothing, so its key is empty. */
+/* Returns the key of a paper with these ranks. With --unranked skip, a ranking of a single option
+ * compares nothing, so its key is empty. */
 static struct slice make_key(const struct recount *recount, uint16_t ranks[CONTEST_PLACES])
 {
     const struct tally_rule *rule = &recount->rules.rule;
@@ -226,7 +227,7 @@ static struct slice make_key(const struct recount *recount, uint16_t ranks[CONTE
     return slice_of(ranks, count < (compares ? 1 : 2) ? 0 : used * sizeof *ranks);
 }
 
-static void take_ballots(struct settling *settling)
+static void settle_ballots(struct settling *settling)
 {
     struct recount *recount = settling->recount;
     const struct bag *ballots = &settling->election->ballots;
@@ -287,10 +288,10 @@ bool recount_open(struct recount *recount, struct election *election,
     recount->contest.seats = seats > 0 ? seats : 1;
     snprintf(recount->title, sizeof recount->title, "%s",
              election->title[0] == '\0' ? "election" : election->title);
-    if (!take_options(&settling, election)) {
+    if (!make_options(&settling, election)) {
         return false;
     }
-    take_ballots(&settling);
+    settle_ballots(&settling);
     if (recount->papers.failed) {
         problems_add(&election->problems, 0, "out of memory");
         return false;

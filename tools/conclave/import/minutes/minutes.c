@@ -13,7 +13,7 @@
 #include "import/minutes/minutes_internal.h"
 
 #define NAME_IS_NOT_UTF8 "a name that is no UTF-8: rename the file"
-#define TEXT_BYTES       640u
+#define TEXT_BYTES       640u /* limits what a message quotes from a file */
 
 /* --- The user's options --- */
 
@@ -94,8 +94,8 @@ void minutes_note(struct minutes *minutes, const char *file, const char *format,
     (void)json_array_append_new(minutes->notes, note);
 }
 
-void minutes_say_mapped(struct minutes *minutes, const char *what, const char *from, const char *to,
-                        const char *file)
+void minutes_note_mapped(struct minutes *minutes, const char *what, const char *from,
+                         const char *to, const char *file)
 {
     size_t i;
     json_t *entry;
@@ -212,7 +212,7 @@ void minutes_find_questions(struct minutes *minutes, const char *file, char *con
         const char *mapped = minutes_map(minutes, ids[i]);
         places[i] = minutes_question_at(minutes, mapped == NULL ? ids[i] : mapped);
         if (mapped != NULL && places[i] >= 0) {
-            minutes_say_mapped(minutes, "question", ids[i], mapped, file);
+            minutes_note_mapped(minutes, "question", ids[i], mapped, file);
         } else if (mapped != NULL) {
             minutes_add_problem(minutes, file, ids[i], NULL, "--map %s=%s: there is no question %s",
                                 ids[i], mapped, mapped);
@@ -228,14 +228,15 @@ void minutes_find_questions(struct minutes *minutes, const char *file, char *con
     for (size_t i = 0; i < count && all; i++) {
         if (places[i] < 0) {
             places[i] = only_question_like(minutes, ids[i]);
-            minutes_say_mapped(minutes, "question", ids[i], minutes->questions[places[i]].id, file);
+            minutes_note_mapped(minutes, "question", ids[i], minutes->questions[places[i]].id,
+                                file);
         }
     }
 }
 
 /* Reads the id of the i-th proposal. Reports a problem and returns false if the id is missing,
  * invalid or a duplicate. */
-static bool take_question_id(struct minutes *minutes, const json_t *proposal, size_t i,
+static bool read_question_id(struct minutes *minutes, const json_t *proposal, size_t i,
                              char id[MINUTES_ID_BYTES + 1])
 {
     static const char file[] = "proposals.json";
@@ -261,7 +262,7 @@ static bool take_question_id(struct minutes *minutes, const json_t *proposal, si
         return false;
     }
     if (strcmp(text, id) != 0) {
-        minutes_say_mapped(minutes, "question", text, id, file);
+        minutes_note_mapped(minutes, "question", text, id, file);
     }
     return true;
 }
@@ -310,10 +311,10 @@ static bool is_question(struct minutes *minutes, const json_t *proposal, const c
     return true; /* examine_drafts looks for votes on drafts */
 }
 
-static void take_question(struct minutes *minutes, const json_t *proposal, size_t i)
+static void add_question(struct minutes *minutes, const json_t *proposal, size_t i)
 {
     char id[MINUTES_ID_BYTES + 1];
-    if (!take_question_id(minutes, proposal, i, id) || !is_question(minutes, proposal, id)) {
+    if (!read_question_id(minutes, proposal, i, id) || !is_question(minutes, proposal, id)) {
         return;
     }
     if (minutes->question_count == LIMIT_QUESTIONS) {
@@ -379,7 +380,7 @@ static enum conclave_code read_questions(struct minutes *minutes)
     json_t *proposal;
     json_array_foreach(list, i, proposal)
     {
-        take_question(minutes, proposal, i);
+        add_question(minutes, proposal, i);
     }
     find_other_lists(minutes, list);
     return CONCLAVE_OK;
@@ -388,7 +389,7 @@ static enum conclave_code read_questions(struct minutes *minutes)
 /* --- The directory --- */
 
 /* Resolves the path of the directory. Returns false if it is not a directory. */
-static bool take_directory(struct minutes *minutes, const char *directory)
+static bool resolve_directory(struct minutes *minutes, const char *directory)
 {
     char resolved[MINUTES_PATH_BYTES + 1];
     if (strlen(directory) >= MINUTES_PATH_BYTES || realpath(directory, resolved) == NULL) {
@@ -404,7 +405,7 @@ static bool take_directory(struct minutes *minutes, const char *directory)
     return true;
 }
 
-static void take_id(struct minutes *minutes)
+static void make_minutes_id(struct minutes *minutes)
 {
     const char *name = strrchr(minutes->directory, '/') + 1;
     const char *mapped = minutes_map(minutes, name);
@@ -416,7 +417,7 @@ static void take_id(struct minutes *minutes)
             "and digits: --map '%s=ID' says one",
             MINUTES_ID_BYTES, name);
     } else if (strcmp(minutes->id, name) != 0) {
-        minutes_say_mapped(minutes, "minute", name, minutes->id, name);
+        minutes_note_mapped(minutes, "minute", name, minutes->id, name);
     }
 }
 
@@ -434,7 +435,7 @@ static void add_options(const struct minutes *minutes, struct buffer *manifest)
 
 static enum conclave_code read_all(struct minutes *minutes, struct buffer *manifest)
 {
-    take_id(minutes);
+    make_minutes_id(minutes);
     minutes->proposals_root = minutes_load(minutes, "proposals.json", false, manifest, NULL);
     enum conclave_code code = read_questions(minutes);
     if (code == CONCLAVE_OK) {
@@ -465,7 +466,7 @@ enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
 {
     ASSERT(minutes != NULL && directory != NULL);
     *minutes = (struct minutes){.options = options, .option_count = option_count};
-    if (!take_directory(minutes, directory)) {
+    if (!resolve_directory(minutes, directory)) {
         return CONCLAVE_NOT_FOUND;
     }
     json_t **const lists[] = {&minutes->chain, &minutes->published, &minutes->problems,

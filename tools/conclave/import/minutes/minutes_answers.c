@@ -43,7 +43,7 @@ static char *written(const json_t *answer)
 
 /* --- Questions --- */
 
-static enum conclave_code take_ids(struct reading *reading)
+static enum conclave_code read_ids(struct reading *reading)
 {
     reading->count = json_array_size(reading->list);
     reading->ids = memory_allocate_zeroed(reading->count + 1, sizeof *reading->ids);
@@ -80,8 +80,8 @@ static enum conclave_code take_ids(struct reading *reading)
 
 /* Records an answer to an unknown question. If the ballot has no answer to `missing`, this may be
  * that answer, so it is also a problem. */
-static void take_other(struct reading *reading, const json_t *answer, const char *id,
-                       const char *missing)
+static void add_unknown_answer(struct reading *reading, const json_t *answer, const char *id,
+                               const char *missing)
 {
     struct minutes *minutes = reading->minutes;
     char name[256];
@@ -109,13 +109,13 @@ static void take_other(struct reading *reading, const json_t *answer, const char
 
 /* Reads a veto and its justification. Reports a problem and returns false if the veto is ambiguous,
  * or if the answer is yes. */
-static bool take_veto(const struct reading *reading, const json_t *answer, const char *name,
-                      struct minutes_answer *taken)
+static bool read_veto(const struct reading *reading, const json_t *answer, const char *name,
+                      struct minutes_answer *parsed)
 {
     const json_t *value = minutes_field(answer, keys_veto);
     const char *why;
     const char *comment = json_string_value(minutes_field(answer, keys_why));
-    if (!minutes_veto(value, &taken->veto, &why)) {
+    if (!minutes_veto(value, &parsed->veto, &why)) {
         char *text = json_dumps(value, JSON_ENCODE_ANY);
         minutes_add_problem(
             reading->minutes, reading->ballot->file, name, NULL,
@@ -124,23 +124,23 @@ static bool take_veto(const struct reading *reading, const json_t *answer, const
         free(text);
         return false;
     }
-    if (taken->veto && taken->choice == MINUTES_YES) {
+    if (parsed->veto && parsed->choice == MINUTES_YES) {
         minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
                             "%s says yes to %s and vetoes it", reading->ballot->name,
-                            reading->minutes->questions[taken->question].id);
+                            reading->minutes->questions[parsed->question].id);
         return false;
     }
-    taken->veto_denied = value != NULL && !taken->veto;
-    taken->why = why != NULL ? why : comment;
-    if (taken->why != NULL && *taken->why == '\0') {
-        taken->why = NULL;
-    } else if (taken->why != NULL && strlen(taken->why) > LIMIT_RATIONALE_BYTES) {
-        taken->why = "too long for a ballot: see the original bytes"; /* a veto needs a text */
+    parsed->veto_denied = value != NULL && !parsed->veto;
+    parsed->why = why != NULL ? why : comment;
+    if (parsed->why != NULL && *parsed->why == '\0') {
+        parsed->why = NULL;
+    } else if (parsed->why != NULL && strlen(parsed->why) > LIMIT_RATIONALE_BYTES) {
+        parsed->why = "too long for a ballot: see the original bytes"; /* a veto needs a text */
     }
-    if (taken->veto && taken->why == NULL) {
-        taken->why = "veto"; /* a veto without a text does not count */
+    if (parsed->veto && parsed->why == NULL) {
+        parsed->why = "veto"; /* a veto without a text does not count */
     }
-    reading->minutes->vetoes = reading->minutes->vetoes || taken->veto;
+    reading->minutes->vetoes = reading->minutes->vetoes || parsed->veto;
     return true;
 }
 
@@ -181,16 +181,16 @@ static const char *other_by_title(const struct minutes *minutes, const json_t *a
     return NULL;
 }
 
-static void take_answer(const struct reading *reading, const json_t *answer, const char *id,
-                        int place)
+static void add_answer(const struct reading *reading, const json_t *answer, const char *id,
+                       int place)
 {
     struct minutes *minutes = reading->minutes;
     struct minutes_ballot *ballot = reading->ballot;
-    struct minutes_answer taken = {.question = (uint32_t)place};
+    struct minutes_answer parsed = {.question = (uint32_t)place};
     char name[256];
     name_answer(reading, id, name);
     for (uint32_t i = 0; i < ballot->answer_count; i++) {
-        if (ballot->answers[i].question == taken.question) {
+        if (ballot->answers[i].question == parsed.question) {
             minutes_add_problem(minutes, ballot->file, name, NULL,
                                 "%s answers %s twice: the second answer is left out", ballot->name,
                                 minutes->questions[place].id);
@@ -215,9 +215,9 @@ static void take_answer(const struct reading *reading, const json_t *answer, con
     json_t *said = mapped == NULL ? NULL : json_string(mapped);
     const json_t *value = said != NULL ? said
                                        : minutes_field(answer, score ? keys_score : keys_vote);
-    taken.choice = score ? minutes_score(value, &taken.score) : minutes_vote(value);
+    parsed.choice = score ? minutes_score(value, &parsed.score) : minutes_vote(value);
     json_decref(said);
-    if (taken.choice == MINUTES_UNREAD) {
+    if (parsed.choice == MINUTES_UNREAD) {
         char *text = written(answer);
         minutes_add_problem(
             minutes, ballot->file, name, NULL,
@@ -229,11 +229,11 @@ static void take_answer(const struct reading *reading, const json_t *answer, con
         free(text);
         return;
     }
-    if (taken.choice == MINUTES_LEFT_OUT) {
+    if (parsed.choice == MINUTES_LEFT_OUT) {
         minutes_note(minutes, ballot->file, "%s gives no answer to %s", ballot->name,
                      minutes->questions[place].id);
     }
-    const char *other = mapped == NULL ? minutes_changing_key(answer, &taken, minutes->method)
+    const char *other = mapped == NULL ? minutes_changing_key(answer, &parsed, minutes->method)
                                        : NULL;
     if (other != NULL) {
         minutes_add_problem(minutes, ballot->file, name, NULL,
@@ -243,8 +243,8 @@ static void take_answer(const struct reading *reading, const json_t *answer, con
                             score ? "SCORE" : "VOTE");
         return;
     }
-    if (take_veto(reading, answer, name, &taken)) {
-        ballot->answers[ballot->answer_count++] = taken;
+    if (read_veto(reading, answer, name, &parsed)) {
+        ballot->answers[ballot->answer_count++] = parsed;
     }
 }
 
@@ -266,7 +266,7 @@ static const char *missing_question(const struct reading *reading)
 static enum conclave_code read_list(struct reading *reading)
 {
     struct minutes *minutes = reading->minutes;
-    enum conclave_code code = take_ids(reading);
+    enum conclave_code code = read_ids(reading);
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -286,9 +286,9 @@ static enum conclave_code read_list(struct reading *reading)
     for (size_t i = 0; i < reading->count; i++) {
         const json_t *answer = json_array_get(reading->list, origins[i]);
         if (reading->places[i] < 0) {
-            take_other(reading, answer, reading->ids[i], missing);
+            add_unknown_answer(reading, answer, reading->ids[i], missing);
         } else {
-            take_answer(reading, answer, reading->ids[i], reading->places[i]);
+            add_answer(reading, answer, reading->ids[i], reading->places[i]);
         }
     }
     memory_free(origins);
@@ -299,8 +299,8 @@ static enum conclave_code read_list(struct reading *reading)
 
 /* Determines whether the ballot has scores or votes, by the keys of its first answer or by the key
  * of the list. Reports a problem and returns false if the first ballot has the other kind. */
-static bool take_method(struct minutes *minutes, const struct minutes_ballot *ballot,
-                        const json_t *list)
+static bool check_method(struct minutes *minutes, const struct minutes_ballot *ballot,
+                         const json_t *list)
 {
     const json_t *first = json_array_get(list, 0);
     bool score = minutes_field(first, keys_score) != NULL;
@@ -391,7 +391,7 @@ bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot
         return false;
     }
     if (!is_one_voter(minutes, ballot, list) || !is_only_list(minutes, ballot, list) ||
-        !take_method(minutes, ballot, list)) {
+        !check_method(minutes, ballot, list)) {
         return false;
     }
     struct reading reading = {.minutes = minutes, .ballot = ballot, .list = list};

@@ -96,7 +96,7 @@ static bool is_only_one(struct minutes *minutes, const struct minutes_ballot *ba
 
 /* Sets the name and id of the ballot's voter. Returns false, with a problem or a note, if the
  * ballot has no valid voter. */
-static bool take_voter(struct minutes *minutes, struct minutes_ballot *ballot)
+static bool read_voter(struct minutes *minutes, struct minutes_ballot *ballot)
 {
     char name[256];
     if (!minutes_id_text(minutes_field(ballot->root, keys_voter), name, sizeof name)) {
@@ -134,7 +134,7 @@ static bool take_voter(struct minutes *minutes, struct minutes_ballot *ballot)
         return false;
     }
     if (strcmp(ballot->name, ballot->voter) != 0) {
-        minutes_say_mapped(minutes, "voter", ballot->name, ballot->voter, ballot->file);
+        minutes_note_mapped(minutes, "voter", ballot->name, ballot->voter, ballot->file);
     }
     return true;
 }
@@ -239,17 +239,17 @@ static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
     }
     snprintf(ballot.file, size, "votes/%s", name);
     ballot.root = minutes_load(minutes, ballot.file, false, manifest, &ballot.bytes);
-    bool taken = false;
+    bool is_valid = false;
     if (ballot.root != NULL && minutes_skips(minutes, ballot.file)) {
         minutes_add_problem(minutes, ballot.file, NULL, NULL, "--skip names it");
     } else if (ballot.root != NULL && is_summary(minutes, name, ballot.root)) {
         minutes_note(minutes, ballot.file, "passed over: it has no voter and no answers");
     } else if (ballot.root != NULL) {
-        taken = take_voter(minutes, &ballot) && counts_once(minutes, &ballot) &&
-                is_same_round(minutes, &ballot) && is_same_minute(minutes, &ballot) &&
-                minutes_read_answers(minutes, &ballot);
+        is_valid = read_voter(minutes, &ballot) && counts_once(minutes, &ballot) &&
+                   is_same_round(minutes, &ballot) && is_same_minute(minutes, &ballot) &&
+                   minutes_read_answers(minutes, &ballot);
     }
-    if (!taken) {
+    if (!is_valid) {
         minutes_close_ballot(&ballot);
         return CONCLAVE_OK;
     }

@@ -95,18 +95,18 @@ const char *minutes_other_answers(const struct minutes *minutes, const json_t *b
     return NULL;
 }
 
-/* Returns whether `value` is a valid answer that differs from `taken`. */
-static bool differs(const json_t *value, const struct minutes_answer *taken,
+/* Returns whether `value` is a valid answer that differs from `parsed`. */
+static bool differs(const json_t *value, const struct minutes_answer *parsed,
                     enum minutes_method method)
 {
     uint32_t score = 0;
     enum minutes_choice choice = method == MINUTES_SCORE ? minutes_score(value, &score)
                                                          : minutes_vote(value);
-    return choice > MINUTES_LEFT_OUT && (choice != taken->choice || score != taken->score);
+    return choice > MINUTES_LEFT_OUT && (choice != parsed->choice || score != parsed->score);
 }
 
 /* Returns whether a value beside the answer says that the answer does not count unchanged. */
-static bool denies(const char *key, const json_t *value, const struct minutes_answer *taken,
+static bool denies(const char *key, const json_t *value, const struct minutes_answer *parsed,
                    enum minutes_method method)
 {
     static const char objections[] = "block|blocked|blocking|objection|paramount_objection|abstain|"
@@ -115,7 +115,7 @@ static bool denies(const char *key, const json_t *value, const struct minutes_an
     return (minutes_key_is(key, objections) && minutes_is_set(value)) ||
            (minutes_key_is(key, "vote_weight|voting_weight|voting_power") &&
             (!minutes_number(value, &weight) || weight.digits != 1 || weight.decimals > 0)) ||
-           (method == MINUTES_SCORE && taken->choice == MINUTES_SCORED &&
+           (method == MINUTES_SCORE && parsed->choice == MINUTES_SCORED &&
             minutes_key_is(key, "out_of|max|max_score|maximum|scale") &&
             !minutes_scale_fits(value));
 }
@@ -132,23 +132,23 @@ static bool is_flag(const char *key, const json_t *value)
            (json_is_number(value) && minutes_key_is(key, "revision|revision_number"));
 }
 
-const char *minutes_changing_key(const json_t *answer, const struct minutes_answer *taken,
+const char *minutes_changing_key(const json_t *answer, const struct minutes_answer *parsed,
                                  enum minutes_method method)
 {
     static const char changes[] = "chang|revis|final|newvote|newscore|newweight|newanswer|correct|"
                                   "amend|updat|second|latest";
     const char *same = method == MINUTES_SCORE ? "score|points|rating|grade"
                                                : "vote|answer|choice|decision|position|support";
-    ASSERT(taken != NULL);
-    const char *void_key = taken->choice > MINUTES_ABSTAIN ? minutes_void_key(answer) : NULL;
+    ASSERT(parsed != NULL);
+    const char *void_key = parsed->choice > MINUTES_ABSTAIN ? minutes_void_key(answer) : NULL;
     const char *key;
     json_t *value;
     json_object_foreach((json_t *)answer, key, value)
     {
         bool other = minutes_key_is(key, same) ||
                      (minutes_key_has(key, changes) && !is_flag(key, value));
-        if ((other && differs(value, taken, method)) ||
-            (taken->choice > MINUTES_ABSTAIN && denies(key, value, taken, method))) {
+        if ((other && differs(value, parsed, method)) ||
+            (parsed->choice > MINUTES_ABSTAIN && denies(key, value, parsed, method))) {
             return key;
         }
     }

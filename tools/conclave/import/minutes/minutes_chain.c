@@ -152,7 +152,7 @@ static json_t *examine_block(const struct minutes *minutes, const json_t *block,
                      status, "why", why);
 }
 
-/* Reports a problem if a block names a ballot that is missing, or takes one back. */
+/* Reports a problem if a block names a ballot that is missing, or withdraws one. */
 static void examine_ballot(struct minutes *minutes, const json_t *block)
 {
     const char *file = text_of(block, "vote_file");

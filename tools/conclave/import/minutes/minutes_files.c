@@ -176,7 +176,7 @@ static void examine_text(struct minutes *minutes, const char *file, struct buffe
 {
     struct saved_text_problem place = {.line = 1, .column = 1};
     if (!is_rule_missing(minutes) || !saved_text_decode(text, &place)) {
-        return; /* a text repeats the thresholds, or it is an image, or another file without text */
+        return; /* the text may repeat the thresholds that were read, or the file is not text */
     }
     saved_text_use_line_feeds(text);
     buffer_append(text, "", 1);

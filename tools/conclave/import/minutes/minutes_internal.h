@@ -17,8 +17,8 @@ const char *minutes_map(struct minutes *minutes, const char *name);
 
 /* Records for the report that the id `from` in a file was read as `to`. `what` is "voter",
  * "question" or "minute". */
-void minutes_say_mapped(struct minutes *minutes, const char *what, const char *from, const char *to,
-                        const char *file);
+void minutes_note_mapped(struct minutes *minutes, const char *what, const char *from,
+                         const char *to, const char *file);
 
 /* Reads a file in the directory. The name matches in any letter case. Returns false if the file
  * cannot be read, with `*missing` set if it does not exist. */
@@ -59,9 +59,9 @@ bool minutes_has_answers(const struct minutes *minutes, const json_t *value);
 const char *minutes_other_answers(const struct minutes *minutes, const json_t *ballot,
                                   const json_t *list);
 
-/* Returns the key in an answer that contradicts the value that was taken, or NULL: "final_vote",
+/* Returns the key in an answer that contradicts the value that was parsed, or NULL: "final_vote",
  * "withdrawn", "objection". */
-const char *minutes_changing_key(const json_t *answer, const struct minutes_answer *taken,
+const char *minutes_changing_key(const json_t *answer, const struct minutes_answer *parsed,
                                  enum minutes_method method);
 
 /* Finds the threshold for every question (minutes_rule.c). */

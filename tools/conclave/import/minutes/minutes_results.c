@@ -52,8 +52,8 @@ static enum conclave_code add_entry(struct minutes *minutes, const char *id, jso
 
 /* Adds the results in an object such as {"P-1": {"status": "approved"}, "P-2": "rejected"}. Ignores
  * keys that are not questions. */
-static enum conclave_code take_map(struct minutes *minutes, const json_t *map, char **ids,
-                                   size_t *count)
+static enum conclave_code add_map(struct minutes *minutes, const json_t *map, char **ids,
+                                  size_t *count)
 {
     const char *key;
     json_t *entry;
@@ -69,7 +69,7 @@ static enum conclave_code take_map(struct minutes *minutes, const json_t *map, c
 }
 
 /* Adds all entries to `published`, and copies their ids to `ids`. */
-static enum conclave_code take_entries(struct minutes *minutes, char **ids, size_t *count)
+static enum conclave_code add_entries(struct minutes *minutes, char **ids, size_t *count)
 {
     for (size_t list = 0; list < LISTS; list++) {
         size_t i;
@@ -95,10 +95,10 @@ static enum conclave_code take_entries(struct minutes *minutes, char **ids, size
             }
         }
     }
-    enum conclave_code code = take_map(minutes, minutes->results, ids, count);
+    enum conclave_code code = add_map(minutes, minutes->results, ids, count);
     return code != CONCLAVE_OK
                ? code
-               : take_map(minutes, minutes_field(minutes->results, lists[0].list), ids, count);
+               : add_map(minutes, minutes_field(minutes->results, lists[0].list), ids, count);
 }
 
 /* Reports a problem if a question was published as withdrawn. Adds a note if the status is unknown,
@@ -133,7 +133,7 @@ enum conclave_code minutes_read_results(struct minutes *minutes)
     char **ids = memory_allocate_zeroed(ENTRIES_MAX, sizeof *ids);
     int *places = memory_allocate_zeroed(ENTRIES_MAX, sizeof *places);
     enum conclave_code code = ids == NULL || places == NULL ? CONCLAVE_NO_MEMORY
-                                                            : take_entries(minutes, ids, &count);
+                                                            : add_entries(minutes, ids, &count);
     if (code == CONCLAVE_OK) {
         minutes_find_questions(minutes, "results.json", ids, count, places);
         for (size_t i = 0; i < count; i++) {

@@ -34,8 +34,8 @@ struct rules {
     struct minutes *minutes;
     struct rule *items;
     uint32_t count;
-    /* The first texts such as "simple majority": for all questions, and for one. It is what decides
-     * without a threshold, so it has none here. */
+    /* The first text such as "simple majority" for all questions, and the first for a single one. A
+     * simple majority is the default, so these rules have no threshold. */
     struct rule simple, simple_own;
 };
 
@@ -201,7 +201,7 @@ static void read_special(struct rules *rules, const char *file, const json_t *sp
         if (question != NULL) {
             snprintf(rule.key, sizeof rule.key, "%s", question);
             if (strcmp(key, question) != 0) {
-                minutes_say_mapped(rules->minutes, "question", key, question, file);
+                minutes_note_mapped(rules->minutes, "question", key, question, file);
             }
             add_rule(rules, &rule, value);
             continue;
@@ -262,8 +262,8 @@ bool minutes_is_rule(const char *key, const json_t *value)
 }
 
 /* Records that `name` asks for a simple majority. Returns false if it does not. */
-static bool take_simple(struct rules *rules, const char *file, const char *name,
-                        const json_t *value)
+static bool read_simple_majority(struct rules *rules, const char *file, const char *name,
+                                 const json_t *value)
 {
     static const char *const words[] = {"simple", "simple majority", "simple_majority", "majority",
                                         "more than half"};
@@ -311,7 +311,7 @@ static void read_unknown(struct rules *rules, const char *file, const char *pref
         if (minutes_is_rule(key, value) && value != known && value != special) {
             char name[NAME_BYTES];
             snprintf(name, sizeof name, "%s%s", prefix, key);
-            if (take_simple(rules, file, name, value)) {
+            if (read_simple_majority(rules, file, name, value)) {
                 continue;
             }
             minutes_add_problem(
@@ -428,7 +428,7 @@ static void read_object(struct rules *rules, const char *file, const json_t *obj
     json_t *special = minutes_field(object, "special_thresholds|thresholds");
     struct rule rule = {.level = RULE_ALL, .file = file, .name = "approval_threshold"};
     special = json_is_object(special) ? special : NULL; /* read_unknown reports anything else */
-    if (!take_simple(rules, file, rule.name, general)) {
+    if (!read_simple_majority(rules, file, rule.name, general)) {
         add_rule(rules, &rule, general);
     }
     read_special(rules, file, special);
