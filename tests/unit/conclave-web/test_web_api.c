@@ -74,9 +74,9 @@ static void test_taken(void **state)
     put(cache, "/report", "one", 10, 5000);
     cache_know(cache, 11);
     assert_null(cache_find(cache, "/report", 0, 5000));
-    struct cache_answer *answer = cache_take(cache, "/report"); /* even if it is outdated */
+    struct cache_answer *answer = cache_detach(cache, "/report"); /* even if it is outdated */
     assert_true(slice_is_text(answer->body, "one"));
-    assert_null(cache_take(cache, "/report"));
+    assert_null(cache_detach(cache, "/report"));
     answer->since_ms = 9000;
     answer->shows_nodes = true;
     cache_put(cache, answer);

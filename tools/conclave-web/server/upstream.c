@@ -63,7 +63,7 @@ static void queue_add(struct queue *queue, struct upstream_job *job)
     queue->end = &job->next;
 }
 
-static struct upstream_job *queue_take(struct queue *queue)
+static struct upstream_job *queue_pop(struct queue *queue)
 {
     struct upstream_job *job = queue->first;
     if (job != NULL) {
@@ -85,7 +85,7 @@ static void *work(void *context)
     }
     (void)pthread_mutex_lock(&upstream->lock);
     while (!upstream->stopping) {
-        struct upstream_job *job = queue_take(&lane->waiting);
+        struct upstream_job *job = queue_pop(&lane->waiting);
         if (job == NULL) {
             worker->next_idle = lane->idle;
             lane->idle = worker;
@@ -238,11 +238,11 @@ void upstream_close(struct upstream *upstream)
         conclave_close(upstream->workers[i].client);
     }
     struct upstream_job *job;
-    while ((job = queue_take(&upstream->finished)) != NULL) {
+    while ((job = queue_pop(&upstream->finished)) != NULL) {
         job->done(job);
     }
     for (unsigned i = 0; i < UPSTREAM_LANES; i++) {
-        while ((job = queue_take(&upstream->lanes[i].waiting)) != NULL) {
+        while ((job = queue_pop(&upstream->lanes[i].waiting)) != NULL) {
             job->done(job);
         }
     }

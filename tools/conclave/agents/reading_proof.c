@@ -35,7 +35,7 @@ void reading_request_status(struct agent *agent, const struct agent_tool *tool,
     if (params == NULL) {
         return;
     }
-    if (session_take_request(agent->cli, convert_text(call->arguments, "request"), params) != 0) {
+    if (session_parse_request(agent->cli, convert_text(call->arguments, "request"), params) != 0) {
         agent_read_error(agent, result);
         return;
     }

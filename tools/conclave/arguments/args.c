@@ -118,8 +118,8 @@ static void explain_unknown(struct args *args, const char *word,
     }
 }
 
-static bool take_option(struct args *args, char *const *words, size_t count, size_t *at,
-                        const struct args_option *const *tables, size_t table_count)
+static bool parse_option(struct args *args, char *const *words, size_t count, size_t *at,
+                         const struct args_option *const *tables, size_t table_count)
 {
     const char *word = words[*at];
     struct spelled spelled = spell(word, tables, table_count);
@@ -167,7 +167,7 @@ bool args_parse(struct args *args, char *const *words, size_t count,
         if (!ended && strcmp(words[at], "--") == 0) {
             ended = true;
         } else if (!ended && is_option(words[at])) {
-            if (!take_option(args, words, count, &at, tables, table_count)) {
+            if (!parse_option(args, words, count, &at, tables, table_count)) {
                 return false;
             }
         } else {

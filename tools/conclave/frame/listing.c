@@ -87,11 +87,7 @@ static void print_page(struct printer *printer, struct answer page, bool is_last
         return;
     }
     answer_foreach (item, page, "items") {
-        if (listing->add_row != NULL) {
-            listing->add_row(&printer->table, item.json, listing->context);
-        } else {
-            listing_add_row(&printer->table, listing->columns, item, listing->context);
-        }
+        listing_add_row(&printer->table, listing->columns, item, listing->context);
     }
     bool waits = printer->page_count++ == 0 && printer->table.text_bytes < FIRST_ROWS_BYTES;
     if (!is_last && !waits) {
@@ -145,7 +141,7 @@ static void filter_page(const struct listing *listing, struct pager *pager, uint
 {
     struct answer items = answer_at(pager->page, "items");
     for (size_t i = 0; i < answer_count(items, "");) {
-        bool is_shown = listing->is_shown(answer_item(items, i).json);
+        bool is_shown = listing->is_shown(answer_item(items, i));
         if (is_shown && *wanted > 0) {
             (*wanted)--;
             i++;
@@ -243,13 +239,4 @@ int listing_show(struct cli *cli, const struct listing *listing, const struct pa
         status = pager.code == CONCLAVE_OK ? 0 : cli->status;
     }
     return finish(&printer, &wishes, status);
-}
-
-int listing_run(struct cli *cli, const struct listing *listing, struct body *params)
-{
-    int status = listing_show(cli, listing, PARAMS(param_body(params)));
-    if (params != NULL) {
-        body_close(params);
-    }
-    return status;
 }

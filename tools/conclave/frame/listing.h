@@ -9,7 +9,6 @@
 #define CONCLAVE_LISTING_H
 
 #include "terminal/json_stream.h"
-#include "frame/pages.h"
 #include "frame/session.h"
 #include "frame/recent.h"
 
@@ -30,9 +29,8 @@ struct listing {
     const char *schema;  /* name of the JSON object: "polls" */
     const char *nothing; /* printed instead of a table without rows */
     const struct listing_column *columns;
-    void (*add_row)(struct output_table *table, const json_t *item, void *context);
-    void *context;                        /* for add_row, which adds a cell for each column */
-    bool (*is_shown)(const json_t *item); /* NULL: all are. --limit counts only these */
+    void *context;                        /* for `text` of the columns */
+    bool (*is_shown)(struct answer item); /* NULL: all are. --limit counts only these */
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;
@@ -72,11 +70,8 @@ int listing_show(struct cli *cli, const struct listing *listing, const struct pa
 void listing_add_row(struct output_table *table, const struct listing_column *columns,
                      struct answer item, void *context);
 
-/* Takes the params of the query (NULL: none). Returns the exit status. */
-int listing_run(struct cli *cli, const struct listing *listing, struct body *params) MUST_USE;
-
 /* The options of listing_read_options. */
-#define PAGES_OPTIONS                                                                  \
+#define LISTING_PAGE_OPTIONS                                                           \
     {.name = "limit", .argument = "N", .help = "Show at most N items (default: all)"}, \
     {                                                                                  \
         .name = "after", .argument = "ID", .help = "Start after this item"             \

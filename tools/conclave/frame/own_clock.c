@@ -7,7 +7,6 @@
 
 #include "common/base/clock.h"
 #include "frame/warnings.h"
-#include "common/json/convert.h"
 
 #define OFF_MS           60000u
 #define OFF_FOR_POLLS_MS 1000u
@@ -85,12 +84,12 @@ int own_clock_check_zone(struct cli *cli, const struct until *until)
     return 0;
 }
 
-int64_t own_clock_offset(const struct cli *cli, const json_t *reply)
+int64_t own_clock_offset(const struct cli *cli, struct answer reply)
 {
     ASSERT(cli != NULL && cli->client != NULL);
     struct conclave_time time;
     conclave_time(cli->client, &time);
-    uint64_t log_ms = convert_u64(reply, "time");
+    uint64_t log_ms = answer_u64(reply, "time");
     return time.known || log_ms == 0 ? time.offset_ms : (int64_t)(time.now_ms - log_ms);
 }
 
@@ -116,14 +115,13 @@ void own_clock_add(json_t *reply, int64_t offset_ms)
     }
 }
 
-const char *own_clock_hint(int64_t offset_ms, char text[OWN_CLOCK_TEXT_BYTES])
+const char *own_clock_hint(struct scope *scope, int64_t offset_ms)
 {
     if (duration_size(offset_ms) <= OFF_MS) {
         return NULL;
     }
     char words[DURATION_CLOCK_BYTES];
     duration_clock_words(offset_ms, words);
-    (void)snprintf(text, OWN_CLOCK_TEXT_BYTES,
-                   "your clock is %s: correct the clock that is wrong, and try again", words);
-    return text;
+    return scope_format(scope, "your clock is %s: correct the clock that is wrong, and try again",
+                        words);
 }

@@ -7,8 +7,6 @@
 #include "arguments/until.h"
 #include "client/report/timezone.h"
 
-#define OWN_CLOCK_TEXT_BYTES (DURATION_CLOCK_BYTES + 64u)
-
 /* Returns the cluster's time in ms. Asks a node unless the time is already known. Returns this
  * machine's time if no node reports the cluster's. cli->client must be open. */
 uint64_t own_clock_cluster_ms(struct cli *cli);
@@ -31,7 +29,7 @@ int own_clock_check_zone(struct cli *cli, const struct until *until) MUST_USE;
 /* Returns this machine's clock minus the cluster's time. Uses the time that a node reported before
  * the last command, else the log time in `reply`, which may be NULL. Returns 0 if the difference is
  * zero or unknown. */
-int64_t own_clock_offset(const struct cli *cli, const json_t *reply);
+int64_t own_clock_offset(const struct cli *cli, struct answer reply);
 
 /* Warns once on standard error if the clock is off by more than a minute, or by more than a second
  * if the command opens a poll. Prints nothing with --quiet, and nothing with --json, because
@@ -43,6 +41,6 @@ void own_clock_add(json_t *reply, int64_t offset_ms);
 
 /* Returns a hint for a command that was refused as expired, or NULL if the clock is not the
  * reason. */
-const char *own_clock_hint(int64_t offset_ms, char text[OWN_CLOCK_TEXT_BYTES]);
+const char *own_clock_hint(struct scope *scope, int64_t offset_ms);
 
 #endif

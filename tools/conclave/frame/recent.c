@@ -50,8 +50,7 @@ static void consider(const struct recent_sorter *sorter, struct selection *selec
                      struct answer item)
 {
     const struct candidate after = {sorter->after, sorter->after_id, NULL};
-    const struct candidate candidate = {sorter->rank(item.json), answer_text(item, "id"),
-                                        item.json};
+    const struct candidate candidate = {sorter->rank(item), answer_text(item, "id"), item.json};
     if (candidate.rank.time_ms < sorter->since_ms ||
         (after.id[0] != '\0' && compare(&candidate, &after) <= 0)) {
         return;

@@ -17,7 +17,7 @@ struct recent_rank {
     uint64_t number;  /* higher numbers come first; then the field `id` decides */
 };
 
-typedef struct recent_rank recent_rank_of(const json_t *item);
+typedef struct recent_rank recent_rank_of(struct answer item);
 
 /* The caller sets the first four members, and leaves the others zero. */
 struct recent_sorter {

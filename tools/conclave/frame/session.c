@@ -2,13 +2,11 @@
 #include "frame/session.h"
 
 #include <errno.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "common/base/decimal.h"
-#include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/codec/writer.h"
 #include "client/answer/format.h"
@@ -21,7 +19,6 @@
 #include "common/schema/schema.h"
 
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
-#define HINT_BYTES    256u
 #define U64_DIGITS    20u
 
 /* Identifies the user to a node by the key file, if there is one. Reports errors in the key file
@@ -120,8 +117,8 @@ int session_read_key(struct cli *cli, const char *path, struct key_file *file)
                          "FILE or CONCLAVE_KEY",
                          "there is no key file %s", path);
     case CONCLAVE_UNAUTHORISED: {
-        char hint[CLI_PATH_BYTES + 64];
-        snprintf(hint, sizeof hint, "make it readable for you only: chmod 600 %s", path);
+        const char *hint =
+            scope_format(&cli->scope, "make it readable for you only: chmod 600 %s", path);
         return cli_error(cli, code, hint, "other users can read the key file %s", path);
     }
     case CONCLAVE_BAD_REQUEST:
@@ -221,19 +218,6 @@ struct source *cli_source(struct cli *cli)
     return &cli->cluster;
 }
 
-struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields)
-{
-    struct body body;
-    json_t *reply;
-    body_init(&body);
-    params_write(fields, &body);
-    cli->status = session_submit(cli, kind, &body, &reply);
-    if (cli->status == 0 && (reply = scope_json(&cli->scope, reply)) == NULL) {
-        cli->status = cli_no_memory(cli);
-    }
-    return answer_borrow(&cli->scope, reply);
-}
-
 bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
 {
     if (answer.json != NULL && cli->output.json) {
@@ -241,124 +225,6 @@ bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
         cli->status = 0;
     }
     return answer.json == NULL || cli->output.json;
-}
-
-int cli_done(struct cli *cli, struct answer reply, const char *line)
-{
-    return reply.json == NULL ? cli->status
-                              : session_done(cli, json_incref(reply.json), "%s", line);
-}
-
-json_t *session_query(struct cli *cli, const char *method, struct body *params, int *status)
-{
-    ASSERT(cli != NULL && method != NULL && status != NULL);
-    struct body none;
-    if (params == NULL) {
-        body_init(&none);
-        params = &none;
-    }
-    if (cli->stale) {
-        body_bool(params, "stale", true);
-    }
-    struct buffer packed;
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    json_t *answer = NULL;
-    *status = finish_body(cli, params, &packed);
-    if (*status == 0) {
-        *status = session_connect(cli);
-    }
-    if (*status != 0) {
-        goto done;
-    }
-    struct conclave_bytes result;
-    if (conclave_query(cli->client, method, packed.data, packed.size, &result) != CONCLAVE_OK) {
-        *status = cli_failure(cli, NULL);
-        goto done;
-    }
-    answer = convert_packed_to_json(slice_of(result.data, result.size));
-    if (!json_is_object(answer)) {
-        json_decref(answer);
-        answer = NULL;
-        *status =
-            cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer to %s is not valid", method);
-    }
-done:
-    buffer_close(&packed);
-    body_close(params);
-    return answer;
-}
-
-json_t *session_try(struct cli *cli, const char *method, struct body *params,
-                    enum conclave_code *code)
-{
-    ASSERT(cli != NULL && cli->client != NULL && params != NULL && code != NULL);
-    struct buffer packed;
-    struct conclave_bytes result = {0};
-    json_t *answer = NULL;
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    *code = body_finish(params, &packed);
-    if (*code == CONCLAVE_OK) {
-        *code = conclave_query(cli->client, method, packed.data, packed.size, &result);
-    }
-    if (*code == CONCLAVE_OK) {
-        answer = convert_packed_to_json(slice_of(result.data, result.size));
-        if (!json_is_object(answer)) {
-            json_decref(answer);
-            answer = NULL;
-            *code = CONCLAVE_INTERNAL;
-        }
-    }
-    buffer_close(&packed);
-    body_close(params);
-    return answer;
-}
-
-/* Asks any node for its own state, which may lack the latest log entries. Returns NULL if the query
- * fails, or if the node has not applied the log up to `index`. Does not take `params`. */
-static json_t *try_own_state(struct cli *cli, const char *method, const struct body *params,
-                             uint64_t index, enum conclave_code *code)
-{
-    struct body stale;
-    body_copy(&stale, params);
-    body_bool(&stale, "stale", true);
-    json_t *answer = session_try(cli, method, &stale, code);
-    /* Answers about one object have the log index in `applied`, and others in `index`. */
-    const char *field = json_object_get(answer, "applied") == NULL ? "index" : "applied";
-    if (answer != NULL && convert_u64(answer, field) < index) {
-        json_decref(answer);
-        return NULL;
-    }
-    return answer;
-}
-
-json_t *session_query_since(struct cli *cli, const char *method, struct body *params,
-                            uint64_t index, int *status)
-{
-    ASSERT(cli != NULL && params != NULL && status != NULL);
-    if (index > 0 && !cli->stale && cli->client != NULL) {
-        enum conclave_code code;
-        json_t *answer = try_own_state(cli, method, params, index, &code);
-        if (answer != NULL) {
-            body_close(params);
-            *status = 0;
-            return answer;
-        }
-    }
-    return session_query(cli, method, params, status);
-}
-
-json_t *session_try_since(struct cli *cli, const char *method, struct body *params, uint64_t index,
-                          enum conclave_code *code)
-{
-    ASSERT(cli != NULL && cli->client != NULL && params != NULL && code != NULL);
-    if (index > 0 || cli->stale) {
-        json_t *answer = try_own_state(cli, method, params, cli->stale ? 0 : index, code);
-        if (answer != NULL || cli->stale) {
-            body_close(params);
-            return answer;
-        }
-    }
-    return session_try(cli, method, params, code);
 }
 
 int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t most,
@@ -382,42 +248,36 @@ int session_number(struct cli *cli, const char *option, uint64_t least, uint64_t
                      (unsigned long long)least, (unsigned long long)most);
 }
 
-/* Writes what to do if the cluster does not know a kind of command, or returns NULL. */
-static const char *version_hint(const char *kind, char text[HINT_BYTES])
+/* Returns what to do if the cluster does not know a kind of command, or NULL. */
+static const char *version_hint(struct cli *cli, const char *kind)
 {
     const struct schema_command *schema = schema_find_command(slice_of_text(kind));
-    if (schema == NULL) {
-        return NULL;
-    }
-    (void)snprintf(text, HINT_BYTES,
-                   "%s needs state machine version %u: a chair can upgrade the cluster with "
-                   "conclave cluster upgrade",
-                   kind, schema->since);
-    return text;
+    return schema == NULL
+               ? NULL
+               : scope_format(
+                     &cli->scope,
+                     "%s needs state machine version %u: a chair can upgrade the cluster with "
+                     "conclave cluster upgrade",
+                     kind, schema->since);
 }
 
-/* Writes what to do about a field that the cluster does not understand, or returns NULL. From state
+/* Returns what to do about a field that the cluster does not understand, or NULL. From state
  * machine version 4 on, replies have a `reason`, and the cluster knows all fields of this program.
  * So the field must come from a file of the user. */
-static const char *field_hint(const struct cli *cli, const char *kind, const json_t *reply,
-                              char text[HINT_BYTES])
+static const char *field_hint(struct cli *cli, const char *kind, struct answer reply)
 {
-    if (json_object_get(reply, "reason") != NULL) {
-        (void)snprintf(text, HINT_BYTES, "docs/reference/PROTOCOL.md has the fields of %s", kind);
-        return text;
+    if (answer_at(reply, "reason").json != NULL) {
+        return scope_format(&cli->scope, "docs/reference/PROTOCOL.md has the fields of %s", kind);
     }
     const struct schema_command *schema = schema_find_command(slice_of_text(kind));
     const char *message = conclave_last_failure(cli->client)->message;
     for (const struct schema_field *field = schema == NULL ? NULL : schema->fields();
          field != NULL && field->name != NULL; field++) {
-        char unknown[HINT_BYTES];
-        (void)snprintf(unknown, sizeof unknown, "unknown field \"%s\"", field->name);
-        if (strcmp(message, unknown) == 0) {
-            (void)snprintf(text, HINT_BYTES,
-                           "%s needs a later state machine version: a chair can upgrade the "
-                           "cluster with conclave cluster upgrade",
-                           field->name);
-            return text;
+        if (strcmp(message, scope_format(&cli->scope, "unknown field \"%s\"", field->name)) == 0) {
+            return scope_format(&cli->scope,
+                                "%s needs a later state machine version: a chair can upgrade the "
+                                "cluster with conclave cluster upgrade",
+                                field->name);
         }
     }
     return NULL;
@@ -426,13 +286,12 @@ static const char *field_hint(const struct cli *cli, const char *kind, const jso
 /* Reports why a command was not accepted, and the cause if it is the author's clock or an old state
  * machine version. */
 static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, const char *kind,
-                  const json_t *reply)
+                  struct answer reply)
 {
-    char text[HINT_BYTES];
     const char *hint =
-        code == CONCLAVE_EXPIRED        ? own_clock_hint(offset_ms, text)
-        : code == CONCLAVE_UNKNOWN_KIND ? version_hint(kind, text)
-        : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply, text)
+        code == CONCLAVE_EXPIRED        ? own_clock_hint(&cli->scope, offset_ms)
+        : code == CONCLAVE_UNKNOWN_KIND ? version_hint(cli, kind)
+        : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply)
         : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
             ? "`conclave proposal list --all` shows all proposals. Name a decision as "
               "POLL/QUESTION"
@@ -443,63 +302,69 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
     if (hint == NULL) {
         own_clock_say(cli, offset_ms, strcmp(kind, "poll.open") == 0);
     }
-    return cli_failure_hinted(cli, hint, reply);
+    return cli_failure_hinted(cli, hint, reply.json);
 }
 
-int session_submit(struct cli *cli, const char *kind, struct body *body, json_t **reply)
+/* Signs and submits a packed body. Returns the reply, or a missing answer and sets cli->status. */
+static struct answer submit_packed(struct cli *cli, const char *kind, struct slice body)
 {
-    ASSERT(cli != NULL && kind != NULL && body != NULL && reply != NULL);
-    *reply = NULL;
-    struct buffer packed;
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    int status = finish_body(cli, body, &packed);
-    if (status == 0) {
-        status = session_load_key(cli);
-    }
-    if (status == 0) {
-        status = session_connect(cli);
-    }
-    if (status != 0) {
-        goto done;
-    }
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
-    struct conclave_bytes answer;
+    struct conclave_bytes packed;
     enum conclave_code code = conclave_submit(cli->client, cli->author, cli->key.secret_key, kind,
-                                              packed.data, packed.size, nonce, &answer);
+                                              body.data, body.size, nonce, &packed);
     cli->request[0] = '\0';
     if (conclave_last_command(cli->client).size > 0) {
-        char *hex = convert_hex(slice_of(nonce, sizeof nonce));
-        snprintf(cli->request, sizeof cli->request, "%s:%s", cli->author, hex == NULL ? "" : hex);
-        memory_free(hex);
+        (void)snprintf(cli->request, sizeof cli->request, "%s:%s", cli->author,
+                       scope_hex(&cli->scope, slice_of(nonce, sizeof nonce)));
     }
-    json_t *json = answer.size == 0 ? NULL
-                                    : convert_packed_to_json(slice_of(answer.data, answer.size));
-    if (json != NULL) {
-        (void)json_object_set_new(json, "request", json_string(cli->request));
-        (void)json_object_set_new(json, "kind", json_string(kind));
+    struct answer reply = answer_borrow(&cli->scope, NULL);
+    if (packed.size > 0) {
+        reply = answer_own(&cli->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
+        (void)json_object_set_new(reply.json, "request", json_string(cli->request));
+        (void)json_object_set_new(reply.json, "kind", json_string(kind));
     }
-    int64_t offset_ms = own_clock_offset(cli, json);
-    own_clock_add(json, offset_ms);
+    int64_t offset_ms = own_clock_offset(cli, reply);
+    own_clock_add(reply.json, offset_ms);
     if (code != CONCLAVE_OK) {
-        status = refuse(cli, code, offset_ms, kind, json);
-        json_decref(json);
-    } else {
-        own_clock_say(cli, offset_ms, strcmp(kind, "poll.open") == 0);
-        *reply = json;
+        cli->status = refuse(cli, code, offset_ms, kind, reply);
+        return answer_borrow(&cli->scope, NULL);
     }
-done:
+    own_clock_say(cli, offset_ms, strcmp(kind, "poll.open") == 0);
+    if (reply.json == NULL) {
+        cli->status =
+            cli_error(cli, CONCLAVE_NO_MEMORY, "",
+                      "the command was accepted, but there is no memory to show its reply");
+    }
+    return reply;
+}
+
+struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields)
+{
+    ASSERT(cli != NULL && kind != NULL);
+    struct body body;
+    struct buffer packed;
+    struct answer reply = answer_borrow(&cli->scope, NULL);
+    body_init(&body);
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    params_write(fields, &body);
+    /* A failed scope has given "" for a text, which must not be signed. */
+    int status = cli->scope.failed ? cli_no_memory(cli) : finish_body(cli, &body, &packed);
+    status = status == 0 ? session_load_key(cli) : status;
+    cli->status = status == 0 ? session_connect(cli) : status;
+    if (cli->status == 0) {
+        reply = submit_packed(cli, kind, buffer_slice(&packed));
+    }
     buffer_close(&packed);
-    body_close(body);
-    return status;
+    body_close(&body);
+    return reply;
 }
 
 /* The last colon separates id and nonce, because ids may have colons. */
-int session_take_request(struct cli *cli, const char *text, struct body *params)
+int session_parse_request(struct cli *cli, const char *text, struct body *params)
 {
     ASSERT(cli != NULL && text != NULL && params != NULL);
     const char *colon = strrchr(text, ':');
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
-    char author[LIMIT_ID_BYTES + 1];
     size_t size = colon == NULL ? 0 : (size_t)(colon - text);
     if (!envelope_id_valid(slice_of(text, size)) ||
         !convert_hex_parse(colon + 1, nonce, sizeof nonce)) {
@@ -507,34 +372,24 @@ int session_take_request(struct cli *cli, const char *text, struct body *params)
             cli, "%s is not a request id: AUTHOR:NONCE, with a nonce of 32 hexadecimal digits",
             text);
     }
-    snprintf(author, sizeof author, "%.*s", (int)size, text);
-    body_text(params, "author", author);
+    body_text(params, "author", scope_copy(&cli->scope, slice_of(text, size)));
     body_bytes(params, "nonce", slice_of(nonce, sizeof nonce));
     return 0;
 }
 
-int session_done(struct cli *cli, json_t *reply, const char *format, ...)
+int cli_done(struct cli *cli, struct answer reply, const char *line)
 {
-    ASSERT(cli != NULL && format != NULL);
     const struct output *output = &cli->output;
-    if (output->json) {
-        output_json(output, "reply", reply);
-        return 0;
+    if (cli_printed(cli, "reply", reply)) {
+        return cli->status;
     }
     if (!output->quiet) {
-        va_list arguments;
-        const char *index = convert_text(reply, "index");
-        const char *request = convert_text(reply, "request");
-        va_start(arguments, format);
-        (void)vfprintf(output->file, format, arguments);
-        va_end(arguments);
-        if (output->width == 0 || output->width >= REQUEST_WIDTH) {
-            output_print(output, OUTPUT_DIM, "  (log %s, request %s)\n", index, request);
-        } else {
-            output_print(output, OUTPUT_DIM, "  (log %s)\n", index);
-        }
+        bool is_wide = output->width == 0 || output->width >= REQUEST_WIDTH;
+        (void)fputs(line, output->file);
+        output_print(output, OUTPUT_DIM, "%s\n",
+                     answer_format(reply, is_wide ? "  (log {index}, request {request})"
+                                                  : "  (log {index})"));
     }
-    json_decref(reply);
     return 0;
 }
 

@@ -58,47 +58,14 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
  * the answer as the object `schema`. cli->status is then the exit status. */
 bool cli_printed(struct cli *cli, const char *schema, struct answer answer) MUST_USE;
 
-/* Prints the result of cli_submit: with --json the reply, else `line` as session_done does. Prints
- * nothing after a failure. Returns the exit status. */
+/* Prints the result of cli_submit: with --json the reply (conclave.reply.v1), else `line`, the
+ * command's log index and, if the terminal is wide enough, the request's id. Prints nothing with
+ * --quiet, or after a failure. The caller escapes the line. Returns the exit status. */
 int cli_done(struct cli *cli, struct answer reply, const char *line) MUST_USE;
-
-/* Sends a query and frees its params (NULL: none). Applies --stale. Returns the answer as a new
- * reference, or NULL with `status` set. */
-json_t *session_query(struct cli *cli, const char *method, struct body *params, int *status)
-    MUST_USE;
-
-/* Like session_query, but for the later queries of a command. `index` is the log index of the first
- * answer, or 0 if it is unknown. Any node that has applied the log up to `index` may answer without
- * asking the leader, because its answer is not older than the first one. */
-json_t *session_query_since(struct cli *cli, const char *method, struct body *params,
-                            uint64_t index, int *status) MUST_USE;
-
-/* Like session_query, but prints nothing on failure and ignores --stale. cli->client must be open.
- * Sets `code` to the result. */
-json_t *session_try(struct cli *cli, const char *method, struct body *params,
-                    enum conclave_code *code) MUST_USE;
-
-/* Like session_try, but applies --stale, and accepts the answer of any node that has applied the
- * log up to `index`, as session_query_since does. */
-json_t *session_try_since(struct cli *cli, const char *method, struct body *params, uint64_t index,
-                          enum conclave_code *code) MUST_USE;
-
-/* Signs and submits a command, and frees its body. Returns 0 if the command was accepted, and sets
- * `*reply` to a new reference: the reply as JSON with the added key `request`. Otherwise returns
- * the exit status and sets `*reply` to NULL. */
-int session_submit(struct cli *cli, const char *kind, struct body *body, json_t **reply) MUST_USE;
 
 /* Writes a request's id, "author:nonce", as the params `author` and `nonce`. Returns 0 or the exit
  * status. */
-int session_take_request(struct cli *cli, const char *text, struct body *params) MUST_USE;
-
-/* Prints the result of a submitted command: with --json the reply (conclave.reply.v1), else the
- * formatted line, the command's log index and, if the terminal is wide enough, the request's id.
- * Prints no line with --quiet. The caller escapes text in the arguments. Takes the reference.
- * Returns 0.
- */
-int session_done(struct cli *cli, json_t *reply, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
+int session_parse_request(struct cli *cli, const char *text, struct body *params) MUST_USE;
 
 /* Prints a problem of the text file `name`, with its line. Returns the exit status. */
 struct saved_text_problem;

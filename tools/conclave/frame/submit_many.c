@@ -155,37 +155,37 @@ static int send_others(struct sending *sending)
                      sending->failure.message);
 }
 
-/* Submits the first command by session_submit, which explains errors. */
-static int submit_first(struct sending *sending, json_t **reply)
+/* Submits the first command by cli_submit, which explains errors. */
+static int submit_first(struct sending *sending)
 {
     struct cli *cli = sending->cli;
     const struct submit_many *commands = sending->commands;
     struct body body;
     body_init(&body);
     commands->write(commands->context, 0, &body);
-    if (commands->sign == NULL) {
-        return session_submit(cli, commands->kind, &body, reply);
-    }
     struct auth_key user_key = cli->key;
     char user[sizeof cli->author];
     memcpy(user, cli->author, sizeof user);
-    commands->sign(commands->context, 0, cli->author, &cli->key);
-    int status = session_submit(cli, commands->kind, &body, reply);
-    memcpy(cli->author, user, sizeof user);
-    cli->key = user_key;
+    if (commands->sign != NULL) {
+        commands->sign(commands->context, 0, cli->author, &cli->key);
+    }
+    bool is_accepted = cli_submit(cli, commands->kind, PARAMS(param_body(&body))).json != NULL;
+    body_close(&body);
+    if (commands->sign != NULL) {
+        memcpy(cli->author, user, sizeof user);
+        cli->key = user_key;
+    }
     auth_key_wipe(&user_key);
-    return status;
+    return is_accepted ? 0 : cli->status;
 }
 
 static int send_first(struct sending *sending)
 {
     struct cli *cli = sending->cli;
     enum conclave_code repeated = repeated_code(sending->commands);
-    json_t *reply;
     cli->expected = repeated;
-    int status = submit_first(sending, &reply);
+    int status = submit_first(sending);
     cli->expected = CONCLAVE_OK;
-    json_decref(reply);
     if (status != 0 && cli->client != NULL &&
         conclave_last_failure(cli->client)->code == repeated) {
         sending->taken[0] = true;

@@ -377,7 +377,7 @@ static const struct args_option update_options[] = {
     MEMBER_OPTIONS,
     ARGS_END};
 
-static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
 
 static const struct command member_commands[] = {
     {.verb = "admit",

@@ -64,7 +64,7 @@ static int parse_command(struct cli *cli, struct body *params)
     if (by_ballot) {
         return parse_ballot(cli, params);
     }
-    return by_place ? parse_place(cli, params) : session_take_request(cli, request, params);
+    return by_place ? parse_place(cli, params) : session_parse_request(cli, request, params);
 }
 
 /* --- One receipt --- */

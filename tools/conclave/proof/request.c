@@ -35,7 +35,7 @@ static int run_request(struct cli *cli)
 {
     struct body *params = body_new(&cli->scope);
     int status = params == NULL ? cli_no_memory(cli)
-                                : session_take_request(cli, args_word(&cli->args, 0), params);
+                                : session_parse_request(cli, args_word(&cli->args, 0), params);
     if (status != 0) {
         return status;
     }

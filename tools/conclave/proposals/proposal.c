@@ -180,9 +180,8 @@ static const struct listing_column columns[] = {
     {NULL},
 };
 
-static struct recent_rank rank_of(const json_t *item)
+static struct recent_rank rank_of(struct answer proposal)
 {
-    struct answer proposal = answer_borrow(NULL, item);
     const char *stage = answer_text(proposal, "stage");
     bool ended = strcmp(stage, "accepted") == 0 || strcmp(stage, "rejected") == 0 ||
                  strcmp(stage, "withdrawn") == 0;

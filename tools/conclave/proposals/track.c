@@ -157,7 +157,7 @@ static const struct args_option show_options[] = {
      .help = "The version to show (default: the newest)"},
     ARGS_END};
 
-static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
 
 static const struct command track_commands[] = {
     {.verb = "put",

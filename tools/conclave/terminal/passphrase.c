@@ -123,7 +123,7 @@ static int ask_terminal(struct cli *cli, const char *prompt, const char *path,
 }
 
 /* Reads --passphrase-fd; -1: not given. */
-static int take_descriptor(struct cli *cli, int *fd)
+static int parse_descriptor(struct cli *cli, int *fd)
 {
     const char *text = args_text(&cli->args, "passphrase-fd");
     uint64_t number;
@@ -176,7 +176,7 @@ int passphrase_get(struct cli *cli, const char *path, struct passphrase *passphr
 {
     ASSERT(cli != NULL && path != NULL && passphrase != NULL);
     int fd;
-    int status = take_descriptor(cli, &fd);
+    int status = parse_descriptor(cli, &fd);
     return status != 0 ? status : get(cli, fd, "Passphrase of ", path, passphrase);
 }
 
@@ -184,7 +184,7 @@ int passphrase_choose(struct cli *cli, const char *path, struct passphrase *pass
 {
     ASSERT(cli != NULL && path != NULL && passphrase != NULL);
     int fd;
-    int status = take_descriptor(cli, &fd);
+    int status = parse_descriptor(cli, &fd);
     if (status == 0) {
         status = get(cli, fd, "New passphrase of ", path, passphrase);
     }
@@ -210,7 +210,7 @@ int passphrase_check_option(struct cli *cli)
 {
     ASSERT(cli != NULL);
     int fd;
-    return take_descriptor(cli, &fd);
+    return parse_descriptor(cli, &fd);
 }
 
 void passphrase_wipe(struct passphrase *passphrase)

@@ -123,7 +123,7 @@ static int run_show(struct cli *cli)
     return 0;
 }
 
-static const struct args_option list_options[] = {PAGES_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
 
 static const struct command ballot_commands[] = {
     {.verb = "list",

@@ -6,7 +6,6 @@
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/session.h"
-#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
@@ -28,10 +27,9 @@ static const struct listing_column columns[] = {
     {0},
 };
 
-static struct recent_rank rank_of(const json_t *decision)
+static struct recent_rank rank_of(struct answer decision)
 {
-    return (struct recent_rank){true, convert_u64(decision, "time"),
-                                convert_u64(decision, "index")};
+    return (struct recent_rank){true, answer_u64(decision, "time"), answer_u64(decision, "index")};
 }
 
 static int run_list(struct cli *cli)

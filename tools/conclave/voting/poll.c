@@ -7,7 +7,6 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "arguments/until.h"
-#include "common/json/convert.h"
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "voting/closing.h"
@@ -78,11 +77,11 @@ static const struct listing_column list_columns[] = {
 };
 
 /* An open poll matches every --since. */
-static struct recent_rank rank_of(const json_t *poll)
+static struct recent_rank rank_of(struct answer poll)
 {
-    bool ended = !convert_is_null(poll, "closed_at");
-    return (struct recent_rank){ended, ended ? convert_u64(poll, "closed_at") : UINT64_MAX,
-                                convert_u64(poll, "number")};
+    bool ended = answer_has(poll, "closed_at");
+    return (struct recent_rank){ended, ended ? answer_u64(poll, "closed_at") : UINT64_MAX,
+                                answer_u64(poll, "number")};
 }
 
 static int run_list(struct cli *cli)
@@ -173,9 +172,9 @@ static const struct listing_column roll_columns[] = {
     {0},
 };
 
-static bool is_missing(const json_t *voter)
+static bool is_missing(struct answer voter)
 {
-    return convert_bool(voter, "elector") && !convert_bool(voter, "voted");
+    return answer_has(voter, "elector") && !answer_has(voter, "voted");
 }
 
 static int run_roll(struct cli *cli)
@@ -193,7 +192,7 @@ static int run_roll(struct cli *cli)
 
 static const struct args_option roll_options[] = {
     {.name = "missing", .help = "Show only members who may vote and have not voted"},
-    PAGES_OPTIONS,
+    LISTING_PAGE_OPTIONS,
     ARGS_END};
 
 static const struct args_option open_options[] = {

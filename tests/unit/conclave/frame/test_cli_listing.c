@@ -53,9 +53,9 @@ static enum conclave_code answer_page(void *context, struct slice method, struct
 }
 
 /* Only item 2 is open. */
-static struct recent_rank rank_of(const json_t *item)
+static struct recent_rank rank_of(struct answer item)
 {
-    uint64_t time_ms = convert_u64(item, "time");
+    uint64_t time_ms = answer_u64(item, "time");
     return (struct recent_rank){time_ms != 2, time_ms, 0};
 }
 

@@ -29,16 +29,16 @@ static bool was_stale(struct fake_node *node, size_t n)
     return stale;
 }
 
-static json_t *ask_since(struct cli *cli, uint64_t index)
+/* Returns the field `index` of the answer. */
+static uint64_t ask_since(struct cli *cli, uint64_t index)
 {
-    struct body params;
-    int status = -1;
-    body_init(&params);
-    body_text(&params, "id", "lunch");
-    json_t *answer = session_query_since(cli, "poll.get", &params, index, &status);
-    assert_non_null(answer);
-    assert_int_equal(status, 0);
-    return answer;
+    struct answer poll =
+        cli_ask(cli, "poll.get", PARAMS(param_text("id", "lunch")), .since_index = index);
+    assert_non_null(poll.json);
+    assert_int_equal(cli->status, 0);
+    uint64_t answered = answer_u64(poll, "index");
+    cli_release(cli);
+    return answered;
 }
 
 static void a_node_that_is_as_new_answers_at_once(void **state)
@@ -50,7 +50,7 @@ static void a_node_that_is_as_new_answers_at_once(void **state)
     for (size_t i = 0; i < 2; i++) {
         struct fake_node *node = fake_node_start(SCRIPT(scripts[i]));
         struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
-        json_decref(ask_since(&cli, 7));
+        (void)ask_since(&cli, 7);
         assert_int_equal(fake_node_request_count(node), 1);
         assert_true(was_stale(node, 0));
         conclave_close(cli.client);
@@ -68,9 +68,7 @@ static void a_node_that_is_behind_asks_the_leader(void **state)
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
     for (size_t i = 0; i < 2; i++) {
-        json_t *answer = ask_since(&cli, 7);
-        assert_int_equal(convert_u64(answer, "index"), 7);
-        json_decref(answer);
+        assert_int_equal(ask_since(&cli, 7), 7);
         assert_true(was_stale(node, 2 * i));
         assert_false(was_stale(node, 2 * i + 1));
     }
@@ -84,7 +82,7 @@ static void the_first_query_asks_the_leader(void **state)
     static const struct fake_script script[] = {{.step = FAKE_ANSWER, .result = PACKED(index_7)}};
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS)};
-    json_decref(ask_since(&cli, 0));
+    (void)ask_since(&cli, 0);
     assert_int_equal(fake_node_request_count(node), 1);
     assert_false(was_stale(node, 0));
     conclave_close(cli.client);

@@ -142,7 +142,7 @@ void cache_put(struct cache *cache, struct cache_answer *answer)
     }
 }
 
-struct cache_answer *cache_take(struct cache *cache, const char *target)
+struct cache_answer *cache_detach(struct cache *cache, const char *target)
 {
     struct cache_answer *answer = find(cache, target);
     if (answer != NULL) {

@@ -75,6 +75,6 @@ const struct cache_answer *cache_find(struct cache *cache, const char *target, u
 
 /* Removes the answer for `target` from the cache and returns it, even if it is outdated. Returns
  * NULL if there is none. The caller frees the answer. */
-struct cache_answer *cache_take(struct cache *cache, const char *target) MUST_USE;
+struct cache_answer *cache_detach(struct cache *cache, const char *target) MUST_USE;
 
 #endif

@@ -344,7 +344,8 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     read->source = *source;
     read->waiters = waiter;
     read->wants_words = routes_wants_words(request);
-    read->answer = document == NULL || shows_nodes ? NULL : cache_take(gateway->api->cache, target);
+    read->answer = document == NULL || shows_nodes ? NULL
+                                                   : cache_detach(gateway->api->cache, target);
     memcpy(read->target, target, strlen(target) + 1);
     start(read);
 }
