@@ -49,7 +49,8 @@ test('people submit, review, revise and discuss a proposal', { timeout: 300_000 
   await press(ada, 'Send the review');
   await shows(mia, 'It is too cold there.');
   await ada.goto(`${site}/proposals`);
-  await press(mia, 'Revise it');
+  await shows(mia, 'Your proposal came back for revision');
+  await press(mia, 'Revise');
   await type(mia, 'What do you propose, and why?', ' It gets a heater.');
   await press(mia, 'Save the revision');
   await shows(mia, 'revision 2');

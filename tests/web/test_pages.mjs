@@ -16,6 +16,8 @@ const TABS = process.env.CONCLAVE_SCREENSHOTS ? 1 : 3; // browsers paint only th
 /** The values for ":id" in the addresses of pages, by the part of the path before it. */
 const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vote', 'H-001'], members: ['bob'], meetings: ['weekly'], tasks: ['1'],
   policies: ['simple-majority'], tracks: ['hive'] };
+/** Without a query, these pages say that the link is incomplete. */
+const INCOMPLETE = ['/keys/add', '/chair/admit'];
 const MORE = ['/no-such-page', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
   `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
 
@@ -58,7 +60,7 @@ async function checkAll(browser, site) {
       await page.goto(site + address);
       await settled(page);
       const errors = await page.$$eval('.note.bad[role=alert]', (notes) => notes.map((note) => note.innerText));
-      if (address !== '/keys/add') faults.push(...errors.map((error) => `${address} shows: ${error}`)); // that page needs a request
+      if (!INCOMPLETE.includes(address)) faults.push(...errors.map((error) => `${address} shows: ${error}`));
       await checkPage(page, address, faults);
     }
     await page.close();
