@@ -43,7 +43,7 @@ const VERDICTS = { approve: 'approved', object: 'objected to' };
 
 const outcomesOf = (decisions: [question: string, outcome: string][]) =>
   decisions
-    .map(([question, outcome]) => `${question}: ${message(`outcome.final.${outcome}`) ?? outcome}`)
+    .map(([question, outcome]) => `${question} (${message(`outcome.final.${outcome}`) ?? outcome})`)
     .join(', ');
 
 /** The event of each type. */

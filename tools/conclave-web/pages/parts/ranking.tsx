@@ -20,22 +20,6 @@ type Option = { id: string; title: string };
 /** The option that is dragged, and the one beside which it would be dropped. */
 type Drag = { id: string; other?: string; after?: boolean };
 
-/** Explains what the order means, and what happens to options without a rank. */
-function meaningOf({ method, rule, none }: OptionTally) {
-  if (method === 'stv') {
-    return (
-      'Your vote goes to your first choice. What that option does not need, or all of it if ' +
-      'the option goes out, moves on to your next one. ' +
-      'It never goes to an option that you do not rank.'
-    );
-  }
-  const others =
-    rule.unranked === 'skip'
-      ? 'About options that you do not rank, you say nothing: they are compared with no other one.'
-      : 'Options that you do not rank count as worse than all that you rank.';
-  return none ? `${others} Put “${none}” above the options that you reject.` : others;
-}
-
 function Moves({
   option: { id, title },
   ranking,
@@ -192,7 +176,10 @@ export function Ranking({
       aria-label="Your ranking"
       aria-describedby={describedBy}
     >
-      <p class="help">Rank the options, the best first. {meaningOf(question)}</p>
+      <p class="help">
+        Rank the options, the best first.{' '}
+        {question.none && `Put “${question.none}” above the options that you reject.`}
+      </p>
       {ranking.length > 0 && (
         <ol>
           {ranking.flatMap((place, i) =>

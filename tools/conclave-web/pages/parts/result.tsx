@@ -193,12 +193,11 @@ function Stages({ tally }: { tally: OptionTally }) {
   ];
   return (
     <>
-      <p>
-        The quota is {quota} of {valid} votes: an option that reaches it has a seat.
-      </p>
       <div class="scroll" tabindex={0} role="region" aria-label="Stages of the count">
         <table class="matrix">
-          <caption>Votes after each stage</caption>
+          <caption>
+            Votes after each stage (quota: {quota} of {valid})
+          </caption>
           <thead>
             <tr>
               <td />
