@@ -33,8 +33,7 @@ void known_close(struct known *known);
 /* Copies a checkpoint. `to` has none afterwards if there is no memory. */
 void known_copy(struct known *to, const struct known *from);
 
-/* Verifies a receipt, and sets `known` to its checkpoint, or to none if the receipt is not valid.
- */
+/* Verifies a receipt. Sets `known` to its checkpoint, or to none if it is not valid. */
 void known_verify(struct known *known, const struct known_cluster *cluster, struct slice receipt);
 
 /* Read the remembered checkpoint, or that of the receipt with the highest log index. A file that is

@@ -55,8 +55,7 @@ static void add(struct answer list, const char *level, const char *node, const c
                                           node, "text", text, "command", command, "where", where));
 }
 
-/* Adds the advice for a node's problem. A command that the problem names in backticks is preferred.
- */
+/* Adds the advice for a node's problem. Prefers a command that the problem has in backticks. */
 static void add_node(struct answer list, const struct cluster_node *node)
 {
     const char *level = node->up ? "warning" : "critical";
@@ -102,9 +101,8 @@ static void add_halt(struct answer list, const struct cluster_view *view)
 {
     struct answer halt = cluster_view_halted(view);
     if (halt.json != NULL) {
-        const char *command;
-        command = scope_format(list.scope, "conclave cluster set-aside %s --part %s",
-                               answer_text(halt, "entry"), answer_text(halt, "part"));
+        const char *command = answer_format(answer_borrow(list.scope, halt.json),
+                                            "conclave cluster set-aside {entry} --part {part}");
         add(list, "critical", NULL,
             "The nodes cannot apply an entry, and nobody can vote until its faulty part is set "
             "aside. Nothing that was confirmed is lost.",
@@ -117,8 +115,7 @@ static void add_leaving(struct answer list, const struct cluster_view *view)
     size_t place = 0;
     struct answer node;
     while ((node = cluster_view_leaving(view, &place)).json != NULL) {
-        const char *text;
-        text =
+        const char *text =
             scope_format(list.scope,
                          "Node %s was removed but still votes. Keep it running until this warning "
                          "disappears.",
@@ -161,11 +158,10 @@ static void add_version(struct answer list, const struct cluster_view *view)
     struct cluster_rules rules;
     cluster_rules_find(view, &rules);
     if (rules.all_up && rules.least == rules.most && rules.most > rules.in_force) {
-        const char *text;
-        text = scope_format(list.scope,
-                            "All nodes support state machine version %" PRIu64
-                            ", and version %" PRIu64 " is in force.",
-                            rules.most, rules.in_force);
+        const char *text = scope_format(list.scope,
+                                        "All nodes support state machine version %" PRIu64
+                                        ", and version %" PRIu64 " is in force.",
+                                        rules.most, rules.in_force);
         add(list, "note", NULL, text, "conclave cluster upgrade", "as a chair, after a backup");
     }
 }

@@ -57,8 +57,9 @@ static struct answer ask(struct scope *scope, struct conclave_client *client, si
     struct conclave_bytes result;
     json_t *json = NULL;
     if (conclave_ask(client, endpoint, method, NULL, 0, ms, &result) == CONCLAVE_OK) {
-        json = scope_json(scope, convert_packed_to_json(slice_of(result.data, result.size)));
+        json = convert_packed_to_json(slice_of(result.data, result.size));
     }
+    json = json == NULL ? NULL : scope_json(scope, json);
     return answer_borrow(scope, json_is_object(json) ? json : NULL);
 }
 

@@ -91,8 +91,7 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
 bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms) MUST_USE;
 
 /* Finds the next voter that was removed from the cluster's list, from `place` on, and moves `place`
- * behind it. Returns the leader's information about this voter, which is missing if there is none.
- */
+ * behind it. Returns the leader's information about this voter, or a missing answer. */
 struct answer cluster_view_leaving(const struct cluster_view *view, size_t *place);
 
 /* Returns how far log time is ahead of the nodes' clocks, as reported by the leader, or 0 if the

@@ -261,7 +261,7 @@ static void report(struct agent *agent, const struct draft *draft, const struct 
 {
     struct receipts_result kept;
     uint64_t number = answer_u64(reply, "result.ballot");
-    receipts_keep_command(agent->cli, draft->poll, buffer_slice(call->command), reply.json, &kept);
+    receipts_keep_command(agent->cli, draft->poll, buffer_slice(call->command), reply, &kept);
     const char *receipt = kept.state == RECEIPTS_KEPT || kept.state == RECEIPTS_FORK ? "kept"
                           : kept.state == RECEIPTS_PENDING                           ? "pending"
                           : kept.state == RECEIPTS_REFUSED                           ? "refused"

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "arguments/nearest.h"
 
 #define NAMES_MAX 128u
@@ -106,14 +105,13 @@ static void explain_unknown(struct args *args, const char *word,
             names[count++] = option->name;
         }
     }
-    snprintf(args->problem, sizeof args->problem, "there is no option %.100s", word);
+    args->problem = scope_format(&args->scope, "there is no option %.100s", word);
     if (word[1] == '-') {
-        char name[65];
         size_t size = strcspn(word + 2, "=");
-        snprintf(name, sizeof name, "%.*s", (int)(size < 64 ? size : 64), word + 2);
+        const char *name = scope_copy(&args->scope, slice_of(word + 2, size < 64 ? size : 64));
         const char *near = nearest_word(name, names, count);
         if (near != NULL) {
-            snprintf(args->hint, sizeof args->hint, "did you mean --%s?", near);
+            args->hint = scope_format(&args->scope, "did you mean --%s?", near);
         }
     }
 }
@@ -130,20 +128,20 @@ static bool parse_option(struct args *args, char *const *words, size_t count, si
     const char *name = spelled.option->name;
     const char *value = spelled.attached;
     if (spelled.option->argument == NULL && value != NULL) {
-        snprintf(args->problem, sizeof args->problem, "the option --%s takes no argument", name);
+        args->problem = scope_format(&args->scope, "the option --%s takes no argument", name);
         return false;
     }
     if (spelled.option->argument != NULL && value == NULL) {
         if (*at + 1 == count) {
-            snprintf(args->problem, sizeof args->problem, "the option --%s needs a value: %s", name,
-                     spelled.option->argument);
+            args->problem = scope_format(&args->scope, "the option --%s needs a value: %s", name,
+                                         spelled.option->argument);
             return false;
         }
         *at += 1;
         value = words[*at];
     }
     if (!spelled.option->repeatable && spelled.option->argument != NULL && args_given(args, name)) {
-        snprintf(args->problem, sizeof args->problem, "the option --%s is given twice", name);
+        args->problem = scope_format(&args->scope, "the option --%s is given twice", name);
         return false;
     }
     args->values[args->value_count++] = (struct args_value){spelled.option, value};
@@ -155,11 +153,11 @@ bool args_parse(struct args *args, char *const *words, size_t count,
 {
     ASSERT(args != NULL && (words != NULL || count == 0));
     ASSERT(tables != NULL);
-    *args = (struct args){0};
-    args->words = memory_allocate_zeroed(count + 1, sizeof *args->words);
-    args->values = memory_allocate_zeroed(count + 1, sizeof *args->values);
+    *args = (struct args){.problem = "", .hint = ""};
+    args->words = scope_allocate(&args->scope, count + 1, sizeof *args->words);
+    args->values = scope_allocate(&args->scope, count + 1, sizeof *args->values);
     if (args->words == NULL || args->values == NULL) {
-        snprintf(args->problem, sizeof args->problem, "out of memory");
+        args->problem = "out of memory";
         return false;
     }
     bool ended = false;
@@ -168,6 +166,7 @@ bool args_parse(struct args *args, char *const *words, size_t count,
             ended = true;
         } else if (!ended && is_option(words[at])) {
             if (!parse_option(args, words, count, &at, tables, table_count)) {
+                args->problem = args->scope.failed ? "out of memory" : args->problem;
                 return false;
             }
         } else {
@@ -180,8 +179,7 @@ bool args_parse(struct args *args, char *const *words, size_t count,
 void args_close(struct args *args)
 {
     ASSERT(args != NULL);
-    memory_free(args->words);
-    memory_free(args->values);
+    scope_clear(&args->scope);
     *args = (struct args){0};
 }
 

@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "common/base/assert.h"
+#include "client/answer/scope.h"
 
 struct args_option {
     const char *name; /* without the dashes */
@@ -36,8 +36,9 @@ struct args {
     size_t word_count;
     struct args_value *values;
     size_t value_count;
-    char problem[512]; /* the error message */
-    char hint[256];    /* a correction, or "" */
+    const char *problem; /* the error message */
+    const char *hint;    /* a correction, or "" */
+    struct scope scope;  /* owns the arrays and the texts */
 };
 
 /* Parses `count` arguments by `table_count` tables of options. Returns false with `problem` set for

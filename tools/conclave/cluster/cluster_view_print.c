@@ -154,8 +154,7 @@ void cluster_view_print_security(const struct output *output, struct scope *scop
     if (!cluster_view_certificate(view, &left_ms, &whose)) {
         return;
     }
-    const char *left;
-    left = scope_duration(scope, left_ms);
+    const char *left = scope_duration(scope, left_ms);
     output_print(output, left_ms < CLUSTER_VIEW_CERTIFICATE_SOON_MS ? OUTPUT_NOTICE : OUTPUT_DIM,
                  "\n"
                  "encrypted (TLS 1.3); the first certificate to expire is %s%s, in %s\n",

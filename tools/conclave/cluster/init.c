@@ -444,8 +444,7 @@ static void print_next(struct cli *cli, const struct init *init, bool made)
 {
     const struct output *output = &cli->output;
     const char *hex = scope_hex(&cli->scope, slice_of(init->cluster_id, sizeof init->cluster_id));
-    const char *peers;
-    peers = scope_format(&cli->scope, "%zu", init->node_count);
+    const char *peers = scope_format(&cli->scope, "%zu", init->node_count);
     output_field(output, "cluster", init->name);
     output_field(output, "id", hex);
     output_field(output, "nodes", peers);

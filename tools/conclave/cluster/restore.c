@@ -38,7 +38,7 @@ struct restoring {
  * started together with the new cluster's. */
 static int check_empty(struct cli *cli, const struct init *init)
 {
-    char found[256] = "";
+    const char *found = NULL;
     DIR *entries = opendir(init->out);
     if (entries == NULL && errno == ENOENT) {
         return 0;
@@ -47,17 +47,17 @@ static int check_empty(struct cli *cli, const struct init *init)
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be read: %s", init->out, strerror(errno));
     }
     const struct dirent *entry;
-    while (found[0] == '\0' && (entry = readdir(entries)) != NULL) {
+    while (found == NULL && (entry = readdir(entries)) != NULL) {
         if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0) {
-            snprintf(found, sizeof found, "%s", entry->d_name);
+            found = scope_copy(&cli->scope, slice_of_text(entry->d_name));
         }
     }
     (void)closedir(entries);
-    return found[0] == '\0' ? 0
-                            : cli_error(cli, CONCLAVE_USAGE, "name an empty or a new directory",
-                                        "%s is not empty (it has %s): the files of the restored "
-                                        "cluster need a directory of their own",
-                                        init->out, found);
+    return found == NULL ? 0
+                         : cli_error(cli, CONCLAVE_USAGE, "name an empty or a new directory",
+                                     "%s is not empty (it has %s): the files of the restored "
+                                     "cluster need a directory of their own",
+                                     init->out, found);
 }
 
 /* Copies the first line's information from `conclaved recover`. It is not signed, so it can only

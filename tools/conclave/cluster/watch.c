@@ -95,8 +95,7 @@ static void print_event(struct cli *cli, struct answer event)
         output_json_line(output, "event", json_incref(event.json));
         return;
     }
-    const char *time;
-    time = scope_time_exact(event.scope, answer_u64(event, "time"));
+    const char *time = scope_time_exact(event.scope, answer_u64(event, "time"));
     output_print(output, OUTPUT_DIM, "%s %6" PRIu64 "  ", time, answer_u64(event, "index"));
     output_safe(output, OUTPUT_ACCENT, answer_text(event, "type"));
     print_details(output, event);

@@ -184,8 +184,7 @@ static bool check_size(struct auditing *auditing, const struct audit_receipt *pr
     if (auditing->now.verdict.checkpoint.size >= size) {
         return true;
     }
-    const char *signers;
-    signers = record_signers(&auditing->scope, &proven->verdict);
+    const char *signers = record_signers(&auditing->scope, &proven->verdict);
     return fault(auditing,
                  "nodes %s signed a log of %" PRIu64
                  " leaves, and the cluster now has only %" PRIu64 ": its end was cut off",
@@ -413,8 +412,7 @@ static int conclude(struct auditing *auditing)
 {
     const struct output *output = &auditing->cli->output;
     const struct checkpoint *now = &auditing->now.verdict.checkpoint;
-    const char *signers;
-    signers = record_signers(&auditing->cli->scope, &auditing->now.verdict);
+    const char *signers = record_signers(&auditing->cli->scope, &auditing->now.verdict);
     if (output->json) {
         const char *cluster =
             scope_hex(&auditing->cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));

@@ -96,8 +96,7 @@ static void print_internal_command(const struct output *output, struct answer in
 
 static void print_entry(const struct output *output, struct answer entry)
 {
-    const char *time;
-    time = scope_time_exact(entry.scope, log_range_time_ms(entry));
+    const char *time = scope_time_exact(entry.scope, log_range_time_ms(entry));
     output_print(output, OUTPUT_NOTICE, "%" PRIu64, answer_u64(entry, "index"));
     output_print(output, OUTPUT_DIM, "  term %" PRIu64 "  %s  ", answer_u64(entry, "term"), time);
     output_safe(output, OUTPUT_PLAIN, answer_text(entry, "type"));

@@ -350,7 +350,7 @@ static void complete(struct cli *cli, const char *directory, const char *name, u
 /* --- After a ballot --- */
 
 static bool write_pending(const char *directory, const char *poll, const struct envelope *envelope,
-                          struct slice command, const json_t *reply, char name[RECEIPTS_NAME_BYTES])
+                          struct slice command, struct answer reply, char name[RECEIPTS_NAME_BYTES])
 {
     char path[CLI_PATH_BYTES];
     char *nonce = convert_hex(envelope->nonce);
@@ -358,9 +358,9 @@ static bool write_pending(const char *directory, const char *poll, const struct 
     json_t *json = json_pack("{s:s, s:s, s:s, s:s}", "schema", "conclave.pending.v1", "poll", poll,
                              "nonce", nonce == NULL ? "" : nonce, "command",
                              base64 == NULL ? "" : base64);
-    if (reply != NULL) {
-        (void)json_object_set_new(json, "index", json_string(convert_text(reply, "index")));
-        (void)json_object_set_new(json, "position", json_string(convert_text(reply, "position")));
+    if (reply.json != NULL) {
+        (void)json_object_set_new(json, "index", json_string(answer_text(reply, "index")));
+        (void)json_object_set_new(json, "position", json_string(answer_text(reply, "position")));
     }
     snprintf(name, RECEIPTS_NAME_BYTES, "%s.%.*s.%s" RECEIPTS_PENDING_SUFFIX, poll,
              (int)envelope->author.size, (const char *)envelope->author.data,
@@ -376,7 +376,7 @@ static bool write_pending(const char *directory, const char *poll, const struct 
     return written;
 }
 
-void receipts_keep(struct cli *cli, const char *poll, const json_t *reply,
+void receipts_keep(struct cli *cli, const char *poll, struct answer reply,
                    struct receipts_result *result)
 {
     ASSERT(cli != NULL && cli->client != NULL);
@@ -385,7 +385,7 @@ void receipts_keep(struct cli *cli, const char *poll, const json_t *reply,
 }
 
 void receipts_keep_command(struct cli *cli, const char *poll, struct slice command,
-                           const json_t *reply, struct receipts_result *result)
+                           struct answer reply, struct receipts_result *result)
 {
     ASSERT(cli != NULL && cli->client != NULL && poll != NULL && result != NULL);
     *result = (struct receipts_result){.state = RECEIPTS_NONE};
@@ -402,7 +402,7 @@ void receipts_keep_command(struct cli *cli, const char *poll, struct slice comma
     } else if (!write_pending(directory, poll, &envelope, command, reply, name)) {
         snprintf(result->why, sizeof result->why, "%.200s cannot be written: %s", directory,
                  strerror(errno));
-    } else if (reply != NULL) {
+    } else if (reply.json != NULL) {
         complete(cli, directory, name, clock_monotonic_ms(&clock_system) + RECEIPTS_WAIT_MS,
                  result);
     } else if (join(result->path, directory, name)) {

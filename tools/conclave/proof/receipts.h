@@ -63,13 +63,13 @@ struct receipts_result {
 };
 
 /* Keeps the receipt of the ballot that cli->client has just sent, or a pending file to get it
- * later. `reply` is the cluster's reply, or NULL if the outcome is unknown. */
-void receipts_keep(struct cli *cli, const char *poll, const json_t *reply,
+ * later. `reply` is the cluster's reply, or missing if the outcome is unknown. */
+void receipts_keep(struct cli *cli, const char *poll, struct answer reply,
                    struct receipts_result *result);
 
 /* Does the same for a ballot whose signed bytes are `command`. */
 void receipts_keep_command(struct cli *cli, const char *poll, struct slice command,
-                           const json_t *reply, struct receipts_result *result);
+                           struct answer reply, struct receipts_result *result);
 
 /* Tries to get this cluster's pending receipts, for at most `wait_ms`. Calls `each` for every
  * pending file. Returns the number of pending files. */

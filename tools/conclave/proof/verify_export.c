@@ -409,8 +409,7 @@ int verify_export(struct cli *cli, const struct verify_wish *wish)
     if (strcmp(first.text, second.text) == 0) {
         return print_fault(cli, &first, HINT);
     }
-    const char *hint;
-    hint = scope_format(&cli->scope, HINT ". It also fails without the second opinion: %s",
-                        second.text);
+    const char *hint = scope_format(
+        &cli->scope, HINT ". It also fails without the second opinion: %s", second.text);
     return print_fault(cli, &first, hint);
 }

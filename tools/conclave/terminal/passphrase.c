@@ -12,7 +12,6 @@
 #include <unistd.h>
 
 #include "common/base/decimal.h"
-#include "client/answer/format.h"
 
 #define DESCRIPTOR_MAX 1000000u
 

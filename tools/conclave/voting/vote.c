@@ -206,7 +206,7 @@ static int finish(struct cli *cli, struct answer reply, const struct draft *draf
     struct receipts_result kept = {.state = RECEIPTS_NONE};
     bool wanted = !args_given(&cli->args, "no-receipt");
     if (cli->output.json && wanted) {
-        receipts_keep(cli, draft->poll, reply.json, &kept);
+        receipts_keep(cli, draft->poll, reply, &kept);
         add_receipt(reply.json, &kept);
     }
     int status = cli_done(cli, reply,
@@ -216,7 +216,7 @@ static int finish(struct cli *cli, struct answer reply, const struct draft *draf
                                            : ""));
     if (!cli->output.json && wanted) {
         (void)fflush(cli->output.file);
-        receipts_keep(cli, draft->poll, reply.json, &kept);
+        receipts_keep(cli, draft->poll, reply, &kept);
     }
     say_receipt(cli, &kept);
     todo_tell(cli, true);
@@ -307,7 +307,7 @@ static int cast(struct cli *cli, struct vote_words *words, bool asked)
     }
     if (status != 0 && outcome_unknown(cli) && !args_given(&cli->args, "no-receipt")) {
         struct receipts_result kept;
-        receipts_keep(cli, draft->poll, NULL, &kept);
+        receipts_keep(cli, draft->poll, answer_borrow(&cli->scope, NULL), &kept);
     }
     return status != 0 ? status : finish(cli, reply, draft);
 }
