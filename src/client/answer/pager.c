@@ -86,8 +86,11 @@ static void read_page(struct pager *pager)
 bool pager_next(struct pager *pager)
 {
     const struct source *source = pager->source;
-    if (pager->code != CONCLAVE_OK || pager->is_last ||
-        (source->wants_page != NULL && !source->wants_page(source->context))) {
+    if (pager->code != CONCLAVE_OK || pager->is_last) {
+        return false;
+    }
+    if (source->wants_page != NULL && !source->wants_page(source->context)) {
+        pager->code = CONCLAVE_IO;
         return false;
     }
     read_page(pager);

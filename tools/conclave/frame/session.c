@@ -199,10 +199,15 @@ static void report_failure(void *context, enum conclave_code code, const char *p
     }
 }
 
+/* The frame reports a failure of the output when the command ends. */
 static bool flush_output(void *context)
 {
-    const struct cli *cli = context;
-    return cli->output.file == NULL || output_flush(&cli->output);
+    struct cli *cli = context;
+    if (cli->output.file == NULL || output_flush(&cli->output)) {
+        return true;
+    }
+    cli->status = conclave_code_exit_status(CONCLAVE_IO);
+    return false;
 }
 
 struct source *cli_source(struct cli *cli)
