@@ -9,6 +9,7 @@
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/session.h"
+#include "client/words/outcome.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "voting/count.h"
@@ -40,9 +41,9 @@ static bool is_time(struct answer event, const char *name)
 /* Prints a field, unless it is empty. */
 static void print_field(const struct output *output, struct answer event, const char *name)
 {
-    const char *text = answer_text(event, name);
+    const char *text = answer_text(answer_field(event, name), "");
     if (is_time(event, name)) {
-        uint64_t time_ms = answer_u64(event, name);
+        uint64_t time_ms = answer_u64(answer_field(event, name), "");
         text = time_ms == 0 ? "" : scope_time(event.scope, time_ms);
     }
     if (text[0] != '\0') {
@@ -84,7 +85,7 @@ static void print_details(const struct output *output, struct answer event)
         output_print(output, OUTPUT_PLAIN, " ");
         output_safe(output, OUTPUT_PLAIN, answer_text(decision, "0"));
         output_print(output, OUTPUT_PLAIN, "=");
-        output_safe(output, count_outcome_style(outcome), outcome);
+        output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/outcome.h"
 #include "discussion/discussion.h"
 #include "frame/session.h"
 
@@ -90,7 +91,11 @@ void meeting_topics_print(const struct output *output, struct answer topics)
             output_print(output, OUTPUT_PLAIN, "  ");
             output_safe(output, OUTPUT_DIM, answer_text(topic, "topic"));
             output_print(output, OUTPUT_DIM, ", ");
-            output_safe(output, OUTPUT_DIM, answer_text(topic, "state"));
+            const char *state = answer_text(topic, "state");
+            bool is_decision =
+                strcmp(kinds[kind_of(answer_text(topic, "topic"))].state, "outcome") == 0;
+            output_safe(output, OUTPUT_DIM,
+                        is_decision ? words_outcome(topic.scope, state) : state);
         }
         output_print(output, OUTPUT_PLAIN, "\n");
     }
