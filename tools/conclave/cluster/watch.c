@@ -9,7 +9,6 @@
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/session.h"
-#include "client/words/outcome.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "voting/count.h"
@@ -85,7 +84,7 @@ static void print_details(const struct output *output, struct answer event)
         output_print(output, OUTPUT_PLAIN, " ");
         output_safe(output, OUTPUT_PLAIN, answer_text(decision, "0"));
         output_print(output, OUTPUT_PLAIN, "=");
-        output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
+        output_safe(output, count_outcome_style(outcome), outcome);
     }
 }
 
