@@ -25,7 +25,7 @@ enum points {
 
 struct search {
     const struct map_file *file;
-    struct answer details;
+    struct answer refusal;      /* the cluster's reply; may be missing */
     const char *reason, *field; /* `field` is "veto.class", or "" */
     size_t step;                /* from 1: the number of the step that has the field; 0: none */
     const char *sentence;       /* "": its words say nothing about the file */
@@ -117,7 +117,8 @@ static bool is_detail(const struct search *search, struct slice text)
     static const char *const names[] = {"value", "label", "policy", "proposal", "got"};
     bool found = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && text.size > 0; i++) {
-        found = found || slice_is_text(text, answer_text(search->details, names[i]));
+        found = found ||
+                slice_is_text(text, answer_text(answer_at(search->refusal, "details"), names[i]));
     }
     return found;
 }
@@ -130,11 +131,12 @@ static bool is_misfit(const struct search *search, const struct place *place)
     if (strncmp(search->reason, "field_not_", strlen("field_not_")) == 0) {
         return place->field != NULL && !has_type(place->value, place->field->type);
     }
-    if (answer_has(search->details, "got_ms")) {
-        return (uint64_t)json_integer_value(place->value) == answer_u64(search->details, "got_ms");
+    if (answer_has(search->refusal, "details.got_ms")) {
+        return (uint64_t)json_integer_value(place->value) ==
+               answer_u64(search->refusal, "details.got_ms");
     }
     return json_string_length(place->value) + json_array_size(place->value) ==
-           answer_u64(search->details, "got");
+           answer_u64(search->refusal, "details.got");
 }
 
 static unsigned points_of(const struct search *search, const struct place *place)
@@ -173,8 +175,8 @@ static void offer(struct search *search, unsigned points, unsigned line)
 
 static bool is_scope(const struct search *search, const struct place *place)
 {
-    const char *step = answer_text(search->details, "step");
-    const char *question = answer_text(search->details, "question");
+    const char *step = answer_text(search->refusal, "details.step");
+    const char *question = answer_text(search->refusal, "details.question");
     return (place->number == search->step && slice_is_text(place->outer_key, "steps")) ||
            (step[0] != '\0' && strcmp(step, convert_text(place->value, "name")) == 0) ||
            (question[0] != '\0' && slice_is_text(place->outer_key, "questions") &&
@@ -252,7 +254,7 @@ unsigned map_file_line(const struct map_file *file, enum conclave_code code, con
     bool is_about_form = reply != NULL &&
                          (code == CONCLAVE_BAD_REQUEST || code == CONCLAVE_BAD_VALUE);
     struct search search = {.file = file,
-                            .details = answer_at(refusal, "details"),
+                            .refusal = refusal,
                             .reason = answer_text(refusal, "reason"),
                             .field = answer_text(refusal, "details.field"),
                             .sentence = is_about_form ? message : ""};
