@@ -39,9 +39,10 @@ export default [
       // Prettier does not wrap comments and strings.
       'max-len': ['error', { code: 100 }],
       // No value has the type `any`, and nothing silences the type checker.
-      ...Object.fromEntries(['ban-ts-comment', 'no-explicit-any', 'no-non-null-assertion', 'no-unsafe-argument', 'no-unsafe-assignment',
+      ...Object.fromEntries(['no-explicit-any', 'no-non-null-assertion', 'no-unsafe-argument', 'no-unsafe-assignment',
         'no-unsafe-call', 'no-unsafe-function-type', 'no-unsafe-member-access', 'no-unsafe-return', 'no-wrapper-object-types',
         'use-unknown-in-catch-callback-variable'].map((rule) => [`@typescript-eslint/${rule}`, 'error'])),
+      '@typescript-eslint/ban-ts-comment': ['error', { 'ts-expect-error': true }],
       'no-restricted-syntax': ['error', {
         selector: ':not(VariableDeclarator, ReturnStatement) > TSAsExpression[typeAnnotation.typeName.name!="const"]',
         message: 'Cast only a whole variable or return value, where data enters the pages.',
